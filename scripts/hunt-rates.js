@@ -27,17 +27,38 @@ const cpuSeconds = () => {
   return (user + system) / 1e6;
 };
 
-/** Runs until something is violated, or so many CPU seconds are over. */
-function hunt({ Worlds, runSeed, defaultRegistry }, protocol, bug, name, cap) {
+/** Seed after seed, until so many CPU seconds are over. */
+function* runs({ Worlds, runSeed, defaultRegistry }, protocol, bug, name, cap) {
   const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
   const worlds = new Worlds({ fixed, file: 'hunt.yaml', registry: defaultRegistry(), name });
   const start = cpuSeconds();
-  for (let seed = 1; ; seed += 1) {
+  for (let seed = 1, seconds = 0; seconds < cap; seed += 1) {
     const { scenario, document } = worlds.of(seed);
     const [violation] = runSeed(scenario, seed, { stopAtViolation: true }).result.violations;
-    const seconds = cpuSeconds() - start;
-    if (violation !== undefined || seconds >= cap) return { seconds, seeds: seed, violation, document };
+    seconds = cpuSeconds() - start;
+    yield { seconds, seeds: seed, violation, document };
   }
+}
+
+/** The first run in which something is violated, or the last one. */
+function hunt(library, protocol, bug, name, cap) {
+  let last;
+  for (last of runs(library, protocol, bug, name, cap)) if (last.violation !== undefined) break;
+  return last;
+}
+
+/** Goes on after a find, so that one long hunt shows all that is wrong. Each world that is printed is a scenario file. */
+function huntCorrect(library, protocol, cap) {
+  let [last, finds] = [undefined, 0];
+  for (last of runs(library, protocol, null, values.name, cap)) {
+    const { seeds, violation, document } = last;
+    if (violation === undefined) continue;
+    finds += 1;
+    process.exitCode = 1;
+    console.log(`${protocol.name}, seed ${seeds}: ${violation.property}: ${violation.message}`);
+    console.log(JSON.stringify(document));
+  }
+  console.log(`${protocol.name}: ${finds} of ${last.seeds} seeds failed in ${last.seconds.toFixed(0)} CPU seconds`);
 }
 
 /** Hunts until three have found something. */
@@ -67,12 +88,7 @@ await withLibrary(source, (library) => {
     // What the engine compiles once should not count for the first bug.
     hunt(library, protocol, null, 'warm', 0.5);
     if (values.none !== undefined) {
-      const { seconds, seeds, violation, document } = hunt(library, protocol, null, values.name, Number(values.none));
-      const what =
-        violation === undefined
-          ? 'nothing'
-          : `${violation.property}: ${violation.message}\n${JSON.stringify(document)}`;
-      console.log(`${protocol.name}: ${seeds} seeds in ${seconds.toFixed(0)} CPU seconds: ${what}`);
+      huntCorrect(library, protocol, Number(values.none));
       continue;
     }
     const bugs = protocol.bugs.filter(({ name }) => values.bug.length === 0 || values.bug.includes(name));
