@@ -24,11 +24,17 @@ export function findDivergence(scenario: Scenario, seed: number): Divergence | n
   return withoutPause(findDivergenceInTurns(scenario, seed));
 }
 
-export function* findDivergenceInTurns(scenario: Scenario, seed: number): InTurns<Divergence | null> {
-  const first = new Run(scenario, seed, { strict: true, hashPayloads: true });
-  const second = new Run(scenario, seed, { strict: true, hashPayloads: true });
+/**
+ * @param strict also finds what is changed after it was sent or written. That stays frozen, so that later runs in this thread may
+ *   fail over it; where a run ends because of it, the rest is compared without.
+ */
+export function* findDivergenceInTurns(scenario: Scenario, seed: number, strict = true): InTurns<Divergence | null> {
+  const first = new Run(scenario, seed, { strict, hashPayloads: true });
+  const second = new Run(scenario, seed, { strict, hashPayloads: true });
   try {
-    return yield* compareInTurns(first, second);
+    const divergence = yield* compareInTurns(first, second);
+    const mayHideMore = strict && divergence === null && first.hasFailed;
+    return mayHideMore ? yield* findDivergenceInTurns(scenario, seed, false) : divergence;
   } finally {
     first.simulation.stop();
     second.simulation.stop();

@@ -5,9 +5,21 @@ export function isEqual(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) !== Array.isArray(b)) return false;
   const keys = Object.keys(a);
   if (keys.length !== Object.keys(b).length) return false;
+  // What is in a map, a set or a date is in no field.
+  if (keys.length === 0 && !(isPlain(a) && isPlain(b)))
+    return isCollection(a) && isCollection(b) && isEqual([...a], [...b]);
   return keys.every(
     (key) => Object.hasOwn(b, key) && isEqual((a as Record<string, unknown>)[key], (b as Record<string, unknown>)[key]),
   );
+}
+
+function isCollection(value: object): value is Map<unknown, unknown> | Set<unknown> {
+  return value instanceof Map || value instanceof Set;
+}
+
+function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === Object.prototype || prototype === null || Array.isArray(value);
 }
 
 /**
@@ -30,8 +42,7 @@ export function freezeDeep(value: unknown): void {
 
 /** Most fields hold no object: strict runs look at so many that a call for each would show. */
 function freezeFields(record: Readonly<Record<string, unknown>>): void {
-  const prototype: unknown = Object.getPrototypeOf(record);
-  if (prototype !== Object.prototype && prototype !== null) {
+  if (!isPlain(record)) {
     throw new Error(`${record.constructor.name} in what was sent or written: only JSON data can be`);
   }
   for (const field in record) {
@@ -55,7 +66,6 @@ export function presentable(value: unknown, around: readonly unknown[] = []): un
   if (Array.isArray(value)) return value.map((item) => presentable(item, within));
   if (value instanceof Set) return new Set([...value].map((item) => presentable(item, within)));
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, presentable(item, within)]));
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return `(an instance of ${value.constructor.name})`;
+  if (!isPlain(value)) return `(an instance of ${value.constructor.name})`;
   return Object.fromEntries(Object.entries(value).map(([field, item]) => [field, presentable(item, within)]));
 }

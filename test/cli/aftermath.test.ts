@@ -3,7 +3,7 @@ import { aftermath } from '../../src/cli/sweep/aftermath.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 
 const scenario = scenarioOf('nodes: 3');
-const nothing = { shortfalls: [], lost: [], divergence: null, unended: [] };
+const nothing = { shortfalls: [], lost: [], divergence: null, doubt: null, unended: [] };
 
 /** What is said of a scenario of which fewer seeds ran than were planned. */
 function said(ran: number, of: number, ...cutOff: readonly number[]) {

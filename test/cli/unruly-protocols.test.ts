@@ -130,6 +130,19 @@ describe('a protocol file that', () => {
     }
   });
 
+  it('keeps something from seed to seed is told so, and that its failing seed passes alone', () => {
+    const handler =
+      "ticks += 1; this.observe({ kind: 'unruly:tick', ticks }); if (ticks > 8) throw new Error('worn out');";
+    const directory = directoryWith(unruly(handler, 'let ticks = 0;'));
+    const { stdout, stderr } = splitbrain(['run', 'unruly.yaml', '--seeds', '1..10', '--jobs', '1'], { directory });
+    expect(stdout).toContain('worn out');
+    expect(stdout).toContain('By itself this seed passes.');
+    expect(stderr).toContain('⚠ NONDETERMINISM  unruly, seed 1: two runs part at event 1, 1000 us');
+    const artifact = /Artifact: +(.*)/.exec(stdout)![1]!;
+    const replayed = splitbrain(['replay', artifact], { directory });
+    expect(replayed.stdout).toContain('no longer');
+  });
+
   it('prints does not get into the report', () => {
     const directory = directoryWith(unruly("console.log('debugging');"));
     const { stdout, stderr } = splitbrain(['run', 'unruly.yaml', '--reporter', 'json'], { directory });

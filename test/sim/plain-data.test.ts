@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freezeDeep, presentable } from '../../src/sim/plain-data.js';
+import { freezeDeep, isEqual, presentable } from '../../src/sim/plain-data.js';
 
 class Vote {}
 
@@ -16,6 +16,16 @@ it.each<[string, unknown, string]>([
   ['a function', () => 1, 'a function in'],
 ])('refuses %s, which it could not protect', (_, value, message) => {
   expect(() => freezeDeep({ type: 'Hello', deep: [{ value }] })).toThrow(message);
+});
+
+it('compares what is in maps, sets and dates, which have no fields', () => {
+  const [none, one, same] = [new Map(), new Map([['x', [1]]]), new Map([['x', [1]]])];
+  expect([isEqual(one, same), isEqual({ one }, { one: same }), isEqual(none, one)]).toEqual([true, true, false]);
+  expect([isEqual(new Set([1]), new Set([2])), isEqual(new Date(1), new Date(2)), isEqual({}, {})]).toEqual([
+    false,
+    false,
+    true,
+  ]);
 });
 
 it('makes of anything what a report can show', () => {

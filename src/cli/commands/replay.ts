@@ -142,10 +142,14 @@ function spanAround(around: 'violation' | number, { violations }: RunResult, unt
 
 /** Whether this build still does what the artifact says, and if not, whether it still fails. */
 function compareWith({ tool, hash, violation }: Artifact, result: RunResult): string {
-  if (result.hash === hash) return `This is the run that the artifact holds: hash ${hash}.`;
+  const found = result.violations.filter(({ expected }) => !expected).map(({ property }) => property);
+  if (result.hash === hash) {
+    const same = `This is the run that the artifact holds: hash ${hash}.`;
+    const isGone = violation !== null && !found.includes(violation.property);
+    return isGone ? `${same} But it no longer violates ${violation.property}.` : same;
+  }
   const builds = tool.version === version ? `this build of ${version}` : `${version} instead of ${tool.version}`;
   const differs = `This is not the run that the artifact holds: with ${builds} the hash is ${result.hash}, not ${hash}.`;
-  const found = result.violations.filter(({ expected }) => !expected).map(({ property }) => property);
   if (violation !== null && found.includes(violation.property))
     return `${differs} It still violates ${violation.property}.`;
   if (found.length > 0)

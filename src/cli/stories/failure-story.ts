@@ -45,12 +45,13 @@ export function* failureStory(
   }
   const again = runSeed(scenario, first.seed, { strict, record: { untilUs: first.violation.atUs } });
   const violation = again.result.violations.find(({ property }) => property === first.violation.property) ?? null;
+  const isGone = violation === null && first.violation.property !== 'determinism';
   const trace = again.record?.trace ?? [];
   const tell = (decisive: Decisive | null): Story => {
     const needed = decisive === null ? [] : [decisive];
     return {
       ...diagnose(trace, violation ?? first.violation, needed, scenario.protocol.office),
-      ...{ decisive, violation },
+      ...{ decisive, violation, isGone },
     };
   };
   const short = tell(null);

@@ -6,7 +6,13 @@ import type { StopReason } from './stop-signal.js';
 
 /** What is to be said on standard error about a sweep that did not run as it was meant to; empty where it did. */
 export function aftermath(
-  { shortfalls, lost, divergence, unended }: Pick<Outcome, 'shortfalls' | 'lost' | 'divergence' | 'unended'>,
+  {
+    shortfalls,
+    lost,
+    divergence,
+    doubt,
+    unended,
+  }: Pick<Outcome, 'shortfalls' | 'lost' | 'divergence' | 'doubt' | 'unended'>,
   stopped: StopReason | null,
   budget: string | null,
 ): readonly string[] {
@@ -19,6 +25,7 @@ export function aftermath(
     ...(stopped === null && lost.length === 0 ? [] : shortfalls.map((each) => tellShortfall(each, unended))),
     ...lost.map(tellLost),
     ...(divergence === null ? [] : [divergence]),
+    ...(doubt === null ? [] : [doubt]),
   ];
 }
 

@@ -44,6 +44,8 @@ export class Collector {
   seedsRun = 0;
   failures = 0;
   divergence: string | null = null;
+  /** The first one: a protocol is usually that of all scenarios. */
+  doubt: string | null = null;
   private readonly jobs: readonly Job[];
   private readonly plan: CollectorPlan;
   private readonly ran: number[];
@@ -62,7 +64,7 @@ export class Collector {
   }
 
   /** Takes the next outcome in order. */
-  take(job: number, { result, divergence }: SeedOutcome): void {
+  take(job: number, { result, divergence, doubt }: SeedOutcome): void {
     const { scenario } = this.jobs[job]!;
     this.sweepOf(job).add(result);
     this.plan.onRun?.(scenario, result);
@@ -70,6 +72,7 @@ export class Collector {
     this.seedsRun += 1;
     if (result.verdict === 'fail') this.failures += 1;
     this.divergence = divergence;
+    this.doubt ??= doubt;
   }
 
   lose(job: number, seeds: readonly number[], reason: string): void {

@@ -2,6 +2,7 @@ import { type Divergence, findDivergenceInTurns } from '../../runner/determinism
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../../runner/run.js';
 import type { InTurns } from '../../runner/turns.js';
+import type { SeedOutcome } from '../../runner/workers/messages.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 /** How each seed of a sweep is run. */
@@ -11,18 +12,23 @@ export interface Manner {
   readonly record?: boolean;
 }
 
-/** Runs one seed, turn by turn, and again for comparison where that is asked for. */
+/** Runs one seed, turn by turn, and again for comparison where that is asked for, or where there is reason to doubt its protocol. */
 export function* runOne(
   scenario: Scenario,
   seed: number,
   { strict, checkDeterminism, record = false }: Manner,
-): InTurns<SeedRun & { readonly divergence: string | null }> {
+  isDubious = false,
+): InTurns<SeedRun & SeedOutcome> {
   const { result, record: recorded } = yield* runSeedInTurns(scenario, seed, { strict, hashPayloads: strict, record });
-  const isDoubtful = checkDeterminism || isFirstOfPrograms(scenario, seed);
-  const parted = isDoubtful ? yield* findDivergenceInTurns(scenario, seed) : null;
-  if (parted === null) return { result, record: recorded, divergence: null };
-  return { result: failedBy(parted, result), record: recorded, divergence: describe(parted, scenario, seed) };
+  const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
+  const parted = isAsked || isDubious ? yield* findDivergenceInTurns(scenario, seed, isAsked) : null;
+  if (parted === null) return { result, record: recorded, divergence: null, doubt: null };
+  const told = describe(parted, scenario, seed);
+  if (!isAsked) return { result, record: recorded, divergence: null, doubt: `⚠ ${told}\n${MAY_PASS_ALONE}` };
+  return { result: failedBy(parted, result), record: recorded, divergence: `✖ ${told}`, doubt: null };
 }
+
+const MAY_PASS_ALONE = 'Seeds may fail here that pass when they are run alone.';
 
 /** Programs may use the time of day, threads, or maps in an order of their own: one seed shows most of that. */
 function isFirstOfPrograms({ protocol, options, run }: Scenario, seed: number): boolean {
@@ -31,7 +37,7 @@ function isFirstOfPrograms({ protocol, options, run }: Scenario, seed: number): 
 
 function describe({ event, timeUs, first, second }: Divergence, scenario: Scenario, seed: number): string {
   return [
-    `✖ NONDETERMINISM  ${scenario.name}, seed ${seed}: two runs part at event ${event}, ${timeUs} us`,
+    `NONDETERMINISM  ${scenario.name}, seed ${seed}: two runs part at event ${event}, ${timeUs} us`,
     `  first run   ${first}`,
     `  second run  ${second}`,
     scenario.protocol.runsPrograms

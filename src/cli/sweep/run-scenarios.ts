@@ -2,6 +2,7 @@ import type { RunRecord } from '../../runner/result.js';
 import type { Batch, SeedOutcome } from '../../runner/workers/messages.js';
 import { type RunningBatch, WorkerPool } from '../../runner/workers/pool.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { workerModules } from '../files/package-root.js';
 import { bringsItsProtocol, type Changes, type Selection } from '../load.js';
 import { Collector, type CollectorPlan, type Job } from './collector.js';
@@ -30,7 +31,8 @@ export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
 }
 
 /** What was done: everything, unless a limit, a divergence or the user ended it early. */
-export interface Outcome extends Pick<Collector, 'results' | 'seedsRun' | 'lost' | 'shortfalls' | 'divergence'> {
+export interface Outcome
+  extends Pick<Collector, 'results' | 'seedsRun' | 'lost' | 'shortfalls' | 'divergence' | 'doubt'> {
   /** Of the last seed that ran; null unless recording was asked for. */
   readonly record: RunRecord | null;
   /** Seeds that were under way when the sweep was stopped. */
@@ -49,6 +51,8 @@ const MANY_SEEDS = 100;
  * seeds workers are hired only once they would win that back; two of them take longer than none for a hundred seeds.
  */
 const WARM_UP_MS = 1800;
+/** From so many seeds on nobody notices that one is run three times. */
+const MANY_FOR_A_SAMPLE = 10;
 /** Largest batch: a worker reports each seed at once, so this only bounds what has to be done again when one dies. */
 const BATCH_MOST = 16;
 /** Batches that may be under way or wait for their turn in the order, for each worker. */
@@ -60,8 +64,8 @@ const HOPELESS_SEEDS = 20;
 export async function runScenarios(jobs: readonly Job[], plan: RunPlan): Promise<Outcome> {
   const sweep = new SweepRun(jobs, plan);
   await sweep.run();
-  const { results, seedsRun, lost, shortfalls, divergence } = sweep.collector;
-  return { results, seedsRun, lost, shortfalls, divergence, record: sweep.record, unended: sweep.unended };
+  const { results, seedsRun, lost, shortfalls, divergence, doubt } = sweep.collector;
+  return { results, seedsRun, lost, shortfalls, divergence, doubt, record: sweep.record, unended: sweep.unended };
 }
 
 class SweepRun {
@@ -224,7 +228,10 @@ class SweepRun {
 
   private workerPlan(): WorkerPlan {
     const { selection, changes, strict, checkDeterminism, hunt = null } = this.plan;
-    const jobs = this.jobs.map((job) => this.originOf(job));
+    const jobs = this.jobs.map((job) => {
+      const { ranges } = job.seeds;
+      return { ...this.originOf(job), sample: countSeeds(ranges) < MANY_FOR_A_SAMPLE ? null : ranges[0]!.first };
+    });
     return { sources: selection.sources, changes, jobs, strict, checkDeterminism, hunt };
   }
 

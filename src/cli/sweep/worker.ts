@@ -15,7 +15,12 @@ export interface WorkerPlan {
   readonly sources: readonly ScenarioSource[];
   readonly changes: Changes;
   /** By job: which scenario of which source. */
-  readonly jobs: readonly { readonly source: number; readonly scenario: number }[];
+  readonly jobs: readonly {
+    readonly source: number;
+    readonly scenario: number;
+    /** The seed that shows whether a protocol of the user's own makes the same run again; null where there are few seeds. */
+    readonly sample?: number | null;
+  }[];
   readonly strict: boolean;
   readonly checkDeterminism: boolean;
   /** Every seed has a world of its own, in which only what the scenario says is fixed: the name of the hunt. */
@@ -57,9 +62,10 @@ async function runBatch({ job, seeds }: Batch): Promise<void> {
   if (failure !== undefined) await tell(scenario, job, failure);
   else {
     for (const seed of seeds) {
-      const { result, divergence } = runWithPulse(hunt?.of(seed).scenario ?? scenario, seed);
+      const isSample = strayWork !== null && plan.jobs[job]!.sample === seed;
+      const { result, divergence, doubt } = runWithPulse(hunt?.of(seed).scenario ?? scenario, seed, isSample);
       await strayWork?.comeUp();
-      say({ kind: 'seed', outcome: { result: transferable(result), divergence } });
+      say({ kind: 'seed', outcome: { result: transferable(result), divergence, doubt } });
     }
   }
   say({ kind: 'batch-done' });
@@ -76,8 +82,8 @@ async function tell(scenario: Scenario, job: number, failure: Failure): Promise<
   pulse.beat('idle');
 }
 
-function runWithPulse(scenario: Scenario, seed: number) {
-  const turns = runOne(scenario, seed, plan);
+function runWithPulse(scenario: Scenario, seed: number, isSample: boolean) {
+  const turns = runOne(scenario, seed, plan, isSample);
   pulse.beat('events');
   for (;;) {
     const { done, value } = turns.next();

@@ -12,6 +12,8 @@ export interface SeedOutcome {
   readonly result: RunResult;
   /** Where two runs of the seed parted, told for people; null where they did not, or nobody asked. */
   readonly divergence: string | null;
+  /** What may be wrong with a protocol though nothing has failed over it, told for people. */
+  readonly doubt: string | null;
 }
 
 /** What a worker says. A seed is reported as soon as it is done: what a worker finished before it died is not lost. */
