@@ -1,5 +1,5 @@
-// Builds dist/: one bundle for the library and the command line together, the page, and the type declarations.
-import { spawnSync } from 'node:child_process';
+// Builds dist/: one bundle for the library and the command line together, its bytecode, the page, and the type declarations.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join, normalize } from 'node:path';
@@ -111,6 +111,15 @@ async function bundle() {
   }
 }
 
+/** Bytecode of the bundle, and what loads it. */
+async function precompile() {
+  const loader = await rolldown({ cwd: root, input: 'src/cli/precompiled.ts', platform: 'node' });
+  await loader.write({ file: 'dist/precompiled.cjs', format: 'cjs' });
+  // Its rehearsal is nothing to report to a CI service.
+  const env = { ...process.env, GITHUB_ACTIONS: '', NODE_OPTIONS: '' };
+  execFileSync(process.execPath, ['scripts/precompile.js'], { cwd: root, env, stdio: 'pipe', encoding: 'utf8' });
+}
+
 function declareTypes() {
   rmSync(`${root}dist/types`, { recursive: true, force: true });
   const compiler = fileURLToPath(new URL('../node_modules/typescript/bin/tsc', import.meta.url));
@@ -122,5 +131,6 @@ function declareTypes() {
 }
 
 await bundle();
+await precompile();
 await buildPage();
 process.exitCode = declareTypes();

@@ -12,8 +12,13 @@ export function packageRoot(): string {
   return directory;
 }
 
+/** The library, or the module of workers, in the form in which this process has loaded splitbrain: precompiled or not. */
+export function entryModule(name: 'index.js' | 'worker.js'): URL {
+  const { entries = join(packageRoot(), 'dist') } = import.meta as { readonly entries?: string };
+  return pathToFileURL(join(entries, name));
+}
+
 /** What a pool of workers needs of this installation. */
 export function workerModules() {
-  const built = (name: string) => pathToFileURL(join(packageRoot(), 'dist', name));
-  return { module: built('worker.js'), hostModule: built('worker-host.js') };
+  return { module: entryModule('worker.js'), hostModule: pathToFileURL(join(packageRoot(), 'dist', 'worker-host.js')) };
 }

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ProtocolSourceError } from '../../protocols/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/definition.js';
-import { packageRoot } from '../files/package-root.js';
+import { entryModule } from '../files/package-root.js';
 import { printToStandardError, refuseAbort, watchForStrayWork } from '../stray-work.js';
 import { problemsOfDefinition } from './custom-definition.js';
 
@@ -75,7 +75,7 @@ let hooked = false;
 function hookModules(): void {
   if (hooked) return;
   hooked = true;
-  const url = pathToFileURL(join(packageRoot(), 'dist', 'index.js')).href;
+  const url = entryModule('index.js').href;
   const { registerHooks } = module as typeof module & { registerHooks?: (hooks: { resolve: ResolveHook }) => void };
   if (registerHooks === undefined) {
     module.register(`data:text/javascript,${encodeURIComponent(asynchronousHook(url))}`);

@@ -26,9 +26,10 @@ const loaders: Readonly<Record<string, () => Promise<ProtocolDefinition>>> = {
   swim: async () => (await import('../../protocols/swim/index.js')).swim,
 };
 
-/** Those whose names stand anywhere in these texts. */
+/** Those whose names stand as words in these texts. */
 export function protocolsNamedIn(texts: readonly string[]): Promise<readonly ProtocolDefinition[]> {
-  const named = Object.entries(loaders).filter(([name]) => texts.some((text) => text.includes(name)));
+  const words = new Set(texts.flatMap((text) => text.split(/[^a-z-]+/)));
+  const named = Object.entries(loaders).filter(([name]) => words.has(name));
   return Promise.all(named.map(([, load]) => load()));
 }
 

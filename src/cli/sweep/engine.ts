@@ -18,3 +18,11 @@ export function hasRoom(): boolean {
   if (used > LARGE) for (const flag of FRUGAL) setFlagsFromString(flag);
   return used <= limit * FULL;
 }
+
+/**
+ * Most commands are over before it pays to optimise all that seems hot: a quarter of a single seed. Later engines wait by themselves.
+ * For when all is loaded: once a flag has changed, the engine refuses the bytecode that was kept, Node's own too.
+ */
+export function optimiseLater(): void {
+  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=400000');
+}

@@ -1,0 +1,87 @@
+// Writes dist/precompiled/, which src/cli/precompiled.ts loads: each module of dist/ as a script, and its bytecode. The engine compiles
+// a function when it is first called, so some commands are run first. The build starts this as a process of its own.
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import v8 from 'node:v8';
+import { init, parse } from 'es-module-lexer';
+import precompiled from '../dist/precompiled.cjs';
+
+const { directory, load, loaded, scriptOf, storedAs } = precompiled;
+const dist = fileURLToPath(new URL('../dist', import.meta.url));
+
+/** What the command line has Node load: the library for protocol files, and its workers. */
+const ENTRIES = ['index.js', 'worker.js'];
+
+const REHEARSED = [
+  ['validate', 'scenarios/raft/leader-crash.yaml'],
+  ['run', 'scenarios/raft/leader-crash.yaml', '--seed', '1'],
+];
+
+/** `a as b, c` with each pair written anew. */
+const renamed = (names, pair) => names.replace(/([\w$]+) as ([\w$]+)/g, pair);
+
+/** A module as a function, line for line. It knows the forms that the bundler writes; any other is a syntax error, and fails the build. */
+function asScript(module) {
+  let code = module.replace(/^export \{ (\w+) as (\w+) \} from (.*)/m, 'import { $1 as $2 } from $3\nexport { $2 };');
+  for (const { type, importStart, importEnd } of parse(code)[0].toReversed()) {
+    const rewritten = asCall(type, code.slice(importStart, importEnd));
+    code = code.slice(0, importStart) + rewritten + code.slice(importEnd);
+  }
+  code = code.replace(/(?<=\n)export (\{.*\});\s*$/, (_, names) => `return ${renamed(names, '$2: $1')};`);
+  // ASCII is read without being decoded, and takes half the memory.
+  code = code.replace(/[\x80-\uffff]/g, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return `(function (importNow, importLater, importMeta) { 'use strict'; ${code}\n})`;
+}
+
+function asCall(type, text) {
+  if (text === 'import.meta') return 'importMeta';
+  if (type === 'dynamic') return text.replace('import', 'importLater');
+  return text.replace(/^import (.*) from (".*")/, (_, names, from) => {
+    return `const ${renamed(names, '$1: $2')} = importNow(${from})`;
+  });
+}
+
+/** A module that hands on the exports of a script: protocol files must get the very classes that the command line has. */
+function entryOf(file, module) {
+  const names = parse(module)[1].map(({ name }) => name);
+  const taken = names.length === 0 ? '' : `export const { ${names.join(', ')} } = `;
+  return `import precompiled from '../../precompiled.cjs';\n${taken}precompiled.load('${file}');\n`;
+}
+
+const written = new Set();
+
+/** All at once: a command that runs meanwhile finds the old file or the new one. */
+function write(path, ...parts) {
+  mkdirSync(dirname(path), { recursive: true });
+  const unfinished = join(dist, `.unfinished-${process.pid}`);
+  writeFileSync(unfinished, Buffer.concat(parts.map((part) => Buffer.from(part))));
+  renameSync(unfinished, path);
+  written.add(path);
+}
+
+await init;
+const scripts = new Map();
+const chunks = readdirSync(join(dist, 'chunks')).map((name) => join('chunks', name));
+for (const file of [...chunks, ...ENTRIES, 'cli.js']) {
+  const module = readFileSync(join(dist, file), 'utf8');
+  scripts.set(file, asScript(module));
+  write(storedAs(file), scripts.get(file), '\0');
+  if (ENTRIES.includes(file)) write(join(directory, file), entryOf(file, module));
+}
+
+// Bytecode fits only the flags under which it was kept, and those must be the ones with which Node starts.
+v8.setFlagsFromString = () => {};
+load('index.js');
+for (const args of REHEARSED) await load('cli.js').main(args);
+// Who has changed Raft so that the scenario fails needs a build to see why.
+process.exitCode = 0;
+for (const [file, text] of scripts) {
+  write(storedAs(file), text, '\0', (loaded.get(file)?.script ?? scriptOf(file)).createCachedData());
+}
+
+// What earlier builds left, those of other versions of Node too, is of other sources.
+for (const entry of readdirSync(dirname(directory), { recursive: true, withFileTypes: true })) {
+  const path = join(entry.parentPath, entry.name);
+  if (entry.isFile() && !written.has(path)) rmSync(path, { force: true });
+}

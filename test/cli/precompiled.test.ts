@@ -1,0 +1,55 @@
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { passing, root, splitbrain, temporaryDirectory } from './binary.js';
+
+const WITHOUT = { NODE_DISABLE_COMPILE_CACHE: '1' };
+/** Under other flags the engine refuses the bytecode. */
+const REFUSED = { NODE_OPTIONS: '--max-old-space-size=1000' };
+
+function directoryWithProtocol(library: string, onStart: string): string {
+  const directory = temporaryDirectory();
+  const protocol = `import { defineProtocol, Node } from '${library}';
+    class Own extends Node { onStart() { ${onStart} } }
+    export default defineProtocol({ name: 'own', about: 'Starts.', nodes: 1, node: Own, receives: {}, timers: {} });`;
+  writeFileSync(join(directory, 'own.js'), protocol);
+  writeFileSync(join(directory, 'own.yaml'), 'scenario: own\nprotocol: { use: ./own.js }\nrun: { seeds: 1 }\n');
+  return directory;
+}
+
+describe('the bytecode that the build keeps', () => {
+  it('is taken by the engine for all that a run loads', () => {
+    const program = `const { importBuilt, loaded } = require('./dist/precompiled.cjs');
+      importBuilt('cli.js')
+        .then((cli) => cli.main(['run', 'scenarios/two-phase-commit/commit.yaml', '--seed', '1', '--quiet']))
+        .then(() => console.log('refused:', ...new Set([...loaded.values()].map(({ script }) => script.cachedDataRejected))));`;
+    const printed = execFileSync(process.execPath, ['-e', program], { cwd: root, env: {}, encoding: 'utf8' });
+    expect(printed).toMatch(/refused: false\n$/);
+  });
+
+  it('changes nothing in a report', () => {
+    const directory = temporaryDirectory();
+    writeFileSync(join(directory, 'small.yaml'), passing);
+    const [usual, ...others] = [{}, WITHOUT, REFUSED].map(
+      (environment) => splitbrain(['run', 'small.yaml'], { directory, environment }).stdout,
+    );
+    expect(usual).toContain('✔ PASS');
+    expect(others).toEqual([usual, usual]);
+  });
+
+  it('changes nothing in the stack of what a protocol file throws', () => {
+    const directory = directoryWithProtocol('splitbrain', 'this.send(0, null);');
+    const [usual, without] = [{}, WITHOUT].map(
+      (environment) => splitbrain(['run', 'own.yaml'], { directory, environment }).stdout,
+    );
+    expect(usual).toContain('LocalHost.send');
+    expect(without).toBe(usual);
+  });
+
+  it('runs a protocol file that imports the library by its path, and so has a copy of its own', () => {
+    const directory = directoryWithProtocol(pathToFileURL(join(root, 'dist', 'index.js')).href, 'this.random();');
+    expect(splitbrain(['run', 'own.yaml'], { directory }).code).toBe(0);
+  });
+});
