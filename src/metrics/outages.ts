@@ -76,7 +76,7 @@ export class Outages {
       [...asked].map(([client, own]) => [client, new Waits(own, answersTo(own), startedUs, endUs)]),
     );
     this.answers = answers;
-    this.usualLatencyUs = median(Float64Array.from(answered, ({ invokedUs, endedUs }) => endedUs! - invokedUs));
+    this.usualLatencyUs = medianLatency(answered);
     this.attemptUs = attemptUs;
   }
 
@@ -153,6 +153,7 @@ function answersTo(operations: readonly ClientOperation[]): readonly Microsecond
   return operations.filter(({ outcome }) => outcome === 'ok' || outcome === 'fail').map(({ endedUs }) => endedUs!);
 }
 
-function median(values: Float64Array): number {
-  return values.sort()[values.length >> 1] ?? 0;
+function medianLatency(answered: readonly ClientOperation[]): Microseconds {
+  const latencies = new Float64Array(answered.map(({ invokedUs, endedUs }) => endedUs! - invokedUs));
+  return latencies.sort()[latencies.length >> 1] ?? 0;
 }

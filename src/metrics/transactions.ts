@@ -195,7 +195,9 @@ export class TransactionMeter
     const count = this.counts.get(type);
     if (count === undefined) return;
     const progress = this.transactions.get((message as Message & OfTransaction).transaction);
-    if (progress !== undefined) progress[count]! += 1;
+    if (progress === undefined) return;
+    if (count === 'messages') progress.messages! += 1;
+    else progress.acknowledgements! += 1;
   }
 
   onAppend(node: NodeId, _name: string, _index: number, entry: unknown, forced?: boolean): void {

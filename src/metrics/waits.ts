@@ -37,9 +37,12 @@ export class Waits {
     let sinceUs = fromUs;
     for (const answerUs of answers) {
       if (answerUs < fromUs) continue;
-      const { fromUs: askedUs, untilUs, lastPauseUs } = this.waitBetween(sinceUs, answerUs);
-      const lengthUs = untilUs - askedUs - lastPauseUs;
-      if (lengthUs > (longest?.lengthUs ?? -1)) longest = { fromUs: askedUs, lengthUs };
+      // Nobody waits for longer than from one answer to the next.
+      if (answerUs - sinceUs > (longest?.lengthUs ?? -1)) {
+        const { fromUs: askedUs, untilUs, lastPauseUs } = this.waitBetween(sinceUs, answerUs);
+        const lengthUs = untilUs - askedUs - lastPauseUs;
+        if (lengthUs > (longest?.lengthUs ?? -1)) longest = { fromUs: askedUs, lengthUs };
+      }
       sinceUs = answerUs;
     }
     this.answered = longest;

@@ -9,7 +9,10 @@ const BITS = 14;
 const LAST = 2 ** 14 - 1;
 
 /** Cells of the first block to begin with: most lists stay short. */
-const FEW = 64;
+const FEW = 8;
+
+/** The first block grows to at least so many: beyond 64 bytes the engine asks the system for each, whatever its size. */
+const SOME = 1024;
 
 /** A list of numbers that grows by blocks: without an object for each number, and hardly ever copied. */
 export class Column<Array extends Numbers> {
@@ -35,7 +38,7 @@ export class Column<Array extends Numbers> {
   /** The first block doubles until it is as large as the others. */
   private widen(): void {
     const [block] = this.blocks as [Array];
-    const wider = new this.create(2 * block.length);
+    const wider = new this.create(Math.max(SOME, 2 * block.length));
     wider.set(block);
     this.blocks[0] = wider;
   }

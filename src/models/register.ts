@@ -37,7 +37,7 @@ function apply(state: Json, operation: Operation): Effect<Json> {
     case 'write':
       return { state: operation.value as Json, ok: true, value: null };
     case 'cas': {
-      const [from, to] = operation.value as readonly [Json, Json];
+      const { 0: from, 1: to } = operation.value as readonly [Json, Json];
       if (!equalJson(state, from)) return { state, ok: false, value: null };
       return { state: to, ok: true, value: null };
     }

@@ -95,7 +95,7 @@ export class ReplicatedMachine {
     if (earlier !== undefined) this.host.mark('duplicate-suppressed');
     this.host.observe({ kind: 'apply', index, session, sequence, duplicate: earlier !== undefined });
     const result = earlier ?? applyCommand(this.model, this.state, command);
-    const client = this.waiting.get(index);
+    const client = this.waiting.size === 0 ? undefined : this.waiting.get(index);
     if (client !== undefined) {
       this.waiting.delete(index);
       this.reply(client, command, result);

@@ -33,12 +33,17 @@ export class Pace {
       this.atThisInstant = 0;
     }
     this.atThisInstant += 1;
+    this.sinceLook += 1;
+    if (this.sinceLook === LOOK_EVERY || this.atThisInstant > this.mostAtOnce || this.inAll > MOST_EVENTS)
+      this.look(time, simulation);
+  }
+
+  private look(time: Microseconds, simulation: { readonly pending: number }): void {
     if (this.atThisInstant > this.mostAtOnce) {
       throw new Error(
         `time stands still at ${seconds(time)}: ${this.mostAtOnce} events at one instant. Does a timer of 0, or a message over a link without latency, set itself off again?`,
       );
     }
-    this.sinceLook += 1;
     if (this.sinceLook === LOOK_EVERY) {
       this.sinceLook = 0;
       if (simulation.pending > this.mostPending)

@@ -35,7 +35,7 @@ export function freezeDeep(value: unknown): void {
   }
   if (Object.isFrozen(value)) return;
   // Last, so that what holds itself has no end here and now, and not in whatever reads it later.
-  if (Array.isArray(value)) for (const item of value) freezeDeep(item);
+  if (Array.isArray(value)) for (let index = 0; index < value.length; index += 1) freezeDeep(value[index]);
   else freezeFields(value as Readonly<Record<string, unknown>>);
   Object.freeze(value);
 }

@@ -287,7 +287,7 @@ export class MultiPaxos
 
   override onDecided(from: NodeId, message: Decided): void {
     super.onDecided(from, message);
-    this.dropDecided();
+    if (this.role === 'leader') this.dropDecided();
   }
 
   override onSnapshot(from: NodeId, message: Snapshot): void {

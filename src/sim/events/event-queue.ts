@@ -30,7 +30,8 @@ export class SortedList implements EventQueue {
     this.size += 1;
     let before: SimulationEvent | null = null;
     let after = this.first;
-    while (after !== null && isBefore(after, event)) {
+    const { time } = event;
+    while (after !== null && (after.time < time || (after.time === time && isBefore(after, event)))) {
       before = after;
       after = after.next;
     }

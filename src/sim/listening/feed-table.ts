@@ -1,5 +1,6 @@
 import { hashName } from '../hash.js';
 import type { Message, NodeId } from '../message.js';
+import { NameTable } from '../name-table.js';
 import { HearingCast } from './hearing-cast.js';
 import { type DropReason, type FaultEffect, type Feeds, type Listener, listenerMethod } from './listener.js';
 import { isObservationKind, type Observation } from './observation.js';
@@ -12,11 +13,14 @@ interface Ear {
 
 /** Who hears of one kind of observation. */
 class ObservationKind {
+  readonly name: string;
   /** How it enters the trace hash. */
   readonly hash: number;
   private readonly ears: readonly Ear[];
 
   constructor(name: string, cast: HearingCast) {
+    if (!isObservationKind(name)) throw new Error(unknownKind(name));
+    this.name = name;
     this.hash = hashName(name);
     const method = listenerMethod(name);
     this.ears = cast.implementers(method).map((listener) => ({ listener, hear: listener[method]! }));
@@ -51,7 +55,7 @@ export class FeedTable implements Feeds {
   private readonly observation: readonly Required<Pick<Listener, 'onObservation'>>[];
   private readonly end: readonly Required<Pick<Listener, 'onEnd'>>[];
   private readonly cast: HearingCast;
-  private readonly kinds = new Map<string, ObservationKind>();
+  private readonly kinds = new NameTable((name) => new ObservationKind(name, this.cast));
 
   constructor(listeners: readonly Listener[]) {
     const cast = new HearingCast(listeners);
@@ -140,12 +144,7 @@ export class FeedTable implements Feeds {
   }
 
   kind(name: string): ObservationKind {
-    const known = this.kinds.get(name);
-    if (known !== undefined) return known;
-    if (!isObservationKind(name)) throw new Error(unknownKind(name));
-    const kind = new ObservationKind(name, this.cast);
-    this.kinds.set(name, kind);
-    return kind;
+    return this.kinds.of(name);
   }
 }
 

@@ -30,43 +30,10 @@ export class MessageType {
   onArriving: Interceptor | null = null;
 
   constructor(name: string, index: number) {
+    if (typeof name !== 'string') throw new Error("a message is an object with a type, such as { type: 'Ping' }");
     this.name = name;
     this.index = index;
     this.handler = `on${name}`;
     this.hash = hashName(name);
-  }
-}
-
-/** Places for types by the lengths of their names; a power of two. */
-const LONGEST = 32;
-
-/** Authors without a compiler may forget the name. */
-function placeOf(name: string): number {
-  return (name?.length ?? 0) & (LONGEST - 1);
-}
-
-/** The message types of one run. */
-export class MessageTypes {
-  private readonly byName = new Map<string, MessageType>();
-  /** By the length of its name: the type that was asked for last. Names that are as long as each other take turns. */
-  private readonly latest: (MessageType | undefined)[] = new Array(LONGEST).fill(undefined);
-
-  of(name: string): MessageType {
-    const latest = this.latest[placeOf(name)];
-    if (latest !== undefined && latest.name === name) return latest;
-    return this.find(name);
-  }
-
-  private find(name: string): MessageType {
-    const type = this.byName.get(name) ?? this.add(name);
-    this.latest[placeOf(name)] = type;
-    return type;
-  }
-
-  private add(name: string): MessageType {
-    if (typeof name !== 'string') throw new Error("a message is an object with a type, such as { type: 'Ping' }");
-    const type = new MessageType(name, this.byName.size);
-    this.byName.set(name, type);
-    return type;
   }
 }

@@ -96,16 +96,21 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
 
   onSend(from: NodeId, to: NodeId, message: Message): void {
     const sent = message as CommitMessage;
-    if (sent.type === 'Execute') {
-      const { participants } = this.entryOf(sent.transaction);
-      if (!participants.includes(to)) participants.push(to);
-    } else if (sent.type === 'Vote') {
-      this.vote(from, sent.transaction, sent.vote);
-    } else if (sent.type === 'Executed') {
-      // Who has not done its work and will not has voted no.
-      if (!sent.done) this.vote(from, sent.transaction, 'no');
-    } else if (sent.type === 'Decision') {
-      this.confirm(from, sent.transaction, sent.outcome);
+    switch (sent.type) {
+      case 'Execute': {
+        const { participants } = this.entryOf(sent.transaction);
+        if (!participants.includes(to)) participants.push(to);
+        break;
+      }
+      case 'Vote':
+        this.vote(from, sent.transaction, sent.vote);
+        break;
+      case 'Executed':
+        // Who has not done its work and will not has voted no.
+        if (!sent.done) this.vote(from, sent.transaction, 'no');
+        break;
+      case 'Decision':
+        this.confirm(from, sent.transaction, sent.outcome);
     }
     this.judge();
   }

@@ -5,6 +5,7 @@ import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { TransactionId } from '../messages.js';
 import type { Accessed, Decided } from '../observations.js';
 import type { AfterImages, ParticipantRecord } from '../records.js';
+import { takeOut } from '../short-lists.js';
 
 /** A transaction for which a participant has voted yes, and of which it does not know the outcome. */
 interface Undecided {
@@ -37,8 +38,8 @@ class LockedUntilDecided
 
   onTransactionDecided(node: NodeId, { transaction }: Decided): void {
     const undecided = this.undecided[node]!;
-    const index = undecided.findIndex((each) => each.transaction === transaction);
-    if (index >= 0) undecided.splice(index, 1);
+    const decided = undecided.find((each) => each.transaction === transaction);
+    if (decided !== undefined) takeOut(undecided, decided);
   }
 
   onCrash(node: NodeId): void {

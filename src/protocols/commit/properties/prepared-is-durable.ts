@@ -1,7 +1,7 @@
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../sim/message.js';
-import type { CommitMessage, TransactionId } from '../messages.js';
+import type { TransactionId, Vote } from '../messages.js';
 import type { ParticipantRecord } from '../records.js';
 
 /** Looks at a participant's log at the moment when its yes leaves. Who only read, or votes no, needs no record. */
@@ -12,9 +12,9 @@ class PreparedIsDurable implements Listener {
     this.context = context;
   }
 
-  onSend(from: NodeId, _to: NodeId, message: Message): void {
-    const sent = message as CommitMessage;
-    if (sent.type !== 'Vote' || sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
+  onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    const sent = message as Vote;
+    if (type !== 'Vote' || sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
     const name = this.context.world.nameOf(from);
     this.context.violate(
       [from],

@@ -67,8 +67,16 @@ export class Termination
     const votedUs = this.world.now();
     this.doubted += 1;
     const begunUs = this.begunUs.get(transaction) ?? votedUs;
-    const times = { votedUs, sinceUs: votedUs, begunUs };
-    const doubt = { node, transaction, coordinator, participants, ...times, number: this.doubted };
+    const doubt = {
+      node,
+      transaction,
+      coordinator,
+      participants,
+      votedUs,
+      sinceUs: votedUs,
+      begunUs,
+      number: this.doubted,
+    };
     this.doubts[node]!.set(transaction, doubt);
     this.voted[node]!.set(transaction, doubt);
   }

@@ -11,8 +11,9 @@ class OneValuePerBallot implements VoteWatcher {
     context.shared('votes cast', (world) => new VotesCast(world)).watchVotes(this);
   }
 
-  voteCast(vote: CastVote, [first]: readonly CastVote[]): void {
-    if (first === undefined || isSameValue(first.value, vote.value)) return;
+  voteCast(vote: CastVote, before: readonly CastVote[]): void {
+    const first = before.length === 0 ? vote : before[0]!;
+    if (isSameValue(first.value, vote.value)) return;
     const { world } = this.context;
     this.context.violate(
       [first.acceptor, vote.acceptor],

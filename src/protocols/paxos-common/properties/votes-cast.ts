@@ -181,12 +181,12 @@ export class VotesCast implements Listener {
   }
 
   private votesIn(slot: number, ballot: Ballot): CastVote[] {
-    this.slots[slot] ??= [];
     const ballots = this.slots[slot];
-    const known = ballots.find((votes) => isSameBallot(votes[0]!.ballot, ballot));
+    const known = ballots?.find((votes) => isSameBallot(votes[0]!.ballot, ballot));
     if (known !== undefined) return known;
     const votes: CastVote[] = [];
-    ballots.push(votes);
+    if (ballots === undefined) this.slots[slot] = [votes];
+    else ballots.push(votes);
     return votes;
   }
 
