@@ -2,7 +2,7 @@ import { createReadStream, statSync } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { type EventTaker, HistoryProblem, HistoryReader, type ParsedEvent } from '../../checkers/histories/index.js';
-import { hasRoom, optimiseLater } from '../sweep/engine.js';
+import { hasRoom, tuneEngine } from '../sweep/engine.js';
 import { UsageError } from '../usage-error.js';
 import { broughtUpToDate, storedFormats } from './stored-format.js';
 import { EncodingProblem, TextReader } from './text-file.js';
@@ -23,7 +23,7 @@ export async function readHistoryFile(
   const reader: HistoryReader = new HistoryReader((first) => choose(first, reader));
   const text = new TextReader();
   const { stream, size } = open(file);
-  optimiseLater();
+  tuneEngine('command');
   let read = 0;
   const counted = async function* () {
     for await (const chunk of stream as AsyncIterable<Buffer>) {

@@ -20,9 +20,19 @@ export function hasRoom(): boolean {
 }
 
 /**
- * Most commands are over before it pays to optimise all that seems hot: a quarter of a single seed. Later engines wait by themselves.
- * For when all is loaded: once a flag has changed, the engine refuses the bytecode that was kept, Node's own too.
+ * What is made once a run, such as the lists of a property, has its final shape from the second run on, and not from the ninth, when
+ * the code that reads it is compiled and has to be thrown away. And a protocol has more than four kinds of messages and listeners.
  */
-export function optimiseLater(): void {
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=400000');
+const FOR_RUNS = ['--no-lazy-feedback-allocation', '--max-valid-polymorphic-map-count=10', '--no-turbo-loop-peeling'];
+
+/** Most commands are over before it pays to optimise all that seems hot: a quarter of a single seed. */
+const FOR_A_MOMENT = ['--interrupt-budget=400000'];
+
+/**
+ * Has the engine of Node 20 compile less in vain; later ones have another compiler for code that is only warm. For when all is loaded:
+ * once a flag has changed, the engine refuses the bytecode that was kept, Node's own too.
+ */
+export function tuneEngine(where: 'command' | 'worker'): void {
+  if (!process.versions.node.startsWith('20.')) return;
+  for (const flag of [...FOR_RUNS, ...(where === 'command' ? FOR_A_MOMENT : [])]) setFlagsFromString(flag);
 }

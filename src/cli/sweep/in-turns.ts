@@ -1,4 +1,4 @@
-import { hasRoom, optimiseLater } from './engine.js';
+import { hasRoom, tuneEngine } from './engine.js';
 
 /** Signals, timers and messages wait at most so long, as long as nothing that is done by turns takes longer. */
 const TURN_MS = 20;
@@ -11,7 +11,7 @@ export type Ended<Result> = { readonly result: Result } | { readonly why: 'stopp
 
 /** Does work in this thread that may be long or large, without keeping signals and timers waiting. */
 export async function inTurns<Result>(work: Generator<unknown, Result>, isOver: () => boolean): Promise<Ended<Result>> {
-  optimiseLater();
+  tuneEngine('command');
   for (let sinceMs = performance.now(); ; ) {
     const { done, value } = work.next();
     if (done) return { result: value };

@@ -7,6 +7,7 @@ import { worldsAround } from '../hunting/worlds-around.js';
 import { bringsItsProtocol, type Changes, loadSource, type ScenarioSource } from '../load.js';
 import type { Failure } from '../stories/failure-story.js';
 import { StrayWork } from '../stray-work.js';
+import { tuneEngine } from './engine.js';
 import { Pulse } from './pulse.js';
 import { runOne } from './run-one.js';
 
@@ -61,6 +62,7 @@ async function runBatch({ job, seeds }: Batch): Promise<void> {
   const failure = plan.failures?.[job];
   if (failure !== undefined) await tell(scenario, job, failure);
   else {
+    tuneEngine('worker');
     for (const seed of seeds) {
       const isSample = strayWork !== null && plan.jobs[job]!.sample === seed;
       const { result, divergence, doubt } = runWithPulse(hunt?.of(seed).scenario ?? scenario, seed, isSample);
