@@ -71,9 +71,12 @@ export class Outages {
     const isDisturbed = episodes.some(({ disrupts, startUs }) => disrupts && startUs <= firstUs!);
     const startedUs = firstUs === undefined || firstUs > START * endUs || isDisturbed ? 0 : firstUs;
     const asked = byClient(operations);
+    // In the order of the answers, which is not that of the questions where a client has several open.
+    const heard = byClient(answered);
+    const answersTo = (client: NodeId) => (heard.get(client) ?? []).map(({ endedUs }) => endedUs!);
     this.ofAll = new Waits(operations, answers, startedUs, endUs);
     this.byClient = new Map(
-      [...asked].map(([client, own]) => [client, new Waits(own, answersTo(own), startedUs, endUs)]),
+      [...asked].map(([client, own]) => [client, new Waits(own, answersTo(client), startedUs, endUs)]),
     );
     this.answers = answers;
     this.usualLatencyUs = medianLatency(answered);
@@ -146,11 +149,6 @@ function byClient(operations: readonly ClientOperation[]): ReadonlyMap<NodeId, r
     else own.push(operation);
   }
   return asked;
-}
-
-/** A client has one operation open at a time, so that its answers are in order. */
-function answersTo(operations: readonly ClientOperation[]): readonly Microseconds[] {
-  return operations.filter(({ outcome }) => outcome === 'ok' || outcome === 'fail').map(({ endedUs }) => endedUs!);
 }
 
 function medianLatency(answered: readonly ClientOperation[]): Microseconds {

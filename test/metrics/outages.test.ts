@@ -43,6 +43,11 @@ describe('the longest outage of a run', () => {
     expect(toTell).toEqual([]);
   });
 
+  it('ends for a client with any answer, where it has several operations open', () => {
+    const { longestByClient } = outagesOf([...served(5, 0, 60), asked(5, 'ok', 20.05, 30)]);
+    expect(longestByClient).toEqual([100_000]);
+  });
+
   it('goes through operations that were given up, but not through the pause before the one that was answered', () => {
     const given = [asked(5, 'info', 10, 12), asked(5, 'info', 15, 17), asked(5, 'ok', 30, 30.01)];
     expect(outagesOf([...served(5, 0, 10), ...given]).longest).toBe(7 * second + 10_000);
