@@ -148,13 +148,13 @@ export class ObjectStates {
       return copy;
     }
     if (value instanceof Map) {
-      const copy = new Map();
+      const copy = ofSameClass(new Map(), value);
       copies.set(value, copy);
       for (const [key, item] of value) copy.set(this.copy(key, copies), this.copy(item, copies));
       return copy;
     }
     if (value instanceof Set) {
-      const copy = new Set();
+      const copy = ofSameClass(new Set(), value);
       copies.set(value, copy);
       for (const item of value) copy.add(this.copy(item, copies));
       return copy;
@@ -284,4 +284,11 @@ export class ObjectStates {
       this.write(fields[key]);
     }
   }
+}
+
+/** A map or set may have methods of its own, as a `Tally` has. */
+function ofSameClass<Collection extends object>(copy: Collection, original: Collection): Collection {
+  return original.constructor === copy.constructor
+    ? copy
+    : Object.setPrototypeOf(copy, Object.getPrototypeOf(original));
 }

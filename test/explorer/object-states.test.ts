@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { ObjectStates } from '../../src/explorer/object-states.js';
+import { Tally } from '../../src/sim/tally.js';
+import { id } from '../checkers/fake-world.js';
+
+it('puts back a tally that can go on counting', () => {
+  const states = new ObjectStates({ isOrdered: true });
+  const node = { votes: new Tally<string>() };
+  node.votes.hear(id(0), 'yes');
+  const [name, saved] = [states.nameOf([node]), states.save([node])];
+  node.votes.hear(id(1), 'yes');
+  states.restore([node], saved);
+  expect(states.nameOf([node])).toBe(name);
+  expect(node.votes.hear(id(2), 'yes')).toBe(2);
+});
