@@ -186,17 +186,25 @@ describe('places-kept', () => {
     }
   }
   /** The first master decides on a chain without the server, so long after some masters have heard from that. */
-  const decidedAfter = (passedUs: number, { servesSince = 5 as number | null, heardBy = 2, by = MASTERS[0]! } = {}) => {
+  const decidedAfter = (
+    passedUs: number,
+    { servesSince = 5 as number | null, heardBy = 2, by = MASTERS[0]!, again = false } = {},
+  ) => {
     const options = { deadAfter: 100_000, clockBound: 0.25 };
     const run = new Trial(placesKept, new Cluster({ servers: 5 }), counter, options);
+    const configuration = { number: 2, chain: [id(0)] };
+    if (again) run.tell('onCell', MASTERS[1]!, 'decided', { ballot: { round: 1, node: MASTERS[1] }, configuration });
     for (const master of MASTERS.slice(-heardBy)) {
       run.tell('onDeliver', SERVER, master, { type: 'Ping', sentUs: 5 } as never);
       run.tell('onSend', master, SERVER, { type: 'Membership', servesSince } as never);
     }
     run.world.time += passedUs;
-    const configuration = { number: 2, chain: [id(0)] };
     return run.tell('onCell', MASTERS[0]!, 'decided', { ballot: { round: 1, node: by }, configuration }).messages;
   };
+
+  it('holds where a chain is decided once more after the server has come back', () => {
+    expect(decidedAfter(79_000, { again: true })).toEqual([]);
+  });
 
   it('is violated by a chain without a server that may still answer reads', () => {
     expect(decidedAfter(79_000)).toEqual([

@@ -17,6 +17,8 @@ class PlacesKept implements Listener {
   private readonly context: PropertyContext;
   /** By master, then by server. */
   private readonly heard = new Map<NodeId, Map<NodeId, Heard>>();
+  /** The number of the latest chain that was decided. */
+  private latest = 0;
 
   constructor(context: PropertyContext) {
     this.context = context;
@@ -45,6 +47,9 @@ class PlacesKept implements Listener {
     const { ballot, configuration } = value as AcceptedConfiguration;
     // What another one has decided is judged there.
     if (ballot.node !== master) return;
+    // Late votes may decide a chain once more, when who was left out of it is back in the next.
+    if (configuration.number <= this.latest) return;
+    this.latest = configuration.number;
     for (const server of this.playing('replica')) {
       if (!configuration.chain.includes(server)) this.judge(master, server);
     }
