@@ -1,0 +1,15 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { NameTable } from '../../src/sim/name-table.js';
+
+it('makes one item for each name, however many are of one length', () => {
+  const name = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 2 });
+  const property = fc.property(fc.array(name, { minLength: 40 }), (names) => {
+    const table = new NameTable((name, count) => ({ name, count }));
+    const different = [...new Set(names)];
+    expect(names.map((name) => table.of(name))).toEqual(
+      names.map((name) => ({ name, count: different.indexOf(name) })),
+    );
+  });
+  fc.assert(property, { seed: 1 });
+});
