@@ -1,6 +1,6 @@
 // How soon a hunt finds each planted bug: `npm run hunt-bugs -- [protocol …] [--bug NAME …] [--cap SECONDS] [--none SECONDS]`.
-// Hunts follow each other until three have found something or the cap of CPU seconds is over, 10 where nothing is said. What counts is the
-// median of the three: `>` where fewer than two did. `--none 600` hunts so long the protocols without a bug instead, which should find nothing.
+// What counts is the median of three hunts, each of which may take the cap of CPU seconds, 10 where nothing is said.
+// `--none 600` hunts so long the protocols without a bug instead, which should find nothing.
 import { parseArgs } from 'node:util';
 import { withLibrary } from './library.js';
 import { chosenProtocols } from './run-report.js';
@@ -32,7 +32,7 @@ function* runs({ Worlds, runSeed, defaultRegistry }, protocol, bug, name, cap) {
   const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
   const worlds = new Worlds({ fixed, file: 'hunt.yaml', registry: defaultRegistry(), name });
   const start = cpuSeconds();
-  for (let seed = 1, seconds = 0; seconds < cap; seed += 1) {
+  for (let seed = 1, seconds = 0; seconds <= cap; seed += 1) {
     const { scenario, document } = worlds.of(seed);
     const [violation] = runSeed(scenario, seed, { stopAtViolation: true }).result.violations;
     seconds = cpuSeconds() - start;
@@ -61,24 +61,21 @@ function huntCorrect(library, protocol, cap) {
   console.log(`${protocol.name}: ${finds} of ${last.seeds} seeds failed in ${last.seconds.toFixed(0)} CPU seconds`);
 }
 
-/** Hunts until three have found something. */
+/** The median of three hunts. The third goes on only while it can change that. */
 function measure(library, protocol, { name }, cap) {
-  const found = [];
   const properties = new Set();
-  let [spent, seeds] = [0, 0];
-  for (let time = 1; found.length < 3 && spent < cap; time += 1) {
-    const { seconds, seeds: ran, violation } = hunt(library, protocol, name, `${values.name} ${time}`, cap - spent);
-    spent += seconds;
-    seeds += ran;
-    if (violation === undefined) break;
-    found.push(seconds);
+  const took = (time, most) => {
+    const { seconds, violation } = hunt(library, protocol, name, `${values.name} ${time}`, most);
+    if (violation === undefined) return Number.POSITIVE_INFINITY;
     properties.add(violation.property);
-  }
-  const median =
-    found.length < 2 ? `> ${Math.min(cap, spent).toFixed(0)}` : found.toSorted((a, b) => a - b)[1].toFixed(2);
+    return seconds;
+  };
+  const [sooner, later] = [took(1, cap), took(2, cap)].sort((a, b) => a - b);
+  const median = sooner > cap ? sooner : Math.max(sooner, Math.min(later, took(3, Math.min(cap, later))));
+  const isFound = median <= cap;
   return {
-    cells: [`\`${name}\``, median, found.length, seeds, [...properties].join(', ') || '–'],
-    isFound: found.length > 0,
+    cells: [`\`${name}\``, isFound ? median.toFixed(2) : `> ${cap}`, [...properties].join(', ') || '–'],
+    isFound,
   };
 }
 
@@ -93,9 +90,7 @@ await withLibrary(source, (library) => {
     }
     const bugs = protocol.bugs.filter(({ name }) => values.bug.length === 0 || values.bug.includes(name));
     if (bugs.length === 0) continue;
-    console.log(
-      `\n### ${protocol.name}\n\n| bug | CPU seconds | hunts that found it | seeds | violated |\n|---|---|---|---|---|`,
-    );
+    console.log(`\n### ${protocol.name}\n\n| bug | CPU seconds | violated |\n|---|---|---|`);
     for (const bug of bugs) {
       const { cells, isFound } = measure(library, protocol, bug, Number(values.cap));
       all += 1;

@@ -35,7 +35,7 @@ jobs:
       - run: node bin/splitbrain.js run scenarios/raft scenarios/faults --reporter default --reporter json=report.json
       # Every commit looks elsewhere, in random worlds.
       - run: |
-          for protocol in raft zab paxos multi-paxos two-phase-commit three-phase-commit primary-backup quorum-replication heartbeat phi-accrual swim; do
+          for protocol in $(node -p "require('./dist/index.js').protocols.map(({ name }) => name).join(' ')"); do
             node bin/splitbrain.js hunt $protocol --time-budget 10s --name ${{ github.sha }}
           done
         if: matrix.os == 'ubuntu-latest' && matrix.node == 24
