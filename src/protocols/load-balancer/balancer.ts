@@ -126,7 +126,7 @@ export class Balancer
 
   onHealth(server: NodeId, { round, phase, changes, weight }: Health): void {
     const backend = this.backends.get(server)!;
-    backend.weight = weight;
+    if (this.options.policy === 'weighted') backend.weight = weight;
     const before = backend.standing;
     const wasUnhealthy = this.checks.unhealthy.has(server);
     backend.standing = { phase, changes };
