@@ -48,6 +48,16 @@ describe('the worlds of a hunt', () => {
     }
   });
 
+  it('have clients that change servers, give up, ask twice, or stop at settle, and owe no answers to the last', () => {
+    const worlds = worldsOf({ protocol: { use: 'zab' } });
+    const drawn = Array.from({ length: 60 }, (_, index) => worlds.of(1 + index * SEEDS_A_WORLD));
+    const having = (field: string) => drawn.filter(({ document }) => field in (document.clients as Document));
+    expect(['ask', 'retry', 'hedge', 'until'].filter((field) => having(field).length === 0)).toEqual([]);
+    for (const { scenario } of having('until')) {
+      expect(scenario.expect.eventually.map(({ property }) => property)).toEqual(['converged']);
+    }
+  });
+
   it('find a planted bug that needs crashes at the right moment', () => {
     const worlds = worldsOf({ protocol: { use: 'two-phase-commit' }, bug: 'aborts-alone-after-yes' });
     const found = Array.from({ length: 100 }, (_, index) => index + 1).some((seed) => {

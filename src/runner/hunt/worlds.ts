@@ -1,3 +1,5 @@
+import { progress } from '../../checkers/liveness/progress.js';
+import { findLiveness } from '../../checkers/liveness/registry.js';
 import { verbOfSection } from '../../faults/traits.js';
 import type { ProtocolDefinition } from '../../protocols/definition.js';
 import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
@@ -86,11 +88,24 @@ export class Worlds {
       const [scenario] = scenarios;
       // An option without effect does no harm; any other warning says that the world is outside of what is promised.
       const isOutside = warnings.some(({ message }) => !message.includes('has no effect') && !this.known.has(message));
-      if (scenario !== undefined && !isOutside && this.promisesEnough(scenario, draws)) return { document, scenario };
+      if (scenario === undefined || isOutside || !this.promisesEnough(scenario, draws)) continue;
+      return scenario.clients.untilUs == null ? { document, scenario } : this.withoutProgress({ document, scenario });
     }
     throw new Error(
       `no world goes with ${this.plan.file}: all that were drawn are outside of what the protocol promises`,
     );
+  }
+
+  /** Clients that stop at settle may give up what they had begun before it: then they get no answer, however well all is. */
+  private withoutProgress({ document: drawn, scenario: { expect, protocol } }: World): World {
+    const eventually = expect.eventually
+      .filter(({ property }) => property !== progress.name)
+      .map(({ property, withinUs }) => ({
+        [property]: findLiveness(property, protocol)!.value ?? true,
+        within: inUs(withinUs),
+      }));
+    const document = { ...drawn, expect: { ...(drawn.expect as Document), eventually } };
+    return { document, scenario: this.load(document).scenarios[0]! };
   }
 
   /** Where a protocol promises less under some options, little can be found, unless it promises something else. */
@@ -167,6 +182,7 @@ export class Worlds {
       ]),
       // Who asks again before any answer can be there keeps a cluster from catching up, however calm the world has become.
       timeout: inUs(draws.logBetween(isCalm ? 200_000 : 20_000, 300_000)),
+      ...drawnHabits(draws, this.usual.protocol, isCalm),
     };
   }
 
@@ -203,6 +219,20 @@ function drawnNodes(draws: Draws, { roles, countedRole, singleRoles = [] }: Prot
     return [role, usual === 0 || singleRoles.includes(role) ? usual : draws.pick([2, 3])] as const;
   });
   return { ...Object.fromEntries(drawn), [countedRole]: count };
+}
+
+/** How clients go about it. Left alone they stay with one server, hardly ever give up, and write over whatever a fault has left behind. */
+function drawnHabits(draws: Draws, { liveness }: ProtocolDefinition, isCalm: boolean): Document {
+  const roaming = draws.chance(0.3) ? { ask: 'any' } : {};
+  if (isCalm) {
+    const stops = liveness.some((name) => name !== progress.name) && draws.chance(0.4);
+    return { ...roaming, ...(stops ? { until: 'settle', keys: draws.pick([4, 50]) } : {}) };
+  }
+  return {
+    ...roaming,
+    ...(draws.chance(0.15) ? { retry: { attempts: draws.pick([1, 2, 3]) } } : {}),
+    ...(draws.chance(0.1) ? { hedge: inUs(draws.logBetween(1000, 19_000)) } : {}),
+  };
 }
 
 /** What is fixed wins, field by field. */
