@@ -102,7 +102,10 @@ class ElectionLog implements Listener, Meter {
   onDeliver(_from: NodeId, node: NodeId, message: Message, heard = message.type): void {
     if (heard !== this.announcement) return;
     // Who knows of the latest term can hear of no later one: nearly always nobody looks into the message.
-    if (this.heardTerm[node]! >= this.latestTerm) return;
+    if (this.heardTerm[node]! < this.latestTerm) this.hearAnnouncement(node, message);
+  }
+
+  private hearAnnouncement(node: NodeId, message: Message): void {
     const { term: field } = this.definition.announcement;
     const term = (message as unknown as Readonly<Record<string, number>>)[field]!;
     if (term <= this.heardTerm[node]!) return;

@@ -1,7 +1,10 @@
 /** Whether two pieces of plain data (numbers, strings, arrays, plain objects, …) are equal in depth. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  return typeof a === 'object' && typeof b === 'object' && a !== null && b !== null && holdTheSame(a, b);
+}
+
+function holdTheSame(a: object, b: object): boolean {
   if (Array.isArray(a) !== Array.isArray(b)) return false;
   const keys = Object.keys(a);
   if (keys.length !== Object.keys(b).length) return false;

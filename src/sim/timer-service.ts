@@ -19,8 +19,7 @@ export class TimerService {
   set(machine: Machine, name: string, delayUs: Microseconds, about?: string | number): void {
     if (!Number.isSafeInteger(delayUs) || delayUs < 0) throw new Error(wrongDelay(machine.name, name, delayUs));
     const { core } = this;
-    if (core.hashPayloads)
-      core.note({ timer: name, delayUs, by: machine.name, ...(about === undefined ? {} : { about }) });
+    if (core.hashPayloads) core.note(setting(machine.name, name, delayUs, about));
     const timer = this.find(machine, name, about) ?? this.add(machine, name, about);
     timer.active = true;
     timer.sequence = core.nextSequence();
@@ -124,6 +123,10 @@ export class TimerService {
 /** A text and a number are different things to be about, also where they look the same. */
 function keyOf(name: string, about: string | number): string {
   return `${name} ${JSON.stringify(about)}`;
+}
+
+function setting(by: string, timer: string, delayUs: Microseconds, about: string | number | undefined): object {
+  return { timer, delayUs, by, ...(about === undefined ? {} : { about }) };
 }
 
 function wrongDelay(node: string, timer: string, delayUs: unknown): string {

@@ -69,7 +69,10 @@ export class Pipeline extends Feature {
 
   /** Handles the next of those that were kept, if its turn has come; what an earlier leader sent is of no use any more. */
   takeNext(leader: NodeId, term: number): void {
-    if (this.early.length === 0 || term < this.raft.currentTerm.value) return;
+    if (this.early.length > 0 && term >= this.raft.currentTerm.value) this.takeEarliest(leader, term);
+  }
+
+  private takeEarliest(leader: NodeId, term: number): void {
     this.early = this.early.filter((one) => one.term === term).sort((a, b) => a.prevLogIndex - b.prevLogIndex);
     const [next, ...rest] = this.early;
     if (next === undefined || !this.fits(next)) return;

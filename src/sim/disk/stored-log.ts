@@ -28,9 +28,9 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
   private readonly journal: Journal;
   private entries: Entry[] = [];
   /** Index of `entries[0]`. */
-  private first = 1;
-  private durablePrefix = 0;
-  private survivingPrefix = 0;
+  firstIndex = 1;
+  durableLength = 0;
+  survivingLength = 0;
   /** The prefix that the running sync will make durable. */
   private syncingPrefix = 0;
   /** Hash of what was dropped before `entries[0]`; NaN where the log never held it (a snapshot took its place). */
@@ -43,44 +43,34 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
     this.name = name;
   }
 
-  get firstIndex(): number {
-    return this.first;
-  }
-
-  get durableLength(): number {
-    return this.durablePrefix;
-  }
-
-  get survivingLength(): number {
-    return this.survivingPrefix;
-  }
-
   at(index: number): Entry | undefined {
     // An array's element -1 is looked for as a property by that name, and makes every later look a slow one.
-    return index < this.first ? undefined : this.entries[index - this.first];
+    return index < this.firstIndex ? undefined : this.entries[index - this.firstIndex];
   }
 
   slice(first: number, last: number): readonly Entry[] {
-    if (!(first >= this.first && last >= this.first)) this.refuseDropped(first, last);
-    const from = Math.max(0, first - this.first);
-    const end = Math.min(this.entries.length, last - this.first + 1);
+    if (!(first >= this.firstIndex && last >= this.firstIndex)) this.refuseDropped(first, last);
+    const from = Math.max(0, first - this.firstIndex);
+    const end = Math.min(this.entries.length, last - this.firstIndex + 1);
     if (from >= end) return NOTHING;
-    // Nearly always one that is new: a list made here saves a call into the engine's runtime.
-    return end - from === 1 ? [this.entries[from]!] : this.entries.slice(from, end);
+    // Nearly always one or two that are new: a list made here saves a call into the engine's runtime.
+    const { entries } = this;
+    if (end - from > 2) return entries.slice(from, end);
+    return end - from === 1 ? [entries[from]!] : [entries[from]!, entries[from + 1]!];
   }
 
   /** An empty range asks for nothing, and there never was an entry 0: only what was dropped is missed. */
   private refuseDropped(first: number, last: number): void {
     if (!Number.isInteger(first) || !Number.isInteger(last)) {
-      const example = `slice(${this.first}, ${this.length})`;
+      const example = `slice(${this.firstIndex}, ${this.length})`;
       throw new TypeError(
         `log ${this.name}: slice takes two indexes, both included, as in ${example}; got ${first}, ${last}`,
       );
     }
     const missed = Math.max(1, first);
-    if (missed >= this.first || last < missed) return;
+    if (missed >= this.firstIndex || last < missed) return;
     throw new RangeError(
-      `log ${this.name}: entry ${missed} was dropped by compact, the first that is left is ${this.first}. ` +
+      `log ${this.name}: entry ${missed} was dropped by compact, the first that is left is ${this.firstIndex}. ` +
         'Ask from firstIndex on, and send a snapshot in place of what was dropped',
     );
   }
@@ -107,9 +97,9 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
 
   truncate(length: number): void {
     if (length >= this.length) return;
-    if (length < this.first - 1)
-      throw new Error(`log ${this.name}: cannot truncate to ${length}, entries before ${this.first} were dropped`);
-    const removed = this.entries.splice(length - this.first + 1);
+    if (length < this.firstIndex - 1)
+      throw new Error(`log ${this.name}: cannot truncate to ${length}, entries before ${this.firstIndex} were dropped`);
+    const removed = this.entries.splice(length - this.firstIndex + 1);
     this.length = length;
     this.forgetAfter(length);
     this.journal.record(this, { kind: 'truncate', removed } satisfies Undo<Entry>, true);
@@ -117,39 +107,39 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
   }
 
   compact(firstKept: number): void {
-    if (firstKept <= this.first) return;
+    if (firstKept <= this.firstIndex) return;
     const undo: Undo<Entry> = {
       kind: 'compact',
       entries: this.entries,
-      first: this.first,
+      first: this.firstIndex,
       droppedHash: this.droppedHash,
     };
     const beyond = firstKept > this.length + 1;
     this.droppedHash = this.prefixHash(firstKept - 1);
-    this.prefixHashes.splice(0, firstKept - this.first);
-    this.entries = this.entries.slice(firstKept - this.first);
-    this.first = firstKept;
+    this.prefixHashes.splice(0, firstKept - this.firstIndex);
+    this.entries = this.entries.slice(firstKept - this.firstIndex);
+    this.firstIndex = firstKept;
     this.length = this.lastIndex();
-    if (beyond) this.syncingPrefix = this.durablePrefix = this.survivingPrefix = 0;
+    if (beyond) this.syncingPrefix = this.durableLength = this.survivingLength = 0;
     if (this.journal.record(this, undo, true)) this.becomeDurable(this.length);
     this.journal.watcher?.compacted(this.name, firstKept);
   }
 
   prefixHash(length: number): number {
-    if (length < this.first - 1 || length > this.length) return Number.NaN;
+    if (length < this.firstIndex - 1 || length > this.length) return Number.NaN;
     const hashes = this.prefixHashes;
-    for (let known = hashes.length; known <= length - this.first; known += 1) {
+    for (let known = hashes.length; known <= length - this.firstIndex; known += 1) {
       hashes.push(extended(known === 0 ? this.droppedHash : hashes[known - 1]!, this.entries[known]));
     }
-    return length < this.first ? this.droppedHash : hashes[length - this.first]!;
+    return length < this.firstIndex ? this.droppedHash : hashes[length - this.firstIndex]!;
   }
 
   /** What is beyond `length` is neither durable nor hashed any more. */
   private forgetAfter(length: number): void {
-    if (this.durablePrefix > length) this.durablePrefix = length;
-    if (this.survivingPrefix > length) this.survivingPrefix = length;
+    if (this.durableLength > length) this.durableLength = length;
+    if (this.survivingLength > length) this.survivingLength = length;
     if (this.syncingPrefix > length) this.syncingPrefix = length;
-    const kept = length - this.first + 1;
+    const kept = length - this.firstIndex + 1;
     if (this.prefixHashes.length > kept) this.prefixHashes.length = kept;
   }
 
@@ -163,8 +153,8 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
 
   /** An honest sync makes good what was only claimed before. */
   private becomeDurable(length: number): void {
-    this.durablePrefix = length;
-    if (!this.journal.isLying) this.survivingPrefix = length;
+    this.durableLength = length;
+    if (!this.journal.isLying) this.survivingLength = length;
   }
 
   settle(): void {}
@@ -177,24 +167,28 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
       this.entries.push(...undo.removed);
     } else {
       this.entries = undo.entries;
-      this.first = undo.first;
+      this.firstIndex = undo.first;
       this.droppedHash = undo.droppedHash;
     }
     this.length = this.lastIndex();
   }
 
   private lastIndex(): number {
-    return this.first + this.entries.length - 1;
+    return this.firstIndex + this.entries.length - 1;
   }
 
   copy(): unknown {
-    return { entries: [...this.entries], first: this.first, droppedHash: this.droppedHash } satisfies LogCopy<Entry>;
+    return {
+      entries: [...this.entries],
+      first: this.firstIndex,
+      droppedHash: this.droppedHash,
+    } satisfies LogCopy<Entry>;
   }
 
   replace(copy: unknown): void {
     const { entries, first, droppedHash } = (copy as LogCopy<Entry> | undefined) ?? EMPTY_LOG;
     this.entries = [...entries];
-    this.first = first;
+    this.firstIndex = first;
     this.droppedHash = droppedHash;
     this.length = this.lastIndex();
     this.recovered();
@@ -203,8 +197,8 @@ export class StoredLog<Entry> implements Log<Entry>, StoredHandle {
   /** After a crash: what is left is what was durable. */
   recovered(): void {
     this.prefixHashes.length = 0;
-    this.durablePrefix = this.length;
-    this.survivingPrefix = this.length;
+    this.durableLength = this.length;
+    this.survivingLength = this.length;
     this.syncingPrefix = this.length;
   }
 }

@@ -7,9 +7,8 @@ import type { FirmDecision } from './ledger.js';
 class AtomicAgreement extends DecisionJudge {
   protected override judge(decision: FirmDecision): void {
     const { entry, outcome } = decision;
-    if (!this.counts(decision)) return;
     const other = entry.decisions.find((each) => each.outcome !== outcome && this.counts(each));
-    if (other === undefined) return;
+    if (other === undefined || !this.counts(decision)) return;
     const [one, two] = [other, decision].map(
       (each) => `${this.nameOf(each.node)} ${verb(each)} at ${seconds(each.atUs)}`,
     );

@@ -4,11 +4,15 @@ import type { FirmDecision } from './ledger.js';
 
 class CommitValidity extends DecisionJudge {
   protected override judge(decision: FirmDecision): void {
-    const { node, entry, outcome, atUs } = decision;
-    if (outcome !== 'commit') return;
+    const { entry, outcome } = decision;
+    if (outcome === 'commit' && !entry.participants.every((node) => this.ledger.agrees(node, entry)))
+      this.report(decision);
+  }
+
+  private report(decision: FirmDecision): void {
+    const { node, entry, atUs } = decision;
     const { transaction, participants, votes, votedUs } = entry;
-    const against = participants.filter((other) => !this.ledger.hasAgreed(other, transaction));
-    if (against.length === 0) return;
+    const against = participants.filter((other) => !this.ledger.agrees(other, entry));
     const told = against.map(
       (other) => `${this.nameOf(other)} ${votes[other] === undefined ? 'has not voted' : 'voted no'}`,
     );

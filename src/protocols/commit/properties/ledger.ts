@@ -79,7 +79,11 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
   /** Whether this participant voted, and not no. One that has not voted knows its own mind: by committing it has agreed. */
   hasAgreed(node: NodeId, transaction: TransactionId): boolean {
     const entry = this.entries.get(transaction);
-    if (entry === undefined) return false;
+    return entry !== undefined && this.agrees(node, entry);
+  }
+
+  /** The same, for who has the entry. */
+  agrees(node: NodeId, entry: LedgerEntry): boolean {
     const vote = entry.votes[node];
     return vote === undefined ? this.hasDecided(node, entry, 'commit') : vote !== 'no';
   }

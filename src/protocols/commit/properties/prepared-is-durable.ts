@@ -13,8 +13,11 @@ class PreparedIsDurable implements Listener {
   }
 
   onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
-    const sent = message as Vote;
-    if (type !== 'Vote' || sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
+    if (type === 'Vote') this.judge(from, message as Vote);
+  }
+
+  private judge(from: NodeId, sent: Vote): void {
+    if (sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
     const name = this.context.world.nameOf(from);
     this.context.violate(
       [from],

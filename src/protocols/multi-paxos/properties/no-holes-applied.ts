@@ -34,31 +34,36 @@ class NoHolesApplied implements Listener {
   }
 
   onApply(node: NodeId, { index, session, sequence }: Observations['apply']): void {
+    const atUs = this.context.world.now();
+    if (index !== this.last[node]! + 1) this.reportHole(node, index);
+    this.last[node] = index;
+    this.lastUs[node] = atUs;
+    const first = this.first[index];
+    if (first === undefined) this.first[index] = { node, session, sequence, atUs };
+    else if (first.session !== session || first.sequence !== sequence)
+      this.reportClash(index, first, { node, session, sequence, atUs });
+  }
+
+  private reportHole(node: NodeId, index: number): void {
     const { world } = this.context;
     const before = this.last[node]!;
-    const now = world.now();
-    const beforeUs = this.lastUs[node];
-    this.last[node] = index;
-    this.lastUs[node] = now;
-    if (index !== before + 1) {
-      this.context.violate(
-        [node],
-        `${world.nameOf(node)} applies slot ${index} right after slot ${before}: it has not applied slot ${before + 1}.`,
-        now,
-        () => [beforeUs ?? now, now].map((atUs) => ({ node, atUs })),
-      );
-    }
-    const first = this.first[index];
-    if (first === undefined) {
-      this.first[index] = { node, session, sequence, atUs: now };
-    } else if (first.session !== session || first.sequence !== sequence) {
-      this.context.violate(
-        [first.node, node],
-        `in slot ${index} ${world.nameOf(first.node)} applied ${commandName(first)}, but ${world.nameOf(node)} ${commandName({ session, sequence })}.`,
-        now,
-        () => [first, { node, atUs: now }],
-      );
-    }
+    const times = [this.lastUs[node] ?? world.now(), world.now()];
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)} applies slot ${index} right after slot ${before}: it has not applied slot ${before + 1}.`,
+      world.now(),
+      () => times.map((atUs) => ({ node, atUs })),
+    );
+  }
+
+  private reportClash(index: number, first: Application, other: Application): void {
+    const { world } = this.context;
+    this.context.violate(
+      [first.node, other.node],
+      `in slot ${index} ${world.nameOf(first.node)} applied ${commandName(first)}, but ${world.nameOf(other.node)} ${commandName(other)}.`,
+      other.atUs,
+      () => [first, other],
+    );
   }
 }
 

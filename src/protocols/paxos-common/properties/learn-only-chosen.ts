@@ -19,7 +19,10 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
     if (this.isChosen(slot, value)) return;
     // Its own vote may have been the last that was missing.
     this.votes.castInstantly(node);
-    if (this.isChosen(slot, value)) return;
+    if (!this.isChosen(slot, value)) this.report(node, slot, value);
+  }
+
+  private report(node: NodeId, slot: number, value: Value): void {
     const { world } = this.context;
     const chosen = this.votes.chosenIn(slot);
     const most = this.votes.mostVotesFor(slot, value);

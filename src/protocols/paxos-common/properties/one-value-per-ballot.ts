@@ -12,8 +12,10 @@ class OneValuePerBallot implements VoteWatcher {
   }
 
   voteCast(vote: CastVote, before: readonly CastVote[]): void {
-    const first = before.length === 0 ? vote : before[0]!;
-    if (isSameValue(first.value, vote.value)) return;
+    if (before.length > 0 && !isSameValue(before[0]!.value, vote.value)) this.report(before[0]!, vote);
+  }
+
+  private report(first: CastVote, vote: CastVote): void {
     const { world } = this.context;
     this.context.violate(
       [first.acceptor, vote.acceptor],

@@ -13,7 +13,10 @@ class OneVote implements VoteWatcher {
 
   voteCast(vote: CastVote, before: readonly CastVote[]): void {
     const earlier = before.find(({ acceptor }) => acceptor === vote.acceptor);
-    if (earlier === undefined || isSameValue(earlier.value, vote.value)) return;
+    if (earlier !== undefined && !isSameValue(earlier.value, vote.value)) this.report(earlier, vote);
+  }
+
+  private report(earlier: CastVote, vote: CastVote): void {
     const { world } = this.context;
     this.context.violate(
       [vote.acceptor],

@@ -29,7 +29,10 @@ class LatestConfiguration implements Listener {
   }
 
   onSend(from: NodeId): void {
-    if (this.changed.size === 0 || !this.changed.delete(from)) return;
+    if (!this.isFixed && this.changed.delete(from)) this.judge(from);
+  }
+
+  private judge(from: NodeId): void {
     const { world } = this.context;
     const taken = world.statusOf(from)?.members as readonly NodeId[] | undefined;
     const { index, members } = configurationsOn(world.diskOf(from), this.initial).at(-1)!;

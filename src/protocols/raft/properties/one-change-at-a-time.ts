@@ -22,7 +22,10 @@ class OneChangeAtATime implements Listener {
 
   onAppend(node: NodeId, name: string, index: number, entry: unknown): void {
     const { term, members } = entry as Entry;
-    if (members === undefined || name !== 'log') return;
+    if (members !== undefined && name === 'log') this.judge(node, index, term, members);
+  }
+
+  private judge(node: NodeId, index: number, term: number, members: readonly NodeId[]): void {
     const { world } = this.context;
     // Followers only copy what their leader began.
     if (world.roleOf(node) !== 'leader' || world.epochOf(node) !== term) return;
