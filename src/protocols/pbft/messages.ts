@@ -101,6 +101,8 @@ export interface Progress {
   readonly view: number;
   readonly isEntered: boolean;
   readonly executed: number;
+  /** The number of its stable checkpoint. */
+  readonly stable: number;
 }
 
 /** To a replica that lags behind: what was executed under a number. It believes f + 1 who say the same. */

@@ -39,7 +39,13 @@ export class Replica extends ViewChanges implements Handlers<PbftMessage | Reque
 
   onProgressTimeout(): void {
     const { number: view, isEntered } = this.view.value;
-    this.broadcast({ type: 'Progress', view, isEntered, executed: this.executed.length });
+    this.broadcast({
+      type: 'Progress',
+      view,
+      isEntered,
+      executed: this.executed.length,
+      stable: this.checkpoint.value.number,
+    });
     if (!isEntered) this.broadcast({ type: 'ViewChange', change: this.changes.get(this.id)! });
     if (this.waitingSince !== null && this.now() - this.waitingSince >= this.options.progress) {
       for (const order of this.waiting.values()) this.forward(order);
@@ -49,15 +55,18 @@ export class Replica extends ViewChanges implements Handlers<PbftMessage | Reque
 
   /** Helps who still lacks what there was when it last said so: the rest may be on its way. */
   onProgress(from: NodeId, progress: Progress): void {
-    const { view, isEntered, executed } = progress;
+    const { view, isEntered, executed, stable } = progress;
     const { number } = this.view.value;
     const before = this.heard.get(from);
     this.heard.set(from, { executed, last: this.last });
     if (before?.executed !== executed) return;
     const lagsBehind = view < number || (view === number && !isEntered);
     if (lagsBehind && this.view.value.isEntered) this.send(from, { type: 'NewView', opening: this.opening.value! });
-    if (executed < this.checkpoint.value.number) this.send(from, { type: 'State', checkpoint: this.checkpoint.value });
-    else for (let next = executed + 1; next <= before.last; next += 1) this.sayAgain(from, next);
+    const checkpoint = this.checkpoint.value;
+    // Also to who lacks only the proof: nobody repeats the messages of a stable checkpoint, and without it the water marks stay.
+    if (Math.min(stable, executed) < checkpoint.number) this.send(from, { type: 'State', checkpoint });
+    if (executed >= checkpoint.number)
+      for (let next = executed + 1; next <= before.last; next += 1) this.sayAgain(from, next);
     for (const [number, said] of this.positions) {
       const position = said.get(this.id);
       if (position !== undefined && number <= before.last) this.send(from, { type: 'Checkpoint', position });
@@ -92,9 +101,13 @@ export class Replica extends ViewChanges implements Handlers<PbftMessage | Reque
   /** Section 4.3 proves a state by the signatures of those who have it. */
   onState(_from: NodeId, { checkpoint }: State): void {
     const { number, digest, proof, state } = checkpoint;
-    if (number <= this.executed.length) return;
+    if (number <= Math.min(this.checkpoint.value.number, this.executed.length)) return;
     if (!isStable(this, { number, digest }, proof) || digest !== hashOf(JSON.stringify(state))) {
       this.mark('forgery-refused');
+      return;
+    }
+    if (number <= this.executed.length) {
+      this.stabilise(checkpoint);
       return;
     }
     this.mark('state-transferred');
