@@ -92,9 +92,10 @@ export class Replica
       content: this.type.update(before, { ...update, node: this.id }),
     };
     this.observe({ kind: 'takes:update', ...update, past: before.vector });
+    // The time first: where a crash leaves only the object, its readers would write over it with an earlier one.
+    this.learnTime(time);
     this.objects.set(key, object);
     this.vector.value = vector;
-    this.learnTime(time);
     if (this.options.push) this.broadcast({ type: 'Push', key, object, ...this.whatIsKnown() });
     this.answer(client, request, object);
   }
