@@ -186,20 +186,22 @@ describe('places-kept', () => {
     }
   }
   /** The first master decides on a chain without the server, so long after some masters have heard from that. */
-  const decidedAfter = (
-    passedUs: number,
-    { servesSince = 5 as number | null, heardBy = 2, by = MASTERS[0]!, again = false } = {},
-  ) => {
+  const decidedAfter = (passedUs: number, { servesSince = 5 as number | null, heardBy = 2, again = false } = {}) => {
     const options = { deadAfter: 100_000, clockBound: 0.25 };
     const run = new Trial(placesKept, new Cluster({ servers: 5 }), counter, options);
     const configuration = { number: 2, chain: [id(0)] };
-    if (again) run.tell('onCell', MASTERS[1]!, 'decided', { ballot: { round: 1, node: MASTERS[1] }, configuration });
+    const told = { type: 'Membership', configuration, servesSince: null } as never;
+    if (again) run.tell('onSend', MASTERS[1]!, id(0), told);
     for (const master of MASTERS.slice(-heardBy)) {
       run.tell('onDeliver', SERVER, master, { type: 'Ping', sentUs: 5 } as never);
-      run.tell('onSend', master, SERVER, { type: 'Membership', servesSince } as never);
+      run.tell('onSend', master, SERVER, {
+        type: 'Membership',
+        configuration: { number: 1, chain: [id(0), SERVER] },
+        servesSince,
+      } as never);
     }
     run.world.time += passedUs;
-    return run.tell('onCell', MASTERS[0]!, 'decided', { ballot: { round: 1, node: by }, configuration }).messages;
+    return run.tell('onSend', MASTERS[0]!, id(0), told).messages;
   };
 
   it('holds where a chain is decided once more after the server has come back', () => {
@@ -213,9 +215,8 @@ describe('places-kept', () => {
     expect(decidedAfter(80_000)).toEqual([]);
   });
 
-  it('asks nothing where no majority has promised anything, and of a master that hears what others have decided', () => {
+  it('asks nothing where no majority has promised anything', () => {
     expect(decidedAfter(0, { servesSince: null })).toEqual([]);
     expect(decidedAfter(0, { heardBy: 1 })).toEqual([]);
-    expect(decidedAfter(0, { by: MASTERS[1]! })).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import type { PropertyContext, PropertyDefinition } from '../../../checkers/prop
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../sim/message.js';
 import { majorityOf } from '../../quorum.js';
-import type { AcceptedConfiguration, Membership, Ping } from '../messages.js';
+import type { Configuration, Membership, Ping } from '../messages.js';
 import type { ChainOptions } from '../options.js';
 
 /** A server's last ping, as a master heard it, and when it heard the last one that it answered with a promise. */
@@ -12,7 +12,7 @@ interface Heard {
   promisedUs: Microseconds;
 }
 
-/** Judged as a master takes a chain for decided: with the word of a majority a server answers reads, whatever has become of it. */
+/** Judged as the first server is told of a chain: with the word of a majority a server answers reads, whatever has become of it. */
 class PlacesKept implements Listener {
   private readonly context: PropertyContext;
   /** By master, then by server. */
@@ -39,16 +39,13 @@ class PlacesKept implements Listener {
   onSend(master: NodeId, server: NodeId, message: Message, type = message.type): void {
     if (type !== 'Membership') return;
     const ping = this.heard.get(master)?.get(server);
-    if (ping?.sentUs === (message as Membership).servesSince) ping.promisedUs = ping.atUs;
+    const { servesSince, configuration } = message as Membership;
+    if (ping?.sentUs === servesSince) ping.promisedUs = ping.atUs;
+    // A master may hear of a chain so late that who was left out of it is back in the next.
+    if (configuration.number > this.latest) this.judgeChain(master, configuration);
   }
 
-  onCell(master: NodeId, name: string, value: unknown): void {
-    if (name !== 'decided') return;
-    const { ballot, configuration } = value as AcceptedConfiguration;
-    // What another one has decided is judged there.
-    if (ballot.node !== master) return;
-    // Late votes may decide a chain once more, when who was left out of it is back in the next.
-    if (configuration.number <= this.latest) return;
+  private judgeChain(master: NodeId, configuration: Configuration): void {
     this.latest = configuration.number;
     for (const server of this.playing('replica')) {
       if (!configuration.chain.includes(server)) this.judge(master, server);
