@@ -150,11 +150,11 @@ export class TransactionMeter
   private readonly blockedUs: number[] = [];
   private readonly heldUs: number[] = [];
 
-  constructor(world: World, definition: TransactionsDefinition) {
+  constructor(world: World, { messages = [], acknowledgements = [] }: Partial<TransactionsDefinition>) {
     this.world = world;
     this.counts = new Map([
-      ...definition.messages.map((type) => [type, 'messages'] as const),
-      ...definition.acknowledgements.map((type) => [type, 'acknowledgements'] as const),
+      ...messages.map((type) => [type, 'messages'] as const),
+      ...acknowledgements.map((type) => [type, 'acknowledgements'] as const),
     ]);
     this.doubted = world.servers.map(() => new Map());
     this.doubtedBefore = world.servers.map(() => new Map());
