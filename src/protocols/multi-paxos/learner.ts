@@ -1,7 +1,6 @@
 import type { Reply, Request } from '../../models/client.js';
 import type { NodeId } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
-import { SEQUENCES } from '../../workloads/history.js';
 import { ReplicatedMachine } from '../replicated-machine.js';
 import type { Command, Decided, DecidedRequest, MultiPaxosMessage, Snapshot, SnapshotOfState } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
@@ -19,7 +18,7 @@ export abstract class Learner extends Node<MultiPaxosMessage | Reply, MultiPaxos
   protected ahead = new Map<number, Command>();
   protected readonly machine = new ReplicatedMachine(this.host);
   /** Clients that wait for their command to be executed, by session and sequence; only a leader has any. */
-  protected waiting = new Map<number, NodeId>();
+  protected waiting = new Map<string, NodeId>();
   /** How much the leader knew to be chosen one heartbeat ago: who has less by now has missed something. */
   protected expected = 0;
   /** How far the log went at the last heartbeat. */
@@ -177,6 +176,6 @@ export abstract class Learner extends Node<MultiPaxosMessage | Reply, MultiPaxos
   }
 }
 
-function nameOf({ session, sequence }: Request): number {
-  return session * SEQUENCES + sequence;
+function nameOf({ session, sequence }: Request): string {
+  return `${session}/${sequence}`;
 }
