@@ -264,21 +264,26 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
   }
 
   private adoptHistory({ epoch, after, snapshot, transactions }: NewLeader): void {
-    if (snapshot !== null) {
+    // What is there already stays: a message that was late must not take back what was acknowledged since.
+    if (snapshot !== null && !this.holds(snapshot.last)) {
       this.snapshot.value = snapshot;
       this.dropHistory(after.index);
       this.restore(snapshot);
       this.mark('snapshot-installed');
     }
-    // What is there already stays: a message that was late must not take back what was acknowledged since.
     let index = after.index;
     for (const transaction of transactions) {
       index += 1;
-      if (this.history.at(index)?.epoch === transaction.epoch) continue;
+      if (this.holds({ epoch: transaction.epoch, index })) continue;
       this.truncateTo(index - 1);
       this.history.append(transaction);
     }
-    if (this.history.length > index && this.epochAt(index + 1) !== epoch) this.truncateTo(index);
+    if (!this.holds({ epoch, index: index + 1 })) this.truncateTo(index);
+  }
+
+  /** What its own snapshot stands for was committed, and so is the same on every leader. */
+  private holds({ epoch, index }: Zxid): boolean {
+    return index < this.history.firstIndex || this.history.at(index)?.epoch === epoch;
   }
 
   private truncateTo(length: number): void {
