@@ -10,6 +10,8 @@ import { compareVersions, type Entry, inWords, type Version } from '../versions.
 interface Repairs {
   readonly written: ReadonlyMap<string, Version>;
   readonly behind: Map<string, { readonly replica: NodeId; readonly key: string; readonly version: Version }>;
+  /** Questions that have left since. One from before may come so late that its read is over. */
+  readonly asking: Set<Message>;
   /** Who is asked later may still wait for its repair when the window ends. */
   readonly closesUs: Microseconds;
   doneUs: Microseconds | null;
@@ -26,13 +28,18 @@ class Repaired extends AcknowledgedWrites implements LivenessMonitor {
 
   begin({ id, fromUs, toUs }: Window): void {
     const written = new Map([...this.versions].map(([key, { newest }]) => [key, newest!]));
-    this.open.set(id, { written, behind: new Map(), closesUs: (fromUs + toUs) / 2, doneUs: null });
+    this.open.set(id, { written, behind: new Map(), asking: new Set(), closesUs: (fromUs + toUs) / 2, doneUs: null });
+  }
+
+  onSend(_from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type === 'Query') for (const { asking } of this.open.values()) asking.add(message);
   }
 
   onDeliver(_from: NodeId, replica: NodeId, message: Message, type = message.type): void {
     if (type !== 'Query' || (message as Query).write !== null) return;
     const { key } = message as Query;
-    for (const { written, behind, closesUs } of this.open.values()) {
+    for (const { written, behind, asking, closesUs } of this.open.values()) {
+      if (!asking.has(message)) continue;
       const version = written.get(key);
       if (version === undefined || this.disks.now() > closesUs || this.holds(replica, key, version)) continue;
       behind.set(`${replica} ${key}`, { replica, key, version });
