@@ -22,6 +22,8 @@ export interface Child {
    */
   pause(): void;
   resume(): void;
+  /** Returns the lines written to standard error since the last call. This also works after the program has failed. */
+  stderr?(): readonly string[];
   /** Kills the process and its descendants. */
   kill(): void;
 }

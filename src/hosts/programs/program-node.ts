@@ -56,7 +56,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   override onStart(): void {
     this.child = this.launch(this.name, this.options.run, this.options.time);
     if (!this.isRealTime) {
-      this.handleOutput(this.child.exchange(null));
+      this.handleOutput(this.withStderr(() => this.child!.exchange(null)));
       this.writeLine({ seed: Math.floor(this.random() * 2 ** 31), disk: this.storedValues() });
     }
     const names = this.nodes.map((node) => this.nameOf(node));
@@ -90,8 +90,8 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   /** Waits for real time to catch up, then handles the program's output. */
   onLookTimeout(): void {
     const isStart = this.now() < STARTUP_US;
-    while (isStart && !this.isReady) this.handleOutput(this.child!.heard(null));
-    this.handleOutput(this.child!.heard(this.now()));
+    while (isStart && !this.isReady) this.handleOutput(this.withStderr(() => this.child!.heard(null)));
+    this.handleOutput(this.withStderr(() => this.child!.heard(this.now())));
     this.setTimer('Look', POLL_INTERVAL_US);
   }
 
@@ -116,7 +116,16 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
       return;
     }
     this.sentTime = Math.max(this.sentTime, this.now());
-    this.handleOutput(this.child!.exchange(JSON.stringify({ now: this.sentTime, ...line })));
+    this.handleOutput(this.withStderr(() => this.child!.exchange(JSON.stringify({ now: this.sentTime, ...line }))));
+  }
+
+  /** Waits for the program's output, and records its standard error even if the program fails. */
+  private withStderr(wait: () => readonly string[]): readonly string[] {
+    try {
+      return wait();
+    } finally {
+      this.host.stderr?.(() => this.child!.stderr?.() ?? []);
+    }
   }
 
   private handleOutput(lines: readonly string[]): void {

@@ -3,6 +3,7 @@ import { closeSync, fstatSync, openSync, readSync, unlinkSync, writeSync } from 
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { type Child, isIdle, ProgramError, type Time } from '../../hosts/programs/child.js';
+import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../hosts/programs/stderr.js';
 import type { Guard } from './guard.js';
 import type { Pipes } from './pipes.js';
 import type { Watchdog } from './watchdog.js';
@@ -66,6 +67,10 @@ export class ProgramProcess implements Child {
   private readonly decoder = new StringDecoder('utf8');
   private rest = '';
   private isGone = false;
+  /** The number of bytes of standard error that `stderr` has consumed. */
+  private stderrOffset = 0;
+  /** The standard error that was unread when the program failed. */
+  private finalStderr: readonly string[] = [];
   /** In real time, the lines that were sent to the program before its first output. */
   private unanswered: string[] | null = [];
 
@@ -169,6 +174,16 @@ export class ProgramProcess implements Child {
     return lines;
   }
 
+  stderr(): readonly string[] {
+    if (this.isGone) return this.finalStderr;
+    const unread = fstatSync(this.log).size - this.stderrOffset;
+    if (unread <= 0) return [];
+    const bytes = Buffer.alloc(Math.min(unread, STDERR_BYTES_PER_EVENT));
+    readSync(this.log, bytes, 0, bytes.length, this.stderrOffset);
+    this.stderrOffset += unread;
+    return stderrLines(bytes.toString('utf8'), unread - bytes.length);
+  }
+
   pause(): void {
     this.signal('SIGSTOP');
   }
@@ -199,6 +214,7 @@ export class ProgramProcess implements Child {
     watchdog.end();
     const printed = [...lines, this.rest].filter((text) => text !== '').slice(0, LINES_SHOWN);
     const logged = this.lastLogged();
+    this.finalStderr = this.stderr();
     this.kill();
     const isNew = line === null && this.unanswered !== null;
     const after = line !== null ? ` after this line: ${line.slice(0, 300)}` : isNew ? ' after it was started.' : '.';

@@ -1,5 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import { hitInWords } from '../faults-in-words.js';
+import { printable } from '../terminal/text.js';
 import { fieldsInWords, valueInWords } from './states.js';
 import type { Tone } from './timeline.js';
 
@@ -101,7 +102,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   info: () => say('?', 'warn', 'gives up', 'outcome unknown'),
   mark: (row) => say('◆', 'accent', `reaches ${word(row.name)}`),
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
-  'console:output': (row) => say('›', 'plain', String(row.text)),
+  'console:output': (row) => say('›', 'plain', printable(String(row.text))),
   crash: (row) => {
     const lost = Number(row.lostWrites ?? 0);
     return say('✖', 'bad', 'crashes', lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);

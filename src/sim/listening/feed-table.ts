@@ -52,6 +52,7 @@ export class FeedTable implements Feeds {
   private readonly compact: readonly Required<Pick<Listener, 'onCompact'>>[];
   private readonly map: readonly Required<Pick<Listener, 'onMap'>>[];
   private readonly durable: readonly Required<Pick<Listener, 'onDurable'>>[];
+  private readonly stderr: readonly Required<Pick<Listener, 'onStderr'>>[];
   private readonly observation: readonly Required<Pick<Listener, 'onObservation'>>[];
   private readonly end: readonly Required<Pick<Listener, 'onEnd'>>[];
   private readonly cast: ListenerIndex;
@@ -71,6 +72,7 @@ export class FeedTable implements Feeds {
     this.compact = cast.implementers('onCompact');
     this.map = cast.implementers('onMap');
     this.durable = cast.implementers('onDurable');
+    this.stderr = cast.implementers('onStderr');
     this.observation = cast.implementers('onObservation');
     this.end = cast.implementers('onEnd');
   }
@@ -132,6 +134,14 @@ export class FeedTable implements Feeds {
   onDurable(node: NodeId, writes: number, released: boolean): void {
     const { durable } = this;
     for (let index = 0; index < durable.length; index += 1) durable[index]!.onDurable(node, writes, released);
+  }
+
+  get readsStderr(): boolean {
+    return this.stderr.length > 0;
+  }
+
+  onStderr(node: NodeId, text: string): void {
+    for (const listener of this.stderr) listener.onStderr(node, text);
   }
 
   onObservation(node: NodeId, observation: Observation): void {

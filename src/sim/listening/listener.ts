@@ -68,6 +68,8 @@ export interface Feeds {
    * disk.
    */
   onDurable(node: NodeId, writes: number, released: boolean): void;
+  /** Called for a line that an external program wrote to standard error. Such lines are not part of the trace hash. */
+  onStderr?(node: NodeId, text: string): void;
   /** Called for every observation, regardless of its kind. */
   onObservation(node: NodeId, observation: Observation): void;
   /** Called when the run ends. */
@@ -116,6 +118,7 @@ const FEEDS: Readonly<Record<keyof Feeds, true>> = {
   onCompact: true,
   onMap: true,
   onDurable: true,
+  onStderr: true,
   onObservation: true,
   onEnd: true,
 };
