@@ -1,4 +1,5 @@
 import { progress } from '../../checkers/liveness/progress.js';
+import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Launch } from './child.js';
@@ -34,7 +35,8 @@ export function programs(launch: Launch): ProtocolDefinition {
     receives: {},
     timers: { Wake: true, Look: true },
     disk: ['store'],
-    survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block'],
+    survives: crashRecovery,
+    nemesisFaults: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block'],
     properties: ['election-safety'],
     liveness: [progress],
     workloads: [

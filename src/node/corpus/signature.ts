@@ -16,7 +16,7 @@ export interface Signature {
 }
 
 /** The fields of `protocol` that identify the protocol rather than set its options. */
-const NAMING = ['use', 'preset', 'run', 'speaks', 'main', 'replace'];
+const NAMING = ['use', 'preset', 'run', 'speaks', 'survives', 'main', 'replace'];
 
 export function signatureOf(text: string): Signature {
   const tree = parseYaml(sourceOf('', text, null), new Problems());

@@ -51,6 +51,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   warnings: rules.optional(rules.callable),
   monitors: rules.optional(rules.monitors),
   survives: rules.optional(rules.names),
+  nemesisFaults: rules.optional(rules.names),
   survivesToo: rules.optional(rules.callable),
   lies: rules.optional(rules.callables),
   tolerates: rules.optional(rules.callable),

@@ -163,6 +163,8 @@ export interface ProtocolDefinition {
   readonly monitors?: Readonly<Record<string, LivenessProperty>>;
   /** The fault types that the protocol is designed to tolerate. */
   readonly survives: readonly string[];
+  /** The fault types that `nemesis: default` and `nemesis: hostile` inject. Default: `survives`. */
+  readonly nemesisFaults?: readonly string[];
   /** Returns additional fault types that the protocol tolerates under these options. */
   readonly survivesToo?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /**

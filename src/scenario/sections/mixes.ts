@@ -40,6 +40,8 @@ function quoted(name: string): string {
   return /^[a-z][\w-]*$/i.test(name) ? name : JSON.stringify(name);
 }
 
-function survived({ survives }: ProtocolDefinition, faults: readonly FaultDefinition[]): readonly FaultDefinition[] {
-  return survives.flatMap((verb) => faults.find((fault) => fault.verb === verb) ?? []);
+function survived(protocol: ProtocolDefinition, faults: readonly FaultDefinition[]): readonly FaultDefinition[] {
+  return (protocol.nemesisFaults ?? protocol.survives).flatMap(
+    (verb) => faults.find((fault) => fault.verb === verb) ?? [],
+  );
 }

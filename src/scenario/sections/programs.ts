@@ -1,10 +1,12 @@
 import type { Programs } from '../registry.js';
-import { listed, readSection } from '../text/section.js';
+import { asList, listed, readSection, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
 
 /** The wire protocols that external programs can use. */
 const LANGUAGES = ['maelstrom'];
+/** The fields of `protocol` that are read here and are not options of the nodes. */
+const OWN_FIELDS = ['run', 'speaks', 'survives'];
 const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
 
 /** Returns true if the nodes are external programs: `{ run: [./my-raft], speaks: maelstrom }`. */
@@ -13,7 +15,9 @@ export function namesProgram(protocol: MapTree): boolean {
 }
 
 /** Reads the field `protocol` of a scenario whose nodes are programs. */
-export function readPrograms(tree: MapTree, { problems, registry: { programs } }: Reading): ProtocolChoice | null {
+export function readPrograms(tree: MapTree, reading: Reading): ProtocolChoice | null {
+  const { problems } = reading;
+  const { programs } = reading.registry;
   const [run, speaks] = ['run', 'speaks'].map((field) => valueAt(tree, field));
   if (speaks === null || !LANGUAGES.includes(textOf(speaks!) ?? '')) {
     const message = speaks == null ? "'speaks' is missing" : `${described(speaks)} is not a supported wire protocol`;
@@ -23,21 +27,36 @@ export function readPrograms(tree: MapTree, { problems, registry: { programs } }
     if (speaks !== null) problems.error(tree.span, 'only the splitbrain command can start external programs');
     return null;
   }
-  const command = readCommand(run ?? null, tree, { problems });
-  const problem = command.length === 0 ? null : programs.problemWith(command);
-  if (problem !== null) problems.error(run!.span, problem);
-  return choiceOf(tree, command, programs, { problems });
+  return choiceOf(tree, readProgram(run ?? null, tree, reading), programs, reading);
 }
 
-function choiceOf(
-  tree: MapTree,
-  command: readonly string[],
-  { protocol }: Programs,
-  { problems }: Pick<Reading, 'problems'>,
-): ProtocolChoice {
-  const given = { ...tree, entries: tree.entries.filter(({ key }) => key !== 'run' && key !== 'speaks') };
-  const options = readSection(given, protocol.options, 'protocol', problems);
-  return { protocol: { ...protocol, name: nameOf(command) }, options: { ...options, run: command } };
+/** Reads the field `run` of `parent`, and checks that the program can be started. */
+export function readProgram(run: Tree | null, parent: MapTree, { problems, registry }: Reading): readonly string[] {
+  const command = readCommand(run, parent, { problems });
+  const problem = command.length === 0 ? null : (registry.programs?.problemWith(command) ?? null);
+  if (problem !== null) problems.error(run!.span, problem);
+  return command;
+}
+
+function choiceOf(tree: MapTree, command: readonly string[], { protocol }: Programs, reading: Reading): ProtocolChoice {
+  const given = { ...tree, entries: tree.entries.filter(({ key }) => !OWN_FIELDS.includes(key)) };
+  const options = readSection(given, protocol.options, 'protocol', reading.problems);
+  const survives = readSurvives(valueAt(tree, 'survives'), reading);
+  const faultModel = survives === null ? {} : { survives, nemesisFaults: survives };
+  return { protocol: { ...protocol, ...faultModel, name: nameOf(command) }, options: { ...options, run: command } };
+}
+
+/** Reads the fault types that a program is designed to tolerate. Returns null if the scenario does not list them. */
+function readSurvives(tree: Tree | null, { problems, registry }: Reading): readonly string[] | null {
+  if (tree === null) return null;
+  const verbs = registry.faults.map(({ verb }) => verb);
+  const listedVerbs = asList(tree, 'survives', problems).flatMap((item) => {
+    const verb = textOf(item) ?? described(item);
+    if (verbs.includes(verb)) return [verb];
+    unknownName('fault', verb, item.span, verbs, problems);
+    return [];
+  });
+  return [...new Set(listedVerbs)];
 }
 
 /** Reads a command, which is either a list of arguments or a space-separated string. */

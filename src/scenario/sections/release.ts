@@ -1,7 +1,8 @@
 import type { Modifier, NamedParts } from '../../faults/definition.js';
 import { asMap, readGiven, unknownName } from '../text/section.js';
-import { described, type Tree } from '../text/tree.js';
+import { described, type Tree, valueAt } from '../text/tree.js';
 import type { Cast, Reading } from './cast.js';
+import { readProgram } from './programs.js';
 import { readBug } from './protocol.js';
 
 type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
@@ -37,14 +38,19 @@ export function readPart(
   }
 }
 
-/** Reads protocol options without applying defaults. */
+/** Reads protocol options without applying defaults. For external programs, `run` selects a different program. */
 export function readOptions(
   tree: Tree,
   { protocol }: Pick<Cast, 'protocol'>,
-  { problems }: Reading,
+  reading: Reading,
 ): Readonly<Record<string, unknown>> | null {
+  const { problems } = reading;
   const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
-  return map === null ? null : readGiven(map, protocol.options, protocol.name, problems);
+  if (map === null) return null;
+  const run = protocol.runsPrograms ? valueAt(map, 'run') : null;
+  const others = run === null ? map : { ...map, entries: map.entries.filter(({ key }) => key !== 'run') };
+  const options = readGiven(others, protocol.options, protocol.name, problems);
+  return run === null ? options : { ...options, run: readProgram(run, map, reading) };
 }
 
 /**
