@@ -15,7 +15,9 @@ while echo '{"idle":null}'; read -r line; do :; done
 
 async function runOf(then: string, record = true) {
   const directory = project({ 'node.sh': script(then) });
-  const scenario = await scenarioOf(directory, { protocol: { run: ['/bin/sh', join(directory, 'node.sh')] } });
+  const scenario = await scenarioOf(directory, {
+    protocol: { run: ['/bin/sh', join(directory, 'node.sh')], speaks: 'maelstrom' },
+  });
   const { result, record: recorded } = runSeed(scenario, 1, { record, hashPayloads: true });
   const trace = recorded?.trace ?? [];
   return { result, trace, lines: trace.filter(({ stream }) => stream === 'stderr') };
@@ -24,9 +26,10 @@ async function runOf(then: string, record = true) {
 describe.skipIf(process.platform === 'win32')("a program's standard error", () => {
   it('is in the trace at the time of the event, and in neither hash', async () => {
     const loud = await runOf(String.raw`printf 'woke up\n\033[31mred' >&2`);
+    const { timeUs } = loud.trace.find(({ node, kind }) => node === 'n1' && ['deliver', 'timeout'].includes(kind))!;
     expect(loud.lines).toMatchObject([
-      { timeUs: 5000, node: 'n1', kind: 'console:output', text: 'woke up' },
-      { timeUs: 5000, text: '\u001b[31mred' },
+      { timeUs, node: 'n1', kind: 'console:output', text: 'woke up' },
+      { timeUs, text: '\u001b[31mred' },
     ]);
     expect(formatTimeline(loud.trace, { painter: plainPainter, columns: 80 })).toContain(String.raw`› \x1b[31mred`);
     const { hash, payloadHash } = (await runOf(':', false)).result;
