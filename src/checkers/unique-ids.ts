@@ -1,3 +1,4 @@
+import { stringifyExact } from '../models/exact-json.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { NodeId } from '../sim/message.js';
@@ -14,7 +15,7 @@ class UniqueIds implements Listener {
 
   onOk(client: NodeId, { value }: Observations['ok']): void {
     const { world, violate } = this.context;
-    const id = JSON.stringify(value) ?? 'nothing';
+    const id = value === undefined ? 'nothing' : stringifyExact(value);
     const first = this.given.get(id);
     const atUs = world.now();
     if (first === undefined) this.given.set(id, { node: client, atUs });

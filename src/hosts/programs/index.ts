@@ -3,6 +3,7 @@ import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Launch } from './child.js';
+import { conventionOptions } from './conventions.js';
 import { ProgramNode } from './program-node.js';
 import { services } from './services/services.js';
 
@@ -10,7 +11,7 @@ import { services } from './services/services.js';
  * Defines the protocol whose nodes are external programs. The caller provides the function that starts the programs.
  */
 export function programs(launch: Launch): ProtocolDefinition {
-  return defineProtocol<never, 'Wake' | 'Look'>({
+  return defineProtocol<never, 'Wake' | 'Look' | 'Handshake'>({
     name: 'program',
     about: "Nodes are programs in any language that speak Maelstrom's protocol.",
     source: 'Maelstrom, doc/protocol.md',
@@ -31,9 +32,10 @@ export function programs(launch: Launch): ProtocolDefinition {
         of: ['virtual', 'real'],
         default: 'virtual',
       },
+      ...conventionOptions,
     },
     receives: {},
-    timers: { Wake: true, Look: true },
+    timers: { Wake: true, Look: true, Handshake: true },
     disk: ['store'],
     survives: crashRecovery,
     nemesisFaults: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block'],

@@ -1,23 +1,24 @@
 import type { Request } from '../../models/client.js';
+import { parseExact, stringifyExact } from '../../models/exact-json.js';
+import { isRecord } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import { type Host, Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
+import { Addresses } from './addresses.js';
 import { type Child, type Launch, ProgramError, type Time } from './child.js';
+import type { Conventions } from './conventions.js';
+import { HANDSHAKE_TIMEOUT_US, Handshake, INIT_CLIENT } from './handshake.js';
 import { Requests } from './requests.js';
-import { services } from './services/services.js';
 import type { Body, Passed } from './words.js';
 
 /** The scenario's settings for the programs. */
-export interface ProgramOptions {
+export interface ProgramOptions extends Conventions {
   /** The program and its arguments. */
   readonly run: readonly string[];
   readonly time: Time;
   readonly model: Model | null;
 }
-
-/** The sender name of the `init` message. No scenario has a client with this name. */
-const INIT_CLIENT = 'c0';
 
 /**
  * The interval at which the output of real-time programs is polled. This interval bounds the delay of their messages.
@@ -29,6 +30,12 @@ const STARTUP_US = 2 * POLL_INTERVAL_US;
 /** The workload whose nodes receive a topology. */
 const BROADCAST = 'broadcast';
 
+/** The type under which faults and reports list a message whose body has none. Maelstrom delivers such messages. */
+const UNTYPED = 'untyped';
+
+/** A handshake that delays requests for longer than this gets a warning, because the run may end before it times out. */
+const SLOW_HANDSHAKE_US = 500_000;
+
 /**
  * A node that is implemented by an external program. The program speaks Maelstrom's protocol, with extensions for
  * reporting its stored data, its role and its next wake-up time. The extensions let the program run in virtual time, so
@@ -37,11 +44,19 @@ const BROADCAST = 'broadcast';
 export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions> {
   protected abstract readonly launch: Launch;
   private readonly stored = this.disk.map<Json>('store');
-  private readonly requests = new Requests(this.options.model);
-  private readonly services = Object.keys(services).map((name) => ({ name, node: this.nodesOf(name)[0] }));
-  private readonly name = this.nameOf(this.id);
+  private readonly requests = new Requests(this.options.model, this.options.keys);
+  private readonly addresses = new Addresses(this.host);
+  private readonly name = this.addresses.nameOf(this.id);
+  private readonly handshake = new Handshake(
+    this.name,
+    this.addresses.servers,
+    this.options.model?.name === BROADCAST ? (this.options.topology ?? null) : undefined,
+  );
+  /** The client requests that arrived before the handshake was complete. */
+  private readonly deferred: object[] = [];
   private child: Child | null = null;
-  private isReady = false;
+  private startedAt: Microseconds = 0;
+  private hasSent = false;
   private wakesAt: Microseconds | null = null;
   private held: Status = { role: 'node' };
   /** The timestamp that was most recently sent to the program. */
@@ -59,15 +74,23 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
       this.handleOutput(this.withStderr(() => this.child!.exchange(null)));
       this.writeLine({ seed: Math.floor(this.random() * 2 ** 31), disk: this.storedValues() });
     }
-    const names = this.nodes.map((node) => this.nameOf(node));
-    const init = { type: 'init', msg_id: 1, node_id: this.name, node_ids: names };
-    this.writeLine({ src: INIT_CLIENT, dest: this.name, body: init });
-    if (this.options.model?.name === BROADCAST) {
-      const topology = { type: 'topology', msg_id: 2, topology: gridOf(names) };
-      this.writeLine({ src: INIT_CLIENT, dest: this.name, body: topology });
-    }
+    this.startedAt = this.now();
+    this.continueHandshake();
     if (this.isRealTime) this.setTimer('Look', POLL_INTERVAL_US);
-    else if (!this.isReady) throw new ProgramError(`${this.name} did not answer init with init_ok.`);
+    else if (this.handshake.awaited === null) return;
+    else if (!this.hasSent && this.wakesAt === null) throw this.handshake.failure('');
+    else this.setTimer('Handshake', HANDSHAKE_TIMEOUT_US);
+  }
+
+  /** Sends the next request of the handshake or, once it is complete, the requests that have been deferred. */
+  private continueHandshake(): void {
+    const body = this.handshake.next();
+    if (body !== undefined) this.writeLine({ src: INIT_CLIENT, dest: this.name, body });
+    if (this.handshake.awaited === null) for (const line of this.deferred.splice(0)) this.writeLine(line);
+  }
+
+  onHandshakeTimeout(): void {
+    if (this.handshake.awaited !== null) throw this.handshake.failure(` within ${HANDSHAKE_TIMEOUT_US / 1e6} s`);
   }
 
   override onStop(): void {
@@ -90,15 +113,25 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   /** Waits for real time to catch up, then handles the program's output. */
   onLookTimeout(): void {
     const isStart = this.now() < STARTUP_US;
-    while (isStart && !this.isReady) this.handleOutput(this.withStderr(() => this.child!.heard(null)));
+    // A program that sends a message during `init` may need the response, so time must advance.
+    while (isStart && this.handshake.awaited === 'init' && !this.hasSent)
+      this.handleOutput(this.withStderr(() => this.child!.heard(null)));
     this.handleOutput(this.withStderr(() => this.child!.heard(this.now())));
+    if (this.now() - this.startedAt >= HANDSHAKE_TIMEOUT_US) this.onHandshakeTimeout();
     this.setTimer('Look', POLL_INTERVAL_US);
   }
 
   override onAnyMessage(from: NodeId, message: Message): void {
-    const { body, src = this.nameOf(from) } =
+    const { body, src = this.addresses.nameOf(from) } =
       'body' in message ? (message as Passed) : { body: this.requests.bodyOf(message as Request) };
-    this.writeLine({ src, dest: this.name, body });
+    const line = { src, dest: this.name, body };
+    const { awaited } = this.handshake;
+    if (awaited === null || 'body' in message) this.writeLine(line);
+    else {
+      this.deferred.push(line);
+      if (this.now() - this.startedAt > SLOW_HANDSHAKE_US)
+        this.host.warn?.(`${this.name} received no client requests while it had not answered ${awaited}`);
+    }
   }
 
   onWakeTimeout(): void {
@@ -112,11 +145,11 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   /** Sends one line to the program. In virtual time, this method also handles the resulting output. */
   private writeLine(line: object): void {
     if (this.isRealTime) {
-      this.child!.say(JSON.stringify(line));
+      this.child!.say(stringifyExact(line));
       return;
     }
     this.sentTime = Math.max(this.sentTime, this.now());
-    this.handleOutput(this.withStderr(() => this.child!.exchange(JSON.stringify({ now: this.sentTime, ...line }))));
+    this.handleOutput(this.withStderr(() => this.child!.exchange(stringifyExact({ now: this.sentTime, ...line }))));
   }
 
   /** Waits for the program's output, and records its standard error even if the program fails. */
@@ -129,6 +162,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   }
 
   private handleOutput(lines: readonly string[]): void {
+    const { awaited } = this.handshake;
     for (const text of lines) {
       const line = this.read(text);
       if ('dest' in line) this.forward(line);
@@ -138,6 +172,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
       else if ('idle' in line) this.scheduleWake(line['idle'], text);
       else this.refuse(text, 'that is not a known command');
     }
+    if (this.handshake.awaited !== awaited) this.continueHandshake();
   }
 
   private setRole(role: string, epoch: number): void {
@@ -157,7 +192,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
 
   private read(text: string): Readonly<Record<string, unknown>> {
     try {
-      const line: unknown = JSON.parse(text);
+      const line: unknown = parseExact(text);
       if (typeof line === 'object' && line !== null) return line as Readonly<Record<string, unknown>>;
     } catch {
       // The error is reported below.
@@ -171,14 +206,15 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
 
   /** Sends a message once all earlier writes are durable. */
   private forward({ src, dest, body }: Readonly<Record<string, unknown>>): void {
-    const { type } = (body ?? {}) as Body;
-    if (typeof type !== 'string') this.refuse(JSON.stringify({ dest, body }), 'whose body has no type');
+    if (!isRecord(body)) this.refuse(stringifyExact({ dest, body }), 'whose body is not an object');
+    const type = typeof body['type'] === 'string' ? body['type'] : UNTYPED;
     if (dest === INIT_CLIENT) {
-      this.isReady ||= type === 'init_ok';
+      this.handshake.accept(body as Body);
       return;
     }
-    const to = this.numberOf(String(dest));
-    if (to === null) this.refuse(JSON.stringify({ dest, body }), `for '${dest}', which does not exist`);
+    this.hasSent = true;
+    const to = this.addresses.idOf(String(dest));
+    if (to === null) this.refuse(stringifyExact({ dest, body }), `for '${dest}', which does not exist`);
     const sent = typeof src === 'string' && src !== this.name ? { type, src, body } : { type, body };
     const message = /^c\d/.test(String(dest)) ? this.requests.replyOf(body as Body, this.name) : sent;
     if (message !== null) this.send(to, message);
@@ -205,34 +241,4 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
     if (this.wakesAt === null) this.cancelTimer('Wake');
     else this.setTimer('Wake', Math.max(0, this.wakesAt - this.now()));
   }
-
-  private nameOf(node: NodeId): string {
-    const servers = this.nodes.length;
-    const service = this.services.find((each) => each.node === node);
-    return service?.name ?? (node < servers ? `n${node + 1}` : `c${node - servers + 1}`);
-  }
-
-  private numberOf(name: string): NodeId | null {
-    const service = this.services.find((each) => each.name === name);
-    if (service !== undefined) return service.node ?? null;
-    const [, kind, digits] = /^([nc])([1-9]\d{0,8})$/.exec(name) ?? [];
-    const servers = this.nodes.length;
-    const number = kind === 'c' ? servers + Number(digits) - 1 : Number(digits) - 1;
-    const end = kind === 'c' ? this.services[0]!.node! : kind === 'n' ? servers : 0;
-    return number < end ? (number as NodeId) : null;
-  }
-}
-
-/**
- * Returns Maelstrom's default topology, a grid in which each node is connected to its horizontal and vertical
- * neighbors.
- */
-function gridOf(names: readonly string[]): Readonly<Record<string, readonly string[]>> {
-  const width = Math.ceil(Math.sqrt(names.length));
-  const neighbours = names.map((name, index) => {
-    const beside = [index % width > 0 ? index - 1 : -1, index % width < width - 1 ? index + 1 : -1];
-    const near = [index - width, ...beside, index + width].flatMap((other) => names[other] ?? []);
-    return [name, near] as const;
-  });
-  return Object.fromEntries(neighbours);
 }

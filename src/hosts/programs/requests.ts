@@ -1,6 +1,7 @@
 import type { Reply, Request, Result } from '../../models/client.js';
 import type { Model } from '../../models/model.js';
 import { ProgramError } from './child.js';
+import type { Conventions } from './conventions.js';
 import { type Body, Language } from './words.js';
 
 /** The last decimal digit of a message ID is the index of the operation in its workload. */
@@ -26,8 +27,8 @@ export class Requests {
   private readonly language: Language;
 
   /** @param model the model of the workload, or null if there are no clients */
-  constructor(model: Model | null) {
-    this.language = new Language(model);
+  constructor(model: Model | null, keys?: Conventions['keys']) {
+    this.language = new Language(model, keys);
   }
 
   bodyOf({ session, sequence, operation }: Request): Body {
@@ -48,8 +49,9 @@ export class Requests {
     if (f === undefined) return null;
     const expected = this.language.answerFor(f, null).type;
     if (body.type !== 'error' && body.type !== expected) {
+      const type = body.type === undefined ? 'no type' : `the type '${body.type}'`;
       throw new ProgramError(
-        `${node} replied to ${this.language.typeOf(f)} with the type '${body.type}'. Expected ${expected} or error.`,
+        `${node} replied to ${this.language.typeOf(f)} with ${type}. Expected ${expected} or error.`,
       );
     }
     const value = body.type === 'error' ? null : this.language.valueOf(f, body);

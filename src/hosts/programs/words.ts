@@ -1,6 +1,7 @@
 import type { Operation } from '../../models/client.js';
 import type { Model } from '../../models/model.js';
 import type { Message } from '../../sim/message.js';
+import type { Conventions } from './conventions.js';
 
 /** The body of a Maelstrom message. */
 export interface Body {
@@ -62,14 +63,19 @@ export class Language {
   private readonly words: Readonly<Record<string, OperationFormat>>;
   /** Whether requests have a key. */
   private readonly namesKeys: boolean;
+  private readonly hasIntegerKeys: boolean;
 
-  constructor(model: Model | null) {
+  constructor(model: Model | null, keys: Conventions['keys'] = 'strings') {
+    this.hasIntegerKeys = keys === 'integers';
     this.words = words[model?.name ?? ''] ?? {};
     this.operations = Object.keys(this.words);
     this.namesKeys = model?.perKey === true;
   }
 
-  requestFor({ f, key, value }: Operation): Body {
+  requestFor(operation: Operation): Body {
+    const { f } = operation;
+    const key = this.hasIntegerKeys ? integerOf(operation.key) : operation.key;
+    const value = this.hasIntegerKeys && f === 'txn' ? withKeys(operation.value, integerOf) : operation.value;
     const { type = f, requestField: asks } = this.words[f]!;
     const about = this.namesKeys ? { type, key } : { type };
     if (asks === undefined) return about;
@@ -100,6 +106,23 @@ export class Language {
   /** Returns the result in a response, or null if it is only an acknowledgment. */
   valueOf(f: string, answer: Body): unknown {
     const { responseField: answers } = this.words[f]!;
-    return (answers === undefined ? null : answer[answers]) ?? null;
+    const value = (answers === undefined ? null : answer[answers]) ?? null;
+    return this.hasIntegerKeys && f === 'txn' ? withKeys(value, nameOf) : value;
   }
+}
+
+/** Workloads name their keys `x1`, `x2` and so on. */
+function integerOf(key: unknown): number {
+  return Number(String(key).slice(1));
+}
+
+/** A key of a different type is quoted, so that it does not match any key of the request. */
+function nameOf(key: unknown): string {
+  return Number.isInteger(key) ? `x${key}` : JSON.stringify(key);
+}
+
+/** Converts the keys of a transaction. Malformed parts are left for the checker to report. */
+function withKeys(steps: unknown, convert: (key: unknown) => unknown): unknown {
+  if (!Array.isArray(steps)) return steps;
+  return steps.map((step) => (Array.isArray(step) && step.length > 1 ? step.with(1, convert(step[1])) : step));
 }

@@ -33,8 +33,10 @@ export function* runOne(
   });
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
-  if (isAsked || isSample) yield 'events';
-  const parted = isAsked || isSample ? yield* findDivergenceInTurns(scenario, seed, isAsked) : null;
+  // A run in real time is not expected to repeat, so it is compared only on request.
+  const isCompared = isAsked || (isSample && !scenario.protocol.keepsRealTime?.(scenario.options));
+  if (isCompared) yield 'events';
+  const parted = isCompared ? yield* findDivergenceInTurns(scenario, seed, isAsked) : null;
   if (parted === null) return { result, record: recorded, divergence: null, doubt: null };
   const description = describe(parted, scenario, seed);
   if (!isAsked) return { result, record: recorded, divergence: null, doubt: `⚠ ${description}\n${MAY_PASS_ALONE}` };

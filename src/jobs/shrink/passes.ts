@@ -74,8 +74,9 @@ function* fewerClients({ document }: Failing): Generator<Document> {
 function* fewerNodes({ document }: Failing): Generator<Document> {
   const { nodes } = document;
   if (typeof nodes === 'number') {
+    const first = fieldsOf(document.protocol).firstNode === 'n0' ? 0 : 1;
     for (let fewer = 1; fewer < nodes; fewer += 1) {
-      const gone = new Set(Array.from({ length: nodes - fewer }, (_, index) => `n${fewer + 1 + index}`));
+      const gone = new Set(Array.from({ length: nodes - fewer }, (_, index) => `n${fewer + first + index}`));
       yield { ...document, nodes: fewer, faults: withoutNodes(faultsOf(document), gone) };
     }
     return;

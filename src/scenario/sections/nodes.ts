@@ -19,12 +19,13 @@ interface Bounds {
 /** Reads the field `nodes`. Falls back to the protocol's default if the field is missing or invalid. */
 export function readNodes(
   tree: Tree | null,
-  { protocol, preset }: ProtocolChoice,
+  { protocol, preset, options }: ProtocolChoice,
   problems: Problems,
 ): readonly ServerPlan[] {
+  const first = protocol.runsPrograms && options['firstNode'] === 'n0' ? 0 : 1;
   const usual =
     protocol.countedRole === undefined || protocol.roles === undefined
-      ? numbered(preset === undefined ? protocol.nodes : PRESET_NODES)
+      ? numbered(preset === undefined ? protocol.nodes : PRESET_NODES, first)
       : named(protocol.roles);
   if (tree === null) return usual;
   if (tree.kind === 'map') {
@@ -38,7 +39,9 @@ export function readNodes(
   const count = readCount(tree, { atLeast: 1, atMost: MOST_NODES }, problems);
   if (count === null) return usual;
   const { roles, countedRole } = protocol;
-  return roles === undefined || countedRole === undefined ? numbered(count) : named({ ...roles, [countedRole]: count });
+  return roles === undefined || countedRole === undefined
+    ? numbered(count, first)
+    : named({ ...roles, [countedRole]: count });
 }
 
 function readCount(tree: Tree, { atLeast, atMost }: Bounds, problems: Problems): number | null {
@@ -75,8 +78,8 @@ function readCounts(map: MapTree, protocol: ProtocolDefinition, problems: Proble
   return whole ? Object.fromEntries(counts) : null;
 }
 
-function numbered(count: number): readonly ServerPlan[] {
-  return Array.from({ length: count }, (_, index) => ({ name: `n${index + 1}`, role: null }));
+function numbered(count: number, first: number): readonly ServerPlan[] {
+  return Array.from({ length: count }, (_, index) => ({ name: `n${index + first}`, role: null }));
 }
 
 function named(counts: Counts): readonly ServerPlan[] {

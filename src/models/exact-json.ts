@@ -1,0 +1,26 @@
+/**
+ * JSON that preserves 64-bit integers. `JSON.parse` rounds integers above 2^53, so distinct IDs or timestamps can
+ * become equal. Such an integer is held as `{ $integer: 'digits' }`, which is still plain data.
+ */
+
+/** An integer with fewer digits is always below 2^53. */
+const LONG_DIGITS = /\d{16}/;
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const LONG_INTEGER = /^-?[1-9]\d{15,}$/;
+/** Quotes inside a string are escaped, so this pattern cannot match the contents of one. */
+const WRAPPED = /\{"\$integer":"(-?\d+)"\}/g;
+
+/** Like `JSON.parse`, but wraps each integer that would not be serialized with the same digits. */
+export function parseExact(text: string): unknown {
+  // Parsing first keeps the pattern from scanning malformed text, which could take quadratic time.
+  const rounded: unknown = JSON.parse(text);
+  if (!LONG_DIGITS.test(text)) return rounded;
+  const wrap = (token: string) =>
+    LONG_INTEGER.test(token) && String(Number(token)) !== token ? `{"$integer":"${token}"}` : token;
+  return JSON.parse(text.replace(STRING_OR_NUMBER, wrap));
+}
+
+/** Like `JSON.stringify`, but restores the integers that `parseExact` wrapped. */
+export function stringifyExact(value: unknown): string {
+  return (JSON.stringify(value) ?? 'null').replace(WRAPPED, '$1');
+}
