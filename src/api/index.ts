@@ -45,6 +45,7 @@ export type {
   ProtocolSource,
   Surroundings,
 } from '../protocols/kit/definition.js';
+export type * from '../protocols/kit/picture.js';
 export { ReplicatedMachine } from '../protocols/kit/replicated-machine.js';
 export { type Numbered, Retransmitter, Unanswered } from '../protocols/kit/retransmitter.js';
 export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../protocols/kit/state-machine.js';

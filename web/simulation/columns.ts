@@ -27,10 +27,9 @@ export function columnsOf(rows: readonly TraceRow[], numberOf: ReadonlyMap<strin
     if (row.kind !== 'send' && row.kind !== 'deliver' && row.kind !== 'drop') return;
     const message = row.message as Record<string, unknown>;
     if (row.kind === 'send') {
-      const epoch = Number(message.term ?? message.view ?? message.epoch ?? -1);
       const ends = [numberOf.get(String(row.from)) ?? -1, numberOf.get(String(row.to)) ?? -1];
       const type = number(types, String(message.type));
-      passage[index] = all.push([...ends, type, row.timeUs, row.timeUs, index, -1, 0, epoch || -1]) - 1;
+      passage[index] = all.push([...ends, type, row.timeUs, row.timeUs, index, -1, 0]) - 1;
       byId.set(row.id, passage[index]!);
       return;
     }
@@ -53,7 +52,7 @@ export function columnsOf(rows: readonly TraceRow[], numberOf: ReadonlyMap<strin
   const messages = {
     from: Int16Array.from(column(0)),
     to: Int16Array.from(column(1)),
-    type: Uint8Array.from(column(2)),
+    type: Uint16Array.from(column(2)),
     types: [...types.keys()],
     sentUs: Float64Array.from(column(3)),
     endUs: Float64Array.from(column(4)),
@@ -61,7 +60,6 @@ export function columnsOf(rows: readonly TraceRow[], numberOf: ReadonlyMap<strin
     endRow: Int32Array.from(column(6)),
     fate: Uint8Array.from(column(7)),
     fates: [...fates.keys()],
-    epoch: Int32Array.from(column(8)),
   };
   return { time, node, kind, kinds: [...kinds.keys()], passage, messages, latencyUs };
 }

@@ -1,146 +1,211 @@
-import { operationInWords } from '../../src/report/counterexample/narrate.js';
+import type { EntryLabel, NodeLabel, PicturedNode } from '../../src/protocols/kit/picture.js';
 import type { NodeNames } from '../../src/runner/node-names.js';
+import type { TraceRow } from '../../src/runner/result.js';
 import type { StoredHandle } from '../../src/sim/disk/journal.js';
 import { StoredCell } from '../../src/sim/disk/stored-cell.js';
 import { StoredLog } from '../../src/sim/disk/stored-log.js';
 import { StoredMap } from '../../src/sim/disk/stored-map.js';
 import type { NodeId } from '../../src/sim/message.js';
+import { isEqual } from '../../src/sim/plain-data.js';
 import type { Simulation } from '../../src/sim/simulation.js';
-import type { LogEntry, LogTrack, Track } from '../film.js';
+import type { Status } from '../../src/sim/world.js';
+import type { Actor } from '../film.js';
 import { inWords } from '../words.js';
-
-/** A track that is still being recorded. The track is sent to the page as a plain object. */
-class Recording<T> implements Track<T> {
-  readonly at: number[] = [];
-  readonly values: T[] = [];
-  private last = '';
-
-  /** Records that the track has the given value from this trace row onwards. */
-  set(row: number, value: T): void {
-    const before = this.values[this.values.length - 1];
-    if (typeof value !== 'object' || value === null) {
-      if (this.values.length > 0 && before === value) return;
-    } else {
-      const text = JSON.stringify(value);
-      if (text === this.last && typeof before === 'object') return;
-      this.last = text;
-    }
-    if (this.at[this.at.length - 1] === row) {
-      this.values[this.values.length - 1] = value;
-      return;
-    }
-    this.at.push(row);
-    this.values.push(value);
-  }
-}
+import type { Painter } from './painter.js';
+import { Dictionary, Recording } from './recording.js';
 
 type Fields<T> = Record<string, Recording<T>>;
 
+/** The kinds of trace rows after which a disk may hold different data. */
+const DISK_ROWS: ReadonlySet<string> = new Set([
+  'cell',
+  'map',
+  'append',
+  'truncate',
+  'compact',
+  'durable',
+  'crash',
+  'restart',
+]);
+
 /** Records the state of one node after each event that affects it. */
 export class Follower {
+  readonly name: string;
+  readonly epoch = new Recording<number>();
+  /** The node's state at the latest sample. */
+  readonly pictured: { -readonly [K in keyof PicturedNode]: PicturedNode[K] };
   private readonly simulation: Simulation;
   private readonly node: NodeId;
   private readonly isServer: boolean;
   private readonly names: NodeNames;
-  private readonly logName: string;
-  readonly up = new Recording<'up' | 'down' | 'paused'>();
-  readonly role = new Recording<string>();
-  readonly epoch = new Recording<number>();
-  readonly status: Fields<unknown> = {};
-  readonly timers: Fields<number | null> = {};
-  readonly atRisk = new Recording<readonly string[]>();
+  private readonly painter: Painter;
+  private readonly logName: string | null;
+  private readonly up = new Recording<PicturedNode['state']>();
+  private readonly isByzantine = new Recording<boolean>();
+  private readonly role = new Recording<string>();
+  private readonly label = new Recording<NodeLabel>();
+  private readonly status: Fields<unknown> = {};
+  private readonly timers: Fields<number | null> = {};
+  private readonly atRisk = new Recording<readonly string[]>();
   private readonly length = new Recording<number>();
   private readonly durable = new Recording<number>();
   private readonly first = new Recording<number>();
+  private readonly committed = new Recording<number>();
   private readonly cells: (Recording<number> | null)[] = [];
-  private readonly entries: LogEntry[] = [];
-  private readonly known = new Map<string, number>();
+  private readonly entries = new Dictionary<EntryLabel>();
+  private observedCommit = 0;
+  private isDiskChanged = true;
+  /** True after a crash or restart, which can change the log's entries without a trace row for each. */
+  private isLogReplaced = false;
 
-  /** `logName` is the protocol's name for the log to display. */
-  constructor(simulation: Simulation, node: NodeId, names: NodeNames, logName: string) {
+  /** @param logName the name of the log to draw */
+  constructor(simulation: Simulation, node: NodeId, names: NodeNames, painter: Painter, logName: string | null) {
     this.simulation = simulation;
     this.node = node;
+    this.name = simulation.nameOf(node);
     this.isServer = simulation.servers.includes(node);
     this.names = names;
+    this.painter = painter;
     this.logName = logName;
+    this.pictured = {
+      name: this.name,
+      state: 'down',
+      isByzantine: false,
+      role: '',
+      epoch: 0,
+      status: null,
+      plays: (role) => simulation.plays(node, role),
+      durable: (name, key) => this.durableValue(name, key),
+    };
   }
 
-  sample(row: number): void {
-    const { simulation, node } = this;
-    this.up.set(row, simulation.isDown(node) ? 'down' : simulation.isPaused(node) ? 'paused' : 'up');
-    if (!this.isServer) return;
-    this.role.set(row, simulation.roleOf(node));
-    this.epoch.set(row, simulation.epochOf(node));
-    const status = simulation.statusOf(node);
-    if (status !== null) {
-      for (const name in status) {
-        this.status[name] ??= new Recording();
-        this.status[name].set(row, this.names.of(name, status[name]));
-      }
+  /** Processes one of the node's trace rows. `count` is the number of rows up to and including it. */
+  onRow(count: number, row: TraceRow): void {
+    const { kind } = row;
+    if (DISK_ROWS.has(kind)) this.isDiskChanged = true;
+    if (kind === 'append' && row.name === this.logName) this.setEntry(count, Number(row.index), row.entry);
+    else if (kind === 'commit' || kind === 'restore') this.observedCommit = Number(row.index);
+    else if (kind === 'crash' || kind === 'restart') {
+      this.isLogReplaced = true;
+      if (kind === 'crash') this.observedCommit = 0;
     }
+  }
+
+  /** Records the node's current state. Returns true if the node is a server and its state, role or status changed. */
+  sample(row: number): boolean {
+    const { simulation, node, pictured } = this;
+    pictured.state = simulation.isDown(node) ? 'down' : simulation.isPaused(node) ? 'paused' : 'up';
+    const isStateChanged = this.up.set(row, pictured.state);
+    if (!this.isServer) return false;
+    pictured.isByzantine = simulation.isLying(node);
+    pictured.role = simulation.roleOf(node);
+    pictured.epoch = simulation.epochOf(node);
+    const isChanged = [
+      isStateChanged,
+      this.isByzantine.set(row, pictured.isByzantine),
+      this.role.set(row, pictured.role),
+      this.epoch.set(row, pictured.epoch),
+      this.sampleStatus(row),
+    ].includes(true);
+    const { status } = pictured;
     for (const { name, active, deadline } of simulation.timersOf(node)) {
       this.timers[name] ??= new Recording();
       this.timers[name].set(row, active && status !== null ? deadline : null);
     }
-    const disk = simulation.diskOf(node);
-    this.atRisk.set(row, disk.journal.unsynced === 0 ? [] : disk.files.flatMap((file) => this.lostOf(file)));
-    const log = disk.handle(this.logName);
-    if (log !== undefined && 'durableLength' in log) {
-      const { length, durableLength, firstIndex } = log as unknown as Record<string, number>;
-      this.length.set(row, length!);
-      this.durable.set(row, durableLength!);
-      this.first.set(row, firstIndex!);
+    if (status !== null) {
+      if (isChanged || this.isDiskChanged) this.label.set(row, this.painter.node(pictured));
+      this.committed.set(row, this.painter.committed(status) ?? this.observedCommit);
     }
+    if (this.isDiskChanged) this.sampleDisk(row);
+    return isChanged;
+  }
+
+  private sampleStatus(row: number): boolean {
+    const before = this.pictured.status;
+    const status = this.names.within(this.simulation.statusOf(this.node)) as Status | null;
+    if (isEqual(status, before)) return false;
+    this.pictured.status = status;
+    if (status === null) return true;
+    for (const name in this.status) if (!(name in status)) this.status[name]!.set(row, undefined);
+    for (const name in status) {
+      this.status[name] ??= new Recording();
+      this.status[name].set(row, this.painter.withNotation(status[name]));
+    }
+    return true;
+  }
+
+  private sampleDisk(row: number): void {
+    const disk = this.simulation.diskOf(this.node);
+    const { unsynced, claimedWrites } = disk.journal;
+    this.atRisk.set(row, unsynced + claimedWrites === 0 ? [] : disk.files.flatMap((file) => this.lostInCrash(file)));
+    const log = this.logName === null ? undefined : disk.handle(this.logName);
+    if (log instanceof StoredLog) {
+      this.length.set(row, log.length);
+      this.durable.set(row, log.survivingLength);
+      this.first.set(row, log.firstIndex);
+      for (let index = log.firstIndex; this.isLogReplaced && index <= log.length; index += 1) {
+        this.setEntry(row, index, this.names.within(log.at(index)));
+      }
+    }
+    this.isDiskChanged = false;
+    this.isLogReplaced = false;
+  }
+
+  private durableValue(name: string, key: string | number | undefined): unknown {
+    const file = this.simulation.diskOf(this.node).handle(name);
+    if (file instanceof StoredLog) return file.survivingLength;
+    if (file instanceof StoredCell) return this.names.of(name, file.durable);
+    return file instanceof StoredMap ? this.names.within(file.durable(key)) : undefined;
   }
 
   /** Describes the writes to a file that a crash would lose. */
-  private lostOf(file: StoredHandle): readonly string[] {
+  private lostInCrash(file: StoredHandle): readonly string[] {
     const { name } = file;
     if (file instanceof StoredLog) {
       const { length, survivingLength } = file;
       if (survivingLength >= length) return [];
-      return [
-        `${name}: ${length - survivingLength === 1 ? `entry ${length}` : `entries ${survivingLength + 1} to ${length}`}`,
-      ];
+      const lost = length - survivingLength === 1 ? `entry ${length}` : `entries ${survivingLength + 1} to ${length}`;
+      return [`${name}: ${lost}`];
     }
     if (file instanceof StoredCell) {
-      const [now, kept] = [file.value, file.durable].map((value) => inWords(this.names.of(name, value)));
+      const values = [file.value, file.durable];
+      if (values[0] === values[1]) return [];
+      // A cell can hold a snapshot of the whole state, which is slow to format and too long to read.
+      if (!values.every((value) => countFields(value, SHORT_VALUE) <= SHORT_VALUE))
+        return [`${name}: its latest value`];
+      const [now, kept] = values.map((value) => inWords(this.painter.withNotation(this.names.of(name, value))));
       return now === kept ? [] : [`${name}: ${now} reverts to ${kept}`];
     }
-    return file instanceof StoredMap && [...file.keys()].some((key) => file.durable(key) !== file.get(key))
-      ? [`${name}: its latest values`]
-      : [];
+    if (!(file instanceof StoredMap)) return [];
+    for (const key of file.keys()) if (file.durable(key) !== file.get(key)) return [`${name}: its latest values`];
+    return [];
   }
 
-  append(row: number, index: number, entry: unknown): void {
-    const { epoch, label } = logEntryOf(entry);
-    const key = `${epoch} ${label}`;
-    let number = this.known.get(key);
-    if (number === undefined) {
-      number = this.entries.push({ epoch, label }) - 1;
-      this.known.set(key, number);
-    }
+  private setEntry(row: number, index: number, entry: unknown): void {
+    const label = this.painter.entry(entry);
     while (this.cells.length < index) this.cells.push(null);
     this.cells[index - 1] ??= new Recording();
-    this.cells[index - 1]!.set(row, number);
+    this.cells[index - 1]!.set(row, this.entries.numberOf(`${label.colour} ${label.text} ${label.title}`, label));
   }
 
-  get log(): LogTrack | null {
-    const { length, durable, first, cells, entries } = this;
-    return cells.length === 0 ? null : { length, durable, first, cells, entries };
+  actor(fixedRole: string | null): Actor {
+    const { name, isServer, up, isByzantine, role, epoch, label, status, timers, atRisk } = this;
+    const { length, durable, first, committed, cells, entries } = this;
+    const log = length.at.length === 0 ? null : { length, durable, first, committed, cells, entries: entries.values };
+    return { name, isServer, fixedRole, up, isByzantine, role, epoch, label, status, timers, log, atRisk };
   }
 }
 
-const records = ['prepared', 'commit', 'abort', 'end', 'begin', 'pre-commit'];
+/** The number of fields up to which a stored value is shown in full. */
+const SHORT_VALUE = 16;
 
-/** Returns a short label for a log entry, and the epoch that determines its colour. */
-function logEntryOf(entry: unknown): LogEntry {
-  if (typeof entry !== 'object' || entry === null) return { epoch: 0, label: String(entry) };
-  const { term, epoch, view, command, request, operation, record, transaction } = entry as Record<string, unknown>;
-  if (typeof record === 'string') {
-    return { epoch: Math.max(0, records.indexOf(record)), label: `${record} ${String(transaction ?? '')}` };
+/** Counts the fields of a value at any depth, and stops soon after the count exceeds `limit`. */
+function countFields(value: unknown, limit: number): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  let count = 0;
+  for (const field of Array.isArray(value) ? value : Object.values(value)) {
+    if (count > limit) break;
+    count += 1 + countFields(field, limit - count - 1);
   }
-  const asked = ((command ?? request) as { operation?: unknown } | null)?.operation ?? operation;
-  const label = typeof asked === 'object' && asked !== null ? operationInWords(asked as never) : 'no-op';
-  return { epoch: Number(term ?? epoch ?? view ?? 0) || 0, label };
+  return count;
 }

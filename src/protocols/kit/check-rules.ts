@@ -1,6 +1,7 @@
 import { genericProperties } from '../../checkers/registry.js';
 import type { Unit } from '../../metrics/statistics/statistics.js';
 import { nearest } from '../../options/nearest.js';
+import type { PictureDefinition } from './picture.js';
 
 export type Report = (problem: string) => void;
 /** Validates the field at `path`, such as `bugs[0].node`, and reports any problems. */
@@ -226,6 +227,26 @@ const metrics: Rule = (value, path, report) => {
   }
 };
 
+const layouts: readonly unknown[] = ['circle', 'columns', 'chain', 'ring'] satisfies PictureDefinition['layout'][];
+const logPicture = objectOf(
+  { name: optional(text), legend: optional(text), entry: optional(callable), committed: optional(callable) },
+  'null or a description of a log: { name, legend, entry, committed }',
+);
+const picture = objectOf(
+  {
+    layout: optional(expecting(`one of ${layouts.join(', ')}`, (value) => layouts.includes(value))),
+    timers: optional(listOf(text, "a list of timer names, such as ['Election']")),
+    epochName: optional(text),
+    formatEpoch: optional(callable),
+    formatValue: optional(callable),
+    node: optional(callable),
+    message: optional(callable),
+    log: (value, path, report) => optional(logPicture)(value ?? undefined, path, report),
+    cluster: optional(callable),
+  },
+  'a description of how to draw the protocol: { layout, node, message, log, cluster }',
+);
+
 /** The validation rules for the fields of a definition. */
 export const rules = {
   ballots: objectOf(
@@ -243,6 +264,7 @@ export const rules = {
     { messages: names, acknowledgements: names },
     'a description of its commit protocol: { messages, acknowledgements }',
   ),
+  picture,
   name,
   text,
   flag,

@@ -77,6 +77,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   exploredTimers: rules.optional(rules.firings),
   needsTime: rules.optional(rules.callable),
   idleMessages: rules.optional(rules.callable),
+  picture: rules.optional(rules.picture),
   // These three fields are used only for metrics. Their contents are checked in scenario/definition.ts.
   ballots: rules.optional(rules.record),
   elections: rules.optional(rules.record),

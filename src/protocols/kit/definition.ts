@@ -15,6 +15,7 @@ import type { Distribution } from '../../sim/random/distribution.js';
 import type { Capacity } from '../../sim/work.js';
 import type { World } from '../../sim/world.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
+import type { PictureDefinition } from './picture.js';
 
 /** A node class. The kernel creates a new instance at every start and restart. */
 export type NodeClass = new (host: Host) => Process;
@@ -256,6 +257,8 @@ export interface ProtocolDefinition {
   readonly ballots?: BallotsDefinition;
   /** Describes the protocol's leader elections, which enables the election metrics. */
   readonly elections?: ElectionsDefinition;
+  /** Describes how the player draws the nodes, messages and logs. It does not affect runs. */
+  readonly picture?: PictureDefinition;
   /** @deprecated Use `leaderRole`. */
   readonly office: string | null;
   /** @deprecated Use `singleLeader`. */

@@ -1,0 +1,42 @@
+import type { Request } from '../../models/client.js';
+import type { EntryLabel, MessageLabel, PicturedMessage } from './picture.js';
+
+/** Formats a count with its noun, such as `1 lock` or `2 locks`. */
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}
+
+/** Lists up to three names, such as `n1, n2`, and counts a longer list, such as `4 nodes`. */
+export function listed(names: readonly string[], noun = 'nodes'): string {
+  return names.length > 3 ? `${names.length} ${noun}` : names.join(', ');
+}
+
+/** Describes a client command, such as `write x 3`. Null stands for a no-op. */
+export function describeCommand(command: Pick<Request, 'operation'> | null): string {
+  if (command === null) return 'no-op';
+  const { f, key, value } = command.operation;
+  return [f, key, value === null || value === undefined ? '' : JSON.stringify(value)].filter(Boolean).join(' ');
+}
+
+/** Labels a log entry with the epoch in which it was created. */
+export function entryOfEpoch(epoch: number, title: string): EntryLabel {
+  return { text: String(epoch), title, colour: epoch };
+}
+
+/** Labels a log entry that has no epoch with the initial of its operation. The colour identifies the client session. */
+export function entryOfCommand(command: Request | null): EntryLabel {
+  if (command === null) return { text: '–', title: 'no-op', colour: 0 };
+  const title = `${describeCommand(command)} (session ${command.session}, request ${command.sequence})`;
+  return { text: command.operation.f.slice(0, 1).toUpperCase(), title, colour: command.session + 1 };
+}
+
+/** The legend for `entryOfCommand`. */
+export const COMMAND_LEGEND = 'letter: operation · colour: client session';
+
+/** Returns a function that colours each message by the epoch in the given field. */
+export function colouredBy(field: string): (message: PicturedMessage) => MessageLabel {
+  return (message) => {
+    const epoch = message[field];
+    return typeof epoch === 'number' ? { colour: epoch } : {};
+  };
+}

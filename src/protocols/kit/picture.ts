@@ -1,0 +1,164 @@
+import type { Status } from '../../sim/world.js';
+
+/**
+ * Describes how the player draws a protocol. Every field is optional, and the functions run only while a run is
+ * recorded for a page. They receive node names in place of the node IDs that `nodeFields` lists, and must not modify
+ * their arguments.
+ *
+ * @typeParam State the result of the nodes' `status()`
+ */
+export interface PictureDefinition<State = Status> {
+  /**
+   * `circle` arranges the servers in a circle, or one circle per side of a partition. `columns` has one column per fixed
+   * role. `chain` has one row in the order that `cluster` returns. `ring` surrounds the key ranges that `cluster`
+   * returns. Default: `columns` if the servers have different fixed roles, otherwise `circle`.
+   */
+  readonly layout?: 'circle' | 'columns' | 'chain' | 'ring';
+  /** The timers to draw as a countdown around a node. The first one that is set is drawn. Default: none. */
+  readonly timers?: readonly string[];
+  /** The protocol's name for the `epoch` of `becomes`, such as `term`. Default: `epoch`. */
+  readonly epochName?: string;
+  /** Formats an epoch that is not a plain counter, such as an encoded ballot. */
+  formatEpoch?(epoch: number, context: PictureContext): string;
+  /** Formats an object that has its own notation, such as a ballot. Returns undefined for any other object. */
+  formatValue?(value: Readonly<Record<string, unknown>>): string | undefined;
+  /** Labels a running server. Default: the role and epoch that it last announced. */
+  node?(node: PicturedNode<State>, context: PictureContext): NodeLabel;
+  /** Labels a message when it is sent. Default: its type. */
+  message?(message: PicturedMessage, context: PictureContext): MessageLabel;
+  /** The disk log to draw, or null for none. Default: `replicatedLog`, with blank entries. */
+  readonly log?: LogPicture<State> | null;
+  /** Creates the painter of the facts that involve several nodes. It is called once per run. */
+  cluster?(context: PictureContext): ClusterPainter<State>;
+}
+
+/** The facts about a run that do not change. */
+export interface PictureContext {
+  /** The server names, indexed by node ID. */
+  readonly servers: readonly string[];
+  /** The protocol's parsed options. */
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+/** The current state of a server, as a picture sees it. */
+export interface PicturedNode<State = Status> {
+  readonly name: string;
+  readonly state: 'up' | 'down' | 'paused';
+  /** True from the start of a Byzantine fault on this node until its end. */
+  readonly isByzantine: boolean;
+  /** The role and epoch that the node last announced. */
+  readonly role: string;
+  readonly epoch: number;
+  /** The result of `status()`, or null while the node is down. */
+  readonly status: State | null;
+  /** Returns true if the scenario or the protocol assigns this role to the node permanently. */
+  plays(role: string): boolean;
+  /**
+   * Returns what would survive a crash: the value of a cell, the value of a map at `key`, or the length of a log. The
+   * result is undefined if the node has no such file.
+   */
+  durable(name: string, key?: string | number): unknown;
+}
+
+/** A message, with node names in place of node IDs. */
+export interface PicturedMessage {
+  readonly type: string;
+  readonly [field: string]: unknown;
+}
+
+/** The meaning of a colour. The player chooses the colour for its light or dark theme. */
+export type PictureTone = 'plain' | 'good' | 'warn' | 'bad' | 'accent';
+
+/** A tone, or an epoch. Consecutive epochs have different colours, and epoch 0 is grey. */
+export type PictureColour = PictureTone | number;
+
+/** The appearance of a server. */
+export interface NodeLabel {
+  /** The node's state in a few words. It also labels the node's lane in the diagram of messages. */
+  readonly text?: string;
+  /** Further lines, which are left out if there is no room. */
+  readonly details?: readonly string[];
+  /** Default: the node's epoch. */
+  readonly colour?: PictureColour;
+  /** Fills the node and its lane with the colour. Default: true for a node in the `leaderRole`. */
+  readonly isHighlighted?: boolean;
+  /** A bar beside the node that is filled to this fraction, between 0 and 1, such as the fill level of a queue. */
+  readonly gauge?: number;
+}
+
+/** The appearance of a message in flight. */
+export interface MessageLabel {
+  /** Default: the message's type. */
+  readonly text?: string;
+  readonly colour?: PictureColour;
+}
+
+/** Describes how the player draws a disk log. */
+export interface LogPicture<State = Status> {
+  /** The name of the log. Default: `replicatedLog`. Only the replicated log is aligned by index and has a commit point. */
+  readonly name?: string;
+  /** Explains the colours and letters of the entries. */
+  readonly legend?: string;
+  /** Labels an entry. Equal entries must have equal labels. */
+  entry?(entry: unknown, context: PictureContext): EntryLabel;
+  /** Returns a running node's commit index. Default: the index of its latest `commit` observation since it started. */
+  committed?(status: State): number;
+}
+
+/** The appearance of a log entry. */
+export interface EntryLabel {
+  /** Up to three characters that are drawn in the entry's cell. */
+  readonly text?: string;
+  /** A description that is shown when the pointer rests on the cell. */
+  readonly title?: string;
+  readonly colour?: PictureColour;
+}
+
+/** A row of the trace, such as an observation, a sent message or a disk write. */
+export interface PicturedEvent {
+  readonly timeUs: number;
+  readonly kind: string;
+  readonly node: string | null;
+  readonly [field: string]: unknown;
+}
+
+/** Follows one run and describes the cluster as a whole. */
+export interface ClusterPainter<State = Status> {
+  /** Receives every row of the trace. Returns true if the row changes the picture. */
+  onEvent?(event: PicturedEvent): boolean;
+  /** Called after each event that changes a server's state, role or status, or for which `onEvent` returned true. */
+  draw(nodes: readonly PicturedNode<State>[]): ClusterPicture;
+}
+
+/** A short text with a colour. */
+export interface PictureText {
+  readonly text: string;
+  readonly colour?: PictureColour;
+}
+
+/** The facts about a cluster at one moment. Nodes are identified by name. */
+export interface ClusterPicture {
+  /** The most important fact, in a few words. Default: the current leader. */
+  readonly headline?: PictureText;
+  /** A second line below the headline. */
+  readonly detail?: string;
+  /** One more line for the label of a node, such as its replication lag. */
+  readonly notes?: Readonly<Record<string, PictureText>>;
+  /** Relations between nodes, such as a suspicion or the next hop. */
+  readonly arrows?: readonly { readonly from: string; readonly to: string; readonly colour?: PictureColour }[];
+  /** For the `chain` layout, the nodes of the chain from left to right. */
+  readonly order?: readonly string[];
+  /** For the `ring` layout, the key ranges in clockwise order. Each has a relative size and the nodes that hold it. */
+  readonly ranges?: readonly {
+    readonly size: number;
+    readonly holders: readonly string[];
+    readonly isMoving?: boolean;
+  }[];
+  /** A table beside the cluster. The first cell of each row is its heading. */
+  readonly table?: {
+    readonly title: string;
+    readonly legend?: string;
+    readonly columns: readonly string[];
+    readonly rows: readonly (readonly (string | PictureText)[])[];
+  };
+}
