@@ -2,7 +2,7 @@ import { describeFault, faultNoun } from '../faults/describe-fault.js';
 import type { FaultEntry } from '../faults/fault.js';
 import { faultNamed } from '../faults/traits.js';
 import type { Decisive } from '../jobs/shrink/decisive.js';
-import type { FaultEpisode, ScenarioResult, TraceRow } from '../runner/result.js';
+import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { figure, moment } from './quantities.js';
 import { printable } from './terminal/text.js';
@@ -27,8 +27,15 @@ export function hitInWords(verb: string, nodes: readonly string[], cut: readonly
 }
 
 /** Formats a sentence such as `Without the crash of n2 at 3.100 s the run passes.` */
-export function decisiveSentence({ verb, nodes, cut, startUs }: Decisive): string {
-  return `Without the ${hitInWords(verb, nodes, cut)} at ${moment(startUs)} the run passes.`;
+export function decisiveSentence({ verb, nodes, cut, startUs, intercepted }: Decisive): string {
+  const fault = intercepted === undefined ? hitInWords(verb, nodes, cut) : interceptedInWords(intercepted);
+  return `Without the ${fault} at ${moment(startUs)} the run passes.`;
+}
+
+/** Describes a message fault, such as `drop of Vote from n1 to n2` or `300 ms delay of Vote from n1 to n2`. */
+export function interceptedInWords({ action, delayUs, message, from, to }: Intercepted): string {
+  const noun = { drop: 'drop', duplicate: 'duplication', delay: `${figure(delayUs / 1_000, 'ms')} delay` }[action];
+  return printable(`${noun} of ${message.type} from ${from} to ${to}`);
 }
 
 /** Describes an out-of-bounds sample, such as `seed 17: 612 ms after the crash of n2 at 3.100 s`. */

@@ -85,7 +85,7 @@ export class Lies {
       if (sent !== null)
         sent = name === SILENT ? null : this.core.machines[from]!.plan.lies![name]!(sent, to, lying.liar);
     }
-    if (sent !== message) this.core.tookEffect('lie-told');
+    if (sent !== message) this.core.tookEffect('lie-told', sent === null ? undefined : message);
     return sent;
   }
 }

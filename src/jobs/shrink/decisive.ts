@@ -1,4 +1,4 @@
-import type { FaultEpisode, RunRecord, RunResult, TraceRow } from '../../runner/result.js';
+import type { FaultEpisode, Intercepted, RunRecord, RunResult, TraceRow } from '../../runner/result.js';
 import type { InTurns } from '../../runner/turns.js';
 import type { Document, Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -10,6 +10,8 @@ import { type Failing, Trial } from './trial.js';
 export interface Decisive extends FaultEpisode {
   /** The network links that the fault cut, as pairs of node names. */
   readonly cut: readonly (readonly string[])[];
+  /** For a message fault, the affected message. */
+  readonly intercepted?: Intercepted;
 }
 
 /**
@@ -70,14 +72,18 @@ export function* decisiveFault(failing: Failing, trial: Trial, trace: readonly T
   }
   if ((yield* failsWith(faults.toSpliced(enough - 1, 1))) || trial.isOver) return null;
   const found = failing.result.faults.find(({ entry }) => entry === `faults[${enough - 1}]`);
-  return found === undefined ? null : { ...found, cut: cutBy(found, trace) };
+  return found === undefined ? null : { ...found, ...targetsOf(found, trace) };
 }
 
-function cutBy({ verb, startUs, nodes }: FaultEpisode, trace: readonly TraceRow[]): Decisive['cut'] {
+function targetsOf(
+  { verb, startUs, nodes }: FaultEpisode,
+  trace: readonly TraceRow[],
+): Pick<Decisive, 'cut' | 'intercepted'> {
   const hit = nodes.join(' ');
   const start = trace.find((row) => {
     const isStart = row.kind === 'fault' && row.phase === 'start' && row.timeUs === startUs && row.verb === verb;
     return isStart && (row.nodes as readonly string[]).join(' ') === hit;
   });
-  return (start?.cut as Decisive['cut'] | undefined) ?? [];
+  const cut = (start?.cut as Decisive['cut'] | undefined) ?? [];
+  return start?.intercepted === undefined ? { cut } : { cut, intercepted: start.intercepted as Intercepted };
 }

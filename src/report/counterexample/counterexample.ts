@@ -95,7 +95,8 @@ class TraceDescriber {
     }
   }
 
-  private weigh({ kind, verb, duplicate, refused }: TraceRow): Weight {
+  private weigh({ kind, verb, phase, intercepted, duplicate, refused }: TraceRow): Weight {
+    if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
     if (kind === 'fault') return isShownByNodes(verb) ? 'detail' : 'event';
     if (kind === this.work || kind === 'ok' || (kind === 'fail' && refused === true)) return 'routine';
     if (kind === 'apply' || kind === 'commit') return duplicate === true ? 'event' : 'detail';

@@ -1,6 +1,7 @@
-import type { TraceRow } from '../../runner/result.js';
-import { hitInWords } from '../faults-in-words.js';
+import type { Intercepted, TraceRow } from '../../runner/result.js';
+import { hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
+import { alterationOf, contentOf } from './message-fields.js';
 import { fieldsInWords, valueInWords } from './states.js';
 import type { Tone } from './timeline.js';
 
@@ -34,16 +35,24 @@ const reasons: Readonly<Record<string, string>> = {
   loss: 'is lost in transit',
   corrupt: 'arrives corrupted and is dropped',
   blocked: 'is blocked',
+  fault: 'is dropped by a message fault',
   down: 'is dropped because the receiver is down',
   'connection-lost': 'is lost with its connection',
 };
 
+/** Describes why the message of a `drop` row was not delivered, as in `is blocked`. */
+export function fateOf({ reason }: TraceRow): string {
+  return reasons[String(reason)] ?? `is dropped (${word(reason)})`;
+}
+
 const narrators: Readonly<Record<string, Narrator>> = {
-  send: (row) => say('→', 'dim', `sends ${typeOf(row)} to ${word(row.to)}`, contentOf(row)),
+  send: (row) =>
+    row.original === undefined
+      ? say('→', 'dim', `sends ${typeOf(row)} to ${word(row.to)}`, contentOf(row))
+      : say('→', 'warn', `sends altered ${typeOf(row)} to ${word(row.to)}`, alterationOf(row)),
   deliver: (row) => say('←', 'dim', `receives ${typeOf(row)} from ${word(row.from)}`, contentOf(row)),
   drop: (row) => {
-    const fate = reasons[String(row.reason)] ?? `is dropped (${word(row.reason)})`;
-    return say('↛', 'warn', `${typeOf(row)} from ${word(row.from)} to ${word(row.to)} ${fate}`);
+    return say('↛', 'warn', `${typeOf(row)} from ${word(row.from)} to ${word(row.to)} ${fateOf(row)}`);
   },
   timeout: (row) => say('◷', 'dim', `${word(row.timer)} timer expires`),
   cell: (row) => say('·', 'dim', `writes ${word(row.name)} = ${word(row.value)}`),
@@ -117,6 +126,11 @@ const narrators: Readonly<Record<string, Narrator>> = {
   resume: () => say('▹', 'plain', 'resumes'),
   fault: (row) => {
     const ends = row.phase === 'end';
+    const intercepted = row.intercepted as Intercepted | undefined;
+    if (intercepted !== undefined && !ends) {
+      const note = [entryOf(row), contentOf(intercepted)].filter((part) => part !== null).join(': ');
+      return say('▲', 'accent', interceptedInWords(intercepted), note);
+    }
     const hit = hitInWords(word(row.verb), listOf<string>(row.nodes), listOf<readonly string[]>(row.cut));
     return say(ends ? '△' : '▲', 'accent', `${hit}${ends ? ' ends' : ''}`, entryOf(row));
   },
@@ -154,15 +168,6 @@ export function operationInWords({ f, key, value }: { readonly [field: string]: 
 function typeOf({ message }: TraceRow): string {
   const type = isRecord(message) ? message.type : undefined;
   return typeof type === 'string' ? word(type) : 'a message';
-}
-
-/** Formats a message's fields other than its type, or returns null if there are none. */
-export function contentOf({ message }: TraceRow): string | null {
-  if (!isRecord(message)) return null;
-  const { type: _type, ...fields } = message;
-  // Async programs put call IDs and sequence numbers into fields that start with `$`.
-  const content = fieldsInWords(Object.fromEntries(Object.entries(fields).filter(([name]) => !name.startsWith('$'))));
-  return content === '' ? null : content;
 }
 
 function entryOf({ entry }: TraceRow): string | null {

@@ -4,6 +4,7 @@ import type { TraceRow } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { diagnose } from '../diagnosis/index.js';
 import { spaceTime } from '../diagnosis/space-time.js';
+import { stallLines } from '../diagnosis/stall-text.js';
 import { decisiveSentence } from '../faults-in-words.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
@@ -55,8 +56,11 @@ export function shrunkComment(
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
 ): readonly string[] {
   const { property, message } = after.violation;
-  const { timeline } = diagnose(trace, after.violation, after.result.faults, scenario.protocol.leaderRole);
-  const shownRows = spaceTime(timeline, plainPainter, commentColumns - 2);
+  const { timeline, stall } = diagnose(trace, after.violation, after.result.faults, scenario.protocol.leaderRole);
+  const shownRows = [
+    ...spaceTime(timeline, plainPainter, commentColumns - 2),
+    ...(stall === undefined ? [] : stallLines(stall, plainPainter, commentColumns - 2)),
+  ];
   const origin =
     drawnBy === null ? `Shrunk from ${scenario.file}, ${labelOf(scenario)}` : `Found by ${printable(drawnBy)}`;
   return [

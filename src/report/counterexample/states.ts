@@ -7,7 +7,11 @@ import { flow, hang, left, plural, printable, widest, widthOf } from '../termina
 type States = readonly (readonly [name: string, status: Status | null])[];
 
 /** Formats the state of the nodes involved in a violation as a table, or as paragraphs if the table is too wide. */
-export function statesTable(violation: RunViolation, painter: Painter, columns: number): readonly string[] {
+export function statesTable(
+  violation: Pick<RunViolation, 'nodes' | 'status'>,
+  painter: Painter,
+  columns: number,
+): readonly string[] {
   const involved = Object.entries(violation.status)
     .filter(([name]) => violation.nodes.length === 0 || violation.nodes.includes(name))
     .map(([name, status]) => [printable(name), status] as const);

@@ -22,7 +22,7 @@ export function courseBetween(
   const [first, ...others] = steps.filter((step) => step.timeUs >= fromUs && isSignificant(step, untilUs));
   if (first === undefined) return [];
   return [first, ...others.slice(1 - sliceRowsAtMost)].map((step, at, { length }) =>
-    describeStep(step, [], senders.leftAt(triggerOf(step)), at === length - 1),
+    describeStep(step, [], senders.sendOf(triggerOf(step)), at === length - 1),
   );
 }
 

@@ -1,6 +1,7 @@
-import type { FaultEpisode, TraceRow } from '../../runner/result.js';
+import type { FaultEpisode, Intercepted, TraceRow } from '../../runner/result.js';
 import { isShownByNodes } from '../counterexample/counterexample.js';
 import { membersOf } from '../counterexample/narrate.js';
+import type { Senders } from './senders.js';
 import { type Step, triggerOf } from './step.js';
 
 /** A fault and its causal distance from the violation. A smaller distance means that the fault is more relevant. */
@@ -25,6 +26,8 @@ const JUST_US = 5_000;
 /** The causal distance assigned to any other fault on a node that is involved in the violation. */
 const FAR = 3.5;
 
+const ALTERED_AT_MOST = 4;
+
 const downs: ReadonlySet<string> = new Set(['crash', 'pause']);
 const ups: ReadonlySet<string> = new Set(['restart', 'resume']);
 
@@ -37,6 +40,20 @@ export function disturbancesAmong(steps: readonly Step[], chosen: ReadonlySet<St
   const cast = new Set([...chosen].flatMap(({ node }) => (node === null ? [] : [node])));
   const later = steps.filter(({ index }) => index > first);
   return [...ofNodes(later, chosen, cast), ...ofTheWorld(steps, first, cast), ...ofMembers(steps, chosen)];
+}
+
+/** Returns the last steps in which the nodes of the chosen steps received a message that a Byzantine node altered. */
+export function alteredAmong(
+  steps: readonly Step[],
+  chosen: ReadonlySet<Step>,
+  senders: Senders,
+): readonly Disturbance[] {
+  const cast = new Set([...chosen].map(({ node }) => node));
+  const altered = steps.filter((step) => {
+    const trigger = triggerOf(step);
+    return trigger.kind === 'deliver' && cast.has(step.node) && senders.sendOf(trigger)?.original !== undefined;
+  });
+  return altered.slice(-ALTERED_AT_MOST).map((step) => ({ step, distance: KEPT }));
 }
 
 /**
@@ -168,7 +185,9 @@ export function openDisturbances(steps: readonly Step[], cast: ReadonlySet<strin
   return [...open.values()].map((step) => ({ step, distance: 0 }));
 }
 
-function hits({ nodes, cut }: TraceRow, cast: ReadonlySet<string>): boolean {
+function hits({ nodes, cut, intercepted }: TraceRow, cast: ReadonlySet<string>): boolean {
+  const message = intercepted as Intercepted | undefined;
+  if (message !== undefined) return cast.has(message.from) || cast.has(message.to);
   const pairs = Array.isArray(cut) ? (cut as readonly (readonly string[])[]) : [];
   if (pairs.length > 0) return pairs.some(([from, to]) => cast.has(from!) && cast.has(to!));
   return Array.isArray(nodes) && (nodes.length === 0 || nodes.some((node) => cast.has(node)));

@@ -28,16 +28,31 @@ export class Links {
   /** Received messages, by receiver and sender. */
   private readonly heard = new Map<string, Map<string, Heard>>();
 
+  /** The links on which nothing has arrived or been dropped since the last send. */
+  private readonly inFlight = new Set<string>();
+  private readonly roles = new Map<string, unknown>();
   private readonly senders: Senders;
+  private readonly endUs: number;
 
   constructor(steps: readonly Step[]) {
     this.senders = new Senders(steps);
+    this.endUs = steps.at(-1)?.timeUs ?? 0;
     for (const { rows } of steps) for (const { row } of rows) this.follow(row);
   }
 
-  /** Returns the responses that a node is waiting for, with the longest wait first. */
+  /**
+   * Returns the responses that a node is waiting for, with the longest wait first. A single request to a peer that is
+   * about to receive it or has just responded does not count.
+   */
   waitsOf(node: string): readonly Unanswered[] {
-    return [...(this.unanswered.get(node)?.values() ?? [])].toSorted((a, b) => a.sinceUs - b.sinceUs);
+    const isInFlight = ({ to, count, sinceUs }: Unanswered) =>
+      count === 1 &&
+      this.endUs - sinceUs < IN_FLIGHT_US &&
+      !this.out.has(to) &&
+      this.cutBetween(node, to) === null &&
+      (this.inFlight.has(`${node} ${to}`) || this.inFlight.has(`${to} ${node}`));
+    const waits = [...(this.unanswered.get(node)?.values() ?? [])].filter((wait) => !isInFlight(wait));
+    return waits.toSorted((a, b) => a.sinceUs - b.sinceUs);
   }
 
   /**
@@ -63,17 +78,27 @@ export class Links {
     const { kind, node, timeUs } = row;
     if (kind === 'send') this.send(row);
     else if (kind === 'deliver') this.deliver(row);
+    else if (kind === 'drop') this.inFlight.delete(`${row.from} ${row.to}`);
     else if (kind === 'fault') this.fault(row);
     else if (node === null) return;
     else if (kind === 'crash' || kind === 'pause') {
       this.out.set(node, { how: kind === 'crash' ? 'down' : 'paused', sinceUs: timeUs });
       if (kind === 'crash') this.unanswered.delete(node);
     } else if (kind === 'restart' || kind === 'resume') this.out.delete(node);
+    else if (kind === 'role') this.enterRole(node, row.role);
+    else if (kind === 'vote' && row.candidate !== node) this.unanswered.delete(node);
     else if (kind === 'ok' || kind === 'fail' || kind === 'info') this.unanswered.delete(node);
+  }
+
+  /** A node that changes its role no longer waits for responses to the requests of its previous role. */
+  private enterRole(node: string, role: unknown): void {
+    if (this.roles.has(node) && this.roles.get(node) !== role) this.unanswered.delete(node);
+    this.roles.set(node, role);
   }
 
   private send(row: TraceRow): void {
     const { timeUs, node, to, message } = row;
+    this.inFlight.add(`${node} ${to}`);
     if (this.isAnswer(row)) return;
     const type = typeOf(message);
     const waits = this.unanswered.get(node!) ?? new Map<string, Unanswered>();
@@ -97,6 +122,7 @@ export class Links {
 
   private deliver({ node, from, timeUs, message }: TraceRow): void {
     const sender = String(from);
+    this.inFlight.delete(`${sender} ${node}`);
     this.unanswered.get(node!)?.delete(sender);
     const type = typeOf(message);
     const heard = this.heard.get(node!) ?? new Map<string, Heard>();
@@ -114,6 +140,8 @@ export class Links {
   }
 }
 
+/** A message that was sent longer ago than this has been delayed, so its sender counts as waiting. */
+const IN_FLIGHT_US = 50_000;
 const REDIRECT = ' (redirect)';
 
 /** Returns a message's type, with a suffix if it is a redirect. */

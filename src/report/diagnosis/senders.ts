@@ -18,7 +18,7 @@ interface Passed {
  */
 export class Senders {
   private readonly byMessage = new Map<unknown, Step>();
-  private readonly left = new Map<unknown, number>();
+  private readonly sends = new Map<unknown, TraceRow>();
   private readonly awaited = new Map<Step, readonly Step[]>();
   private readonly passed = new Map<string, Passed[]>();
   private readonly written = new Map<string, number>();
@@ -33,9 +33,9 @@ export class Senders {
     return this.byMessage.get(id) ?? null;
   }
 
-  /** Returns the send time of a `deliver` row's message, or null if it is not in the trace. */
-  leftAt({ id }: TraceRow): number | null {
-    return this.left.get(id) ?? null;
+  /** Returns the `send` row of a `deliver` row's message, or null if it is not in the trace. */
+  sendOf({ id }: TraceRow): TraceRow | null {
+    return this.sends.get(id) ?? null;
   }
 
   /**
@@ -83,7 +83,7 @@ export class Senders {
       if (row.kind !== 'send' || row.id === undefined) continue;
       const sender = senderAmong(candidates, row);
       this.byMessage.set(row.id, sender ?? step);
-      this.left.set(row.id, row.timeUs);
+      this.sends.set(row.id, row);
       if (sender !== null) awaited.add(sender);
     }
     const last = candidates.find(({ wrote }) => wrote);

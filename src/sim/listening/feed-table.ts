@@ -96,9 +96,9 @@ export class FeedTable implements Feeds {
     for (let index = 0; index < drop.length; index += 1) drop[index]!.onDrop(from, to, message, reason);
   }
 
-  onFaultEffect(effect: FaultEffect): void {
+  onFaultEffect(effect: FaultEffect, original?: Message): void {
     const { faultEffect } = this;
-    for (let index = 0; index < faultEffect.length; index += 1) faultEffect[index]!.onFaultEffect(effect);
+    for (let index = 0; index < faultEffect.length; index += 1) faultEffect[index]!.onFaultEffect(effect, original);
   }
 
   onTimeout(node: NodeId, timer: string): void {

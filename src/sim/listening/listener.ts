@@ -45,8 +45,11 @@ export interface Feeds {
   /** Called just before the receiver handles a message. */
   onDeliver(from: NodeId, to: NodeId, message: Message, type?: string): void;
   onDrop(from: NodeId, to: NodeId, message: Message, reason: DropReason): void;
-  /** Called when a fault has an effect. */
-  onFaultEffect(effect: FaultEffect): void;
+  /**
+   * Called when a fault has an effect.
+   * @param original if a Byzantine node is about to send an altered message, the message that it should have sent
+   */
+  onFaultEffect(effect: FaultEffect, original?: Message): void;
   /** Called just before a timer's handler runs. */
   onTimeout(node: NodeId, timer: string): void;
   /** Called when a cell is written. The write is not yet durable. */

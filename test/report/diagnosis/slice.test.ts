@@ -99,7 +99,7 @@ describe('the causal slice of a violation', () => {
     expect(timeline.map(({ text }) => text).slice(0, 2)).toEqual(['crashes', 'disk fault of n3']);
   });
 
-  it('of a liveness violation includes the last leader and the faults that still affect awaited nodes', () => {
+  it('of a liveness violation includes the last leader and the events since the last success', () => {
     const trace = [
       row(100, 'n1', 'role', { role: 'leader', epoch: 1 }),
       row(200, 'n2', 'crash', { lostWrites: 0 }),
@@ -109,7 +109,7 @@ describe('the causal slice of a violation', () => {
       row(600, 'c1', 'send', passage(2, 'c1', 'n2', 'Request')),
     ];
     const stuck: RunViolation = { ...wrongDecision, kind: 'liveness', nodes: ['c1'], message: 'no answer for c1' };
-    expect(told(trace, stuck)).toEqual(['n1 leader of epoch 1', 'n1 crashes']);
+    expect(told(trace, stuck)).toEqual(['n1 leader of epoch 1', 'n2 crashes', 'n2 restarts', 'n1 crashes']);
   });
 
   it('starts from the evidence that the property gives, even if it is later than the violation', () => {

@@ -1,0 +1,107 @@
+import type { TraceRow } from '../../runner/result.js';
+import type { DescribedRow } from '../counterexample/counterexample.js';
+import type { Senders } from './senders.js';
+import { messageTypeOf, type Step, triggerOf } from './step.js';
+
+/** The occurrences of one action that keeps repeating, such as a timer expiring or a type of message being sent. */
+export interface Repeated {
+  /** The name of the timer that started the chain of messages, or null if the chain started in another way. */
+  readonly timer: string | null;
+  /** Whether a client started the chain. */
+  readonly isByClient: boolean;
+  /** The number of messages between the start of the chain and this action. */
+  readonly depth: number;
+  readonly rows: readonly DescribedRow[];
+}
+
+type Origin = Omit<Repeated, 'rows'>;
+
+/** An action still repeats if the time since its last occurrence is at most this multiple of its longest pause. */
+const PAUSES = 2.5;
+
+/**
+ * Finds the actions that repeat from a given time until the end of the trace. Each action is attributed to the timer
+ * that started its chain of messages. The result lists the servers' chains first, each in causal order.
+ */
+export function cycleOf(
+  steps: readonly Step[],
+  senders: Senders,
+  clients: ReadonlySet<string | null>,
+  [fromUs, untilUs]: readonly [number, number],
+): readonly Repeated[] {
+  const origins = new Map<Step | null | undefined, Origin>();
+  const actions = new Map<string, Origin & { readonly rows: DescribedRow[] }>();
+  for (const step of steps) {
+    const trigger = triggerOf(step);
+    const hops = Number(trigger.kind === 'deliver');
+    const isMessage = trigger.kind === 'deliver' || trigger.kind === 'drop';
+    const parent = origins.get(isMessage ? senders.of(trigger) : senders.awaitedBy(step)[0]);
+    const timer = trigger.kind === 'timeout' ? withoutNumbers(trigger.timer) : null;
+    const own = parent
+      ? { ...parent, depth: parent.depth + hops }
+      : { timer, isByClient: clients.has(step.node), depth: 0 };
+    // A client's timers and redirects all serve to retry a request, so they form one chain.
+    origins.set(step, own.isByClient ? { ...own, timer: null } : own);
+    if (step.timeUs < fromUs || step.timeUs > untilUs) continue;
+    for (const described of step.rows) {
+      const name = nameOf(described, clients);
+      if (name === null) continue;
+      const origin = origins.get(described.row.kind === 'send' ? senders.of(described.row) : step) ?? own;
+      const key = `${origin.isByClient} ${origin.timer} ${name}`;
+      const action = actions.get(key) ?? { ...origin, rows: [] };
+      action.rows.push(described);
+      actions.set(key, origin.depth < action.depth ? { ...origin, rows: action.rows } : action);
+    }
+  }
+  const repeated = [...actions.values()].filter(({ rows }) => stillRepeats(rows, untilUs));
+  // A request may cause the same messages as a timer, such as log replication. These are listed once.
+  const nameOfAction = ({ rows }: Repeated) => nameOf(rows[0]!, clients);
+  const ofServers = new Set(repeated.filter(({ isByClient }) => !isByClient).map(nameOfAction));
+  return inCausalOrder(repeated.filter((action) => !action.isByClient || !ofServers.has(nameOfAction(action))));
+}
+
+/** Returns a name that all occurrences of an action share, or null if the row is not worth listing. */
+function nameOf({ row, weight }: DescribedRow, clients: ReadonlySet<string | null>): string | null {
+  const { kind, node } = row;
+  if (kind === 'send') return `send ${messageTypeOf(row)}`;
+  if (kind === 'drop') return `drop ${messageTypeOf(row)} ${row.reason}`;
+  if (node === null || clients.has(node)) return null;
+  if (kind === 'timeout') return kind;
+  if (kind === 'role') return `role ${row.role}`;
+  if (kind === 'mark') return `mark ${row.name}`;
+  return weight !== 'detail' || kind === 'append' ? kind : null;
+}
+
+/** Timer names often contain the number of a transaction or request. */
+function withoutNumbers(timer: unknown): string {
+  return String(timer).replace(/\d+(\.\d+)*/g, '#');
+}
+
+function stillRepeats(rows: readonly DescribedRow[], untilUs: number): boolean {
+  const pauses = pausesOf(rows.map(({ row }) => row));
+  const longest = pauses.reduce((most, pause) => Math.max(most, pause), 0);
+  return pauses.length > 0 && untilUs - rows.at(-1)!.timeUs <= PAUSES * longest;
+}
+
+/** Returns the times between consecutive occurrences on the same node. */
+export function pausesOf(rows: readonly TraceRow[]): readonly number[] {
+  const last = new Map<string | null, number>();
+  return rows.flatMap(({ node, timeUs }) => {
+    const before = last.get(node) ?? timeUs;
+    last.set(node, timeUs);
+    return timeUs > before ? [timeUs - before] : [];
+  });
+}
+
+function inCausalOrder(actions: readonly Repeated[]): readonly Repeated[] {
+  const timers = actions.map(({ timer }) => timer);
+  // Within a step, the timer comes first, then the node's own actions, and then its messages and their loss.
+  const rank = ({ rows }: Repeated) => ({ timeout: 0, send: 2, drop: 3 })[rows[0]!.row.kind] ?? 1;
+  return actions.toSorted(
+    (a, b) =>
+      Number(a.isByClient) - Number(b.isByClient) ||
+      timers.indexOf(a.timer) - timers.indexOf(b.timer) ||
+      a.depth - b.depth ||
+      rank(a) - rank(b),
+  );
+}

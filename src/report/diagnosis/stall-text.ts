@@ -1,0 +1,138 @@
+import type { TraceRow } from '../../runner/result.js';
+import { leavesOf } from '../counterexample/message-fields.js';
+import { fateOf } from '../counterexample/narrate.js';
+import { valueInWords } from '../counterexample/states.js';
+import type { Painter } from '../painter.js';
+import { figure, moment } from '../quantities.js';
+import { cut, flow, plural, printable, wrap } from '../terminal/text.js';
+import { pausesOf, type Repeated } from './cycle.js';
+import { messageTypeOf } from './step.js';
+
+/** One action of the cycle that repeats during a stall. */
+export interface CycleLine {
+  /** Whether the action starts a chain of messages. The lines below it are its effects. */
+  readonly isFirst: boolean;
+  readonly text: string;
+  /** The fields of a repeated message, such as `term 8` for a constant and `term 3..17` for a range. */
+  readonly fields: readonly string[];
+}
+
+const LINES_AT_MOST = 20;
+const FIELDS_AT_MOST = 10;
+const NAMES_AT_MOST = 6;
+/** The fields of a message are summarized over this many of its first occurrences, and as many of its last. */
+const SAMPLES = 250;
+const FIELD_WIDTH = 50;
+/** The fields of client requests and replies that differ per operation and do not help to explain a stall. */
+const CLIENT_FIELDS = /^(session|sequence|operation|result\.hint)\b/;
+
+/** Describes the actions of a cycle. */
+export function cycleLines(cycle: readonly Repeated[]): readonly CycleLine[] {
+  const isSameChain = (a: Repeated, b?: Repeated) => a.timer === b?.timer && a.isByClient === b.isByClient;
+  const isIdle = (action: Repeated, at: number) =>
+    action.rows[0]!.row.kind === 'timeout' && !isSameChain(action, cycle[at + 1]);
+  const lines = cycle.map((action, at) => {
+    const rows = action.rows.map(({ row }) => row);
+    const isFirst = !isSameChain(action, cycle[at - 1]);
+    const effect = isIdle(action, at) ? ', and nothing is sent' : '';
+    const text = printable(`${actionInWords(action, rows)} (${frequencyOf(rows)})${effect}`);
+    return { isFirst, text, fields: detailsOf(action) };
+  });
+  if (lines.length <= LINES_AT_MOST) return lines;
+  const more = { isFirst: true, text: `and ${plural(lines.length - LINES_AT_MOST, 'other action')}`, fields: [] };
+  return [...lines.slice(0, LINES_AT_MOST), more];
+}
+
+function actionInWords({ timer, rows: described }: Repeated, rows: readonly TraceRow[]): string {
+  const last = rows.at(-1)!;
+  const names = (field: string) => namesInWords(rows.map((row) => String(row[field])));
+  switch (last.kind) {
+    case 'timeout':
+      return `${names('node')}: ${rows.every((row) => row.timer === last.timer) ? last.timer : timer} timer expires`;
+    case 'send':
+      return `${names('from')} → ${names('to')}: ${messageTypeOf(last)}`;
+    case 'drop':
+      return `${messageTypeOf(last)} to ${names('to')} ${fateOf(last)}`;
+    case 'role':
+      return `${names('node')}: becomes ${last.role}`;
+    default:
+      return `${names('node')}: ${isConstant(described) ? described[0]!.text : last.kind}`;
+  }
+}
+
+function isConstant(rows: Repeated['rows']): boolean {
+  return rows.every(({ text }) => text === rows[0]!.text);
+}
+
+/** Returns the fields of a repeated message, or the last occurrence of any other action that varies. */
+function detailsOf({ rows }: Repeated): readonly string[] {
+  const { row, node, text } = rows.at(-1)!;
+  if (row.kind === 'send')
+    return fieldsOf([...rows.slice(0, SAMPLES), ...rows.slice(-SAMPLES)].map((each) => each.row));
+  return row.kind === 'timeout' || row.kind === 'drop' || isConstant(rows) ? [] : [printable(`last: ${node} ${text}`)];
+}
+
+/** Lists node names, as in `n1 n2` or `n1..n5`. */
+function namesInWords(all: readonly string[]): string {
+  const names = [...new Set(all)].toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const [, prefix, first] = /^(.*?)(\d+)$/.exec(names[0]!) ?? [];
+  const isRange = names.length > 2 && names.every((name, at) => name === `${prefix}${Number(first) + at}`);
+  if (isRange) return `${names[0]}..${names.at(-1)}`;
+  return names.length <= NAMES_AT_MOST ? names.join(' ') : `${names[0]} and ${names.length - 1} others`;
+}
+
+function frequencyOf(rows: readonly TraceRow[]): string {
+  const times = plural(rows.length, 'time');
+  if (rows[0]!.kind !== 'timeout') return times;
+  const pauses = pausesOf(rows).toSorted((a, b) => a - b);
+  const [shortest, longest] = [pauses[0]!, pauses.at(-1)!].map((pause) => figure(pause / 1_000, 'ms'));
+  return `${times}, every ${shortest === longest ? shortest : `${shortest} to ${longest}`}`;
+}
+
+function fieldsOf(sends: readonly TraceRow[]): readonly string[] {
+  const isClientMessage = ['Request', 'Reply'].includes(messageTypeOf(sends[0]!) ?? '');
+  const values = new Map<string, unknown[]>();
+  for (const [name, value] of sends.flatMap(({ message }) => leavesOf(message))) {
+    if (isClientMessage && CLIENT_FIELDS.test(name)) continue;
+    if (!values.has(name)) values.set(name, []);
+    values.get(name)!.push(value);
+  }
+  const fields = [...values].map(([name, all]) => `${printable(name)} ${cut(valuesInWords(all), FIELD_WIDTH)}`);
+  return fields.length > FIELDS_AT_MOST ? [...fields.slice(0, FIELDS_AT_MOST), '…'] : fields;
+}
+
+/** Summarizes the values of a field as `8`, `true or false`, `3..17` or `varies`. */
+function valuesInWords(values: readonly unknown[]): string {
+  const distinct = [...new Set(values.map(valueInWords))];
+  const numbers = values.filter((value) => typeof value === 'number').toSorted((a, b) => a - b);
+  if (distinct.length > 2 && numbers.length === values.length) return `${numbers[0]}..${numbers.at(-1)}`;
+  return distinct.length <= 3 ? distinct.toSorted().join(' or ') : 'varies';
+}
+
+/** Formats what the nodes do during a stall. */
+export function stallLines(
+  {
+    silence,
+    cycle,
+    fromUs,
+  }: { readonly silence: string | null; readonly cycle: readonly CycleLine[]; readonly fromUs: number },
+  painter: Painter,
+  columns: number,
+): readonly string[] {
+  if (cycle.length === 0) return wrap(`${silence} No timer or message repeats.`, columns);
+  return [
+    ...wrap(silence ?? '', columns),
+    `repeats since ${moment(fromUs)}`,
+    ...cycle.flatMap(({ isFirst, text, fields }) => {
+      const indent = isFirst ? '  ' : '    ';
+      const room = columns - indent.length - 4;
+      const below = flow(
+        fields.map((field) => cut(field, room)),
+        ' · ',
+        room,
+      ).map(painter.dim);
+      const [first = '', ...rest] = wrap(text, room);
+      return [indent + first, ...[...rest, ...below].map((line) => `${indent}    ${line}`)];
+    }),
+  ];
+}

@@ -1,0 +1,191 @@
+import type { RunViolation, TraceRow } from '../../runner/result.js';
+import type { Status } from '../../sim/world.js';
+import type { DescribedRow } from '../counterexample/counterexample.js';
+import { moment } from '../quantities.js';
+import { plural, printable } from '../terminal/text.js';
+import { cycleOf, type Repeated } from './cycle.js';
+import type { Disturbance } from './disturbances.js';
+import type { Senders } from './senders.js';
+import { type CycleLine, cycleLines } from './stall-text.js';
+import { messageTypeOf, type Step, triggerOf } from './step.js';
+
+/** The explanation of a liveness violation, as plain data. */
+export interface Stall {
+  /** A sentence about the last successful operation, or null if the run has no operations. */
+  readonly lastSuccess: string | null;
+  /** A sentence that says that the servers are silent, or null if they keep exchanging messages. */
+  readonly silence: string | null;
+  /** The actions that repeat from `fromUs` until the violation. */
+  readonly cycle: readonly CycleLine[];
+  readonly fromUs: number;
+  /** The state of the servers at the violation, by name; null if a server was down. */
+  readonly states: Readonly<Record<string, Status | null>>;
+}
+
+/** The steps that a space-time diagram of a stall should show or omit. */
+export interface StallSteps {
+  readonly shown: readonly Disturbance[];
+  /** Returns true for a step that is a result of the stall, such as a client's retry. */
+  isSymptom(step: Step): boolean;
+}
+
+/** The number of events to show after the last success, and before the cycle begins. */
+const FIRST_EVENTS = 6;
+const LAST_EVENTS = 5;
+const LOSSES_AT_MOST = 3;
+/** In a larger cluster, the servers that the violation names are listed first. */
+const SERVERS_AT_MOST = 12;
+
+const faultKinds: ReadonlySet<string> = new Set(['fault', 'crash', 'restart', 'pause', 'resume']);
+
+/** Finds how a stall began and what repeats during it. The analysis uses only the trace, so it suits any protocol. */
+export function analyzeStall(
+  steps: readonly Step[],
+  violation: RunViolation,
+  senders: Senders,
+  leaderRole: string | null,
+): StallSteps & { readonly stall: Stall } {
+  const rows = steps.flatMap((step) => step.rows);
+  const clients = new Set(rows.filter(({ row }) => row.kind === 'invoke').map(({ node }) => node));
+  const waiting = violation.nodes.filter((node) => clients.has(node));
+  const successes = rows.filter(({ row }) => row.kind === 'ok');
+  const success = lastSuccessOf(successes, waiting, violation.atUs);
+  const lastFaultUs = rows.findLast(({ row }) => faultKinds.has(row.kind) && !row.intercepted)?.timeUs ?? 0;
+  // If no client is waiting, operations may succeed until the end, so they do not show when the stall began.
+  const sinceUs = waiting.length > 0 ? (success?.timeUs ?? 0) : Math.min(success?.timeUs ?? 0, lastFaultUs);
+  const isEvent = ({ node, weight, row }: DescribedRow) =>
+    weight === 'event' && !clients.has(node) && !['mark', 'vote', 'settle', 'console:output'].includes(row.kind);
+  const events = steps.filter((step) => step.timeUs >= sinceUs && step.rows.some(isEvent));
+
+  const cycleFrom = (fromUs: number) => ({ fromUs, cycle: cycleOf(steps, senders, clients, [fromUs, violation.atUs]) });
+  const calm = cycleFrom(Math.max(sinceUs, lastFaultUs));
+  // Faults may continue until the violation, which leaves no calm period in which to find the cycle.
+  const isRecent = violation.atUs - lastFaultUs < (violation.atUs - sinceUs) / 10;
+  const rough = calm.cycle.length === 0 && isRecent ? cycleFrom(sinceUs) : calm;
+  const inCycle = new Set(rough.cycle.flatMap((action) => action.rows));
+  const changes = events.filter((step) => step.rows.some((row) => isEvent(row) && !inCycle.has(row)));
+  // Messages from before the last change, such as an election, would blur the fields of the repeating messages.
+  const steady = cycleFrom(Math.max(rough.fromUs, (changes.at(-1)?.timeUs ?? -1) + 1));
+  const { fromUs, cycle } = steady.cycle.some(isByServers) || !rough.cycle.some(isByServers) ? steady : rough;
+
+  const lastSuccess = steps.filter(
+    (step) => success !== undefined && step.timeUs === success.timeUs && step.rows.includes(success),
+  );
+  const losses = lossesAmong(steps, clients, sinceUs, new Set(cycle.flatMap((action) => action.rows)));
+  const shown = [
+    ...[...lastSuccess, ...losses].map((step) => ({ step, distance: 0 })),
+    ...[...events.slice(0, FIRST_EVENTS), ...changes.slice(-LAST_EVENTS)].map((step) => ({ step, distance: 1 })),
+  ];
+  const stall = {
+    lastSuccess:
+      clients.size === 0
+        ? null
+        : `${successSentence(success, rows, waiting)}${summarySince(success, rows, leaderRole)}`,
+    silence: cycle.some(isByServers) ? null : silenceSentence(rows, clients),
+    cycle: cycleLines(cycle),
+    fromUs,
+    states: statesOf(violation, rows),
+  };
+  const isSymptom = (step: Step) =>
+    clients.has(step.node) ? waiting.length > 0 : step.timeUs >= fromUs && !changes.includes(step) && cycle.length > 0;
+  return { stall, shown, isSymptom };
+}
+
+function isByServers({ isByClient, rows }: Repeated): boolean {
+  return !isByClient && rows[0]!.row.kind === 'send';
+}
+
+/** Returns the last success of any client, or of the waiting clients if the others are still being served. */
+function lastSuccessOf(successes: readonly DescribedRow[], waiting: readonly string[], endUs: number) {
+  const last = successes.at(-1);
+  const own = successes.findLast(({ node }) => waiting.length === 0 || waiting.includes(node!));
+  return last !== undefined && last.timeUs > ((own?.timeUs ?? 0) + endUs) / 2 ? own : last;
+}
+
+function successSentence(last: DescribedRow | undefined, rows: readonly DescribedRow[], waiting: readonly string[]) {
+  const isOfAll = rows.findLast(({ row }) => row.kind === 'ok') === last;
+  const whose = isOfAll ? '' : ` of ${printable(waiting.join(', '))}`;
+  if (last !== undefined)
+    return `The last successful operation${whose} was at ${moment(last.timeUs)} (${printable(last.node!)}: ${last.text}).`;
+  // The trace of a very long run lacks the earliest messages and operations.
+  const first = rows.find(({ row }) => row.kind === 'send');
+  const start = Number(first?.row.id) > 1 ? `${moment(first!.timeUs)}, where the recording begins` : 'the run began';
+  return `No operation${whose} has succeeded since ${start}.`;
+}
+
+/** Counts the events after the last success, because the diagram shows only the first and last of them. */
+function summarySince(last: DescribedRow | undefined, all: readonly DescribedRow[], leaderRole: string | null): string {
+  const since = all.slice(last === undefined ? 0 : all.indexOf(last) + 1).map(({ row }) => row);
+  const counts = Object.entries({
+    fault: since.filter(({ kind, phase }) => kind === 'fault' && phase === 'start'),
+    'leader election': since.filter(({ kind, role }) => kind === 'role' && role === leaderRole),
+    commit: since.filter(({ kind }) => kind === 'commit'),
+    'successful operation': since.filter(({ kind }) => kind === 'ok'),
+  }).flatMap(([noun, { length }]) => (length === 0 ? [] : [plural(length, noun)]));
+  return counts.length === 0 ? '' : ` Since then: ${counts.join(', ')}.`;
+}
+
+function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<string | null>): string {
+  const last = rows.findLast(
+    ({ row }) => row.kind === 'send' && !clients.has(row.node) && !clients.has(String(row.to)),
+  );
+  if (last === undefined) return 'No server has sent a message to another server.';
+  const { node, to } = last.row;
+  const message = printable(`${messageTypeOf(last.row)} from ${node} to ${to}`);
+  return `The last message between servers was ${message} at ${moment(last.timeUs)}.`;
+}
+
+/** Returns the last dropped messages between servers that were never sent again, although the sender kept its role. */
+function lossesAmong(
+  steps: readonly Step[],
+  clients: ReadonlySet<string | null>,
+  sinceUs: number,
+  inCycle: ReadonlySet<DescribedRow>,
+): readonly Step[] {
+  const lost = new Map<string, Step>();
+  const keyOf = (row: TraceRow) => `${row.from} ${row.to} ${messageTypeOf(row)}`;
+  for (const step of steps) {
+    for (const { row } of step.rows) {
+      if (row.kind === 'drop' && !clients.has(row.node) && !clients.has(String(row.from))) {
+        lost.set(keyOf(row), step);
+      } else if (row.kind === 'deliver') lost.delete(keyOf(row));
+      else if (row.kind === 'role' || row.kind === 'vote' || row.kind === 'crash') {
+        for (const [key, drop] of lost) if (triggerOf(drop).from === row.node) lost.delete(key);
+      }
+    }
+  }
+  // A message fault has its own row, which also names the message.
+  const shown = [...lost.values()]
+    .filter(({ rows }) => !inCycle.has(rows[0]!))
+    .map((drop) => {
+      if (triggerOf(drop).reason !== 'fault') return drop;
+      const isStart = (step: Step) => triggerOf(step).intercepted !== undefined && triggerOf(step).phase === 'start';
+      return steps.findLast((step) => step.index < drop.index && isStart(step)) ?? drop;
+    });
+  const later = shown.filter(({ timeUs }) => timeUs >= sinceUs);
+  return later.length > 0 ? later.slice(0, LOSSES_AT_MOST) : shown.slice(-1);
+}
+
+/** Returns the servers' states. If a server has no `status()`, its state is what the trace shows about it. */
+function statesOf({ status, nodes }: RunViolation, rows: readonly DescribedRow[]): Stall['states'] {
+  const servers = Object.entries(status);
+  const isNamed = ([name]: (typeof servers)[number]) => Number(nodes.includes(name));
+  const listed = servers.length > SERVERS_AT_MOST ? servers.toSorted((a, b) => isNamed(b) - isNamed(a)) : servers;
+  return Object.fromEntries(
+    listed.slice(0, SERVERS_AT_MOST).map(([name, state]) => {
+      return [name, state === null || Object.keys(state).length > 0 ? state : observedState(name, rows)];
+    }),
+  );
+}
+
+function observedState(node: string, rows: readonly DescribedRow[]): Status {
+  const state: Record<string, string | number> = {};
+  const last = (kind: string) => rows.findLast(({ row }) => row.node === node && row.kind === kind)?.row;
+  const [role, commit, sent, received] = ['role', 'commit', 'send', 'deliver'].map(last);
+  const inWords = (row: TraceRow, peer: string) => `${messageTypeOf(row)} ${peer} at ${moment(row.timeUs)}`;
+  if (role !== undefined) Object.assign(state, { role: role.role, epoch: role.epoch });
+  if (commit !== undefined) state.commit = Number(commit.index);
+  state['last sent'] = sent === undefined ? 'nothing' : inWords(sent, `to ${sent.to}`);
+  state['last received'] = received === undefined ? 'nothing' : inWords(received, `from ${received.from}`);
+  return state;
+}
