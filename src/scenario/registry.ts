@@ -37,6 +37,8 @@ export interface Registry {
 /** The information needed to validate a scenario that runs external programs. */
 export interface Programs {
   readonly protocol: ProtocolDefinition;
+  /** Returns the definition to use instead of `protocol` if the nodes run this command, or null. */
+  protocolFor?(command: readonly string[]): ProtocolDefinition | null;
   /** Returns a short reason why the program cannot be started, or null if no problem is found. */
   problemWith(command: readonly string[]): string | null;
 }

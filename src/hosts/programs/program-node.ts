@@ -143,7 +143,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   }
 
   /** Sends one line to the program. In virtual time, this method also handles the resulting output. */
-  private writeLine(line: object): void {
+  protected writeLine(line: object): void {
     if (this.isRealTime) {
       this.child!.say(stringifyExact(line));
       return;

@@ -7,7 +7,9 @@ export const userCode: {
   revision: number;
   /** Set by the binary and by workers; see `containUserCode`. */
   beforeLoad: ((path: string) => void) | null;
-} = { revision: 0, beforeLoad: null };
+  /** The binary of each Go package that has been built in this revision. Workers receive these from their parent. */
+  goBuilds: Record<string, string>;
+} = { revision: 0, beforeLoad: null, goBuilds: {} };
 
 /**
  * Makes later calls read protocol files and their imports again, in this process and in running workers. Packages in
@@ -15,4 +17,5 @@ export const userCode: {
  */
 export function reloadProtocols(): void {
   userCode.revision += 1;
+  userCode.goBuilds = {};
 }

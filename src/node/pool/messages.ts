@@ -6,6 +6,7 @@ import type { SubjectOrigin } from '../../jobs/subject.js';
 export interface LoadRequest {
   readonly origin: SubjectOrigin;
   readonly revision: number;
+  readonly goBuilds: Readonly<Record<string, string>>;
 }
 
 /**

@@ -154,5 +154,5 @@ function stopped(started: boolean): JobEnd<never> {
 }
 
 function loadRequest({ source, changes, index }: SubjectOrigin): LoadRequest {
-  return { origin: { source, changes, index }, revision: userCode.revision };
+  return { origin: { source, changes, index }, revision: userCode.revision, goBuilds: userCode.goBuilds };
 }

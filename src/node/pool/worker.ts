@@ -31,9 +31,10 @@ process.on('message', (request: Request) => {
   }
 });
 
-async function load({ origin: { source, changes, index }, revision }: LoadRequest): Promise<Subject> {
+async function load({ origin: { source, changes, index }, revision, goBuilds }: LoadRequest): Promise<Subject> {
   const key = JSON.stringify([source, changes, revision]);
   userCode.revision = revision;
+  userCode.goBuilds = { ...goBuilds };
   if (cached?.key !== key) cached = { key, loaded: loadSource(source, changes) };
   const { subjects, problems } = await cached.loaded;
   const subject = subjects[index];

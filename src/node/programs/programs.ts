@@ -1,14 +1,34 @@
 import { accessSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
+import { type Launch, ProgramError } from '../../hosts/programs/child.js';
 import { programs } from '../../hosts/programs/index.js';
+import { wasmPrograms } from '../../hosts/wasm/index.js';
 import type { Programs } from '../../scenario/registry.js';
+import { type LoadedModule, loadModule, runsAsWebAssembly } from '../wasm/modules.js';
 import { launcher } from './launcher.js';
 
 /** Returns the support for external programs, with paths relative to a scenario's directory. */
 export function programsOf(directory: string): Programs {
+  const launch = launcher(directory);
+  /** The WebAssembly programs that the scenario names. */
+  const modules = new Map<string, LoadedModule>();
+  const launchNative: Launch = (node, command, time) => {
+    if (!modules.has(command[0]!)) return launch(node, command, time);
+    throw new ProgramError(`${node} can run ${command[0]} only if protocol.run is a WebAssembly program too.`);
+  };
   return {
-    protocol: programs(launcher(directory)),
-    problemWith: ([file = '']) => problemWith(file, directory),
+    protocol: programs(launchNative),
+    protocolFor: ([file = '']) =>
+      modules.has(file) ? wasmPrograms((each) => modules.get(each)?.pool ?? null, launch) : null,
+    problemWith: ([file = '']) => {
+      const path = resolve(directory, file);
+      const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
+      if (!isPath || !runsAsWebAssembly(path)) return problemWith(file, directory);
+      const module = loadModule(path);
+      if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
+      modules.set(file, module);
+      return null;
+    },
   };
 }
 
@@ -28,7 +48,7 @@ function problemWith(file: string, directory: string): string | null {
   }
   const path = resolve(directory, file);
   if (!existsSync(path)) return `there is no program ${file} next to the scenario. Has it been compiled?`;
-  if (statSync(path).isDirectory()) return `${file} is a directory, not a program`;
+  if (statSync(path).isDirectory()) return `${file} is a directory, but not a Go package: it has no .go files`;
   try {
     accessSync(path, constants.X_OK);
     return isNamelessScript(path)

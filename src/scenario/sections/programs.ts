@@ -38,7 +38,8 @@ export function readProgram(run: Tree | null, parent: MapTree, { problems, regis
   return command;
 }
 
-function choiceOf(tree: MapTree, command: readonly string[], { protocol }: Programs, reading: Reading): ProtocolChoice {
+function choiceOf(tree: MapTree, command: readonly string[], programs: Programs, reading: Reading): ProtocolChoice {
+  const protocol = programs.protocolFor?.(command) ?? programs.protocol;
   const given = { ...tree, entries: tree.entries.filter(({ key }) => !OWN_FIELDS.includes(key)) };
   const options = readSection(given, protocol.options, 'protocol', reading.problems);
   const survives = readSurvives(valueAt(tree, 'survives'), reading);
@@ -74,5 +75,6 @@ function readCommand(tree: Tree | null, protocol: MapTree, { problems }: Pick<Re
 /** Returns a program's display name, which is the name of its script or executable rather than the interpreter. */
 function nameOf([file = 'program', ...args]: readonly string[]): string {
   const script = file.includes('/') ? file : (args.find((arg) => !arg.startsWith('-') && /[./]/.test(arg)) ?? file);
-  return script.replace(/^.*\//, '') || file;
+  const name = script.replace(/\/+$/, '').replace(/^.*\//, '');
+  return /^\.*$/.test(name) ? 'program' : name;
 }

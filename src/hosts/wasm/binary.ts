@@ -1,0 +1,88 @@
+/** A reader and a writer for the WebAssembly binary format (WebAssembly Core Specification, chapter 5). */
+
+/** A section of a module, or a subsection of its name section. */
+export interface Section {
+  readonly id: number;
+  readonly content: Uint8Array;
+}
+
+const decoder = new TextDecoder();
+
+/** Every method throws a RangeError if the input ends too early. */
+export class Reader {
+  private readonly input: Uint8Array;
+  private at = 0;
+
+  constructor(input: Uint8Array) {
+    this.input = input;
+  }
+
+  byte(): number {
+    if (this.at >= this.input.length) throw new RangeError('unexpected end');
+    return this.input[this.at++]!;
+  }
+
+  /** Reads an unsigned LEB128 integer. */
+  number(): number {
+    for (let value = 0, scale = 1; ; scale *= 128) {
+      const byte = this.byte();
+      value += (byte & 127) * scale;
+      if (byte < 128) return value;
+    }
+  }
+
+  /** Reads a length and that many bytes. */
+  sized(): Uint8Array {
+    const length = this.number();
+    if (!(this.at + length <= this.input.length)) throw new RangeError('unexpected end');
+    this.at += length;
+    return this.input.subarray(this.at - length, this.at);
+  }
+
+  text(): string {
+    return decoder.decode(this.sized());
+  }
+
+  /** Consumes these bytes if they come next. */
+  skip(...bytes: readonly number[]): boolean {
+    const isNext = bytes.every((byte, index) => this.input[this.at + index] === byte);
+    if (isNext) this.at += bytes.length;
+    return isNext;
+  }
+
+  /** Reads a count and that many items. */
+  list<T>(read: () => T): T[] {
+    const items: T[] = [];
+    for (let left = this.number(); left > 0; left -= 1) items.push(read());
+    return items;
+  }
+
+  sections(): Section[] {
+    const sections: Section[] = [];
+    while (this.at < this.input.length) sections.push({ id: this.byte(), content: this.sized() });
+    return sections;
+  }
+
+  get consumed(): Uint8Array {
+    return this.input.subarray(0, this.at);
+  }
+
+  get rest(): Uint8Array {
+    return this.input.subarray(this.at);
+  }
+}
+
+/** Encodes an unsigned LEB128 integer. */
+export function encodeNumber(value: number): number[] {
+  return value < 128 ? [value] : [(value & 127) | 128, ...encodeNumber(value >>> 7)];
+}
+
+export function concat(pieces: readonly ArrayLike<number>[]): Uint8Array {
+  const bytes = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const piece of pieces) {
+    bytes.set(piece, at);
+    at += piece.length;
+  }
+  return bytes;
+}

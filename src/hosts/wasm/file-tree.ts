@@ -1,0 +1,135 @@
+/** The contents of a node's file system, in memory. */
+
+const PAGE = 1024;
+
+/** A sparse file. */
+export class RegularFile {
+  readonly inode: number;
+  size = 0;
+  private readonly pages = new Map<number, Uint8Array>();
+
+  constructor(inode: number) {
+    this.inode = inode;
+  }
+
+  /** @param data one character per byte */
+  write(at: number, data: string): void {
+    for (let done = 0; done < data.length; ) {
+      const number = Math.floor((at + done) / PAGE);
+      const page = this.pages.get(number) ?? new Uint8Array(PAGE);
+      this.pages.set(number, page);
+      for (let index = (at + done) % PAGE; index < PAGE && done < data.length; index += 1) {
+        page[index] = data.charCodeAt(done++);
+      }
+    }
+    this.size = Math.max(this.size, at + data.length);
+  }
+
+  /** Returns the number of bytes read. */
+  read(at: number, into: Uint8Array): number {
+    const count = Math.max(0, Math.min(into.length, this.size - at));
+    for (let done = 0; done < count; ) {
+      const start = (at + done) % PAGE;
+      const length = Math.min(PAGE - start, count - done);
+      const page = this.pages.get(Math.floor((at + done) / PAGE));
+      if (page === undefined) into.fill(0, done, done + length);
+      else into.set(page.subarray(start, start + length), done);
+      done += length;
+    }
+    return count;
+  }
+
+  resize(size: number): void {
+    if (size < this.size) {
+      for (const number of this.pages.keys()) if (number * PAGE >= size) this.pages.delete(number);
+      this.pages.get(Math.floor(size / PAGE))?.fill(0, size % PAGE);
+    }
+    this.size = size;
+  }
+}
+
+export class Directory {
+  readonly inode: number;
+  readonly entries = new Map<string, Inode>();
+
+  constructor(inode: number) {
+    this.inode = inode;
+  }
+}
+
+export type Inode = RegularFile | Directory;
+
+/** A name in a directory. */
+export interface Link {
+  readonly directory: number;
+  readonly name: string;
+}
+
+/** A change to the contents of a file. The path is included only for traces. */
+export type DataChange = { readonly path: string; readonly inode: number } & (
+  | { readonly op: 'write'; readonly at: number; readonly data: string }
+  | { readonly op: 'truncate'; readonly size: number }
+);
+
+export type DirectoryChange =
+  | { readonly op: 'create' | 'mkdir' | 'link'; readonly to: Link; readonly inode: number }
+  | { readonly op: 'rename'; readonly from: Link; readonly to: Link }
+  | { readonly op: 'remove'; readonly from: Link };
+
+export type Change = DataChange | DirectoryChange;
+
+export const WORKING_DIRECTORY = 'home';
+/** The inode numbers below this one belong to the directories that exist from the start. */
+export const FIRST_INODE = 4;
+
+export class FileTree {
+  readonly root = new Directory(1);
+  private readonly inodes = new Map<number, Inode>([[1, this.root]]);
+
+  constructor() {
+    for (const [index, name] of [WORKING_DIRECTORY, 'tmp'].entries()) {
+      this.apply({ op: 'mkdir', to: { directory: this.root.inode, name }, inode: 2 + index });
+    }
+  }
+
+  apply(change: Change): void {
+    switch (change.op) {
+      case 'write':
+        this.file(change.inode)?.write(change.at, change.data);
+        break;
+      case 'truncate':
+        this.file(change.inode)?.resize(change.size);
+        break;
+      case 'create':
+      case 'mkdir':
+        this.inodes.set(change.inode, new (change.op === 'mkdir' ? Directory : RegularFile)(change.inode));
+        this.entriesOf(change.to).set(change.to.name, this.inodes.get(change.inode)!);
+        break;
+      case 'link':
+        this.entriesOf(change.to).set(change.to.name, this.inodes.get(change.inode)!);
+        break;
+      case 'rename':
+        this.entriesOf(change.to).set(change.to.name, this.entriesOf(change.from).get(change.from.name)!);
+        this.entriesOf(change.from).delete(change.from.name);
+        break;
+      case 'remove':
+        this.entriesOf(change.from).delete(change.from.name);
+    }
+  }
+
+  /** Returns undefined if a crash undid the creation of the file. */
+  file(inode: number): RegularFile | undefined {
+    return this.inodes.get(inode) as RegularFile | undefined;
+  }
+
+  /** Returns the path of every regular file. */
+  paths(directory = this.root, prefix = ''): (readonly [string, RegularFile])[] {
+    return [...directory.entries].flatMap(([name, inode]) =>
+      inode instanceof Directory ? this.paths(inode, `${prefix}/${name}`) : [[`${prefix}/${name}`, inode] as const],
+    );
+  }
+
+  private entriesOf({ directory }: Link): Map<string, Inode> {
+    return (this.inodes.get(directory) as Directory).entries;
+  }
+}

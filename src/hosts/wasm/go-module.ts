@@ -1,0 +1,198 @@
+/**
+ * Checks and rewrites the output of `GOOS=wasip1 GOARCH=wasm go build`.
+ *
+ * Go keeps all its stacks in linear memory, and its outermost loop continues from them after each goroutine switch. The
+ * host can therefore suspend a program by throwing from a system call, which discards only the WebAssembly stack. To
+ * resume, the host calls Go's wrapper of that system call again, and then the outermost loop. These functions are
+ * private to the Go runtime, so they are looked up in the name section and exported here.
+ */
+import { concat, encodeNumber, Reader, type Section } from './binary.js';
+import { engine } from './engine.js';
+import { LIMITS } from './limits.js';
+
+export const WASI = 'wasi_snapshot_preview1';
+
+/** Go's wrappers of the system calls that can suspend a program. Each is exported under the name of its call. */
+const WRAPPERS = {
+  poll_oneoff: 'runtime.poll_oneoff',
+  fd_sync: 'syscall.fd_sync',
+  fd_write: 'syscall.fd_write',
+  fd_pwrite: 'syscall.fd_pwrite',
+} as const;
+export type BlockingCall = keyof typeof WRAPPERS;
+const MAIN_LOOP = 'wasm_pc_f_loop';
+
+/** The exports of a rewritten module. */
+export type GoExports = Readonly<Record<BlockingCall, (resumePoint: 0) => void>> & {
+  readonly memory: { readonly buffer: ArrayBuffer };
+  /** The number of jumps that remain before the program traps. */
+  readonly fuel: { value: number };
+  _start(): void;
+  resume(): void;
+};
+
+export interface GoModule {
+  readonly compiled: object;
+  /** The names of the system calls that the program uses. */
+  readonly imports: readonly string[];
+}
+
+/** The message completes a sentence whose subject is the file. */
+export class UnsupportedModule extends Error {}
+
+const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
+const SECTION = { custom: 0, imports: 2, memory: 5, globals: 6, exports: 7, code: 10 } as const;
+const [FUNCTION, GLOBAL] = [0, 3];
+const FUNCTION_NAMES = 1;
+const PAGE_BYTES = 65536;
+const OP = {
+  unreachable: 0x00,
+  block: 0x02,
+  loop: 0x03,
+  if: 0x04,
+  end: 0x0b,
+  localSet: 0x21,
+  globalGet: 0x23,
+  globalSet: 0x24,
+  const: 0x41,
+  eqz: 0x45,
+  add: 0x6a,
+  sub: 0x6b,
+} as const;
+const [NO_RESULT, I32, MUTABLE] = [0x40, 0x7f, 1];
+/** The global that holds Go's stack pointer. */
+const SP = 0;
+
+/** On wasip1 these functions spin forever after `signal.Notify`. No signal ever arrives, so they can do nothing. */
+const SIGNAL_LOOPS = ['os_signal.loop', 'os_signal.signalWaitUntilIdle'];
+/** A function without locals that pops the return address from Go's stack and returns 0, for a normal return. */
+const EMPTY_BODY = [0, OP.globalGet, SP, OP.const, 8, OP.add, OP.globalSet, SP, OP.const, 0, OP.end];
+
+const BUILD = 'GOOS=wasip1 GOARCH=wasm go build';
+
+export function isWebAssembly(bytes: Uint8Array): boolean {
+  return new Reader(bytes).skip(...HEADER.slice(0, 4));
+}
+
+/** @throws UnsupportedModule if the bytes are not a Go program for wasip1 */
+export function compileGo(bytes: Uint8Array): GoModule {
+  if (!isWebAssembly(bytes)) throw new UnsupportedModule(`is not a WebAssembly module. Build it with ${BUILD}`);
+  const reader = new Reader(bytes);
+  if (!reader.skip(...HEADER)) throw new UnsupportedModule(`is a WebAssembly component. Build it with ${BUILD}`);
+  try {
+    return rewrite(reader.sections());
+  } catch (error) {
+    if (error instanceof UnsupportedModule) throw error;
+    throw new UnsupportedModule(`is truncated or corrupted (${(error as Error).message}). Build it again`);
+  }
+}
+
+function rewrite(sections: readonly Section[]): GoModule {
+  if (customSection(sections, 'go:buildid') === null && !isProducedByGo(sections)) {
+    throw new UnsupportedModule(
+      `was not built by the standard Go compiler. Only ${BUILD} is supported; run programs in other languages as native executables`,
+    );
+  }
+  const read = (id: number) => new Reader(sections.find((each) => each.id === id)?.content ?? Uint8Array.of(0));
+  const imports = importsOf(read(SECTION.imports));
+  const functions = functionsOf(sections);
+  const fuel = read(SECTION.globals).number();
+  const exports = [...exportsFor(imports, functions), exportOf('fuel', GLOBAL, fuel)];
+  const emptied = SIGNAL_LOOPS.map((name) => (functions.get(name) ?? -1) - imports.length);
+  const replaced: Readonly<Record<number, Uint8Array>> = {
+    [SECTION.memory]: limitedMemory(read(SECTION.memory)),
+    [SECTION.globals]: extended(read(SECTION.globals), [[I32, MUTABLE, OP.const, 0, OP.end]]),
+    [SECTION.exports]: extended(read(SECTION.exports), exports),
+    [SECTION.code]: meteredCode(read(SECTION.code), fuel, emptied),
+  };
+  const pieces = sections.flatMap(({ id, content }) => {
+    const bytes = replaced[id] ?? content;
+    return [[id, ...encodeNumber(bytes.length)], bytes];
+  });
+  return { compiled: new engine.Module(concat([HEADER, ...pieces])), imports };
+}
+
+function customSection(sections: readonly Section[], name: string): Reader | null {
+  const readers = sections.filter(({ id }) => id === SECTION.custom).map(({ content }) => new Reader(content));
+  return readers.find((reader) => reader.text() === name) ?? null;
+}
+
+function isProducedByGo(sections: readonly Section[]): boolean {
+  return new TextDecoder().decode(customSection(sections, 'producers')?.rest).includes('Go cmd/compile');
+}
+
+function importsOf(reader: Reader): readonly string[] {
+  return reader.list(() => {
+    const [module, name] = [reader.text(), reader.text()];
+    if (module === 'gojs' || module === 'go') throw new UnsupportedModule(`was built with GOOS=js. Use ${BUILD}`);
+    if (module !== WASI || reader.byte() !== FUNCTION)
+      throw new UnsupportedModule(`imports ${module}.${name}, but only ${WASI} is available`);
+    reader.number();
+    return name;
+  });
+}
+
+/** Returns the index of each function, by name. */
+function functionsOf(sections: readonly Section[]): ReadonlyMap<string, number> {
+  const names = customSection(sections, 'name')
+    ?.sections()
+    .find(({ id }) => id === FUNCTION_NAMES);
+  if (names === undefined)
+    throw new UnsupportedModule('has no function names. Build it without -ldflags=-s, and do not strip or optimize it');
+  const reader = new Reader(names.content);
+  const entries = reader.list(() => ({ index: reader.number(), name: reader.text() }));
+  return new Map(entries.map(({ index, name }) => [name, index]));
+}
+
+function exportsFor(imports: readonly string[], functions: ReadonlyMap<string, number>): readonly number[][] {
+  if (functions.has('_rt0_wasm_wasip1_lib') && !functions.has('_rt0_wasm_wasip1'))
+    throw new UnsupportedModule('is a library. Build it without -buildmode=c-shared');
+  // The runtime has its own wrapper of fd_write, which never blocks, so a program may lack the one in `syscall`.
+  const used = Object.entries(WRAPPERS).filter(
+    ([call, symbol]) => imports.includes(call) && (call !== 'fd_write' || functions.has(symbol)),
+  );
+  return [['resume', MAIN_LOOP] as const, ...used].map(([name, symbol]) => {
+    const index = functions.get(symbol);
+    if (index !== undefined) return exportOf(name, FUNCTION, index);
+    throw new UnsupportedModule(
+      `was built by an unsupported Go version: it has no function ${symbol}. See docs/go.md for the tested versions`,
+    );
+  });
+}
+
+function exportOf(name: string, kind: number, index: number): number[] {
+  return [name.length, ...new TextEncoder().encode(name), kind, ...encodeNumber(index)];
+}
+
+/** Appends items to a section that consists of one list. */
+function extended(reader: Reader, items: readonly (readonly number[])[]): Uint8Array {
+  return concat([encodeNumber(reader.number() + items.length), reader.rest, ...items]);
+}
+
+function limitedMemory(reader: Reader): Uint8Array {
+  const [count, , initial] = [reader.number(), reader.byte(), reader.number()];
+  const maximum = LIMITS.memory / PAGE_BYTES;
+  if (initial > maximum) throw new UnsupportedModule('has more static data than a node has memory');
+  const hasMaximum = 1;
+  return Uint8Array.of(count, hasMaximum, ...encodeNumber(initial), ...encodeNumber(maximum));
+}
+
+/**
+ * Makes every jump consume fuel, so that an endless loop traps. Go compiles a function that has jumps into a single
+ * loop around a branch table, so one check at the top of that loop covers them all.
+ */
+function meteredCode(reader: Reader, fuel: number, emptied: readonly number[]): Uint8Array {
+  const [get, set] = [OP.globalGet, OP.globalSet].map((op) => [op, ...encodeNumber(fuel)]) as [number[], number[]];
+  const check = [...get, OP.eqz, OP.if, NO_RESULT, OP.unreachable, OP.end, ...get, OP.const, 1, OP.sub, ...set];
+  const bodies = reader.list(() => reader.sized());
+  const pieces = bodies.flatMap((original, index): ArrayLike<number>[] => {
+    if (emptied.includes(index)) return [[EMPTY_BODY.length], EMPTY_BODY];
+    const body = new Reader(original);
+    body.list(() => [body.number(), body.byte()]);
+    if (body.skip(OP.globalGet, SP, OP.localSet)) body.number();
+    body.skip(OP.block, NO_RESULT);
+    if (!body.skip(OP.loop, NO_RESULT)) return [encodeNumber(original.length), original];
+    return [encodeNumber(original.length + check.length), body.consumed, check, body.rest];
+  });
+  return concat([encodeNumber(bodies.length), ...pieces]);
+}

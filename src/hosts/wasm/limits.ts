@@ -1,0 +1,36 @@
+/**
+ * The limits on one WebAssembly node. They count instructions, calls and bytes instead of time, so a seed exceeds a
+ * limit on every machine or on none.
+ */
+export const LIMITS = {
+  /** The jumps that a program may execute in one event. */
+  jumps: 500_000_000,
+  /** The system calls that a program may make in one event. */
+  calls: 2_000_000,
+  /** The bytes that a program may write to standard output in one event. */
+  stdout: 16 * 2 ** 20,
+  /** The bytes that a program may write to standard error in one event. */
+  stderr: 64 * 2 ** 20,
+  memory: 512 * 2 ** 20,
+  /** The bytes that a node may write to files in one run. */
+  written: 64 * 2 ** 20,
+  /** The writes, syncs and directory changes that a node may make in one run. */
+  fileChanges: 500_000,
+  /** The size of one file, including holes. */
+  fileSize: 2 ** 30,
+  openFiles: 1024,
+} as const;
+
+/** Ends a program's run. The message completes a sentence whose subject is the node. */
+export class GuestFailure extends Error {
+  readonly hint: string | null;
+
+  constructor(message: string, hint: string | null = null) {
+    super(message);
+    this.hint = hint;
+  }
+}
+
+export function megabytes(bytes: number): string {
+  return `${bytes / 2 ** 20} MB`;
+}

@@ -1,0 +1,328 @@
+import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import { concat } from './binary.js';
+import { fail } from './errno.js';
+import { FileSystem, ROOT_FD, sizeOf, textOf } from './file-system.js';
+import { Directory, type Inode } from './file-tree.js';
+import type { BlockingCall } from './go-module.js';
+import { GuestFailure } from './limits.js';
+import type { Memory } from './memory.js';
+import type { Storage, Sync } from './storage.js';
+import { Streams } from './streams.js';
+
+/** Everything that a process can observe, apart from its input and its monotonic clock. */
+export interface Environment {
+  readonly args: readonly string[];
+  /** Entries of the form `NAME=value`. */
+  readonly variables: readonly string[];
+  readonly random: RandomStream;
+  readonly storage: Storage;
+  /** The node's wall clock minus its monotonic clock, in microseconds. */
+  wallClockOffset(): number;
+}
+
+/** The system call in which a process is suspended. */
+export type Wait =
+  | { readonly call: 'poll_oneoff'; readonly untilNs: number }
+  | { readonly call: Exclude<BlockingCall, 'poll_oneoff'>; readonly sync: Sync };
+
+/** Thrown through the program to suspend it. It is not an Error, because a stack trace would cost time. */
+export const SUSPEND = {};
+
+/** Go treats a monotonic time of 0 as an error. */
+export const BOOT_NS = 1e9;
+/** The wall-clock time at the start of a run: 2026-01-01T00:00:00Z. */
+const EPOCH_NS = 1_767_225_600_000_000_000n;
+
+const [STDIN, STDOUT, STDERR] = [0, 1, 2];
+const WALL_CLOCK = 0;
+const EVENT = { clock: 0, readable: 1 } as const;
+const FILE_TYPE = { characterDevice: 2, directory: 3, regular: 4 } as const;
+const OPEN = { create: 1, directory: 2, exclusive: 4, truncate: 8 } as const;
+const FLAG = { append: 1, dataSync: 2, nonblocking: 4, sync: 16 } as const;
+const RIGHT = { read: 2n, write: 64n } as const;
+const SIZE = { subscription: 48, event: 32, fileStatus: 64, directoryEntry: 24 } as const;
+
+const encoder = new TextEncoder();
+
+/**
+ * The system calls of one process, as WASI preview 1 defines them. Time, randomness, standard streams and files all
+ * come from the simulation, and no call reaches the machine. A call that returns has succeeded; it reports an error by
+ * throwing a CallError. Calls that are not defined here fail with ENOSYS.
+ */
+export class Wasi {
+  readonly streams = new Streams();
+  /** The monotonic time. Every reading advances it by a nanosecond, so that no two readings are equal. */
+  nowNs = BOOT_NS;
+  /** Null while the process is running. A resumed process repeats the call, which then clears this field. */
+  wait: Wait | null = null;
+  private readonly memory: Memory;
+  private readonly environment: Environment;
+  private readonly files: FileSystem;
+  /** Programs seed generators with the time of day, so nodes that start together must not read the same time. */
+  private readonly skewNs: number;
+
+  constructor(memory: Memory, environment: Environment) {
+    this.memory = memory;
+    this.environment = environment;
+    this.files = new FileSystem(environment.storage);
+    this.skewNs = drawIndex(environment.random, 1e6);
+  }
+
+  private suspend(wait: Wait): never {
+    this.wait = wait;
+    throw SUSPEND;
+  }
+
+  // --- Time, randomness and scheduling ---
+
+  clock_time_get(clock: number, _precision: bigint, result: number): void {
+    this.nowNs += 1;
+    if (clock !== WALL_CLOCK) {
+      this.memory.set64(result, this.nowNs);
+      return;
+    }
+    const offsetNs = BigInt(Math.round(this.environment.wallClockOffset())) * 1000n;
+    this.memory.view.setBigUint64(result, EPOCH_NS + offsetNs + BigInt(this.nowNs - BOOT_NS + this.skewNs), true);
+  }
+
+  random_get(at: number, length: number): void {
+    const bytes = this.memory.slice(at, length);
+    for (let index = 0; index < length; index += 1) bytes[index] = drawIndex(this.environment.random, 256);
+  }
+
+  sched_yield(): void {}
+
+  /** Go calls this with a timeout when every goroutine is blocked. */
+  poll_oneoff(subscriptions: number, events: number, length: number, result: number): void {
+    const { memory, wait } = this;
+    let untilNs = Number.POSITIVE_INFINITY;
+    let count = 0;
+    for (let index = 0; index < length; index += 1) {
+      const at = subscriptions + index * SIZE.subscription;
+      const kind = memory.bytes[at + 8]!;
+      if (kind === EVENT.clock) {
+        untilNs = wait?.call === 'poll_oneoff' ? wait.untilNs : this.nowNs + memory.get64(at + 24);
+        if (untilNs > this.nowNs) continue;
+      } else if (kind === EVENT.readable && memory.get32(at + 16) === STDIN && !this.streams.hasInput) continue;
+      const event = events + SIZE.event * count++;
+      memory.bytes.copyWithin(event, at, at + 8);
+      memory.set32(event + 8, kind << 16);
+    }
+    if (count === 0) this.suspend({ call: 'poll_oneoff', untilNs });
+    this.wait = null;
+    memory.set32(result, count);
+  }
+
+  proc_exit(code: number): never {
+    throw new GuestFailure(`exited with code ${code}`);
+  }
+
+  // --- Arguments and environment variables ---
+
+  args_sizes_get(count: number, size: number): void {
+    this.measureStrings(this.environment.args, count, size);
+  }
+
+  args_get(pointers: number, at: number): void {
+    this.copyStrings(this.environment.args, pointers, at);
+  }
+
+  environ_sizes_get(count: number, size: number): void {
+    this.measureStrings(this.environment.variables, count, size);
+  }
+
+  environ_get(pointers: number, at: number): void {
+    this.copyStrings(this.environment.variables, pointers, at);
+  }
+
+  private measureStrings(strings: readonly string[], count: number, size: number): void {
+    this.memory.set32(count, strings.length);
+    this.memory.set32(size, encoder.encode(strings.join('')).length + strings.length);
+  }
+
+  private copyStrings(strings: readonly string[], pointers: number, start: number): void {
+    let at = start;
+    for (const [index, string] of strings.entries()) {
+      const bytes = encoder.encode(`${string}\0`);
+      this.memory.set32(pointers + 4 * index, at);
+      this.memory.bytes.set(bytes, at);
+      at += bytes.length;
+    }
+  }
+
+  // --- Descriptors ---
+
+  fd_read(fd: number, vector: number, _length: number, result: number): void {
+    const into = this.memory.buffer(vector);
+    if (fd === STDIN && !this.streams.hasInput) fail('again');
+    this.memory.set32(result, fd === STDIN ? this.streams.readInput(into) : this.files.read(fd, into, null));
+  }
+
+  fd_pread(fd: number, vector: number, _length: number, offset: bigint, result: number): void {
+    this.memory.set32(result, this.files.read(fd, this.memory.buffer(vector), Number(offset)));
+  }
+
+  fd_write(fd: number, vector: number, _length: number, result: number): void {
+    const bytes = this.memory.buffer(vector);
+    if (fd === STDOUT) this.streams.writeOutput(bytes);
+    else if (fd === STDERR) this.streams.writeError(bytes);
+    else this.writeFile('fd_write', fd, bytes, null);
+    this.memory.set32(result, bytes.length);
+  }
+
+  fd_pwrite(fd: number, vector: number, _length: number, offset: bigint, result: number): void {
+    const bytes = this.memory.buffer(vector);
+    this.writeFile('fd_pwrite', fd, bytes, Number(offset));
+    this.memory.set32(result, bytes.length);
+  }
+
+  private writeFile(call: 'fd_write' | 'fd_pwrite', fd: number, bytes: Uint8Array, offset: number | null): void {
+    if (this.wait === null) this.files.write(fd, bytes, offset);
+    if (this.files.opened(fd).mode.sync) this.sync(call, fd);
+  }
+
+  fd_sync(fd: number): void {
+    if (fd <= STDERR) fail('inval');
+    this.sync('fd_sync', fd);
+  }
+
+  private sync(call: Exclude<BlockingCall, 'poll_oneoff'>, fd: number): void {
+    const { path, inode } = this.files.opened(fd);
+    this.environment.storage.checkRoom();
+    if (this.wait === null) this.suspend({ call, sync: { op: 'sync', path, inode: inode.inode } });
+    this.wait = null;
+  }
+
+  fd_seek(fd: number, offset: bigint, whence: number, result: number): void {
+    if (fd <= STDERR) fail('spipe');
+    this.memory.set64(result, this.files.seek(fd, Number(offset), whence));
+  }
+
+  fd_close(fd: number): void {
+    if (fd > STDERR) this.files.close(fd);
+  }
+
+  /** Standard input is nonblocking, so that Go parks only the goroutine that reads it. */
+  fd_fdstat_get(fd: number, result: number): void {
+    const open = fd <= STDERR ? null : this.files.opened(fd);
+    const flags = fd === STDIN ? FLAG.nonblocking : open?.mode.append ? FLAG.append : 0;
+    this.memory.set32(result, typeOf(open?.inode ?? null) | (flags << 16));
+    this.memory.slice(result + 8, 16).fill(255);
+  }
+
+  fd_fdstat_set_flags(): void {}
+
+  fd_filestat_get(fd: number, result: number): void {
+    this.writeStatus(fd <= STDERR ? null : this.files.opened(fd).inode, result);
+  }
+
+  fd_filestat_set_size(fd: number, size: bigint): void {
+    this.files.truncate(fd, Number(size));
+  }
+
+  fd_prestat_get(fd: number, result: number): void {
+    if (fd !== ROOT_FD) fail('badf');
+    this.memory.set32(result, 0);
+    this.memory.set32(result + 4, '/'.length);
+  }
+
+  fd_prestat_dir_name(_fd: number, result: number): void {
+    this.memory.bytes[result] = '/'.charCodeAt(0);
+  }
+
+  /** The cookie of an entry is its position in a listing that is taken when reading starts. */
+  fd_readdir(fd: number, at: number, length: number, cookie: bigint, result: number): void {
+    const open = this.files.opened(fd);
+    if (!(open.inode instanceof Directory)) fail('notdir');
+    if (cookie === 0n || open.listing === undefined) open.listing = [...open.inode.entries];
+    const entries: Uint8Array[] = [];
+    for (let index = Number(cookie), size = 0; index < open.listing.length && size < length; index += 1) {
+      const [name, inode] = open.listing[index]!;
+      const header = new DataView(new ArrayBuffer(SIZE.directoryEntry));
+      header.setUint32(0, index + 1, true);
+      header.setUint32(8, inode.inode, true);
+      header.setUint32(16, name.length, true);
+      header.setUint8(20, typeOf(inode));
+      entries.push(concat([new Uint8Array(header.buffer), [...name].map((character) => character.charCodeAt(0))]));
+      size += SIZE.directoryEntry + name.length;
+    }
+    const bytes = concat(entries).subarray(0, length);
+    this.memory.bytes.set(bytes, at);
+    this.memory.set32(result, bytes.length);
+  }
+
+  // --- Paths ---
+
+  path_open(
+    base: number,
+    _lookup: number,
+    at: number,
+    length: number,
+    how: number,
+    rights: bigint,
+    _inherited: bigint,
+    flags: number,
+    result: number,
+  ): void {
+    const fd = this.files.open(base, this.path(at, length), {
+      create: (how & OPEN.create) !== 0,
+      directory: (how & OPEN.directory) !== 0,
+      exclusive: (how & OPEN.exclusive) !== 0,
+      truncate: (how & OPEN.truncate) !== 0,
+      read: (rights & RIGHT.read) !== 0n,
+      write: (rights & RIGHT.write) !== 0n,
+      append: (flags & FLAG.append) !== 0,
+      sync: (flags & (FLAG.sync | FLAG.dataSync)) !== 0,
+    });
+    this.memory.set32(result, fd);
+  }
+
+  path_filestat_get(base: number, _lookup: number, at: number, length: number, result: number): void {
+    this.writeStatus(this.files.lookUp(base, this.path(at, length)), result);
+  }
+
+  path_create_directory(base: number, at: number, length: number): void {
+    this.files.makeDirectory(base, this.path(at, length));
+  }
+
+  path_remove_directory(base: number, at: number, length: number): void {
+    this.files.removeDirectory(base, this.path(at, length));
+  }
+
+  path_unlink_file(base: number, at: number, length: number): void {
+    this.files.unlink(base, this.path(at, length));
+  }
+
+  path_rename(base: number, at: number, length: number, toBase: number, toAt: number, toLength: number): void {
+    this.files.rename(base, this.path(at, length), toBase, this.path(toAt, toLength));
+  }
+
+  path_link(base: number, _: number, at: number, length: number, toBase: number, toAt: number, toLength: number): void {
+    this.files.link(base, this.path(at, length), toBase, this.path(toAt, toLength));
+  }
+
+  /** There are no symbolic links. */
+  path_readlink(base: number, at: number, length: number): void {
+    this.files.lookUp(base, this.path(at, length));
+    fail('inval');
+  }
+
+  private path(at: number, length: number): string {
+    return textOf(this.memory.slice(at, length));
+  }
+
+  /** @param inode null for a standard stream */
+  private writeStatus(inode: Inode | null, at: number): void {
+    const { memory } = this;
+    memory.slice(at, SIZE.fileStatus).fill(0);
+    memory.set64(at + 8, inode?.inode ?? 0);
+    memory.bytes[at + 16] = typeOf(inode);
+    memory.set64(at + 24, 1);
+    memory.set64(at + 32, inode === null ? 0 : sizeOf(inode));
+  }
+}
+
+function typeOf(inode: Inode | null): number {
+  if (inode === null) return FILE_TYPE.characterDevice;
+  return inode instanceof Directory ? FILE_TYPE.directory : FILE_TYPE.regular;
+}

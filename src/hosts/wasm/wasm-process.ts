@@ -1,0 +1,132 @@
+import { type Child, isIdle, ProgramError } from '../programs/child.js';
+import type { Instance, InstancePool } from './instance.js';
+import { GuestFailure } from './limits.js';
+import { BOOT_NS, type Environment, Wasi } from './wasi.js';
+
+/** The start of every input line of the wire protocol. */
+const TIMESTAMP = /^\{"now":(\d+),?/;
+const LINE_SHOWN = 300;
+
+/**
+ * One process of a Go program. It does for an ordinary Maelstrom program what a client library does for a native one:
+ * it takes the time from each input line, and reports the next wake-up time. A program that does use the client library
+ * receives the lines unchanged.
+ */
+export class WasmProcess implements Child {
+  private readonly name: string;
+  private readonly pool: InstancePool;
+  private readonly environment: Environment;
+  private readonly wasi: Wasi;
+  private instance: Instance | null;
+  private usesLibrary = false;
+  /** Whether the sync for which the process waits has been handed to the disk. */
+  private isSyncing = false;
+
+  constructor(name: string, pool: InstancePool, environment: Environment, nowUs: number) {
+    this.name = name;
+    this.pool = pool;
+    this.environment = environment;
+    this.instance = pool.take();
+    this.wasi = new Wasi(this.instance.memory, environment);
+    this.advanceTo(nowUs);
+  }
+
+  exchange(line: string | null): readonly string[] {
+    const { streams } = this.wasi;
+    streams.beginEvent();
+    const message = line === null ? null : this.receive(line);
+    if (this.pendingSync === null || this.isSynced) this.run(message);
+    const lines = streams.takeOutput();
+    if (line === null) this.usesLibrary = lines.some(isIdle);
+    if (!this.usesLibrary) lines.push(`{"idle":${this.wakesAtUs}}`);
+    return lines;
+  }
+
+  /** Sets the clock and queues the input. Returns the message, or null if the line contains none. */
+  private receive(line: string): string | null {
+    const [prefix, nowUs] = TIMESTAMP.exec(line)!;
+    this.advanceTo(Number(nowUs));
+    const rest = line.slice(prefix.length);
+    const message = rest === '}' || rest.startsWith('"seed"') ? null : `{${rest}`;
+    const input = this.usesLibrary ? line : message;
+    if (input !== null) this.wasi.streams.addInput(input);
+    return message;
+  }
+
+  private advanceTo(nowUs: number): void {
+    this.wasi.nowNs = Math.max(this.wasi.nowNs, BOOT_NS + nowUs * 1000);
+  }
+
+  private run(message: string | null): void {
+    this.isSyncing = false;
+    try {
+      this.instance!.run(this.wasi);
+    } catch (error) {
+      if (!(error instanceof GuestFailure)) throw error;
+      // A trap may leave the instance in any state, so it is not reused.
+      this.instance = null;
+      throw this.describe(error, message);
+    }
+  }
+
+  private describe({ message: what, hint }: GuestFailure, message: string | null): ProgramError {
+    const logged = this.wasi.streams.excerpt().map((line) => `  ${line}`);
+    return new ProgramError(
+      [
+        `${this.name} ${what}.`,
+        ...(message === null ? [] : [`It had just received: ${message.slice(0, LINE_SHOWN)}`]),
+        ...(logged.length === 0 ? [] : ['On standard error:', ...logged]),
+        ...(hint === null ? [] : [hint]),
+      ].join('\n'),
+    );
+  }
+
+  private get wakesAtUs(): number | null {
+    const { wait } = this.wasi;
+    const hasTimer = wait?.call === 'poll_oneoff' && wait.untilNs <= Number.MAX_SAFE_INTEGER;
+    return hasTimer ? Math.ceil((wait.untilNs - BOOT_NS) / 1000) : null;
+  }
+
+  private get pendingSync() {
+    const { wait } = this.wasi;
+    return wait !== null && wait.call !== 'poll_oneoff' ? wait.sync : null;
+  }
+
+  /** Hands the sync for which the process waits, if any, to the disk. */
+  startSync(): void {
+    const sync = this.pendingSync;
+    if (sync === null || this.isSyncing) return;
+    this.isSyncing = true;
+    this.environment.storage.sync(sync);
+  }
+
+  /** Whether the process is blocked in a sync that has completed, so that the next exchange resumes it. */
+  get isSynced(): boolean {
+    return this.isSyncing && this.environment.storage.isDurable;
+  }
+
+  stderr(): readonly string[] {
+    return this.wasi.streams.errorLines();
+  }
+
+  kill(): void {
+    if (this.instance !== null) this.pool.release(this.instance);
+    this.instance = null;
+  }
+
+  say(): never {
+    throw this.notInRealTime();
+  }
+
+  heard(): never {
+    throw this.notInRealTime();
+  }
+
+  pause(): void {}
+
+  resume(): void {}
+
+  private notInRealTime(): ProgramError {
+    return new ProgramError("WebAssembly nodes run only in virtual time. Remove 'time: real' from the scenario.");
+  }
+}
