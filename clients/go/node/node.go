@@ -4,9 +4,11 @@
 package node
 
 import (
+	"bufio"
 	"encoding/json"
 	"math/rand"
 	"os"
+	"slices"
 	"sort"
 	"time"
 )
@@ -25,8 +27,7 @@ var (
 	Random  = rand.New(rand.NewSource(time.Now().UnixNano()))
 	virtual = os.Getenv("SPLITBRAIN") == "virtual"
 	input   = make(chan Body)
-	output  = json.NewEncoder(os.Stdout)
-	notes   = json.NewEncoder(map[bool]*os.File{true: os.Stdout}[virtual]) // control lines; discarded under Maelstrom
+	output  = bufio.NewWriterSize(os.Stdout, 1<<16) // in virtual time, flushed once per input line
 	started = time.Now()
 	clock   time.Duration
 	alarms  = []alarm{{at: 100 * 365 * 24 * time.Hour}} // a sentinel that never expires
@@ -37,14 +38,15 @@ func Now() time.Duration { return clock } // local time; constant during a handl
 
 // After calls action after a delay.
 func After(delay time.Duration, action func()) {
-	alarms = append(alarms, alarm{clock + max(0, delay.Truncate(time.Microsecond)), action})
-	sort.SliceStable(alarms, func(i, j int) bool { return alarms[i].at < alarms[j].at })
+	at := clock + max(0, delay.Truncate(time.Microsecond))
+	later := sort.Search(len(alarms), func(i int) bool { return alarms[i].at > at })
+	alarms = slices.Insert(alarms, later, alarm{at, action})
 	if !virtual {
 		time.AfterFunc(delay, func() { input <- Body{} })
 	}
 }
 
-func Send(dest string, body Body)          { output.Encode(Body{"src": ID, "dest": dest, "body": body}) }
+func Send(dest string, body Body)          { write(Body{"src": ID, "dest": dest, "body": body}) }
 func Reply(src string, request, body Body) { body["in_reply_to"] = request["msg_id"]; Send(src, body) }
 
 // Ask sends a request. If a response arrives, it is passed to the callback.
@@ -55,21 +57,59 @@ func Ask(dest string, body Body, then func(answer Body)) {
 }
 
 // Store writes a value durably; nil deletes it. Later messages wait for the write.
-func Store(key string, value any) { Disk[key] = value; notes.Encode(Body{"store": []any{key, value}}) }
+func Store(key string, value any) { Disk[key] = value; report(Body{"store": []any{key, value}}) }
 
 // Becomes reports this node's role. splitbrain can target the "leader" with faults, and allows one leader per epoch.
-func Becomes(role string, epoch int) { notes.Encode(Body{"role": role, "epoch": epoch}) }
-func Mark(name string)               { notes.Encode(Body{"mark": name}) } // records a coverage point
+func Becomes(role string, epoch int) { report(Body{"role": role, "epoch": epoch}) }
+func Mark(name string)               { report(Body{"mark": name}) } // records a coverage point
 
-// Run processes input lines until the input ends.
-func Run() {
+// Applied reports that this node applied a log entry; nil is a no-op. Nodes must agree on the command at each index.
+func Applied(index uint64, command any) { report(Body{"apply": index, "command": command}) }
+
+// Members reports the configuration that was committed at a log index, which completes a "reconfigure" request.
+func Members(index uint64, names []string) { report(Body{"members": names, "index": index}) }
+
+func write(line Body) {
+	if virtual {
+		json.NewEncoder(output).Encode(line)
+	} else {
+		json.NewEncoder(os.Stdout).Encode(line)
+	}
+}
+
+// report prints a control line, which only splitbrain understands.
+func report(line Body) {
+	if virtual {
+		write(line)
+	}
+}
+
+// lines returns a function that waits for the next input line, and returns nil at the end of the input.
+func lines() func() Body {
+	decoder := json.NewDecoder(os.Stdin)
+	read := func() Body {
+		output.Flush()
+		var line any
+		decoder.Decode(&line)
+		body, _ := line.(Body)
+		return body
+	}
+	if virtual { // timers arrive as input lines, so no second goroutine is needed
+		return read
+	}
 	go func() {
-		for lines, line := json.NewDecoder(os.Stdin), (Body{}); lines.Decode(&line) == nil; line = (Body{}) {
+		for line := read(); line != nil; line = read() {
 			input <- line
 		}
 		close(input)
 	}()
-	for line := (Body{}); line != nil; line = <-input {
+	return func() Body { return <-input }
+}
+
+// Run processes input lines until the input ends.
+func Run() {
+	defer output.Flush() // splitbrain shows what a program printed before it panicked
+	for line, next := (Body{}), lines(); line != nil; line = next() {
 		now, _ := line["now"].(float64)
 		if clock = time.Duration(now) * time.Microsecond; !virtual {
 			clock = time.Since(started)
@@ -96,6 +136,6 @@ func Run() {
 		for ; alarms[0].at <= clock; alarms = alarms[1:] {
 			alarms[0].action()
 		}
-		notes.Encode(Body{"idle": alarms[0].at.Microseconds()})
+		report(Body{"idle": alarms[0].at.Microseconds()})
 	}
 }
