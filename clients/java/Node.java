@@ -65,6 +65,12 @@ final class Node {
     /** Records a coverage point for `sometimes` and `never`. */
     void mark(String name) { tell(Map.of("mark", name)); }
 
+    /** Reports an applied log entry; null is a no-op. Nodes must agree on the command at each index. */
+    void applied(long index, Object command) { tell(with(Map.of("apply", index), "command", command)); }
+
+    /** Reports the configuration that was committed at a log index, which completes a "reconfigure" request. */
+    void members(long index, List<String> names) { tell(Map.of("members", names, "index", index)); }
+
     private void tell(Map<String, Object> line) { if (VIRTUAL) print(line); }
 
     private void print(Object line) { output.println(Json.write(line)); }

@@ -55,6 +55,10 @@ export const node = {
   becomes: (role, epoch = 0) => tell({ role, epoch }),
   /** Records a coverage point for `sometimes` and `never`. */
   mark: (name) => tell({ mark: name }),
+  /** Reports an applied log entry; null is a no-op. Nodes must agree on the command at each index. */
+  applied: (index, command) => tell({ apply: index, command }),
+  /** Reports the configuration that was committed at a log index, which completes a 'reconfigure' request. */
+  members: (index, names) => tell({ members: names, index }),
   run,
 };
 

@@ -3,7 +3,7 @@
 To stay deterministic, use node.now(), node.after() and node.random. Do not use threads or the time and random modules,
 and do not depend on the iteration order of a set.
 """
-import heapq, json, os, random, select, sys, time
+import copy, heapq, json, os, random, select, sys, time
 
 VIRTUAL = os.environ.get('SPLITBRAIN') == 'virtual'
 
@@ -55,6 +55,14 @@ class Node:
     def mark(self, name):
         """Records a coverage point for `sometimes` and `never`."""
         self._tell({'mark': name})
+
+    def applied(self, index, command):
+        """Reports an applied log entry; None is a no-op. Nodes must agree on the command at each index."""
+        self._tell({'apply': index, 'command': copy.deepcopy(command)})
+
+    def members(self, index, names):
+        """Reports the configuration that was committed at a log index, which completes a 'reconfigure' request."""
+        self._tell({'members': list(names), 'index': index})
 
     def _tell(self, line):
         if VIRTUAL: self._output.append(line)

@@ -1,4 +1,6 @@
 import type { DropReason, FaultEffect, Listener } from '../sim/listening/listener.js';
+import type { Observations } from '../sim/listening/observation.js';
+import type { MembershipChange } from '../sim/membership.js';
 import type { Message, NodeId } from '../sim/message.js';
 import type { Episode } from './episode.js';
 import type { FaultEntry } from './fault.js';
@@ -29,6 +31,9 @@ export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): 
   if (fault.endsOthers) return { anyOf: ['healed'], missing: 'no fault was active' };
   if (fault.lies !== undefined) return { anyOf: ['lie-told'], missing: 'it changed no message' };
   if (verb === 'pause') return { anyOf: [], missing: 'the node was down for the whole pause' };
+  if (fault.subject === 'membership' && modifiers['expected'] !== 'refused') {
+    return { anyOf: [], missing: "no node reported the change (see 'reconfigure' in docs/any-language.md)" };
+  }
   if (verb === 'link') return { anyOf: linkEffects, missing: 'it affected no message' };
   if (verb === 'clock' && modifiers['jump'] !== undefined) {
     return { anyOf: ['clock-jumped'], missing: 'the clock jumped by 0' };
@@ -51,21 +56,28 @@ export class EffectWatch implements Listener, FaultWatcher {
   private readonly ended = new Set<Episode>();
   /** Active pauses of nodes that were already down. Such a pause has an effect only if it delays a restart. */
   private readonly pausesOfDownNodes = new Set<Episode>();
+  /** Membership changes and leadership transfers that have been requested but not reported. */
+  private readonly unmadeChanges = new Set<Episode>();
   private readonly isDown: (node: NodeId) => boolean;
+  private readonly mayIgnoreRequests: boolean;
   private lasting = 0;
 
-  constructor(isDown: (node: NodeId) => boolean) {
+  /** @param mayIgnoreRequests true if it is unknown whether the nodes implement membership changes */
+  constructor(isDown: (node: NodeId) => boolean, mayIgnoreRequests = false) {
     this.isDown = isDown;
+    this.mayIgnoreRequests = mayIgnoreRequests;
   }
 
   hadNoEffect(episode: Episode): boolean {
-    return this.active.has(episode) || this.ended.has(episode);
+    return this.active.has(episode) || this.ended.has(episode) || this.unmadeChanges.has(episode);
   }
 
   faultStarts(episode: Episode): void {
     // A nemesis fires at random, so some of its faults are expected to have no effect.
     const expected = episode.entry.timing.kind === 'drawn' ? null : expectedEffects(episode.entry);
-    if (expected !== null && episode.entry.verb !== 'pause') this.active.set(episode, expected.anyOf);
+    if (episode.entry.subject.kind === 'membership') {
+      if (expected !== null && this.mayIgnoreRequests) this.unmadeChanges.add(episode);
+    } else if (expected !== null && episode.entry.verb !== 'pause') this.active.set(episode, expected.anyOf);
     else if (expected !== null && episode.nodes.every(this.isDown)) this.pausesOfDownNodes.add(episode);
     if (this.lasting > 0) this.note('healed');
   }
@@ -82,6 +94,21 @@ export class EffectWatch implements Listener, FaultWatcher {
 
   onFaultEffect(effect: FaultEffect): void {
     this.note(effect);
+  }
+
+  onConfiguration(_node: NodeId, { members }: Observations['configuration']): void {
+    this.noteChanges((change, node) => change === (members.includes(node) ? 'add' : 'remove'));
+  }
+
+  onRole(reporter: NodeId, { role }: Observations['role']): void {
+    this.noteChanges((change, node, leaderRole) => change === 'transfer' && node === reporter && role === leaderRole);
+  }
+
+  private noteChanges(isMade: (change: MembershipChange, node: NodeId, leaderRole: string | null) => boolean): void {
+    for (const episode of this.unmadeChanges) {
+      const { entry, nodes, leaderRole } = episode as Episode<'membership'>;
+      if (isMade(entry.subject.change, nodes[0]!, leaderRole)) this.unmadeChanges.delete(episode);
+    }
   }
 
   onDiskFailure(): void {

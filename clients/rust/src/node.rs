@@ -51,6 +51,16 @@ impl Node {
         self.tell(json!({"role": role, "epoch": epoch}));
     }
 
+    /// Reports an applied log entry; null is a no-op. Nodes must agree on the command at each index.
+    pub fn applied(&self, index: u64, command: &Value) {
+        self.tell(json!({"apply": index, "command": command}));
+    }
+
+    /// Reports the configuration that was committed at a log index, which completes a "reconfigure" request.
+    pub fn members(&self, index: u64, names: &[String]) {
+        self.tell(json!({"members": names, "index": index}));
+    }
+
     /// Sends a control line to splitbrain, such as the coverage point `{"mark": "split-vote"}`.
     pub fn tell(&self, line: Value) {
         if self.is_virtual {

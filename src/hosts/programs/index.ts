@@ -2,6 +2,7 @@ import { progress } from '../../checkers/liveness/progress.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { Reconfigure } from '../../sim/membership.js';
 import type { Launch } from './child.js';
 import { conventionOptions } from './conventions.js';
 import { ProgramNode } from './program-node.js';
@@ -11,7 +12,7 @@ import { services } from './services/services.js';
  * Defines the protocol whose nodes are external programs. The caller provides the function that starts the programs.
  */
 export function programs(launch: Launch): ProtocolDefinition {
-  return defineProtocol<never, 'Wake' | 'Look' | 'Handshake'>({
+  return defineProtocol<Reconfigure, 'Wake' | 'Look' | 'Handshake'>({
     name: 'program',
     about: "Nodes are programs in any language that speak Maelstrom's protocol.",
     source: 'Maelstrom, doc/protocol.md',
@@ -34,12 +35,15 @@ export function programs(launch: Launch): ProtocolDefinition {
       },
       ...conventionOptions,
     },
-    receives: {},
+    receives: { Reconfigure: true },
     timers: { Wake: true, Look: true, Handshake: true },
     disk: ['store'],
     survives: crashRecovery,
     nemesisFaults: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block'],
-    properties: ['election-safety'],
+    // Few programs support membership changes, so only scenarios that ask for them get them.
+    survivesToo: () => ['reconfigure'],
+    cooperates: ['reconfigure'],
+    properties: ['election-safety', 'state-machine-safety'],
     liveness: [progress],
     workloads: [
       'lin-kv',

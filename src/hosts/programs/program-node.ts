@@ -2,6 +2,7 @@ import type { Request } from '../../models/client.js';
 import { parseExact, stringifyExact } from '../../models/exact-json.js';
 import { isRecord } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
+import type { Reconfigure } from '../../sim/membership.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import { type Host, Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
@@ -9,6 +10,7 @@ import { Addresses } from './addresses.js';
 import { type Child, type Launch, ProgramError, type Time } from './child.js';
 import type { Conventions } from './conventions.js';
 import { HANDSHAKE_TIMEOUT_US, Handshake, INIT_CLIENT } from './handshake.js';
+import { appliedEntry, configuration, reconfigureBody } from './replication.js';
 import { Requests } from './requests.js';
 import type { Body, Passed } from './words.js';
 
@@ -49,7 +51,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   private readonly name = this.addresses.nameOf(this.id);
   private readonly handshake = new Handshake(
     this.name,
-    this.addresses.servers,
+    this.initialMembers.map((node) => this.addresses.nameOf(node)),
     this.options.model?.name === BROADCAST ? (this.options.topology ?? null) : undefined,
   );
   /** The client requests that arrived before the handshake was complete. */
@@ -121,7 +123,17 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
     this.setTimer('Look', POLL_INTERVAL_US);
   }
 
+  /** The operator repeats its request, so a request that arrives during the handshake can be dropped. */
+  onReconfigure(_from: NodeId, request: Reconfigure): void {
+    if (this.handshake.awaited !== null) return;
+    this.writeLine({ src: INIT_CLIENT, dest: this.name, body: reconfigureBody(request, this.addresses) });
+  }
+
   override onAnyMessage(from: NodeId, message: Message): void {
+    if (message.type === 'Reconfigure' && !('body' in message)) {
+      this.onReconfigure(from, message as Reconfigure);
+      return;
+    }
     const { body, src = this.addresses.nameOf(from) } =
       'body' in message ? (message as Passed) : { body: this.requests.bodyOf(message as Request) };
     const line = { src, dest: this.name, body };
@@ -170,9 +182,20 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
       else if ('role' in line) this.setRole(String(line['role']), Number(line['epoch'] ?? 0));
       else if ('mark' in line) this.mark(String(line['mark']));
       else if ('idle' in line) this.scheduleWake(line['idle'], text);
+      else if ('apply' in line || 'members' in line) this.report(line, text);
       else this.refuse(text, 'that is not a known command');
     }
     if (this.handshake.awaited !== awaited) this.continueHandshake();
+  }
+
+  /**
+   * A program treats its writes as durable, so it may consider an entry committed that a crash can still undo. Its
+   * report therefore waits for those writes, as its messages do.
+   */
+  private report(line: Readonly<Record<string, unknown>>, text: string): void {
+    const refuse = (why: string) => this.refuse(text, why);
+    const observation = 'apply' in line ? appliedEntry(line, refuse) : configuration(line, this.addresses, refuse);
+    this.host.observeWhenDurable!(observation);
   }
 
   private setRole(role: string, epoch: number): void {

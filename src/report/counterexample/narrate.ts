@@ -92,6 +92,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   },
   commit: (row) => say('■', 'plain', `commits up to ${word(row.index)}`),
   apply: (row) => {
+    if (row.command !== undefined) return say('□', 'dim', `applies ${word(row.index)}`, word(row.command));
     const command =
       Number(row.session) < 0 ? 'internal entry' : `session ${word(row.session)}, number ${word(row.sequence)}`;
     return say(

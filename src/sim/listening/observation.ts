@@ -18,9 +18,15 @@ export interface Observations {
   /**
    * A replica applied the command at `index`. `session` and `sequence` identify the client command, and session -1
    * marks an internal entry such as a no-op. `duplicate` is true if the command had already been applied and was
-   * skipped.
+   * skipped. An external program identifies the entry by its content instead, as canonical JSON in `command`.
    */
-  apply: { readonly index: number; readonly session: number; readonly sequence: number; readonly duplicate: boolean };
+  apply: {
+    readonly index: number;
+    readonly session: number;
+    readonly sequence: number;
+    readonly duplicate: boolean;
+    readonly command?: string;
+  };
   /**
    * A node learned that a membership change is committed. The ordered list `members` applies from the entry at `index`.
    */
