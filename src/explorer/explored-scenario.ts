@@ -11,16 +11,11 @@ export const STEP_US = 1000;
  * controls faults and timing.
  */
 export function exploredScenario(scenario: Scenario, { commands, changes = [] }: ExplorePlan): Scenario {
-  const { clients, expect, run, disk, network, nodes, protocol } = scenario;
+  const { clients, run, disk, network, nodes } = scenario;
   const added = changes.filter(({ change, node }) => change === 'add' && !nodes.some(({ name }) => name === node));
   const never = constant(0);
-  const forbidden = expect.never
-    .filter(({ mark }) => Object.hasOwn(protocol.marks, mark))
-    .map(({ mark }) => neverReached(mark));
-  const always = forbidden.map(({ name }) => ({ property: name, isJudged: true, position: null }));
   return {
-    ...scenario,
-    protocol: { ...protocol, properties: [...protocol.properties, ...forbidden] },
+    ...withSafetyOnly(scenario),
     nodes: [...nodes, ...added.map(({ node }) => ({ name: node, role: null, joins: true }))],
     clients: { ...clients, count: commands.length, commands, isOpen: false, ask: 'any' },
     network: { ...network, latency: constant(STEP_US), loss: 0, duplicate: 0, corrupt: 0, links: [], between: [] },
@@ -29,6 +24,30 @@ export function exploredScenario(scenario: Scenario, { commands, changes = [] }:
     run: { ...run, start: never },
     faults: [],
     nemesis: null,
+  };
+}
+
+/**
+ * Adapts a scenario for a takeover. The run stays the same, but only safety properties are checked, and a violation
+ * fails the run even if the scenario expects it.
+ */
+export function takenOverScenario(scenario: Scenario): Scenario {
+  const { expect } = scenario;
+  const violated = expect.violated
+    .filter(({ property }) => !expect.eventually.some((liveness) => liveness.property === property))
+    .map((expectation) => ({ ...expectation, isJudged: true }));
+  return withSafetyOnly({ ...scenario, expect: { ...expect, always: [...expect.always, ...violated], violated: [] } });
+}
+
+function withSafetyOnly(scenario: Scenario): Scenario {
+  const { expect, protocol } = scenario;
+  const forbidden = expect.never
+    .filter(({ mark }) => Object.hasOwn(protocol.marks, mark))
+    .map(({ mark }) => neverReached(mark));
+  const always = forbidden.map(({ name }) => ({ property: name, isJudged: true, position: null }));
+  return {
+    ...scenario,
+    protocol: { ...protocol, properties: [...protocol.properties, ...forbidden] },
     expect: { ...expect, always: [...expect.always, ...always], eventually: [], sometimes: [], never: [], metrics: [] },
   };
 }

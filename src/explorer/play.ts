@@ -1,95 +1,48 @@
+import { keepsDown } from '../faults/traits.js';
+import { partitionOf } from '../faults/verbs/cuts.js';
 import type { SeedRun } from '../runner/run.js';
 import { Run } from '../runner/run.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Core } from '../sim/core.js';
-import { DELIVERY, type SimulationEvent, SYNC, TIMEOUT } from '../sim/events/event.js';
-import type { EventQueue } from '../sim/events/event-queue.js';
+import {
+  DELIVERY,
+  DISCONNECT,
+  EXIT,
+  FAULT,
+  RESET,
+  SHUTDOWN,
+  type SimulationEvent,
+  START,
+  SYNC,
+  TIMEOUT,
+  WORK,
+} from '../sim/events/event.js';
 import type { Observation } from '../sim/listening/observation.js';
 import type { Machine } from '../sim/machine.js';
-import type { Message, Microseconds, NodeId } from '../sim/message.js';
+import type { Microseconds, NodeId } from '../sim/message.js';
 import { isEqual } from '../sim/plain-data.js';
+import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
+import type { ClientCommand } from '../workloads/client.js';
 import { type Draws, LOW } from './draws.js';
 import { STEP_US } from './explored-scenario.js';
 import { EPOCH, LONG_TIME } from './object-states.js';
-import type { Schedule, ScheduledStep } from './schedule.js';
+import type { Schedule, ScheduledStep, Takeover } from './schedule.js';
+import { dueUsOf, ScheduledQueue } from './scheduled-queue.js';
 import { SteppedClock } from './stepped-clock.js';
 import type { Violation } from './system.js';
 
 /** Thrown if a scheduled step cannot be executed because the protocol or splitbrain has changed. */
 export class ScheduleMismatch extends Error {}
 
-/**
- * An event queue that returns events in the order that a schedule specifies. Messages that a node sends to itself are
- * delivered first.
- */
-class ScheduledQueue implements EventQueue {
-  readonly isCrowded = false;
-  time: Microseconds = 0;
-  private wanted: ((event: SimulationEvent) => boolean) | null = null;
-  private isKept = false;
-  private events: SimulationEvent[] = [];
-  /** Messages to other nodes that were sent since this list was last emptied. */
-  readonly sent: SimulationEvent[] = [];
-  /** The client nodes. The deadlines of client timers are not meaningful. */
-  clients: readonly NodeId[] = [];
-  /** The first server timer that was skipped, meaning that a timer with a later deadline fired before it. */
-  overtaken: { readonly name: string; readonly node: NodeId; readonly dueUs: Microseconds } | null = null;
-
-  get size(): number {
-    return this.events.length;
-  }
-
-  get hasSelfMessage(): boolean {
-    return this.events.some(isToItself);
-  }
-
-  push(event: SimulationEvent): void {
-    this.events.push(event);
-    if (event.kind === DELIVERY && !isToItself(event)) this.sent.push(event);
-  }
-
-  /**
-   * Selects the first matching event as the next event to process. If `isKept` is true, the event also stays in the
-   * queue.
-   */
-  want(wanted: (event: SimulationEvent) => boolean, isKept: boolean): void {
-    this.wanted = wanted;
-    this.isKept = isKept;
-  }
-
-  pop(): SimulationEvent | undefined {
-    const own = this.events.findIndex(isToItself);
-    const at = own >= 0 || this.wanted === null ? own : this.events.findIndex(this.wanted);
-    if (at < 0) return undefined;
-    if (own < 0) this.wanted = null;
-    const event = this.events[at]!;
-    if (own >= 0 || !this.isKept) this.events.splice(at, 1);
-    // Timers never fire early, so time advances to the deadline.
-    if (event.timer !== null) {
-      event.sequence = event.timer.sequence;
-      this.overtaken ??= this.dueBefore(event.timer.deadline);
-      this.time = Math.max(this.time, event.timer.deadline);
-    }
-    event.time = this.time;
-    return event;
-  }
-
-  /** Copies the deadline, because it changes if the timer is set again. */
-  private dueBefore(time: Microseconds): ScheduledQueue['overtaken'] {
-    for (const event of this.events) {
-      const { kind, timer } = event;
-      const node = event.node as NodeId;
-      if (kind !== TIMEOUT || timer!.queued !== event || !timer!.active || this.clients.includes(node)) continue;
-      if (timer!.deadline < time) return { name: timer!.name, node, dueUs: timer!.deadline };
-    }
-    return null;
-  }
-}
-
-function isToItself({ kind, from, node }: SimulationEvent): boolean {
-  return kind === DELIVERY && from === node;
-}
+/** The names of the events that a `handle` step can take. */
+const KERNEL_EVENTS: ReadonlyMap<string, number> = new Map([
+  ['job', WORK],
+  ['disconnect', DISCONNECT],
+  ['reset', RESET],
+  ['shutdown', SHUTDOWN],
+  ['exit', EXIT],
+]);
 
 export interface PlayedRun extends SeedRun {
   /** The final status of each node, including clients. */
@@ -112,7 +65,10 @@ export function playSchedule(scenario: Scenario, schedule: Schedule): PlayedRun 
 
 /** Executes scheduled steps one at a time, on fresh nodes and properties. */
 export class Player {
-  private readonly run: Run;
+  readonly run: Run;
+  /** Called after each event and each intervention. */
+  onEvent: () => void = () => {};
+  private readonly takeover: Takeover | undefined;
   private readonly queue = new ScheduledQueue();
   private core!: Core;
   private readonly nodes = new Map<string, NodeId>();
@@ -128,17 +84,28 @@ export class Player {
   /** @param options.steps the maximum number of steps, which determines when the run ends */
   constructor(
     scenario: Scenario,
-    { clocks, startDraws = [] }: Omit<Schedule, 'steps'>,
+    { clocks, startDraws = [], takeover }: Omit<Schedule, 'steps'>,
     { steps, record }: { readonly steps: number; readonly record: boolean },
   ) {
     this.starting = startDraws.map((draws) => [...draws]);
+    this.takeover = takeover;
+    if (takeover !== undefined) {
+      const direct = (core: Core) => this.attach(core);
+      this.run = new Run(scenario, takeover.seed, { record, strict: takeover.strict, direct });
+      return;
+    }
     const forUs = STEP_US * (steps + 1);
     const timed = { ...scenario, run: { ...scenario.run, forUs, settleUs: 0 } };
     this.run = new Run(timed, 0, { record, strict: true, direct: (core) => this.direct(core, clocks) });
   }
 
-  private direct(core: Core, clocks: Schedule['clocks']): void {
+  private attach(core: Core): void {
     this.core = core;
+    for (const { name, id } of core.machines) this.nodes.set(name, id);
+  }
+
+  private direct(core: Core, clocks: Schedule['clocks']): void {
+    this.attach(core);
     core.queue = this.queue;
     const report = core.report.bind(core);
     core.report = (node, observation) => {
@@ -146,7 +113,6 @@ export class Player {
       report(node, observation);
     };
     for (const machine of core.machines) {
-      this.nodes.set(machine.name, machine.id);
       if (clocks === 'stepped') machine.clock = new SteppedClock(EPOCH);
       machine.random = () => this.random?.next() ?? this.draw(machine.id);
       machine.faultStream = () => this.random?.share(machine.disk.journal.inFlight + 1) ?? this.draw(machine.id);
@@ -159,8 +125,25 @@ export class Player {
 
   start(): void {
     this.queue.clients = this.run.simulation.clients;
-    this.isRunning = this.run.start() && this.deliverSelfMessages();
+    this.run.start();
+    this.onEvent();
+    if (this.takeover !== undefined) this.takeOver(this.takeover);
+    this.isRunning = !this.run.hasFailed && this.deliverSelfMessages();
     this.starting = null;
+  }
+
+  /** Runs the seed up to the takeover. From then on, the scenario starts and ends no faults. */
+  private takeOver({ events, atUs }: Takeover): void {
+    const { run, core, queue } = this;
+    for (let done = 0; done < events && run.advance(); done += 1) this.onEvent();
+    run.faults.suspend();
+    queue.adopt(core.queue, Math.max(core.time, atUs));
+    core.queue = queue;
+    run.simulation.advanceTo(queue.time);
+  }
+
+  get now(): Microseconds {
+    return this.queue.time;
   }
 
   /**
@@ -170,11 +153,12 @@ export class Player {
    */
   take(step: ScheduledStep, random?: Player['random']): void {
     if (!this.isRunning) return;
-    this.queue.time += STEP_US;
     this.draws = [...(step.draws ?? [])];
     this.random = random;
     if (step.rested) for (const server of this.run.simulation.servers) this.passTime(server);
-    this.isRunning = this.execute(step, this.steps) && this.deliverSelfMessages();
+    this.isRunning = this.execute(step, this.steps);
+    this.onEvent();
+    this.isRunning &&= this.deliverSelfMessages();
     this.steps += 1;
   }
 
@@ -218,27 +202,25 @@ export class Player {
 
   /** Delivers the messages that nodes have sent to themselves. Returns false if the protocol threw an exception. */
   private deliverSelfMessages(): boolean {
-    while (this.queue.hasSelfMessage) if (!this.run.advance()) return false;
+    while (this.queue.hasSelfMessage) {
+      if (!this.run.advance()) return false;
+      this.onEvent();
+    }
     return true;
   }
 
   private execute(step: ScheduledStep, index: number): boolean {
     const { run, queue } = this;
-    if ('crash' in step || 'start' in step || 'pause' in step) {
-      return run.intervene(queue.time, () => this.injectFault(step));
+    if (isIntervention(step)) {
+      queue.time += STEP_US;
+      return run.intervene(queue.time, this.interventionOf(step) ?? this.refuse(step, index));
     }
-    if ('deliver' in step && step.from === step.to) return this.order(this.find(step.to), step.message);
-    queue.want(this.eventOf(step), step.again === true);
+    const event = this.matching(step)[(step.nth ?? 1) - 1] ?? this.refuse(step, index);
+    // After a takeover, events that are taken in their usual order also keep their usual times.
+    if (this.takeover === undefined || event !== this.pending()[0]) queue.time += STEP_US;
+    queue.want(event, step.again === true);
     if ('timeout' in step) this.passTime(this.find(step.on));
-    const before = run.simulation.events;
-    if ('lose' in step) return this.lose(queue.pop() ?? this.refuse(step, index));
-    const goesOn = run.advance();
-    return !goesOn && run.simulation.events === before && !run.hasFailed ? this.refuse(step, index) : goesOn;
-  }
-
-  /** Injects an operator's command. */
-  private order(node: NodeId, message: Message): boolean {
-    return this.run.intervene(this.queue.time, (simulation) => simulation.inject(node, node, message));
+    return 'lose' in step ? this.lose(queue.pop()!) : run.advance();
   }
 
   private lose({ from, node, message }: SimulationEvent): boolean {
@@ -247,20 +229,56 @@ export class Player {
     });
   }
 
-  private injectFault(step: ScheduledStep): void {
-    const { simulation } = this.run;
+  /** Returns the action of a step that takes no event from the queue, or null if the step is impossible. */
+  private interventionOf(step: ScheduledStep): ((simulation: Simulation) => void) | null {
+    const { faults } = this.run;
     if ('crash' in step) {
       const node = this.find(step.crash);
-      if (step.draws !== undefined) simulation.tearNextCrash(node);
-      simulation.crash(node);
-    } else if ('start' in step) {
-      simulation.restart(this.find(step.start));
-    } else if ('pause' in step) {
-      const node = this.find(step.pause);
-      simulation.pause(node);
-      this.passTime(node);
-      simulation.resume(node);
+      return (simulation) => {
+        if (step.draws !== undefined) simulation.tearNextCrash(node);
+        simulation.crash(node);
+      };
     }
+    if ('start' in step) {
+      const machine = this.machine(this.find(step.start));
+      return () => this.restart(machine);
+    }
+    if ('pause' in step) {
+      const node = this.find(step.pause);
+      return (simulation) => {
+        simulation.pause(node);
+        this.passTime(node);
+        simulation.resume(node);
+      };
+    }
+    if ('cut' in step) {
+      for (const name of [step.cut, ...step.others]) this.find(name);
+      return () => faults.inject(partitionOf([[step.cut], step.others]));
+    }
+    if ('end' in step) {
+      const episode = faults.active.find(({ id }) => id === step.end);
+      return episode === undefined ? null : () => faults.end(episode);
+    }
+    if ('request' in step) {
+      const [client, server] = [this.find(step.by), this.find(step.to)];
+      if (!this.run.simulation.clients.includes(client)) return null;
+      const command: ClientCommand = { f: step.request, key: step.key, server };
+      return (simulation) => simulation.call(client, 'onCommand', command);
+    }
+    // A message that a node receives from itself is an operator's command.
+    const { to, message } = step as Extract<ScheduledStep, { deliver: string }>;
+    const node = this.find(to);
+    return (simulation) => simulation.inject(node, node, message!);
+  }
+
+  /** After a takeover, several of the scenario's faults may be keeping the node down. */
+  private restart(machine: Machine): void {
+    const { faults, simulation } = this.run;
+    for (const episode of faults.active) {
+      const { entry, nodes } = episode;
+      if (keepsDown(entry) && nodes.length === 1 && nodes[0] === machine.id) faults.end(episode);
+    }
+    for (let holds = machine.downHolds; holds > 0; holds -= 1) simulation.restart(machine.id);
   }
 
   private passTime(node: NodeId): void {
@@ -268,34 +286,72 @@ export class Player {
     if (clock instanceof SteppedClock) clock.time += LONG_TIME;
   }
 
-  private find(name: string): NodeId {
+  find(name: string): NodeId {
     const node = this.nodes.get(name);
     if (node === undefined) throw new ScheduleMismatch(`there is no node ${name}`);
     return node;
   }
 
-  private eventOf(step: ScheduledStep): (event: SimulationEvent) => boolean {
-    const { machines } = this.core;
-    if ('sync' in step) {
-      const node = this.find(step.sync);
-      return (event) => event.kind === SYNC && event.node === node && event.incarnation === machines[node]!.incarnation;
-    }
+  /** Returns the queued events that a step may refer to. */
+  private matching(step: ScheduledStep): readonly SimulationEvent[] {
+    const { events } = this.queue;
+    const at = (name: string, kind: number | undefined) => {
+      const node = this.find(name);
+      return events.filter((event) => event.kind === kind && event.node === node && this.isLive(event));
+    };
+    if ('sync' in step) return at(step.sync, SYNC);
+    if ('handle' in step) return at(step.on, KERNEL_EVENTS.get(step.handle));
     if ('timeout' in step) {
-      const node = this.find(step.on);
-      return (event) => {
-        const { timer } = event;
-        if (event.kind !== TIMEOUT || event.node !== node || timer!.queued !== event || !timer!.active) return false;
-        return timer!.name === step.timeout && timer!.about === step.about;
-      };
+      return at(step.on, TIMEOUT).filter(({ timer }) => timer!.name === step.timeout && timer!.about === step.about);
     }
-    if (!('message' in step)) return () => false;
-    const [from, to] = [this.find(step.from), this.find(step.to)];
-    return (event) =>
-      event.kind === DELIVERY && event.from === from && event.node === to && isEqual(event.message, step.message);
+    if (!('deliver' in step || 'lose' in step)) return [];
+    const [from, type] = [this.find(step.from), 'deliver' in step ? step.deliver : step.lose];
+    return at(step.to, DELIVERY).filter((event) => {
+      if (event.from !== from) return false;
+      return step.message === undefined ? event.type!.name === type : isEqual(event.message, step.message);
+    });
+  }
+
+  /** The events that can happen next, in the order in which an ordinary run would process them. */
+  pending(): readonly SimulationEvent[] {
+    const sequenceOf = (event: SimulationEvent) => (event.timer ?? event).sequence;
+    return this.queue.events
+      .filter((event) => this.isLive(event))
+      .sort((a, b) => dueUsOf(a) - dueUsOf(b) || sequenceOf(a) - sequenceOf(b));
+  }
+
+  /** Returns the step that takes a pending event. */
+  stepFor(event: SimulationEvent): ScheduledStep {
+    const { kind, timer } = event;
+    const on = this.machine(event.node as NodeId).name;
+    if (kind === SYNC) return { sync: on };
+    if (timer !== null)
+      return { timeout: timer.name, on, ...(timer.about === undefined ? {} : { about: timer.about }) };
+    const step =
+      kind === DELIVERY
+        ? { deliver: event.type!.name, from: this.machine(event.from as NodeId).name, to: on }
+        : { handle: [...KERNEL_EVENTS].find(([, each]) => each === kind)![0], on };
+    const nth = this.matching(step).indexOf(event) + 1;
+    return nth === 1 ? step : { ...step, nth };
+  }
+
+  /** The queue also holds cancelled timers, events of earlier incarnations, and the scenario's faults. */
+  private isLive(event: SimulationEvent): boolean {
+    const { kind, timer } = event;
+    if (kind === FAULT || kind === START) return false;
+    if (timer !== null) return timer.queued === event && timer.active;
+    if (kind === DELIVERY) return true;
+    const { incarnation, process } = this.machine(event.node as NodeId);
+    return kind === DISCONNECT || (event.incarnation === incarnation && process !== null);
   }
 
   private refuse(step: ScheduledStep, index: number): never {
     const { draws, message, ...rest } = step as ScheduledStep & { readonly message?: unknown };
     throw new ScheduleMismatch(`step ${index + 1} cannot be taken: ${JSON.stringify(rest)}`);
   }
+}
+
+function isIntervention(step: ScheduledStep): boolean {
+  if ('deliver' in step) return step.from === step.to && step.message !== undefined;
+  return ['crash', 'start', 'pause', 'cut', 'end', 'request'].some((field) => field in step);
 }

@@ -50,3 +50,9 @@ export function takesOut(entry: Written): boolean {
 export function disrupts(entry: Written): boolean {
   return takesOut(entry) || faultOf(entry).cutsLinks === true;
 }
+
+/** Whether the fault keeps its targets' processes down until it ends. A paused process is not down. */
+export function keepsDown(entry: Written): boolean {
+  const { disables, explored } = faultOf(entry);
+  return disables === true && explored !== 'pauses';
+}

@@ -1,5 +1,5 @@
 import { type Coverage, Exploration, type FoundRun, type Question } from '../explorer/exploration.js';
-import { exploredScenario } from '../explorer/explored-scenario.js';
+import { exploredScenario, takenOverScenario } from '../explorer/explored-scenario.js';
 import { playSchedule, ScheduleMismatch } from '../explorer/play.js';
 import type { Schedule } from '../explorer/schedule.js';
 import { Unexplorable } from '../explorer/unexplorable.js';
@@ -60,17 +60,21 @@ export const exploreJob = (watchModuleState: ModuleStateWatcher): Job<Question, 
     }
   };
 
-/** Replays a schedule that an exploration found. */
+/** Replays a schedule that an exploration found, or that a user saved in the hands-on mode. */
 export const playJob: Job<Schedule, never, SeedRun> = function* ({ scenario }, schedule) {
   yield 'events';
+  const isByHand = schedule.takeover !== undefined;
   try {
-    const { result, record } = playSchedule(exploredScenario(scenario, scenario.explore!), schedule);
+    const adapted = isByHand ? takenOverScenario(scenario) : exploredScenario(scenario, scenario.explore!);
+    const { result, record } = playSchedule(adapted, schedule);
     return withPlainStates({ result, record });
   } catch (error) {
     if (!(error instanceof ScheduleMismatch)) throw error;
     throw new UsageError(
       `This run is no longer possible: ${error.message}.`,
-      'The protocol has changed since the schedule was found: explore the scenario again.',
+      isByHand
+        ? 'The protocol or the file has changed since the schedule was saved: take over the run again.'
+        : 'The protocol has changed since the schedule was found: explore the scenario again.',
     );
   }
 };

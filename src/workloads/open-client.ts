@@ -2,7 +2,7 @@ import type { Reply, Request } from '../models/client.js';
 import type { Handlers, NodeId, Timeouts } from '../sim/message.js';
 import { type Host, Node } from '../sim/node.js';
 import type { Status } from '../sim/world.js';
-import { Client, type ClientOptions } from './client.js';
+import { Client, type ClientCommand, type ClientOptions } from './client.js';
 import { RetryLimiter } from './retry-limiter.js';
 
 /** The maximum number of operations in flight per client. A client that has reached this limit drops new operations. */
@@ -43,6 +43,10 @@ export class OpenClient
     this.awaitNext();
     if (this.slots.length >= MAX_IN_FLIGHT && this.slots.every(({ isBusy }) => isBusy)) return;
     if (this.limiter.admits(this.now())) this.idleSlot().begin();
+  }
+
+  onCommand(command: ClientCommand): void {
+    this.idleSlot().onCommand(command);
   }
 
   private idleSlot(): Slot {

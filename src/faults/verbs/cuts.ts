@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { defineFault } from '../definition.js';
-import type { Target } from '../fault.js';
+import type { FaultEntry, Target } from '../fault.js';
 import { groupShapes, type Pair } from '../groups.js';
 import { type Hit, hitBy } from '../hit.js';
 import { resolveTarget } from '../targets.js';
@@ -39,6 +39,19 @@ export const partition = defineFault({
   },
   usually: '{ partition: majority-minority, every: 5s, for: 200ms..2s, max: 1 }',
 });
+
+/** A partition between named nodes that a user starts by hand. */
+export function partitionOf(sides: readonly (readonly string[])[]): FaultEntry {
+  const groups = sides.map((names) => names.map((name): Target => ({ kind: 'node', name })));
+  return {
+    path: 'by hand',
+    verb: partition.verb,
+    subject: { kind: 'groups', groups: { kind: 'groups', groups } },
+    modifiers: {},
+    timing: { kind: 'drawn' },
+    lasts: null,
+  };
+}
 
 export const isolate = defineFault({
   ...cutting,

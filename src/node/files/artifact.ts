@@ -1,18 +1,15 @@
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Schedule } from '../../explorer/schedule.js';
 import { UsageError } from '../../options/usage-error.js';
-import type { RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { version } from '../../version.js';
-import type { Changes, ScenarioSource } from '../load/load.js';
+import type { Artifact } from './artifact-document.js';
 import { forwardSlashes } from './files.js';
 import { makeDirectory, writeFileAtomically } from './sink.js';
-import { storedFormats } from './stored-format.js';
+
+export { type Artifact, artifactOf, changesOf } from './artifact-document.js';
 
 /** The default directory for failing seeds, relative to the working directory. */
 export const ARTIFACTS = 'splitbrain-failures';
-const SCHEMA = storedFormats.failure.length + 1;
 
 /** The option shared by all functions that write artifacts. */
 export interface OutputOptions {
@@ -40,55 +37,6 @@ function isFile(path: string): boolean {
 
 export function artifactPath(directory: string, name: string): string {
   return forwardSlashes(join(directory, `${name}.json`));
-}
-
-/** A failing seed, with everything needed to replay it and to check that this build produces the same run. */
-export interface Artifact {
-  readonly schemaVersion: number;
-  /** A failing seed, or a failing schedule found by `explore`. */
-  readonly kind: 'failure' | 'schedule';
-  readonly tool: { readonly name: 'splitbrain'; readonly version: string };
-  readonly source: ScenarioSource;
-  readonly changes: Changes;
-  readonly scenario: string;
-  readonly seed: number;
-  readonly strict: boolean;
-  /** The trace hash of the run. */
-  readonly hash: string;
-  /** The targets and times that the seed chose for the faults. */
-  readonly faults: RunResult['faults'];
-  /** The command that generated the scenario, such as `splitbrain hunt raft`. */
-  readonly drawnBy?: string;
-  /** The order of events that `explore` found. This order replaces the one that the seed would produce. */
-  readonly schedule?: Schedule;
-  /** The first unexpected violation, or null if the run failed without an unexpected violation. */
-  readonly violation: Pick<RunResult['violations'][number], 'property' | 'kind' | 'atUs' | 'nodes' | 'message'> | null;
-}
-
-export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunResult, strict: boolean): Artifact {
-  const unexpected = run.violations.filter(({ expected }) => !expected).toSorted((a, b) => a.atUs - b.atUs);
-  const { property, kind, atUs, nodes, message } = unexpected[0] ?? {};
-  const violation =
-    property === undefined ? null : { property, kind: kind!, atUs: atUs!, nodes: nodes!, message: message! };
-  return {
-    schemaVersion: SCHEMA,
-    kind: 'failure',
-    tool: { name: 'splitbrain', version },
-    scenario: scenario.name,
-    seed: run.seed,
-    hash: run.hash,
-    strict,
-    violation,
-    faults: run.faults,
-    changes: changesOf(scenario),
-    source: { file: source.file, text: source.text },
-  };
-}
-
-/** The changes that select this scenario from its file. */
-export function changesOf({ flags, variant, bug }: Scenario): Changes {
-  const overrides = Object.entries(flags).map(([path, value]) => ({ path, value }));
-  return { overrides, variant, bug: bug?.name ?? null };
 }
 
 /**

@@ -21,7 +21,11 @@ const schemas = {
   failure: v.object(failure),
   schedule: v.object({
     ...failure,
-    schedule: v.object({ clocks: v.picklist(['true', 'stepped']), steps: v.array(v.object({})) }),
+    schedule: v.object({
+      clocks: v.picklist(['true', 'stepped']),
+      steps: v.array(v.object({})),
+      takeover: v.optional(v.object({ seed: count, strict: v.boolean(), events: count, atUs: count })),
+    }),
   }),
 };
 
