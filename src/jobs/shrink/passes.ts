@@ -12,6 +12,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export const passes: readonly Pass[] = [
   earlierEnd,
   fewerFaults,
+  fewerNemesisEntries,
   fewerClients,
   fewerNodes,
   fewerOperations,
@@ -25,26 +26,86 @@ export function faultsOf({ faults }: Document): readonly Fields[] {
   return Array.isArray(faults) ? faults : [];
 }
 
-/** Removes half of the faults, then quarters, and so on down to single faults (Zeller & Hildebrandt 2002). */
-export function* fewerFaults({ document }: Failing): Generator<Document> {
+/** Removes single faults, which other reductions may have made unnecessary. */
+function* fewerFaults({ document }: Failing): Generator<Document> {
   const faults = faultsOf(document);
-  for (let size = Math.ceil(faults.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let start = 0; start < faults.length; start += size) {
-      yield { ...document, faults: [...faults.slice(0, start), ...faults.slice(start + size)] };
-    }
+  for (const index of faults.keys()) yield { ...document, faults: faults.toSpliced(index, 1) };
+}
+
+/**
+ * Replaces each trigger that has a delay by the time at which its fault fired. A trigger counts matching events from
+ * the start of the run, so it fires at a different moment as soon as an earlier fault is removed. A trigger without a
+ * delay fires inside a handler or on a message, which no time can express.
+ */
+export function withoutTriggers({ document, result }: Failing): Document {
+  const faults = faultsOf(document).map((fault, index) => {
+    const [episode, again] = result.faults.filter(({ entry }) => entry === `faults[${index}]`);
+    const { when, ...rest } = fault;
+    const isNamed = episode !== undefined && !/sender|receiver/.test(JSON.stringify(rest));
+    const isTimed = isNamed && again === undefined && (durationOf(fieldsOf(when).delay) ?? 0) > 0;
+    return isTimed ? { at: asDuration(episode.startUs), ...rest } : fault;
+  });
+  return { ...document, faults };
+}
+
+/**
+ * Keeps `size` consecutive faults, starting with the last ones, and moves them toward the start of the run. The fault-free
+ * periods before and after them are proportional to their time span, because the protocol's timeouts are unknown.
+ */
+export function* excerpts({ document }: Failing, size: number): Generator<Document> {
+  const faults = faultsOf(document);
+  const run = fieldsOf(document.run);
+  const [length, settle] = [durationOf(run.for), durationOf(run.settle)];
+  if (length === null || settle === null || faults.length <= size) return;
+  const stride = Math.ceil(size / 3);
+  for (let end = faults.length; end > size - stride; end -= stride) {
+    const kept = faults.slice(Math.max(0, end - size), end);
+    const times = kept.flatMap(({ at }) => durationOf(at) ?? []);
+    const [first, last] = times.length === 0 ? [0, length] : [Math.min(...times), Math.max(...times)];
+    const margin = Math.max(last - first, length / 4);
+    const shift = Math.max(0, Math.floor((first - margin / 2) / 1000) * 1000);
+    const moved = kept.map((fault) => {
+      const at = durationOf(fault.at);
+      return at === null ? fault : { ...fault, at: asDuration(at - shift) };
+    });
+    yield ending({ ...document, faults: moved }, Math.ceil((last + margin - shift) / 100_000) * 100_000, settle);
   }
 }
 
+/** Removes single entries of a nemesis that could not be converted to a fixed schedule. */
+export function* fewerNemesisEntries({ document }: Failing): Generator<Document> {
+  const { nemesis } = document;
+  const entries = fieldsOf(nemesis).faults ?? nemesis;
+  if (!Array.isArray(entries) || entries.length < 2) return;
+  for (const index of entries.keys()) {
+    const faults = entries.toSpliced(index, 1);
+    yield { ...document, nemesis: entries === nemesis ? faults : { ...fieldsOf(nemesis), faults } };
+  }
+}
+
+/**
+ * Ends the run just after a safety violation, and removes the faults that did not fire before it. Returns null if
+ * there is nothing to cut.
+ */
+export function cutAtViolation({ document, violation, result }: Failing): Document | null {
+  const run = fieldsOf(document.run);
+  const [length, settle] = [durationOf(run.for), durationOf(run.settle)];
+  if (length === null || settle === null) return null;
+  const soon = violation.kind === 'liveness' ? length + settle : Math.ceil((violation.atUs + 1) / 100_000) * 100_000;
+  const fired = new Set(result.faults.filter(({ startUs }) => startUs < soon).map(({ entry }) => entry));
+  const faults = faultsOf(document).filter((_, index) => fired.has(`faults[${index}]`));
+  if (soon >= length + settle) return faults.length < faultsOf(document).length ? { ...document, faults } : null;
+  return ending({ ...document, faults }, Math.min(length, soon), Math.max(0, soon - length));
+}
+
 /** Ends the run soon after the violation, and removes later faults. */
-function* earlierEnd({ document, violation }: Failing): Generator<Document> {
+export function* earlierEnd(failing: Failing): Generator<Document> {
+  const { document } = failing;
   const run = fieldsOf(document.run);
   const [length, settle] = [durationOf(run.for), durationOf(run.settle)];
   if (length === null || settle === null) return;
-  if (violation.kind !== 'liveness') {
-    const soon = Math.ceil((violation.atUs + 1) / 100_000) * 100_000;
-    if (soon < length) yield ending(document, soon, 0);
-    if (settle > 0) yield ending(document, Math.min(length, soon), 0);
-  }
+  const cut = cutAtViolation(failing);
+  if (cut !== null) yield cut;
   for (const part of [0.25, 0.5, 0.75, 0.9]) {
     const shorter = Math.ceil((length * part) / 100_000) * 100_000;
     if (shorter < length) yield ending(document, shorter, settle);

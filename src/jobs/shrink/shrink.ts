@@ -1,10 +1,11 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { runSeedInTurns } from '../../runner/run.js';
 import { type InTurns, withoutPause } from '../../runner/turns.js';
-import type { Document } from '../../scenario/index.js';
+import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Decisive, decisiveFault } from './decisive.js';
-import { passes } from './passes.js';
+import { removeFaults } from './fewer-faults.js';
+import { earlierEnd, fewerNemesisEntries, type Pass, passes } from './passes.js';
 import { pinned } from './pin.js';
 import { asDuration } from './times.js';
 import { type Failing, Trial, type TrialPlan } from './trial.js';
@@ -29,6 +30,8 @@ export interface Shrunk {
 
 /** How many other seeds are tried if a candidate passes with the current seed. */
 const OTHER_SEEDS = 8;
+/** More seeds are tried for a fixed schedule, because single faults cannot be removed without one. */
+const PINNING_SEEDS = 40;
 
 /**
  * Shrinks a failing run, and accepts a reduction only if the same property is still violated. The best result so far is
@@ -69,61 +72,54 @@ export class ShrinkSearch {
     // This scenario is the result if nothing smaller is found in time, so it must specify its seed.
     this.before = { document: withSeed(document, seed), seed, result: original.result, violation };
     this.after = this.before;
-    const narrowed = this.keep(
-      yield* trial.attempt(withExplicitFields(this.before.document, scenario, violation), [seed]),
-    );
+    yield* this.attempt(withExplicitFields(this.before.document, scenario, violation), 0);
     const trace = original.record?.trace ?? [];
-    const timeline = pinned((narrowed ?? this.before).document, original.result, trace, scenario);
-    const scripted = this.keep(yield* trial.attempt(timeline, [seed]));
+    const scripted = yield* this.attempt(pinned(this.after.document, original.result, trace, scenario), 0);
+    yield* this.repeat(earlierEnd, 0);
     if (scripted !== null) this.decisive = yield* decisiveFault(scripted, trial, trace);
-    yield* this.reduce(this.after, trial);
+    else yield* this.pinAgain();
+    yield* removeFaults(this.after, (candidate, otherSeeds) => this.attempt(candidate, otherSeeds));
+    for (let last: Failing | null = null; last !== this.after && !trial.isOver; ) {
+      last = this.after;
+      for (const pass of passes) yield* this.repeat(pass, OTHER_SEEDS);
+    }
     this.end = trial.isOver ? 'time-up' : 'minimal';
   }
 
-  private keep(smaller: Failing | null): Failing | null {
-    if (smaller !== null) this.after = smaller;
-    return smaller;
-  }
-
-  private *reduce(start: Failing, trial: Trial): InTurns<void> {
-    let failing = start;
-    for (let progress = true; progress && !trial.isOver; ) {
-      progress = false;
-      for (const pass of passes) {
-        for (
-          let next = yield* step(pass(failing), failing, trial);
-          next !== null;
-          next = yield* step(pass(failing), failing, trial)
-        ) {
-          failing = next;
-          this.keep(next);
-          progress = true;
-        }
-      }
+  /**
+   * A fixed schedule may not reproduce the run, because faults such as torn writes and lossy links make random choices
+   * of their own. This method looks for a run with the same violation whose schedule does reproduce it.
+   */
+  private *pinAgain(): InTurns<void> {
+    const { file, registry, strict } = this.plan;
+    for (let last: Failing | null = null; last !== this.after && !this.trial!.isOver; ) {
+      last = this.after!;
+      const [scenario] = loadScenarios({ file, registry, text: JSON.stringify(last.document) }).scenarios;
+      if (scenario === undefined) return;
+      yield 'events';
+      const { result, record } = yield* runSeedInTurns(scenario, last.seed, { strict, record: true });
+      if (yield* this.attempt(pinned(last.document, result, record?.trace ?? [], scenario), PINNING_SEEDS)) return;
+      yield* this.repeat(fewerNemesisEntries, OTHER_SEEDS);
+      yield* this.repeat(earlierEnd, OTHER_SEEDS);
     }
   }
-}
 
-/** Returns the first candidate that still fails, preferring the same seed. */
-function* step(candidates: Iterable<Document>, { seed }: Failing, trial: Trial): InTurns<Failing | null> {
-  const seeds = [
-    seed,
-    ...Array.from({ length: OTHER_SEEDS }, (_, index) => index + 1).filter((other) => other !== seed),
-  ];
-  for (const candidate of candidates) {
-    if (trial.isOver) return null;
-    const failing = yield* withAnySeed(candidate, seeds, trial);
-    if (failing !== null) return failing;
+  /** Applies a pass until none of its candidates fails. */
+  private *repeat(pass: Pass, otherSeeds: number): InTurns<void> {
+    for (let last: Failing | null = null; last !== this.after; ) {
+      last = this.after!;
+      for (const candidate of pass(last)) if (yield* this.attempt(candidate, otherSeeds)) break;
+    }
   }
-  return null;
-}
 
-function* withAnySeed(candidate: Document, seeds: readonly number[], trial: Trial): InTurns<Failing | null> {
-  for (const seed of seeds) {
-    const failing = yield* trial.attempt(withSeed(candidate, seed), [seed]);
-    if (failing !== null) return failing;
+  /** Keeps a candidate if it fails with the current seed, or else with one of the seeds from 1 to `otherSeeds`. */
+  private *attempt(candidate: Document, otherSeeds: number): InTurns<Failing | null> {
+    const seeds = new Set([this.after!.seed, ...Array.from({ length: otherSeeds }, (_, index) => index + 1)]);
+    const failing = yield* this.trial!.attempt(withSeed(candidate, this.after!.seed), [...seeds]);
+    if (failing === null) return null;
+    this.after = { ...failing, document: withSeed(failing.document, failing.seed) };
+    return this.after;
   }
-  return null;
 }
 
 function withSeed(document: Document, seed: number): Document {
