@@ -78,7 +78,8 @@ class NothingLost implements Listener {
   private checkRead(read: Read): void {
     const isSum = typeof this.context.model?.initial === 'number';
     if (isSum && typeof read.value === 'number') this.checkSum(read, read.value);
-    else if (!isSum && isArray(read.value)) this.checkMembers(read, read.value);
+    // Go encodes an empty list as null, which Maelstrom accepts.
+    else if (!isSum && (read.value === null || isArray(read.value))) this.checkMembers(read, read.value ?? []);
     else this.report(read, `returned ${JSON.stringify(read.value)}, which is not a ${isSum ? 'number' : 'list'}`, []);
   }
 

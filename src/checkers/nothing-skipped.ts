@@ -74,7 +74,11 @@ class NothingSkipped implements Listener {
     else this.report([moment], `received an ack for ${say(message)} in ${key} with an invalid offset: ${say(offset)}`);
   }
 
-  private polled(from: Offsets, beganUs: Microseconds, logs: Json, moment: Moment): void {
+  private polled(from: Offsets, beganUs: Microseconds, given: Json, moment: Moment): void {
+    // Go encodes an empty list as null, which Maelstrom accepts.
+    const logs = isRecord(given)
+      ? Object.fromEntries(Object.entries(given).map(([key, log]) => [key, log ?? []]))
+      : given;
     if (!isRecord(logs) || !Object.values(logs).every((log) => isArray(log) && log.every(isEntry))) {
       this.report([moment], `polled and received ${say(logs)}; expected {"key": [[offset, message], …]}`);
       return;
@@ -94,10 +98,11 @@ class NothingSkipped implements Listener {
     }
   }
 
+  /** A consumer resumes at the listed offset, so any offset up to the first unprocessed one is safe. */
   private listed(offsets: Json, moment: Moment): void {
     for (const [key, offset] of Object.entries(isRecord(offsets) ? offsets : {})) {
       const most = this.committed.get(key) ?? -1;
-      if (isOffset(offset) && offset <= most) continue;
+      if (Number.isSafeInteger(offset) && (offset as number) <= most + 1) continue;
       const truth = most < 0 ? 'no client has committed an offset' : `no client has committed more than ${most}`;
       this.report([moment], `read that ${key} is committed up to ${say(offset)}, but ${truth}`);
     }

@@ -1,6 +1,7 @@
 import { conservation } from './conservation.js';
 import { electionSafety } from './election-safety.js';
 import { exactlyOnce } from './exactly-once.js';
+import { strictSerializable, weakerIsolation } from './isolation.js';
 import { linearizable } from './linearizable.js';
 import { nothingLost } from './nothing-lost.js';
 import { nothingSkipped } from './nothing-skipped.js';
@@ -8,7 +9,6 @@ import { orderedSequentialConsistency } from './ordered-sequential-consistency.j
 import type { PropertyDefinition } from './property.js';
 import { refusedCommands } from './refused-commands.js';
 import { stateMachineSafety } from './state-machine-safety.js';
-import { strictSerializable } from './strict-serializable.js';
 import { uniqueIds } from './unique-ids.js';
 
 /** The protocol-independent safety properties, which workloads and protocol files refer to by name. */
@@ -24,4 +24,5 @@ export const genericProperties: readonly PropertyDefinition[] = [
   nothingLost,
   nothingSkipped,
   uniqueIds,
+  ...weakerIsolation,
 ];

@@ -6,6 +6,10 @@ export function collect(value: string, previous: readonly string[] = []): readon
 /** Options that several commands share. */
 export const options = {
   set: ['--set <path=value>', 'override a scenario field by dotted path (repeatable)', collect],
+  seeds: [
+    '--seeds <range>',
+    'an inclusive range A..B, N for 1..N, a list such as 1,5,9, or N@TEXT for N seeds derived from a string',
+  ],
   variant: ['--variant <name>', 'run only this variant of the scenario'],
   bug: ['--bug <name>', 'enable a planted bug (see `list bugs`)'],
   outputDir: ['--output-dir <directory>', 'where to write artifacts of failing seeds (default: splitbrain-failures)'],

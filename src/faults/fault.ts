@@ -92,11 +92,12 @@ export interface NemesisEntry {
   readonly subject: FaultSubject;
   readonly modifiers: Readonly<Record<string, unknown>>;
   /**
-   * When the fault fires: at exponentially distributed intervals, a fixed number of times, or with a given probability
-   * at each matching event.
+   * When the fault fires: at exponentially distributed intervals, after a pause that follows the previous fault, a
+   * fixed number of times, or with a given probability at each matching event.
    */
   readonly often:
     | { readonly kind: 'every'; readonly meanUs: Microseconds }
+    | { readonly kind: 'gap'; readonly gap: Distribution }
     | { readonly kind: 'times'; readonly count: number }
     | { readonly kind: 'when'; readonly trigger: Trigger; readonly chance: number };
   /** The duration, or null if the fault lasts until the settle phase begins. Instantaneous faults have no duration. */

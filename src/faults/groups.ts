@@ -37,7 +37,21 @@ export const groupShapes = {
     about: 'two random groups of any size',
     cut: (cast, shuffled) => split(cast, shuffled, 1 + drawIndex(cast.random, Math.max(1, shuffled.length - 1))),
   },
+  jepsen: {
+    about:
+      "one of Jepsen's four partitions, chosen at random: one node, less than a third of the nodes, `halves` or `majorities-ring`. In a small cluster, some of them cut nothing",
+    cut: (cast, shuffled) => {
+      const { length } = shuffled;
+      const size = [1, Math.floor((length - 1) / 3), Math.floor(length / 2)][drawIndex(cast.random, 4)];
+      if (size !== undefined) return split(cast, shuffled, size);
+      // In Jepsen's ring of three, each node loses the messages of its successor.
+      return length === 3 ? shuffled.map((node, index) => [shuffled[(index + 1) % 3]!, node]) : ring(shuffled);
+    },
+  },
 } as const satisfies Readonly<Record<string, Shape>>;
+
+/** The shapes that the fuzzer draws from. `jepsen` is left out, because it is itself a random choice of shapes. */
+export const basicShapes = Object.keys(groupShapes).filter((name) => name !== 'jepsen');
 
 /**
  * Returns the links between the groups of a partition. The result is empty if a group names a role that no node holds.

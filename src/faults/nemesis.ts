@@ -1,4 +1,6 @@
 import type { Microseconds } from '../sim/message.js';
+import type { Distribution } from '../sim/random/distribution.js';
+import { constant } from '../sim/random/distributions.js';
 import { naturalLog } from '../sim/random/exact-math.js';
 import { type RandomStream, randomStream } from '../sim/random/random.js';
 import type { FaultEntry, NemesisEntry, NemesisPlan, Trigger } from './fault.js';
@@ -7,13 +9,28 @@ import type { FaultEntry, NemesisEntry, NemesisPlan, Trigger } from './fault.js'
 export interface DrawnFault {
   readonly at: Microseconds;
   readonly entry: NemesisEntry;
+  /** The duration, if it was drawn together with the time. */
+  readonly lasts?: Distribution;
 }
 
 /** Draws the times at which the nemesis faults fire in this run. Faults that are triggered by events are excluded. */
 export function drawFaults(plan: NemesisPlan | null, seed: string): readonly DrawnFault[] {
   return entriesOf(plan, seed).flatMap(({ entry, pace }) =>
-    faultTimes(entry, pace, drawsOf(entry, seed)).map((at) => ({ at, entry })),
+    entry.often.kind === 'gap'
+      ? alternating(entry, entry.often.gap, pace, drawsOf(entry, seed))
+      : faultTimes(entry, pace, drawsOf(entry, seed)).map((at) => ({ at, entry })),
   );
+}
+
+/** Draws faults that alternate with pauses. */
+function alternating(entry: NemesisEntry, gap: Distribution, pace: number, random: RandomStream): DrawnFault[] {
+  const faults: DrawnFault[] = [];
+  for (let at = entry.between.firstUs; at <= entry.between.lastUs; ) {
+    const lastsUs = Math.max(1, (entry.lasts as Distribution).quantile(random()));
+    faults.push({ at, entry, lasts: constant(lastsUs) });
+    at += lastsUs + Math.round(gap.quantile(random()) / pace);
+  }
+  return faults;
 }
 
 /** A nemesis fault that fires on events. */
@@ -81,7 +98,7 @@ function chooseSwarm({ entries }: NemesisPlan, seed: string): readonly { entry: 
 
 function faultTimes({ often, between }: NemesisEntry, pace: number, random: RandomStream): Microseconds[] {
   const { firstUs, lastUs } = between;
-  if (often.kind === 'when') return [];
+  if (often.kind === 'when' || often.kind === 'gap') return [];
   if (often.kind === 'times') {
     const count = Math.max(1, Math.round(often.count * pace));
     return Array.from({ length: count }, () => firstUs + Math.floor(random() * (lastUs - firstUs + 1))).sort(

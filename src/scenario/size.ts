@@ -34,7 +34,8 @@ export function sizeOf({ protocol, options, nodes, clients, run, network }: Omit
 const QUICKEST_ANSWER_US = 1000;
 
 /** Returns one client's operations per second. In a closed loop, the response time limits the configured rate. */
-function rateOf({ ratePerSecond, think, isOpen }: Scenario['clients'], latencyUs: number): number {
+function rateOf({ ratePerSecond, think, isOpen, maelstrom, count }: Scenario['clients'], latencyUs: number): number {
+  if (maelstrom !== undefined) return maelstrom.ratePerSecond / Math.max(1, count);
   if (isOpen === true) return ratePerSecond ?? 0;
   const most = 1_000_000 / (Math.max(QUICKEST_ANSWER_US, 2 * latencyUs) + (think?.mean ?? 0));
   return Math.min(ratePerSecond ?? most, most);

@@ -42,7 +42,7 @@ export const kafkaWorkload: WorkloadDefinition = {
  * Returns the offset that follows the last message in a poll response, which may be malformed. Returns undefined if
  * there is no such offset.
  */
-function endOf(messages: Json | undefined): number | undefined {
+export function endOf(messages: Json | undefined): number | undefined {
   const last: unknown = Array.isArray(messages) ? messages.at(-1) : undefined;
   const [offset]: readonly unknown[] = Array.isArray(last) ? last : [];
   return Number.isSafeInteger(offset) ? (offset as number) + 1 : undefined;

@@ -34,6 +34,15 @@ export const txnWorkload: WorkloadDefinition = {
   model: listAppend as unknown as Model,
   mix: { txn: 1 },
   properties: ['strict-serializable'],
+  optionalProperties: [
+    'read-uncommitted',
+    'read-committed',
+    'repeatable-read',
+    'snapshot-isolation',
+    'serializable',
+    'strong-session-snapshot-isolation',
+    'strong-session-serializable',
+  ],
   draw: (f, key, source) => ({ f, key, value: stepsFrom(source, 'append') }),
 };
 

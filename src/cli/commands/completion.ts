@@ -60,12 +60,15 @@ export async function completionCommand(
 /** @param words the command line after `splitbrain`, up to and including the word being completed */
 async function suggestions(program: Command, words: readonly string[]): Promise<readonly string[]> {
   const [word = '', previous = ''] = words.toReversed();
-  const command = words.length > 1 ? program.commands.find((each) => each.name() === words[0]) : undefined;
+  const named = (parent: Command | undefined, index: number) =>
+    words.length > index + 1 ? parent?.commands.find((each) => each.name() === words[index]) : undefined;
+  const command = named(named(program, 0), 1) ?? named(program, 0);
   const option = command?.options.find(({ long, short, required }) => required && [long, short].includes(previous));
   let candidates: readonly string[];
   if (option !== undefined) candidates = await valuesOf(option.name(), option.flags);
   else if (word.startsWith('-')) candidates = [...flagsOf(command ?? program), ...flagsOf(program)];
   else if (command === undefined) candidates = program.commands.map((each) => each.name());
+  else if (command.name() === 'maelstrom') candidates = ['test', 'challenge'];
   else candidates = await argumentsOf(command.name(), word);
   return [...new Set(candidates)].filter((each) => each === FILES || each.startsWith(word));
 }

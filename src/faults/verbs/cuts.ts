@@ -2,7 +2,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { defineFault } from '../definition.js';
 import type { FaultEntry, Target } from '../fault.js';
-import { groupShapes, type Pair } from '../groups.js';
+import { basicShapes, type Pair } from '../groups.js';
 import { type Hit, hitBy } from '../hit.js';
 import { resolveTarget } from '../targets.js';
 
@@ -34,7 +34,7 @@ export const partition = defineFault({
     timed: 2,
     aimed: 0,
     entry: (draws, { servers }) => ({
-      partition: servers.length < 4 ? 'majority-minority' : draws.pick(Object.keys(groupShapes)),
+      partition: servers.length < 4 ? 'majority-minority' : draws.pick(basicShapes),
     }),
   },
   usually: '{ partition: majority-minority, every: 5s, for: 200ms..2s, max: 1 }',

@@ -5,6 +5,8 @@ export interface Conventions {
   readonly firstNode?: 'n0' | 'n1';
   readonly keys?: 'strings' | 'integers';
   readonly topology?: Topology | null;
+  /** Whether the scenario sets `clients.maelstrom`. */
+  readonly hasMaelstromClients?: boolean;
 }
 
 export const conventionOptions = {

@@ -46,7 +46,7 @@ const SLOW_HANDSHAKE_US = 500_000;
 export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions> {
   protected abstract readonly launch: Launch;
   private readonly stored = this.disk.map<Json>('store');
-  private readonly requests = new Requests(this.options.model, this.options.keys);
+  private readonly requests = new Requests(this.options.model, this.options);
   private readonly addresses = new Addresses(this.host);
   private readonly name = this.addresses.nameOf(this.id);
   private readonly handshake = new Handshake(

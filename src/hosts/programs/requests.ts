@@ -25,9 +25,11 @@ const PRECONDITION_FAILED = 22;
  */
 export class Requests {
   private readonly language: Language;
+  private readonly hasMaelstromClients: boolean;
 
   /** @param model the model of the workload, or null if there are no clients */
-  constructor(model: Model | null, keys?: Conventions['keys']) {
+  constructor(model: Model | null, { keys, hasMaelstromClients }: Conventions = {}) {
+    this.hasMaelstromClients = hasMaelstromClients === true;
     this.language = new Language(model, keys);
   }
 
@@ -55,14 +57,19 @@ export class Requests {
       );
     }
     const value = body.type === 'error' ? null : this.language.valueOf(f, body);
-    const result = body.type === 'error' ? resultOf(f, body['code']) : { outcome: 'ok' as const, value };
+    const result = body.type === 'error' ? this.resultOf(f, body['code']) : { outcome: 'ok' as const, value };
     if (result === null) return null;
     return { type: 'Reply', session: Math.floor(operation / SEQUENCES), sequence: operation % SEQUENCES, result };
   }
-}
 
-function resultOf(f: string, code: unknown): Result | null {
-  if (f === 'read' && code === KEY_DOES_NOT_EXIST) return { outcome: 'ok', value: null };
-  if (code === PRECONDITION_FAILED || code === KEY_DOES_NOT_EXIST) return { outcome: 'fail' };
-  return DEFINITE.includes(code) ? { outcome: 'redirect', hint: null } : null;
+  private resultOf(f: string, code: unknown): Result | null {
+    // With Maelstrom's clients, codes 20 and 22 describe the state only in lin-kv. In other workloads, a node may have
+    // passed on the error of a service, so the code means only that the operation had no effect.
+    const describesState = !this.hasMaelstromClients || (this.language.namesKeys && f !== 'write');
+    if (describesState && f === 'read' && code === KEY_DOES_NOT_EXIST) return { outcome: 'ok', value: null };
+    if (describesState && (code === PRECONDITION_FAILED || code === KEY_DOES_NOT_EXIST)) return { outcome: 'fail' };
+    if (DEFINITE.includes(code)) return { outcome: 'redirect', hint: null };
+    // Maelstrom's clients do not wait for the timeout after an indefinite error.
+    return this.hasMaelstromClients ? { outcome: 'unknown' } : null;
+  }
 }

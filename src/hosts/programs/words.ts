@@ -62,7 +62,7 @@ export class Language {
   readonly operations: readonly string[];
   private readonly words: Readonly<Record<string, OperationFormat>>;
   /** Whether requests have a key. */
-  private readonly namesKeys: boolean;
+  readonly namesKeys: boolean;
   private readonly hasIntegerKeys: boolean;
 
   constructor(model: Model | null, keys: Conventions['keys'] = 'strings') {

@@ -55,6 +55,12 @@ export const NEMESIS_FIELDS = {
     default: null,
     positive: true,
   },
+  gap: {
+    kind: 'durations',
+    about:
+      'pause between the end of one fault and the start of the next, sampled per fault; an alternative to `every`. The first fault starts at once',
+    default: null,
+  },
   times: { kind: 'count', about: 'total number of faults; an alternative to `every`', default: null, atLeast: 1 },
   when: {
     kind: 'special',

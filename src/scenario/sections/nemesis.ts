@@ -13,6 +13,9 @@ import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';
 import { mixes, mixNamed } from './mixes.js';
 import { readTrigger } from './trigger.js';
 
+/** Shorter cycles would schedule millions of faults. */
+const MIN_CYCLE_US = 1000;
+
 export interface ReadNemesis {
   readonly plan: NemesisPlan | null;
   readonly verbs: readonly VerbPart[];
@@ -110,17 +113,23 @@ function readEntry(map: MapTree, index: number, context: EntryContext): { entry:
     keepMajority: given.keep === 'majority',
     most: given.max ?? null,
   };
+  const { lasts } = entry;
+  if (often.kind === 'gap' && (lasts === null || lasts === 'forever' || lasts.mean + often.gap.mean < MIN_CYCLE_US)) {
+    problems.error(map.span, "'gap' needs a duration in 'for', and the two must add up to at least 1ms on average", {
+      expected: "'gap: 0s..20s, for: 0s..20s'",
+    });
+  }
   return { entry, verb };
 }
 
-/** Reads how often a random fault fires. Exactly one of `every`, `times` and `when` must be set. */
+/** Reads how often a random fault fires. Exactly one of `every`, `gap`, `times` and `when` must be set. */
 function readOften(
   map: MapTree,
-  { every, times, chance }: Partial<ValuesOfShapes<typeof NEMESIS_FIELDS>>,
+  { every, gap, times, chance }: Partial<ValuesOfShapes<typeof NEMESIS_FIELDS>>,
   context: EntryContext,
 ): NemesisEntry['often'] {
   const { problems } = context;
-  const [one, other] = map.entries.filter(({ key }) => ['every', 'times', 'when'].includes(key));
+  const [one, other] = map.entries.filter(({ key }) => ['every', 'gap', 'times', 'when'].includes(key));
   const expected = "'every: 3s', 'times: 4' or 'when: { write: log }, chance: 5%'";
   if (one === undefined) problems.error(map.span, 'this entry has no frequency', { expected });
   else if (other !== undefined) {
@@ -129,6 +138,7 @@ function readOften(
   const [when, odds] = [valueAt(map, 'when'), entryOf(map, 'chance')];
   if (when === null) {
     if (odds !== null) problems.error(odds.keySpan, "'chance' requires 'when'", { expected });
+    if (gap != null) return { kind: 'gap', gap };
     return every == null ? { kind: 'times', count: times ?? 0 } : { kind: 'every', meanUs: every };
   }
   if (odds === null) problems.error(when.span, "this 'when' needs a 'chance'", { expected });

@@ -1,0 +1,17 @@
+# Gossip Glomers challenge 3a: maelstrom test -w broadcast --time-limit 20 --node-count 1 --rate 10
+# Run it with: splitbrain maelstrom challenge 3a --bin PROGRAM
+
+scenario: challenge-3a-single-node-broadcast
+protocol: { run: [ ./node.wasm ], speaks: maelstrom, firstNode: n0, topology: grid }
+nodes: 1
+clients: { count: 1, workload: broadcast, timeout: 5s, maelstrom: { rate: 10/s } }
+network: { latency: 50us..200us, fifo: true }
+run: { for: 20s, settle: 15s, seeds: 1 }
+expect:
+  always:
+    - nothing-lost
+  eventually: []
+  metrics:
+    ok-fraction.min: {}
+    msgs-per-op: {}
+    stable-latency: {}

@@ -1,0 +1,103 @@
+import type { Listener } from '../sim/listening/listener.js';
+import type { PropertyContext, PropertyDefinition } from './property.js';
+import {
+  type Anomaly,
+  checkLevel,
+  checkTransactions,
+  type Level,
+  type SessionLevel,
+  TransactionLog,
+  transactionModels,
+} from './transactions/index.js';
+import { refutes } from './transactions/levels.js';
+
+/** Checks all client transactions once, at the end of the run. */
+class Isolation implements Listener {
+  private readonly context: PropertyContext;
+  private readonly level: Level | SessionLevel;
+
+  constructor(context: PropertyContext, level: Level | SessionLevel) {
+    this.level = level;
+    this.context = context;
+  }
+
+  onEnd(): void {
+    const { model, world } = this.context;
+    const kind = transactionModels.find((name) => name === model?.name);
+    if (kind === undefined) return;
+    const events = this.context.events ?? this.context.history;
+    const log = new TransactionLog(kind);
+    for (let index = 0; index < events.length; index += 1) log.append(events.at(index)!, index);
+    const result = checkTransactions(log);
+    const { verdict, detail } = checkLevel(result, this.level);
+    if (verdict === 'inconclusive') this.context.inconclusive(detail);
+    if (verdict !== 'fail') return;
+    const worst = result.anomalies.find((anomaly) => refutes(anomaly, this.level));
+    const ends = worst!.transactions.map(({ process, calledUs, endedUs }) => {
+      return { node: world.clients[process % world.clients.length]!, atUs: endedUs ?? calledUs };
+    });
+    const clients = [...new Set(ends.map(({ node }) => node))];
+    this.context.violate(clients, `${inWords(worst!)} (${detail}).`, world.now(), () => ends);
+  }
+}
+
+/** Formats an anomaly, such as `G-single: T1 read x as [1], …; T1 is process 0's append x 1 · r y [], T2 …`. */
+function inWords({ name, message, transactions }: Anomaly): string {
+  const descriptions = transactions.map((each) => `${each.name} is process ${each.process}'s ${each.steps}`);
+  return `${name}: ${message}; ${descriptions.join(', ')}`;
+}
+
+export const strictSerializable: PropertyDefinition = {
+  name: 'strict-serializable',
+  about:
+    'Every read is consistent with a single serial order of the committed transactions, and that order respects real time.',
+  source:
+    'Herlihy & Wing 1990, section 3.3; Adya, "Weak Consistency", 1999, PL-3; Kingsbury & Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", 2020',
+  create: (context) => new Isolation(context, 'strict-serializable'),
+};
+
+const ADYA = 'Adya, "Weak Consistency", 1999';
+const SESSIONS = 'Daudjee & Salem 2004 and 2006';
+
+function isolation(name: Level | SessionLevel, about: string, source: string): PropertyDefinition {
+  return { name, about, source, create: (context) => new Isolation(context, name) };
+}
+
+/** The isolation levels that a scenario can check instead of `strict-serializable`. */
+export const weakerIsolation: readonly PropertyDefinition[] = [
+  isolation(
+    'read-uncommitted',
+    'Transactions do not overwrite each other in a cycle (G0), and read only values that were written.',
+    `${ADYA}, PL-1`,
+  ),
+  isolation(
+    'read-committed',
+    'No transaction reads an aborted or intermediate write, and there is no cycle of writes and reads (G1).',
+    `${ADYA}, PL-2`,
+  ),
+  isolation(
+    'repeatable-read',
+    'Read committed holds, and no dependency cycle includes an anti-dependency on an item (G2-item).',
+    `${ADYA}, PL-2.99`,
+  ),
+  isolation(
+    'snapshot-isolation',
+    'Each transaction reads from one committed snapshot, and concurrent transactions do not write the same key.',
+    `${ADYA}, PL-SI`,
+  ),
+  isolation(
+    'serializable',
+    'Every read is consistent with a single serial order of the committed transactions.',
+    `${ADYA}, PL-3`,
+  ),
+  isolation(
+    'strong-session-snapshot-isolation',
+    "Snapshot isolation holds, and each snapshot includes the same client's earlier transactions.",
+    SESSIONS,
+  ),
+  isolation(
+    'strong-session-serializable',
+    "The committed transactions have a serial order that respects the order of each client's transactions.",
+    SESSIONS,
+  ),
+];

@@ -1,0 +1,44 @@
+import { outputDirOf } from '../../node/files/artifact.js';
+import type { LogFlags, TestFlags } from '../../node/maelstrom/flags.js';
+import { logLines } from '../../node/maelstrom/log.js';
+import { challengeNamed, scenarioText, withScenarioFile } from '../../node/maelstrom/scenario-file.js';
+import { type ScenarioFields, translate } from '../../node/maelstrom/translate.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { RunRecord } from '../../runner/result.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { printFile, warn } from '../terminal/terminal.js';
+import { type RunFlags, runCommand } from './run.js';
+
+interface SharedFlags extends RunFlags, LogFlags {
+  readonly bin: string;
+  readonly printScenario?: true;
+}
+
+/** `splitbrain maelstrom test` */
+export function testCommand(args: readonly string[], flags: SharedFlags & TestFlags): Promise<ExitCode> {
+  return printOrRun(translate(flags), args, flags);
+}
+
+/** `splitbrain maelstrom challenge` */
+export function challengeCommand(name: string, args: readonly string[], flags: SharedFlags): Promise<ExitCode> {
+  return printOrRun(challengeNamed(name), args, flags);
+}
+
+async function printOrRun(fields: ScenarioFields, args: readonly string[], flags: SharedFlags): Promise<ExitCode> {
+  const binary = { path: flags.bin, args };
+  if (flags.printScenario) {
+    const ignored = (['set', 'seed', 'seeds'] as const).find((name) => flags[name] !== undefined);
+    if (ignored !== undefined)
+      throw new UsageError(`--print-scenario does not apply --${ignored}.`, 'Edit the printed scenario instead.');
+    printFile(scenarioText(fields, binary));
+    return exitCode.pass;
+  }
+  const flag = flags.logStderr ? 'stderr' : flags.logNetSend ? 'net-send' : flags.logNetRecv ? 'net-recv' : null;
+  const read = ({ trace }: RunRecord) => {
+    for (const line of logLines(trace, flags)) warn(line);
+  };
+  return withScenarioFile(fields, binary, outputDirOf(flags), async (file) => {
+    const result = await runCommand([file], flags, flag === null ? undefined : { flag: `--log-${flag}`, read });
+    return { result, hasPassed: result === exitCode.pass };
+  });
+}

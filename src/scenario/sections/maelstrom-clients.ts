@@ -1,0 +1,40 @@
+import { generators } from '../../workloads/maelstrom/generators.js';
+import type { ClientsPlan, WorkloadDefinition } from '../../workloads/workload.js';
+import { CLIENT_FIELDS, MAELSTROM_FIELDS } from '../fields/table.js';
+import type { Scenario } from '../scenario.js';
+import { asMap, listed, readSection } from '../text/section.js';
+import { entryOf, isNone, type MapTree } from '../text/tree.js';
+import type { Reading } from './cast.js';
+
+/** The fields of `clients` that still apply. */
+const SHARED = ['count', 'workload', 'timeout', 'maelstrom'];
+
+/** Reads the field `clients.maelstrom`, and returns the parts of the plan that it overrides. */
+export function readMaelstromClients(
+  clients: MapTree,
+  workload: WorkloadDefinition | null,
+  { forUs, settleUs }: Pick<Scenario['run'], 'forUs' | 'settleUs'>,
+  { problems }: Reading,
+): Partial<ClientsPlan> {
+  const entry = entryOf(clients, 'maelstrom');
+  if (entry === null || isNone(entry.value) || workload === null) return {};
+  const map = asMap(entry.value, 'maelstrom', problems);
+  const { rate, recovery, ...keys } = readSection(map, MAELSTROM_FIELDS, 'maelstrom', problems);
+  if (!Object.hasOwn(generators, workload.name)) {
+    const expected = listed(Object.keys(generators));
+    problems.error(entry.keySpan, `Maelstrom has no workload '${workload.name}'`, { expected });
+  } else if (workload.endsWith !== undefined && recovery >= settleUs) {
+    problems.error(entry.keySpan, 'the run ends before the final reads begin', {
+      suggestion: `Set 'run.settle' above ${recovery / 1e6}s, or shorten 'clients.maelstrom.recovery'.`,
+    });
+  }
+  for (const { key, keySpan } of clients.entries) {
+    if (Object.hasOwn(CLIENT_FIELDS, key) && !SHARED.includes(key))
+      problems.warning(keySpan, `'${key}' has no effect together with 'maelstrom'`);
+  }
+  return {
+    maelstrom: { ...keys, ratePerSecond: rate, untilUs: forUs, finalUs: forUs + recovery },
+    untilUs: forUs,
+    ask: 'sticky',
+  };
+}

@@ -1,0 +1,129 @@
+import type { Operation, Reply, Request } from '../../models/client.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message.js';
+import { Node } from '../../sim/node.js';
+import type { Status } from '../../sim/world.js';
+import type { ClientOptions } from '../client.js';
+import { LateReplies } from '../late-replies.js';
+import type { ClientsPlan } from '../workload.js';
+import type { Caller, OperationGenerator } from './generator.js';
+import { generators } from './generators.js';
+
+/** The state that all clients of a run share. */
+export interface Schedule {
+  readonly generator: OperationGenerator;
+  /** The earliest time at which the next operation of any client may start. */
+  nextUs: Microseconds;
+}
+
+export function scheduleOf({ maelstrom, workload, count }: ClientsPlan, servers: number): Schedule {
+  const generator = generators[workload!.name]!(maelstrom!, { servers, clients: count });
+  return { generator, nextUs: maelstrom!.ratePerSecond > 0 ? 0 : Number.POSITIVE_INFINITY };
+}
+
+/** The mean pause between a client's final reads, as in Jepsen's final Kafka polls. */
+const FINAL_READ_GAP_US = 200_000;
+
+/** A process is replaced after this many operations, because message IDs have five digits for the sequence number. */
+const MAX_SEQUENCE = 99_999;
+
+/**
+ * A client that behaves like one of Maelstrom's. It sends each request once, always to the same server. Idle clients
+ * take turns at the start times of one schedule, whose gaps are uniformly distributed (Jepsen's `stagger`).
+ */
+export class MaelstromClient
+  extends Node<Request, ClientOptions & { readonly schedule: Schedule }>
+  implements Handlers<Reply>, Timeouts<'Tick' | 'Attempt'>
+{
+  private process = this.options.index;
+  private sequence = 0;
+  private open: Operation | null = null;
+  private finalReads = 0;
+  private readonly lateReplies = new LateReplies();
+
+  override onStart(): void {
+    this.scheduleNext();
+  }
+
+  private get caller(): Caller {
+    return { index: this.options.index, random: () => this.random(), nowUs: this.now() };
+  }
+
+  private scheduleNext(): void {
+    const { schedule, plan } = this.options;
+    const { ratePerSecond, untilUs, finalUs } = plan.maelstrom!;
+    const now = this.now();
+    const atUs = Math.max(now, schedule.nextUs);
+    if (atUs < untilUs) {
+      schedule.nextUs = atUs + Math.max(1, Math.round((this.random() * 2_000_000) / ratePerSecond));
+      this.setTimer('Tick', atUs - now);
+    } else if (schedule.generator.final !== undefined) {
+      const gapUs = this.finalReads === 0 ? 0 : Math.round(this.random() * 2 * FINAL_READ_GAP_US);
+      this.setTimer('Tick', Math.max(finalUs - now, gapUs));
+    }
+  }
+
+  onTickTimeout(): void {
+    const { schedule, plan } = this.options;
+    if (this.now() < plan.maelstrom!.untilUs) {
+      this.invoke(schedule.generator.next(this.caller));
+      return;
+    }
+    const read = schedule.generator.final?.(this.caller, this.finalReads) ?? null;
+    this.finalReads += 1;
+    if (read !== null) this.invoke(read.operation, read.server);
+  }
+
+  private invoke(operation: Operation, server = this.options.index): void {
+    const { servers, plan } = this.options;
+    if (this.sequence === MAX_SEQUENCE) this.replaceProcess();
+    this.sequence += 1;
+    this.open = operation;
+    const { process, sequence } = this;
+    this.observe({ kind: 'invoke', process, sequence, ...operation });
+    this.send(servers[server % servers.length]!, { type: 'Request', session: process, sequence, operation });
+    this.setTimer('Attempt', plan.timeoutUs);
+  }
+
+  onReply(_from: NodeId, { session, sequence, result }: Reply): void {
+    const { open, process } = this;
+    const isAwaited = open !== null && session === process && sequence === this.sequence;
+    const warning = this.lateReplies.count(isAwaited, this.options.plan.timeoutUs);
+    if (warning !== null) this.host.warn?.(warning);
+    if (!isAwaited) return;
+    this.cancelTimer('Attempt');
+    if (result.outcome === 'unknown') {
+      this.onAttemptTimeout();
+      return;
+    }
+    this.open = null;
+    if (result.outcome === 'ok') {
+      const { generator } = this.options.schedule;
+      const value = generator.normalized?.(result.value, (text) => this.host.warn?.(text)) ?? result.value;
+      this.observe({ kind: 'ok', process, sequence, value });
+      const next = generator.succeeded?.(this.caller, open, value) ?? null;
+      if (next !== null) {
+        this.invoke(next);
+        return;
+      }
+    } else if (result.outcome === 'fail') this.observe({ kind: 'fail', process, sequence, refused: true });
+    else this.observe({ kind: 'info', process, sequence, rejected: true });
+    this.scheduleNext();
+  }
+
+  onAttemptTimeout(): void {
+    this.observe({ kind: 'info', process: this.process, sequence: this.sequence });
+    this.options.schedule.generator.timedOut?.(this.caller, this.open!);
+    this.open = null;
+    this.replaceProcess();
+    this.scheduleNext();
+  }
+
+  private replaceProcess(): void {
+    this.process += this.options.plan.count;
+    this.sequence = 0;
+  }
+
+  override status(): Status {
+    return { process: this.process, sequence: this.sequence, open: this.open };
+  }
+}
