@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Subject } from '../jobs/subject.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { packageRoot } from './files/package-root.js';
+import { binariesOf } from './wasm/binaries.js';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
 export type Identity = {
@@ -36,7 +37,8 @@ export async function originOf(subjects: readonly Subject[], runId: string | und
   return { build: buildIdentity(), runId: runId ?? null, identities };
 }
 
-export async function identityOf({ document, isUserCode, source }: Subject): Promise<Identity> {
+export async function identityOf(subject: Subject): Promise<Identity> {
+  const { document, isUserCode, source } = subject;
   const scenario = hashOf([JSON.stringify(document)]);
   if (!isUserCode) return { scenario, protocol: null };
   const named = wordsIn(document.protocol).map((word) => resolve(dirname(source.file), word));
@@ -46,7 +48,8 @@ export async function identityOf({ document, isUserCode, source }: Subject): Pro
   const contents = [...new Set(files.flat())]
     .filter(isFile)
     .map((file) => readFileSync(file, 'latin1').replaceAll('\r\n', '\n'));
-  return { scenario, protocol: hashOf(contents) };
+  const binaries = Object.values(binariesOf(subject.scenario.protocol) ?? {});
+  return { scenario, protocol: hashOf([...contents, ...binaries]) };
 }
 
 /** A hash of splitbrain's own code, including the built-in protocols. Two builds can share a version number. */

@@ -35,7 +35,7 @@ export class WasmProcess implements Child {
     const { streams } = this.wasi;
     streams.beginEvent();
     const message = line === null ? null : this.receive(line);
-    if (this.pendingSync === null || this.isSynced) this.run(message);
+    if (!this.waitsForDisk || this.isSynced) this.run(message);
     const lines = streams.takeOutput();
     if (line === null) this.usesLibrary = lines.some(isIdle);
     if (!this.usesLibrary) lines.push(`{"idle":${this.wakesAtUs}}`);
@@ -90,6 +90,10 @@ export class WasmProcess implements Child {
   private get pendingSync() {
     const { wait } = this.wasi;
     return wait !== null && wait.call !== 'poll_oneoff' ? wait.sync : null;
+  }
+
+  get waitsForDisk(): boolean {
+    return this.pendingSync !== null;
   }
 
   /** Hands the sync for which the process waits, if any, to the disk. */

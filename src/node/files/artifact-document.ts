@@ -4,6 +4,7 @@ import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import type { RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { version } from '../../version.js';
+import { type Binaries, binariesOf } from '../wasm/binaries.js';
 import { storedFormats } from './stored-format.js';
 
 const SCHEMA = storedFormats.failure.length + 1;
@@ -21,6 +22,8 @@ export interface Artifact {
   readonly strict: boolean;
   /** The trace hash of the run. */
   readonly hash: string;
+  /** The WebAssembly binaries that ran, if any. */
+  readonly binaries?: Binaries | undefined;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];
   /** The command that generated the scenario, such as `splitbrain hunt raft`. */
@@ -43,6 +46,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     scenario: scenario.name,
     seed: run.seed,
     hash: run.hash,
+    binaries: binariesOf(scenario.protocol),
     strict,
     violation,
     faults: run.faults,

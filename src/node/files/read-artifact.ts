@@ -14,6 +14,7 @@ const failure = {
   tool: v.object({ version: v.string() }),
   violation: v.nullable(v.object({ property: v.string() })),
   changes: changesSchema,
+  binaries: v.optional(v.record(v.string(), v.string())),
   drawnBy: v.optional(v.string()),
 };
 

@@ -4,6 +4,7 @@ import { UsageError } from '../../options/usage-error.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Artifact } from '../files/artifact.js';
 import type { CommonOptions } from '../options.js';
+import { changedBinaries } from '../wasm/binaries.js';
 import { parseChanges } from './changes.js';
 import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.js';
 
@@ -61,5 +62,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     );
   }
   const { source, changes, seed, strict } = artifact;
-  return { subject: onlySubject(await selectScenarios(source, changes, options), command), seed, strict, artifact };
+  const subject = onlySubject(await selectScenarios(source, changes, options), command);
+  for (const warning of changedBinaries(artifact.binaries, subject.scenario.protocol)) options.onWarning?.(warning);
+  return { subject, seed, strict, artifact };
 }

@@ -4,6 +4,7 @@ import { type Launch, ProgramError } from '../../hosts/programs/child.js';
 import { programs } from '../../hosts/programs/index.js';
 import { wasmPrograms } from '../../hosts/wasm/index.js';
 import type { Programs } from '../../scenario/registry.js';
+import { registerBinaries } from '../wasm/binaries.js';
 import { type LoadedModule, loadModule, runsAsWebAssembly } from '../wasm/modules.js';
 import { launcher } from './launcher.js';
 
@@ -16,10 +17,11 @@ export function programsOf(directory: string): Programs {
     if (!modules.has(command[0]!)) return launch(node, command, time);
     throw new ProgramError(`${node} can run ${command[0]} only if protocol.run is a WebAssembly program too.`);
   };
+  const wasm = wasmPrograms((file) => modules.get(file)?.pool ?? null, launch);
+  registerBinaries(wasm, () => Object.fromEntries([...modules].map(([file, { digest }]) => [file, digest])));
   return {
     protocol: programs(launchNative),
-    protocolFor: ([file = '']) =>
-      modules.has(file) ? wasmPrograms((each) => modules.get(each)?.pool ?? null, launch) : null,
+    protocolFor: ([file = '']) => (modules.has(file) ? wasm : null),
     problemWith: ([file = '']) => {
       const path = resolve(directory, file);
       const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);

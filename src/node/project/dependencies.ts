@@ -8,6 +8,7 @@ import { findFiles } from '../files/files.js';
 import { baseFilesOf } from '../load/bases.js';
 import { localModules } from '../load/imports.js';
 import { readSources } from '../load/load.js';
+import { goSourcesOf } from '../wasm/go-sources.js';
 
 /** A scenario file and everything that its runs depend on. */
 export interface Dependencies {
@@ -53,7 +54,8 @@ async function codeOf({ file, text }: ScenarioSource, overrides: Changes['overri
     const paths = [...(typeof main === 'string' ? [main] : Object.values(main)), ...Object.values(replace)];
     return modulesOf(paths.filter((path) => path !== null).map(beside));
   }
-  const programs = programWords(text, overrides).map(beside).filter(isFile);
+  const words = programWords(text, overrides).map(beside);
+  const programs = [...words.filter(isFile), ...words.slice(0, 1).flatMap(goSourcesOf)];
   const modules = await Promise.all(programs.filter((path) => /\.[cm]?[jt]s$/.test(path)).map(localModules));
   return [...new Set([...programs, ...modules.flat()])];
 }

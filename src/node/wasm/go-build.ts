@@ -22,14 +22,6 @@ export class BuildError extends Error {}
 const BUILDS_KEPT = 4;
 const LINES_SHOWN = 20;
 
-export function isGoPackage(directory: string): boolean {
-  try {
-    return readdirSync(directory).some((name) => name.endsWith('.go'));
-  } catch {
-    return false;
-  }
-}
-
 export function digestOf(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex').slice(0, 16);
 }

@@ -2,7 +2,8 @@ import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { compileGo, isWebAssembly, UnsupportedModule } from '../../hosts/wasm/go-module.js';
 import { InstancePool } from '../../hosts/wasm/instance.js';
 import { userCode } from '../load/user-code.js';
-import { BuildError, buildGoPackage, digestOf, isGoPackage } from './go-build.js';
+import { BuildError, buildGoPackage, digestOf } from './go-build.js';
+import { isGoPackage } from './go-sources.js';
 
 /** A compiled Go program. */
 export interface LoadedModule {
