@@ -17,6 +17,7 @@ const suites = {
     'nodes in every language that is installed',
     'test/cli/languages.test.ts',
     'test/docs/any-language.test.ts',
+    'test/node/wasm',
   ],
   lessons: ['every lesson from start to end, in a browser', 'test/page/lesson.test.ts'],
   oracle: ['the linearizability checker against brute force', 'test/checkers/linearizability/oracle.test.ts'],

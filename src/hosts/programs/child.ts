@@ -24,6 +24,8 @@ export interface Child {
   resume(): void;
   /** Returns the lines written to standard error since the last call. This also works after the program has failed. */
   stderr?(): readonly string[];
+  /** Whether the program is blocked until the simulated disk completes a sync. */
+  readonly waitsForDisk?: boolean;
   /** Kills the process and its descendants. */
   kill(): void;
 }

@@ -80,7 +80,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
     this.continueHandshake();
     if (this.isRealTime) this.setTimer('Look', POLL_INTERVAL_US);
     else if (this.handshake.awaited === null) return;
-    else if (!this.hasSent && this.wakesAt === null) throw this.handshake.failure('');
+    else if (!this.hasSent && this.wakesAt === null && !this.child.waitsForDisk) throw this.handshake.failure('');
     else this.setTimer('Handshake', HANDSHAKE_TIMEOUT_US);
   }
 
@@ -92,7 +92,8 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   }
 
   onHandshakeTimeout(): void {
-    if (this.handshake.awaited !== null) throw this.handshake.failure(` within ${HANDSHAKE_TIMEOUT_US / 1e6} s`);
+    if (this.child!.waitsForDisk) this.setTimer('Handshake', HANDSHAKE_TIMEOUT_US);
+    else if (this.handshake.awaited !== null) throw this.handshake.failure(` within ${HANDSHAKE_TIMEOUT_US / 1e6} s`);
   }
 
   override onStop(): void {

@@ -11,7 +11,10 @@ const imports = (module: string, name: string) => section(2, 1, ...text(module),
 const names = (name: string) => section(0, ...text('name'), ...section(1, 1, 0, ...text(name)));
 
 it('reads the integers that it writes', () => {
-  const property = fc.property(fc.nat(), (value) => new Reader(Uint8Array.from(encodeNumber(value))).number() === value);
+  const property = fc.property(
+    fc.nat(),
+    (value) => new Reader(Uint8Array.from(encodeNumber(value))).number() === value,
+  );
   fc.assert(property, { seed: 1 });
   expect(encodeNumber(624485)).toEqual([0xe5, 0x8e, 0x26]);
 });
