@@ -30,3 +30,45 @@ it.each([0, 1, 2, 5])('keeps a self-contained failing scenario if time runs out 
   expect(kept!.run.seeds).toEqual([{ first: seed, last: seed }]);
   expect(runSeed(kept!, seed).result.violations.map(({ property }) => property)).toContain(violation.property);
 });
+
+it.each([
+  ['raft', 'sends-before-sync', 845, 'always: [linearizable]', 60],
+  ['raft', 'stops-at-earlier-term', 1, 'always: []', 20],
+  // Removing chunks leaves 22 faults here, and only an excerpt of the schedule gets further.
+  ['multi-paxos', 'first-reported-value', 361, 'always: [linearizable], eventually: []', 500],
+])(
+  'shrinks recurring faults of %s with %s to at most 6 within a fixed number of runs',
+  (protocol, bug, seed, checked, runs) => {
+    const text = `scenario: churn
+protocol: ${protocol}
+bug: ${bug}
+nodes: 3
+clients: { count: 3, workload: counter, keys: 1, rate: 8/s }
+run: { for: 5s, settle: 2100ms }
+nemesis:
+  - { isolate: leader, every: 400ms, for: 150..500ms, max: 1 }
+  - { when: { observe: leader, delay: 10ms }, chance: 50%, isolate: sender, for: 150..500ms }
+  - { crash: any, torn: true, every: 400ms, for: 1..20ms }
+  - { block: { from: { any: 1 }, to: { any: 1 } }, every: 300ms, for: 150..500ms, max: 2 }
+expect: { ${checked} }
+`;
+    const source = { file: 'churn.yaml', text, registry: defaultRegistry() };
+    const scenario = loadScenarios(source).scenarios[0]!;
+    const isOver = (): boolean => search.found!.runs >= runs || search.found!.after.result.faults.length <= 6;
+    const search = new ShrinkSearch({
+      ...source,
+      document: documentOf(source)!,
+      scenario,
+      seed,
+      strict: false,
+      isOver,
+    });
+    search.run();
+    const { before, after } = search.found!;
+    expect(before.result.faults.length).toBeGreaterThanOrEqual(35);
+    expect(after.result.faults.length).toBeLessThanOrEqual(6);
+    const [kept] = loadScenarios({ ...source, text: JSON.stringify(after.document) }).scenarios;
+    const again = runSeed(kept!, kept!.run.seeds[0]!.first).result;
+    expect(again.violations.map(({ property }) => property)).toContain(before.violation.property);
+  },
+);

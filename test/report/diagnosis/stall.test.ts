@@ -1,0 +1,162 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { faultThatMatters } from '../../../src/jobs/shrink/decisive.js';
+import { defineProtocol } from '../../../src/protocols/kit/define.js';
+import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
+import { contentOf } from '../../../src/report/counterexample/message-fields.js';
+import { violationBlocks } from '../../../src/report/failure.js';
+import { diagnose, formatTimeline } from '../../../src/report/index.js';
+import { plainPainter } from '../../../src/report/painter.js';
+import { stack } from '../../../src/report/terminal/text.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { withoutPause } from '../../../src/runner/turns.js';
+import { defaultRegistry, documentOf, loadScenarios } from '../../../src/scenario/index.js';
+import type { NodeId } from '../../../src/sim/message.js';
+import { Node } from '../../../src/sim/node.js';
+import { hardCase } from '../../runner/scenario-of.js';
+
+/** Returns the explanation of the first violation in seed 1. */
+function explain(text: string, protocol?: ProtocolDefinition): string {
+  const registry = defaultRegistry(protocol);
+  const source = { file: 'test.yaml', text, registry };
+  const { scenarios, problems } = loadScenarios(source);
+  expect(problems).toEqual([]);
+  const scenario = scenarios[0]!;
+  const ran = runSeed(scenario, 1, { record: true });
+  const violation = ran.result.violations[0]!;
+  const plan = { document: documentOf(source)!, scenario, seed: 1, strict: false, registry };
+  const decisive = protocol === undefined ? null : withoutPause(faultThatMatters(plan, ran));
+  const diagnosis = diagnose(ran.record!.trace, violation, [], scenario.protocol.leaderRole);
+  return stack(violationBlocks(violation, { ...diagnosis, decisive }, plainPainter, 160));
+}
+
+const PROGRESS = 'expect: { always: [], eventually: [{ progress: true, within: 1s, after: settle }] }';
+
+describe('the explanation of a stall', () => {
+  it('shows a Raft leader that replicates but never commits', () => {
+    const text = explain(`scenario: test
+protocol: raft
+bug: stops-at-earlier-term
+nodes: 3
+clients: { count: 2, rate: 10/s }
+run: { for: 2s, settle: 1500ms }
+faults: [{ at: 1s, crash: all, for: 10ms }]
+${PROGRESS}`);
+    expect(text).toMatch(/The last successful operation was at 0\.9\d+ s .* Since then: 1 fault, 1 leader election\./);
+    expect(text).toMatch(/Heartbeat timer expires \(\d+ times, every 50 ms\)\n.*: AppendEntries .*\n.*leaderCommit 0 /);
+    expect(text).toMatch(/: AppendEntriesReply .*\n.*success true/);
+    expect(text).toMatch(/states .*commitIndex.*\n +n1 .*\n +n2 .*\n +n3 /);
+    expect(text).not.toContain('gives up');
+  });
+
+  it('shows the rising ballots of duelling proposers', () => {
+    const text = explain(`scenario: test
+protocol: { use: paxos, proposers: 3, start: 0, backoff: 0 }
+nodes: 5
+network: { latency: 5ms }
+run: { for: 100ms, settle: 1s }
+expect: { eventually: [{ all-decided: true, within: 1s, after: settle }] }`);
+    expect(text).toMatch(
+      /Propose timer expires.*: Prepare [^\n]*\n +ballot\.round \d\.\.\d{3} .*: Rejected .*reaches preempted/s,
+    );
+  });
+
+  it('shows participants that keep asking a crashed coordinator', () => {
+    const text = explain(`scenario: test
+protocol: two-phase-commit
+nodes: 3
+clients: { count: 1, workload: bank, rate: 10/s, mix: { transfer: 1 } }
+run: { for: 1s, settle: 1500ms }
+faults: [{ when: { observe: 'transaction:decided', node: coordinator1, nth: 3 }, crash: coordinator1, for: forever }]
+${PROGRESS}`);
+    expect(text).toContain('DecisionRequest to coordinator1 is dropped because the receiver is down');
+    expect(text).toMatch(/coordinator1 +down/);
+  });
+
+  it('names the lost message if nothing happens after it, even without status()', () => {
+    type Token = { readonly type: 'Token'; readonly hops: number };
+    /** Passes a token once around a ring, without retransmission. */
+    class Ring extends Node<Token> {
+      override onStart(): void {
+        if (this.id === 0) this.onToken(this.id, { type: 'Token', hops: 0 });
+      }
+      onToken(_from: NodeId, { hops }: Token): void {
+        this.becomes('done', { epoch: 0 });
+        if (hops < 2) this.send(this.nodes[hops + 1]!, { type: 'Token', hops: hops + 1 });
+      }
+    }
+    const allDone = {
+      name: 'all-done',
+      about: 'Every node gets the token.',
+      source: 'test',
+      create: ({ world }: { world: { servers: readonly NodeId[]; roleOf(node: NodeId): unknown } }) => ({
+        begin: () => {},
+        end: () => {
+          const nodes = world.servers.filter((node) => world.roleOf(node) !== 'done');
+          return nodes.length === 0 ? { kind: 'met', tookUs: 0 } : { kind: 'late', nodes, message: 'no token.' };
+        },
+      }),
+    };
+    const source = {
+      name: 'ring',
+      about: 'A ring.',
+      node: Ring,
+      nodes: 3,
+      receives: { Token: true }, timers: {},
+      liveness: [allDone],
+    };
+    const text = explain(
+      `scenario: test
+protocol: { use: ./test.js }
+network: { latency: 2ms }
+run: { for: 1s, settle: 1s }
+faults: [{ when: { send: Token, nth: 2 }, message: drop }]
+expect: { eventually: [{ all-done: true, within: 1s, after: settle }] }`,
+      defineProtocol(source as never),
+    );
+    expect(text).toMatch(/0\.002 s .*drop of Token from n2 to n3 +faults\[0\]: hops 2/);
+    expect(text).toContain(
+      'The last message between servers was Token from n2 to n3 at 0.002 s. No timer or message repeats.',
+    );
+    expect(text).toContain('Without the drop of Token from n2 to n3 at 0.002 s the run passes.');
+    expect(text).toMatch(/n2 +done .*Token to n3 at 0\.002 s +Token from n1 at 0\.002 s/);
+  });
+});
+
+describe('a message that a fault affects', () => {
+  it.each([
+    ['send', 'duplicate', 'duplication of'],
+    ['send', '{ delay: 30ms }', '30 ms delay of'],
+    ['deliver', 'drop', 'drop of'],
+  ])('is named for %s and %s', (event, action, words) => {
+    const fault = `faults: [{ when: { ${event}: AppendEntries }, message: ${action} }]`;
+    const { trace } = hardCase(
+      1,
+      'protocol: raft',
+      'nodes: 3',
+      'run: { for: 500ms, settle: 0s }',
+      'expect: { eventually: [] }',
+      fault,
+    );
+    const text = formatTimeline(trace, { painter: plainPainter, columns: 200 });
+    expect(text).toMatch(new RegExp(`${words} AppendEntries from n\\d to n\\d\\s+faults\\[0\\]: term 1`));
+    expect(text).not.toContain('message fault');
+  });
+
+  it('shows what a Byzantine node changed', () => {
+    const text = readFileSync(
+      new URL('../../../scenarios/byzantine-generals/three-generals.yaml', import.meta.url),
+      'utf8',
+    );
+    expect(explain(text)).toContain('altered Told {plan retreat instead of attack}');
+  });
+});
+
+it("shows the fields of a program's message, with empty fields last", () => {
+  const empty = Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`unused${index}`, null]));
+  const message = { type: 'MsgApp', body: { type: 'MsgApp', ...empty, term: 4, commit: 17 } };
+  expect(contentOf({ message })).toMatch(/^term 4 commit 17 unused0 none /);
+  expect(contentOf({ message: { type: 'raft', body: { type: 'raft', inner: { ...empty, term: 4 } } } })).toContain(
+    'inner.term 4',
+  );
+});
