@@ -1,14 +1,18 @@
 import type { RunViolation } from '../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../runner/run.js';
+import { runUserCode } from '../runner/user-code.js';
 import { presentable } from '../sim/plain-data.js';
 import type { Job } from './job.js';
 
 /** Runs one seed and keeps its trace and history. */
 export const recordJob: Job<{ readonly seed: number; readonly strict: boolean }, never, SeedRun> = function* (
-  { scenario },
+  { scenario, isUserCode },
   { seed, strict },
 ) {
-  return withPlainStates(yield* runSeedInTurns(scenario, seed, { strict, hashPayloads: strict, record: true }));
+  const options = { strict, hashPayloads: strict, record: true };
+  return withPlainStates(
+    yield* isUserCode ? runUserCode(scenario, seed, options, true) : runSeedInTurns(scenario, seed, options),
+  );
 };
 
 /**

@@ -2,6 +2,7 @@ import { type Divergence, findDivergenceInTurns } from '../../runner/determinism
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../../runner/run.js';
 import type { InTurns } from '../../runner/turns.js';
+import { runUserCode } from '../../runner/user-code.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 /** How each seed of a sweep is run. */
@@ -9,6 +10,8 @@ export interface SeedOptions {
   readonly strict: boolean;
   readonly checkDeterminism: boolean;
   readonly record?: boolean;
+  /** Set for a user's protocol, whose code gets additional checks. */
+  readonly userCode?: { readonly checksMutations: boolean };
 }
 
 /** The outcome of one seed. Node states are removed from its violations; a recorded rerun provides them if needed. */
@@ -23,14 +26,13 @@ export interface SeedOutcome extends SeedRun {
 export function* runOne(
   scenario: Scenario,
   seed: number,
-  { strict, checkDeterminism, record = false }: SeedOptions,
+  { strict, checkDeterminism, record = false, userCode }: SeedOptions,
   isSample = false,
 ): InTurns<SeedOutcome> {
-  const { result: ran, record: recorded } = yield* runSeedInTurns(scenario, seed, {
-    strict,
-    hashPayloads: strict,
-    record,
-  });
+  const options = { strict, hashPayloads: strict, record };
+  const { result: ran, record: recorded } = yield* userCode === undefined
+    ? runSeedInTurns(scenario, seed, options)
+    : runUserCode(scenario, seed, options, userCode.checksMutations);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
   // A run in real time is not expected to repeat, so it is compared only on request.

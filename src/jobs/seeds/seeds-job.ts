@@ -8,9 +8,11 @@ export interface SeedsInput extends SeedOptions {
 }
 
 /** Runs seeds in order and yields the outcome of each. */
-export const seedsJob: Job<SeedsInput, SeedOutcome, void> = function* ({ scenario }, input) {
+export const seedsJob: Job<SeedsInput, SeedOutcome, void> = function* ({ scenario, isUserCode }, input) {
   for (const seed of input.seeds) {
     yield 'events';
-    yield yield* runOne(scenario, seed, input, seed === input.sample);
+    // A sweep without a sample has so few seeds that all of them can be checked.
+    const userCode = { checksMutations: seed === (input.sample ?? seed) };
+    yield yield* runOne(scenario, seed, isUserCode ? { ...input, userCode } : input, seed === input.sample);
   }
 };
