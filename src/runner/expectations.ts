@@ -52,6 +52,21 @@ export function checkOutOfTime(all: Case): readonly ExpectationResult[] {
   });
 }
 
+/**
+ * Checks the expectations against one seed that the user selected. If the seed misses a bound on a percentile or a mean,
+ * the result is inconclusive: the seed is evidence against the bound, but only all seeds can decide it.
+ */
+export function checkOneSeed(all: Case): readonly ExpectationResult[] {
+  return checkExpectations(all).map((result) => {
+    if (result.kind !== 'metric' || result.verdict !== 'not-judged' || result.firstSeed === null) return result;
+    return {
+      ...result,
+      verdict: 'inconclusive',
+      detail: `${result.detail} in this seed; only all seeds can decide it`,
+    };
+  });
+}
+
 function checkAlways(
   { scenario, evidence, seedsArePartial }: Case,
   { property: name, isJudged, position }: Scenario['expect']['always'][number],

@@ -2,7 +2,7 @@ import { withReconciledProtocol } from '../protocols/kit/aliases.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence/evidence.js';
-import { checkExpectations, checkOutOfTime } from './expectations.js';
+import { checkExpectations, checkOneSeed, checkOutOfTime } from './expectations.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from './result.js';
 import { scenarioVerdict } from './verdict.js';
 
@@ -74,7 +74,7 @@ export class Sweep {
     // If no seed ran, there is nothing to report about faults and expectations.
     const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence);
     const isOutOfTime = plan?.limitedBy === 'time-budget';
-    const check = isOutOfTime ? checkOutOfTime : checkExpectations;
+    const check = isOutOfTime ? checkOutOfTime : plan?.limitedBy === 'seed' ? checkOneSeed : checkExpectations;
     const expectations = runs === 0 ? [] : check({ scenario, evidence, metrics, seedsArePartial });
     const planned = plan?.planned ?? runs;
     const seeds = {

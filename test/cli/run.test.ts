@@ -242,7 +242,7 @@ describe('a failed sweep-level expectation', () => {
     const worst = missed('metrics.recovery-time.max.atMost=1ms', 'replay', '--seed', '1');
     expect([worst.code, worst.stdout]).toEqual([1, expect.stringContaining('✖ recovery-time.max at most 1 ms')]);
     const mean = missed('metrics.recovery-time.mean.atMost=1ms', 'replay', '--seed', '1');
-    expect([mean.code, mean.stdout]).toEqual([0, expect.stringMatching(/– recovery-time.mean .* not checked: \d+ ms/)]);
+    expect([mean.code, mean.stdout]).toEqual([3, expect.stringMatching(/◌ recovery-time.mean .* \d+ ms in this seed/)]);
   });
 });
 
