@@ -3,7 +3,7 @@ import { plainPainter } from '../report/painter.js';
 import { skippedDocument } from '../report/reporters/json-report.js';
 import { usual } from '../report/reporters/usual.js';
 import type { RunResult, ScenarioResult, Verdict } from '../runner/result.js';
-import { commandVerdict, hasCounterexample } from '../runner/verdict.js';
+import { gatedVerdict, hasCounterexample } from '../runner/verdict.js';
 import { version } from '../version.js';
 import { nothingIn } from './files/files.js';
 import type { ScenarioInput } from './load/select.js';
@@ -69,8 +69,6 @@ export function run(inputs: ScenarioInput | readonly ScenarioInput[], options: R
     const report = await reportOf(results, { ...options, selection, strict, pool, stop });
     return {
       ...report,
-      // A pattern that matched nothing must not count as a pass.
-      verdict: report.verdict === 'pass' && selection.barren.length > 0 ? 'inconclusive' : report.verdict,
       stopped,
       lost: lost.map(({ scenario, seeds, reason }) => ({ scenario: scenario.name, seeds, reason })),
     };
@@ -84,17 +82,17 @@ export async function reportOf(
     Pick<RunOptions, 'painter' | 'onWarning'> & { readonly stop: Stop },
 ): Promise<Pick<RunReport, 'verdict' | 'scenarios' | 'skipped' | 'text'>> {
   const { selection, strict, pool, stop, onWarning, painter = plainPainter } = plan;
-  const { skipped = [] } = selection;
+  const { skipped = [], barren: unmatched } = selection;
   const { explainFailures } = await import('./explain-failures.js');
   const failed = results.filter(hasCounterexample);
   const failures = await explainFailures(failed, { ...selection, strict, jobs: pool.size, stop, pool, onWarning });
   const failureOf = (result: ScenarioResult) => failures.get(result) ?? null;
   const context = { version, painter, columns: 80, quiet: false, shard: null, player: null, pathOf: String, failureOf };
   return {
-    verdict: commandVerdict(results).verdict,
+    verdict: gatedVerdict(results, undefined, unmatched),
     scenarios: results.map((result) => summaryOf(result, failureOf(result))),
     skipped: skipped.map(skippedDocument),
-    text: [...usual.report!(results, { ...context, skipped })].join(''),
+    text: [...usual.report!(results, { ...context, skipped, unmatched })].join(''),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Scenario } from '../scenario/scenario.js';
 import { labelOf } from './label.js';
 import type { Painter } from './painter.js';
+import type { ReportSuite } from './reporters/reporter.js';
 import { hang, printable, wrap } from './terminal/text.js';
 
 /** Returns `skipped`, followed by the reason if there is one. */
@@ -14,4 +15,14 @@ export function skippedLines(skipped: readonly Scenario[], painter: Painter, col
     const text = `${labelOf(scenario)}${scenario.skip?.reason == null ? '' : `: ${printable(scenario.skip.reason)}`}`;
     return hang(`${painter.warn('– SKIP')}  `, wrap(text, columns - 8));
   });
+}
+
+/** Reports an argument that matches no scenario file as an inconclusive test case. */
+export function unmatchedSuite(argument: string): ReportSuite {
+  const message = 'no scenario file matches';
+  return {
+    name: argument,
+    file: argument,
+    cases: [{ name: 'every seed', verdict: 'inconclusive', message, text: '' }],
+  };
 }

@@ -51,12 +51,16 @@ export interface CommandVerdict {
 /**
  * Returns the combined verdict of a sweep and its baseline comparison, if any. A failure still counts even if the
  * baseline failed too.
+ *
+ * @param unmatched the arguments that match no scenario file, and so were not checked
  */
 export function gatedVerdict(
   results: readonly Pick<ScenarioResult, 'verdict' | 'diagnostics'>[],
   comparison: { readonly verdict: Verdict } | undefined,
+  unmatched: readonly string[] = [],
 ): Verdict {
-  return worstVerdict([commandVerdict(results).verdict, comparison?.verdict ?? 'pass']);
+  const selection = unmatched.length > 0 ? 'inconclusive' : 'pass';
+  return worstVerdict([commandVerdict(results).verdict, comparison?.verdict ?? 'pass', selection]);
 }
 
 /** @param results all scenarios that the command ran, including saved regression cases */

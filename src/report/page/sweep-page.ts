@@ -10,8 +10,9 @@ import { plainPainter } from '../painter.js';
 import { figure } from '../quantities.js';
 import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
+import { totalsWithUnmatched } from '../terminal/summary.js';
 import { stack } from '../terminal/text.js';
-import { diagnosticText, totalsOf } from '../terminal/verdict.js';
+import { diagnosticText } from '../terminal/verdict.js';
 import type { Order } from './opening.js';
 
 /** The data that the HTML report displays for a sweep. */
@@ -74,7 +75,7 @@ const COLUMNS = 100;
 
 export function sweepPage(
   results: readonly ScenarioResult[],
-  { version, failureOf, player, comparison, skipped = [] }: ReportContext,
+  { version, failureOf, player, comparison, skipped = [], unmatched }: ReportContext,
 ): SweepPage {
   const sources: Source[] = [];
   const scenarios = results.map((result) => {
@@ -95,8 +96,8 @@ export function sweepPage(
   });
   return {
     version,
-    verdict: gatedVerdict(results, comparison),
-    totals: totalsOf(results, skipped.length),
+    verdict: gatedVerdict(results, comparison, unmatched),
+    totals: totalsWithUnmatched(results, skipped.length, unmatched),
     scenarios,
     skipped: skipped.map((scenario) => `${labelOf(scenario)} ${skipText(scenario)}`),
     sources,

@@ -10,6 +10,7 @@ import {
   runDocuments,
   scenarioDocument,
   skippedField,
+  unmatchedField,
 } from './json-report.js';
 import type { CheckReport, Reporter } from './reporter.js';
 
@@ -46,11 +47,12 @@ export function jsonReport(results: readonly ScenarioResult[], options: JsonRepo
  */
 export function* jsonReportChunks(
   results: readonly ScenarioResult[],
-  { version, shard = null, skipped, provenance, comparison }: JsonReportOptions,
+  { version, shard = null, skipped, unmatched, provenance, comparison }: JsonReportOptions,
 ): Generator<string, void, undefined> {
   const head = { ...headDocument(version), ...provenance?.ofReport, ...(shard && { shard }) };
   yield '{\n';
-  yield* fields({ ...head, verdict: gatedVerdict(results, comparison), ...skippedField(skipped) }, '  ');
+  const verdict = gatedVerdict(results, comparison, unmatched);
+  yield* fields({ ...head, verdict, ...skippedField(skipped), ...unmatchedField(unmatched) }, '  ');
   if (comparison !== undefined) yield `  "comparison": ${jsonText(comparison.document())},\n`;
   yield '  "scenarios": [';
   let separator = '\n';

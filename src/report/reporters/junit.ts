@@ -3,7 +3,7 @@ import { scenarioVerdict } from '../../runner/verdict.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isAssertionResult, labelOf } from '../label.js';
 import { reproduceCommand } from '../reproduce.js';
-import { skipText } from '../skipped.js';
+import { skipText, unmatchedSuite } from '../skipped.js';
 import { printable } from '../terminal/text.js';
 import { diagnosticText, reasonOf, seedsOf } from '../terminal/verdict.js';
 import type { CheckReport, ReportCase, Reporter, ReportSuite } from './reporter.js';
@@ -13,7 +13,9 @@ export const junit: Reporter = {
   about:
     'JUnit XML for CI services, with one suite per scenario. Each suite has test cases for the runs and for each expectation.',
   extension: 'xml',
-  report: (results, { skipped, comparison }) => [junitReport(results, skipped, comparison?.suites)],
+  report: (results, { skipped, unmatched = [], comparison }) => [
+    junitReport(results, skipped, [...(comparison?.suites ?? []), ...unmatched.map(unmatchedSuite)]),
+  ],
   histories: (reports) => junitDocument(reports.map(historySuite)),
   command: ({ suites }) => junitDocument(suites),
 };

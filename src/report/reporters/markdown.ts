@@ -7,8 +7,9 @@ import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { figure } from '../quantities.js';
 import { skipText } from '../skipped.js';
+import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
-import { diagnosticText, seedsCell, seedsOf, totalsOf } from '../terminal/verdict.js';
+import { diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import type { CheckReport, CommandReport, ReportContext, Reporter } from './reporter.js';
 
 export const markdown: Reporter = {
@@ -17,14 +18,14 @@ export const markdown: Reporter = {
   extension: 'md',
   isForPeople: true,
   needsCounterexamples: true,
-  report: (results, { failureOf, skipped, comparison }) => [
-    markdownReport(results, { failureOf, skipped, comparison }),
+  report: (results, { failureOf, skipped, unmatched, comparison }) => [
+    markdownReport(results, { failureOf, skipped, unmatched, comparison }),
   ],
   histories: (reports) => reports.map(historyMarkdown).join('\n'),
   command: commandMarkdown,
 };
 
-export interface MarkdownOptions extends Pick<ReportContext, 'comparison'> {
+export interface MarkdownOptions extends Pick<ReportContext, 'comparison' | 'unmatched'> {
   /** Returns the details of a scenario's first failing seed, or null if none were recorded. */
   readonly failureOf?: (result: ScenarioResult) => FailureDetail | null;
   /** The size limit in UTF-8 bytes. The least useful parts are omitted first, and a note reports the omission. */
@@ -141,8 +142,12 @@ function skippedRow(scenario: Scenario): string {
   return `| – ${escaped(skipText(scenario))} | ${escaped(labelOf(scenario))} | | | |`;
 }
 
-function headline(results: readonly ScenarioResult[], { skipped = [], comparison }: MarkdownOptions): string {
-  return `## splitbrain: ${glyphs[gatedVerdict(results, comparison)]}\n\n${totalsOf(results, skipped.length)}`;
+function headline(
+  results: readonly ScenarioResult[],
+  { skipped = [], unmatched, comparison }: MarkdownOptions,
+): string {
+  const totals = totalsWithUnmatched(results, skipped.length, unmatched?.map(escaped));
+  return `## splitbrain: ${glyphs[gatedVerdict(results, comparison, unmatched)]}\n\n${totals}`;
 }
 
 function table(results: readonly ScenarioResult[]): string {

@@ -26,8 +26,9 @@ export const ndjson = {
     'JSON Lines, streamed during the sweep: a header, one line per run in seed order, and one line per finished scenario.',
   extension: 'ndjson',
   lines,
-  report: (_, { skipped = [], comparison, version }) => [
+  report: (_, { skipped = [], unmatched = [], comparison, version }) => [
     ...skipped.map((scenario) => line({ type: 'skipped', ...skippedDocument(scenario) })),
+    ...unmatched.map((argument) => line({ type: 'unmatched', argument })),
     ...(comparison === undefined ? [] : [commandLine(comparison, version)]),
   ],
   histories: (reports) => reports.map((report) => line({ type: 'history', ...report.document() })).join(''),

@@ -1,5 +1,5 @@
 import type { ScenarioResult } from '../../runner/result.js';
-import { commandVerdict, worstVerdict } from '../../runner/verdict.js';
+import { gatedVerdict } from '../../runner/verdict.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { figure } from '../quantities.js';
@@ -69,9 +69,18 @@ export function lastLine(
   skipped = 0,
   unmatched: readonly string[] = [],
 ): readonly string[] {
-  const verdict = worstVerdict([commandVerdict(results).verdict, ...unmatched.map(() => 'inconclusive' as const)]);
+  const verdict = gatedVerdict(results, undefined, unmatched);
+  return verdictLine(verdict, totalsWithUnmatched(results, skipped, unmatched), painter, columns);
+}
+
+/** Formats the totals, followed by the arguments that match no scenario file. */
+export function totalsWithUnmatched(
+  results: readonly ScenarioResult[],
+  skipped: number,
+  unmatched: readonly string[] = [],
+): string {
   const gaps = unmatched.map((argument) => `no scenario file in ${printable(argument)}`);
-  return verdictLine(verdict, [totalsOf(results, skipped), ...gaps].join('; '), painter, columns);
+  return [totalsOf(results, skipped), ...gaps].join('; ');
 }
 
 function metricCell(name: string, stat: 'p99' | 'mean') {
