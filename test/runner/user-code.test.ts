@@ -10,7 +10,8 @@ import { scenarioOf, scenariosOf } from './scenario-of.js';
 
 function run(node: typeof Beating, create?: (context: never) => object) {
   const property = { name: 'few-beats', about: 'At most two beats.', source: 'test', create } as PropertyDefinition;
-  const text = 'run: { for: 1s, settle: 0s }\nfaults: [{ at: 450ms, crash: n1, for: 100ms }]\nexpect: { always: all }\n';
+  const text =
+    'run: { for: 1s, settle: 0s }\nfaults: [{ at: 450ms, crash: n1, for: 100ms }]\nexpect: { always: all }\n';
   const scenario = scenarioOf(text, beatingWith(node, create === undefined ? [] : [property]));
   const { result } = withoutPause(runUserCode(scenario, 1, {}, true));
   expect(result.hash).toBe(runSeed(scenario, 1).result.hash);

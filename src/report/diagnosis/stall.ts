@@ -118,11 +118,17 @@ function summarySince(last: DescribedRow | undefined, all: readonly DescribedRow
   const start = last === undefined ? 0 : all.indexOf(last) + 1;
   const since = all.slice(start).map(({ row }) => row);
   // A follower that catches up does not commit anything new.
-  const committed = all.slice(0, start).reduce((most, { row }) => (row.kind === 'commit' ? Math.max(most, Number(row.index)) : most), 0);
+  const committed = all
+    .slice(0, start)
+    .reduce((most, { row }) => (row.kind === 'commit' ? Math.max(most, Number(row.index)) : most), 0);
   const counts = Object.entries({
     fault: since.filter(({ kind, phase }) => kind === 'fault' && phase === 'start'),
     'leader election': since.filter(({ kind, role }) => kind === 'role' && role === leaderRole),
-    'new commit': [...new Set(since.filter(({ kind, index }) => kind === 'commit' && Number(index) > committed).map(({ index }) => index))],
+    'new commit': [
+      ...new Set(
+        since.filter(({ kind, index }) => kind === 'commit' && Number(index) > committed).map(({ index }) => index),
+      ),
+    ],
     'successful operation': since.filter(({ kind }) => kind === 'ok'),
   }).flatMap(([noun, { length }]) => (length === 0 ? [] : [plural(length, noun)]));
   return counts.length === 0 ? '' : ` Since then: ${counts.join(', ')}.`;

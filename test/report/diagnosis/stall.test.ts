@@ -102,7 +102,8 @@ ${PROGRESS}`);
       about: 'A ring.',
       node: Ring,
       nodes: 3,
-      receives: { Token: true }, timers: {},
+      receives: { Token: true },
+      timers: {},
       liveness: [allDone],
     };
     const text = explain(
