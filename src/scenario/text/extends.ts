@@ -132,7 +132,7 @@ function merged(base: MapTree, own: MapTree, shapes: Shapes, prefix: string): Ma
 function replacesProtocol(path: string, base: MapTree, own: MapTree): boolean {
   const differs = (key: string) =>
     valueAt(own, key) !== null && textOf(valueAt(own, key)) !== textOf(valueAt(base, key));
-  const becomesProgram = valueAt(own, 'run') !== null && valueAt(base, 'run') === null;
+  const becomesProgram = ['run', 'main'].some((key) => valueAt(own, key) !== null && valueAt(base, key) === null);
   return path === 'protocol' && (differs('use') || differs('preset') || becomesProgram);
 }
 
@@ -154,10 +154,17 @@ function relocated(root: MapTree, file: string, parts: readonly string[], proble
       suggestion: `Repeat 'protocol: { run: … }' in ${file}, with paths relative to that file.`,
     });
   }
-  if (use?.value.kind !== 'scalar' || !isProtocolFile(use.value.text) || directoryFor(use.value) === '') return root;
-  const path = joined(directoryFor(use.value), use.value.text).replace(/^(?!\.\.\/|\/|[A-Za-z]:)/, './');
-  const value = withEntry(protocol.value, { ...use, value: { ...use.value, value: path, text: path } });
-  return withEntry(root, { ...protocol, value });
+  const moved = (tree: Tree): Tree => {
+    if (tree.kind === 'map') return { ...tree, entries: tree.entries.map((each) => ({ ...each, value: moved(each.value) })) };
+    if (tree.kind !== 'scalar' || typeof tree.value !== 'string' || directoryFor(tree) === '') return tree;
+    const path = joined(directoryFor(tree), tree.text).replace(/^(?!\.\.\/|\/|[A-Za-z]:)/, './');
+    return { ...tree, value: path, text: path };
+  };
+  const pathFields = use === null ? ['main', 'replace'] : isProtocolFile(textOf(use.value) ?? '') ? ['use'] : [];
+  const entries = protocol.value.entries.map((entry) =>
+    pathFields.includes(entry.key) ? { ...entry, value: moved(entry.value) } : entry,
+  );
+  return withEntry(root, { ...protocol, value: { ...protocol.value, entries } });
 }
 
 function without(map: MapTree, keys: readonly string[]): MapTree {
