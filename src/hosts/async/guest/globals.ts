@@ -1,3 +1,4 @@
+import { borrowedGlobals } from './borrowed.js';
 import { Buffer, bytesOf, TextEncoder } from './buffer.js';
 import { fixClockAndLocale, performance, VirtualDate } from './clock.js';
 import { structuredClone } from './clone.js';
@@ -43,16 +44,6 @@ class SilentRegistry {
   unregister(): void {}
 }
 
-/** The host's `URL` throws a `TypeError` of the host's realm, which a program's `instanceof` would not recognize. */
-function constructUrl(target: typeof URL, args: unknown[], newTarget: NewableFunction): URL {
-  try {
-    return Reflect.construct(target, args, newTarget);
-  } catch (error) {
-    if (error instanceof Error) throw error;
-    throw Object.assign(new TypeError((error as Error).message), error);
-  }
-}
-
 /** Patches this realm's built-ins, and returns the globals that all processes in it share. */
 export function createGlobals(): Readonly<Record<string, unknown>> {
   Error.stackTraceLimit = 40;
@@ -76,11 +67,6 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     Response,
     WeakRef: StrongRef,
     FinalizationRegistry: SilentRegistry,
-    // The host provides these. They are pure and synchronous.
-    URL: new Proxy(URL, { construct: constructUrl }),
-    URLSearchParams,
-    TextDecoder,
-    atob,
-    btoa,
+    ...borrowedGlobals(),
   };
 }

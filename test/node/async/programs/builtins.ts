@@ -30,6 +30,14 @@ export default (node: TestNode) =>
     },
     util: async () => [format('%s=%d', 'a', 1), await promisify(setTimeout)(1, 'value'), path.join('a', '../b')],
     url: () => [url.parse('mqtt://user@n1:1883/a?b=c', true), url.resolve('http://n1/a/b', '../c')],
+    'values from URL and text APIs': () => {
+      const { searchParams } = new URL('http://n1/?a=1&a=2');
+      assert.deepEqual(searchParams.getAll('a'), ['1', '2']);
+      assert.deepEqual([...new URLSearchParams('b=3')], [['b', '3']]);
+      const failing = [() => atob('*'), () => new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.of(255))];
+      for (const action of failing) assert.throws(action, Error);
+      return Promise.all([searchParams instanceof URLSearchParams, ...failing.map(errorOf)]);
+    },
     'invalid URL': async () => {
       const error = await (async () => new URL('invalid'))().catch((thrown) => thrown);
       return [error instanceof TypeError, error.code, new URL('http://n1') instanceof URL];
