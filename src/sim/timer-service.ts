@@ -129,7 +129,7 @@ export class TimerService {
 
 /** Builds a timer's map key. A string and a number are different keys even if they print the same. */
 function keyOf(name: string, about: string | number): string {
-  return `${name} ${JSON.stringify(about)}`;
+  return `${name} ${typeof about === 'number' ? about : JSON.stringify(about)}`;
 }
 
 function setting(by: string, timer: string, delayUs: Microseconds, about: string | number | undefined): object {

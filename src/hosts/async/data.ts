@@ -11,12 +11,10 @@ export function encode(value: unknown): unknown {
   }
   if (value === null) return null;
   if (Array.isArray(value)) return copyList(value, encode);
-  const tag = (value as { readonly [Symbol.toStringTag]?: string })[Symbol.toStringTag];
-  if (tag === 'Uint8Array') return { $bytes: textOf(value as Uint8Array) };
   const kind = Object.prototype.toString.call(value);
-  if (kind !== '[object Object]') refuse(`An object of type ${kind.slice('[object '.length, -1)}`);
-  if ('$bytes' in value) refuse('An object with the reserved field $bytes');
-  return copyFields(value, encode);
+  if (kind === '[object Object]') return copyFields(value, encode);
+  if (kind === '[object Uint8Array]') return { $bytes: textOf(value as Uint8Array) };
+  return refuse(`An object of type ${kind.slice('[object '.length, -1)}`);
 }
 
 export function decode(value: unknown): unknown {
@@ -59,6 +57,7 @@ function copyFields(record: object, copy: (item: unknown) => unknown): object {
   for (const field of Object.keys(record)) {
     const value = (record as Record<string, unknown>)[field];
     if (value === undefined) continue;
+    if (field === '$bytes') refuse('An object with the reserved field $bytes');
     if (field !== '__proto__') result[field] = copy(value);
     else Object.defineProperty(result, field, { value: copy(value), enumerable: true, writable: true });
   }

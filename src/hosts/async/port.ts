@@ -86,5 +86,8 @@ export interface ProgramInfo {
   readonly absent: readonly string[];
 }
 
+/** The position of an `await` in a bundled program. Lines count from 1 and columns from 0. */
+export type AwaitSite = readonly [line: number, column: number];
+
 /** The script name of a bundled program in stack traces. */
 export const PROGRAM_SCRIPT = 'splitbrain-program';

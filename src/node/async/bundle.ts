@@ -6,7 +6,7 @@ import type { ProgramInfo } from '../../hosts/async/port.js';
 import type { AsyncPrograms } from '../../protocols/kit/definition.js';
 import { packageRoot } from '../files/package-root.js';
 import { CustomProtocolError } from '../load/custom-protocol.js';
-import { instrument } from './instrument.js';
+import { instrument, programStart } from './instrument.js';
 import { moduleCode } from './modules.js';
 import { loadEsbuild } from './tools.js';
 
@@ -70,6 +70,9 @@ export async function bundleProgram(
       logLevel: 'silent',
       plugins: [virtualModules(replace, directory)],
     });
+    // A file without exports passes for CommonJS, so the bundler does not report the missing import.
+    const input = metafile.inputs[metafile.inputs[ENTRY]!.imports[0]!.path];
+    if (input !== undefined && input.format === undefined) throw new CustomProtocolError(file, noDefaultExport(file));
     const { code, map } = await esbuild.transform(outputFiles[0]!.text, {
       sourcemap: true,
       sourcesContent: false,
@@ -99,14 +102,16 @@ function entryCode(file: string, directory: string): string {
  * expression, without changing line numbers.
  */
 function asExpression(code: string): string {
-  const start = code.search(/^\(function\(__node, /m);
+  const start = programStart(code);
   return `(() => { ${code.slice(0, start)}return ${code.slice(start)}})()`;
 }
 
+function noDefaultExport(file: string): string {
+  return `${file} has no default export; it needs \`export default async function (node) { … }\``;
+}
+
 function describe({ text, location }: Esbuild.Message, file: string): string {
-  if (location?.file.endsWith(ENTRY)) {
-    return `${file} has no default export; it needs \`export default async function (node) { … }\``;
-  }
+  if (location?.file.endsWith(ENTRY)) return noDefaultExport(file);
   const place = location === null ? file : `${location.file}:${location.line}:${location.column + 1}`;
   const advice = /^Could not resolve "[^.]/.test(text) ? ". Install the package, or list it under 'replace'" : '';
   return `${place}: ${text}${advice}`;

@@ -1,49 +1,46 @@
-import type { Node, Statement } from 'acorn';
+import type { CallExpression, Node, Statement } from 'acorn';
+import { ASYNC_HELPER, isAsyncCall, locateAwait, reuseGenerator } from './async-functions.js';
+import { applyEdits, type Edit, insertion } from './edits.js';
 import { loadParser, loadWalker } from './tools.js';
 
-interface Edit {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
-
 /**
- * Makes every loop call `__loop`, which detects endless loops. Line numbers do not change, so the source map still
- * applies.
+ * Makes every loop call `__loop`, which detects endless loops, and makes async functions run through the runtime's
+ * `callAsync`. Line numbers do not change, so the source map still applies.
  */
 export function instrument(code: string): string {
-  const edits: Edit[] = [];
-  const insert = (at: number, text: string) => edits.push({ start: at, end: at, text });
-  const blank = (start: number, end: number) =>
-    edits.push({ start, end, text: code.slice(start, end).replace(/./g, ' ') });
+  // The program's function shadows the compiler's helper.
+  const edits = [insertion(code.indexOf('{', programStart(code)) + 1, `const ${ASYNC_HELPER} = __system.callAsync;`)];
   const count = ({ body }: Node & { readonly body: Statement }) => {
-    if (body.type === 'BlockStatement') insert(body.start + 1, '__loop();');
-    else {
-      insert(body.start, '{__loop();');
-      insert(body.end, '}');
-    }
+    if (body.type === 'BlockStatement') edits.push(insertion(body.start + 1, '__loop();'));
+    else edits.push(insertion(body.start, '{__loop();'), insertion(body.end, '}'));
   };
-  loadWalker().simple(loadParser().parse(code, { ecmaVersion: 'latest' }), {
+  loadWalker().ancestor(loadParser().parse(code, { ecmaVersion: 'latest', locations: true }), {
     WhileStatement: count,
     DoWhileStatement: count,
     ForStatement: count,
     ForOfStatement: count,
-    // The bundler inserts calls that restore the names of renamed classes and functions. For closures, these calls are
-    // slow and rarely matter.
-    CallExpression({ callee, arguments: [target, name] }) {
-      const isClosure = target?.type === 'ArrowFunctionExpression' || target?.type === 'FunctionExpression';
-      if (callee.type !== 'Identifier' || callee.name !== '__name' || !isClosure || name === undefined) return;
-      blank(callee.start, callee.end);
-      blank(code.lastIndexOf(',', name.start), name.end);
+    YieldExpression(node, _, ancestors) {
+      edits.push(...locateAwait(node, ancestors));
+    },
+    CallExpression(node, _, ancestors) {
+      edits.push(...withoutNaming(node, code), ...(isAsyncCall(node) ? reuseGenerator(node, ancestors) : []));
     },
   });
-  let done = 0;
-  const parts = edits
-    .sort((a, b) => a.start - b.start || a.end - b.end)
-    .map(({ start, end, text }) => {
-      const kept = code.slice(done, start);
-      done = end;
-      return kept + text;
-    });
-  return parts.join('') + code.slice(done);
+  return applyEdits(code, edits);
+}
+
+/** Where the program's function starts in the compiler's output. Helper declarations precede it. */
+export function programStart(code: string): number {
+  return code.search(/^\(function\(__node, /m);
+}
+
+/**
+ * The bundler inserts calls that restore the names of renamed classes and functions. For closures, these calls are slow
+ * and rarely matter.
+ */
+function withoutNaming({ callee, arguments: [target, name] }: CallExpression, code: string): readonly Edit[] {
+  const isClosure = target?.type === 'ArrowFunctionExpression' || target?.type === 'FunctionExpression';
+  if (callee.type !== 'Identifier' || callee.name !== '__name' || !isClosure || name === undefined) return [];
+  const blank = (start: number, end: number) => ({ start, end, text: code.slice(start, end).replace(/./g, ' ') });
+  return [blank(callee.start, callee.end), blank(code.lastIndexOf(',', name.start), name.end)];
 }

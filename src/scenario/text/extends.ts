@@ -155,7 +155,8 @@ function relocated(root: MapTree, file: string, parts: readonly string[], proble
     });
   }
   const moved = (tree: Tree): Tree => {
-    if (tree.kind === 'map') return { ...tree, entries: tree.entries.map((each) => ({ ...each, value: moved(each.value) })) };
+    if (tree.kind === 'map')
+      return { ...tree, entries: tree.entries.map((each) => ({ ...each, value: moved(each.value) })) };
     if (tree.kind !== 'scalar' || typeof tree.value !== 'string' || directoryFor(tree) === '') return tree;
     const path = joined(directoryFor(tree), tree.text).replace(/^(?!\.\.\/|\/|[A-Za-z]:)/, './');
     return { ...tree, value: path, text: path };

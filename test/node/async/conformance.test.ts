@@ -96,3 +96,39 @@ it('runs promise jobs and ticks in the same order as Node', async () => {
   const { output } = simulate(await scenarioOf(project({ 'main.ts': main })));
   expect(output).toEqual(await new Function(`return ${code}`)()());
 });
+
+it('gives each call of an async function its own parameters and closure, as Node does', async () => {
+  const code = `async () => {
+    const results = [];
+    const twice = async (f) => results.push(JSON.stringify(await Promise.all([f(1, 2), f(3)]).catch(({ name }) => name)));
+    await twice(async (a, b) => { await null; a += 1; return [a, b]; });
+    await twice(async (a, b = 9, ...rest) => { await null; return [a, b, rest]; });
+    await twice(async (a, { length } = 'xy') => { await null; return [a, length]; });
+    await twice(async (a, { length }) => a);
+    await twice(async function (a) { var a; await null; return [a, arguments.length, this]; });
+    await twice(async function again(a) { return a > 0 ? a + await again(a - 1) : 0; });
+    await twice((a) => (async (b) => { await null; return a + b; })(10));
+    await twice(function (a) { return (async (b) => { await null; return [arguments[0], b]; })(a + 1); });
+    const made = [];
+    for (let i = 0; i < 2; i++) made.push(async (a) => a + i);
+    for (const i in [0, 0]) made.push(async (a) => a + i);
+    for (const i of [5, 6]) { made.push(async (a) => a + i); }
+    for (const n of [1, 2]) {
+      class Base { get n() { return n; } }
+      class Derived extends Base {
+        #id = made.length;
+        field = async (a) => [a, this.#id];
+        async method(a) { await null; return [a, this.#id, super.n]; }
+      }
+      for (let i = 0; i < 2; i++) { const each = new Derived(); made.push(each.field, each.method.bind(each)); }
+    }
+    for (const f of made) await twice(f);
+    function* plain() { yield 1; }
+    async function* stream(a) { yield await a; yield* plain(); }
+    await twice(async (a) => { const all = []; for await (const each of stream(a)) all.push(await (0, each)); return all; });
+    return results;
+  }`;
+  const main = `export default async () => { for (const result of await (${code})()) console.log(result); }`;
+  const { output } = simulate(await scenarioOf(project({ 'main.ts': main })));
+  expect(output).toEqual(await new Function(`'use strict'; return ${code}`)()());
+});

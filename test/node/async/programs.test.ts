@@ -88,6 +88,8 @@ describe('an error fails the seed, with the source line', () => {
       "let body = new Date(); for (let depth = 0; depth < 60; depth++) body = { body };\nnode.send('n1', 'A', body);",
       'type Date cannot be sent',
     ],
+    ['a call that times out', "\nawait node.call('n1', 'A', 1, { timeout: 5 });", 'TimeoutError: n1 did not respond'],
+    ['a promise that nothing can settle', 'await sleep(1);\nawait new Promise(() => {});', 'deadlock'],
     ['an unknown node', "\nnode.send('n9', 'A', 1);", "There is no node 'n9'"],
     ['an exit code', '\nprocess.exit(2);', 'process.exit(2)'],
   ])('%s', async (_, body, message) => {
@@ -95,6 +97,28 @@ describe('an error fails the seed, with the source line', () => {
     expect(result.verdict).toBe('fail');
     expect(result.violations[0]!.message).toContain(message);
     expect(result.violations[0]!.message).toMatch(/\n {4}at .*main\.ts:4:\d+/);
+  });
+
+  it.each([
+    ['an error', 'throw new Error()', 3],
+    ['a deadlock', 'await new Promise(() => {})', 3],
+  ])('and the callers that await %s', async (_, end, line) => {
+    const { result } = await simulateBody(
+      `async function inner() { await sleep(1); ${end}; }
+      async function outer() { try { await inner(); } finally { await null; } }
+      await outer();`,
+    );
+    expect(result.violations[0]!.message.match(/(?<=main\.ts:)\d+/g)!.map(Number)).toEqual([line, line + 1, line + 2]);
+  });
+
+  it.each([
+    "node.handle('A', () => {})",
+    "node.http(() => new Response(''))",
+    "(await import('node:dgram')).createSocket('udp4').bind(1)",
+    'setInterval(() => {}, 100)',
+    "process.on('SIGTERM', () => {})",
+  ])('but not an endless wait after %s', async (body) => {
+    expect((await simulateBody(`${body}; await new Promise(() => {});`)).result.verdict).toBe('pass');
   });
 
   it('but not a rejection that is handled in the same event', async () => {
@@ -189,6 +213,16 @@ describe('a scenario without a definition', () => {
     expect(simulate(scenario).output).toEqual(['db1 k']);
   });
 
+  it('finds the programs of a base scenario in a different directory', async () => {
+    const files = {
+      'base/base.yaml': "protocol: { main: { a: a.ts }, replace: { 'node:fs': ./fs.ts, absent: null } }",
+      'base/a.ts': program("console.log((await import('node:fs')).name);"),
+      'base/fs.ts': "export const name = 'fake';",
+    };
+    const scenario = await scenarioOf(project(files), { extends: 'base/base.yaml', protocol: undefined, nodes: 1 });
+    expect(simulate(scenario).output).toEqual(['fake']);
+  });
+
   it("checks the workload's properties", async () => {
     const body = `let stored = null;
       node.serve(({ f, value }) => ({ outcome: 'ok', value: f === 'read' ? stored : (stored = value) }));`;
@@ -202,6 +236,7 @@ describe('a scenario without a definition', () => {
     ['the file ./other.ts does not exist', '', { protocol: { main: './other.ts' } }],
     ['main.ts:1:7: Expected identifier', 'const = 1;', {}],
     ['has no default export', 'export const main = 1;', {}],
+    ['has no default export', 'console.log(1);', {}],
     [`Could not resolve "absent". Install the package`, "import 'absent'; export default () => {};", {}],
     ["Did you mean 'replace'?", program(''), { protocol: { main: './main.ts', replce: {} } }],
     ['is not a file name', program(''), { protocol: { main: 3 } }],

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { withBases } from '../../../src/node/load/bases.js';
 import { loadSource } from '../../../src/node/load/load.js';
 import { runSeed } from '../../../src/runner/run.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
@@ -20,7 +21,7 @@ export function project(files: Files): string {
 export function load(directory: string, fields: object = {}) {
   const usual = { scenario: 'test', protocol: { main: './main.ts' }, nodes: 1, run: { for: '2s', settle: '3s' } };
   const source = { file: join(directory, 'test.yaml'), text: JSON.stringify({ ...usual, ...fields }) };
-  return loadSource(source, { overrides: [], bug: null, variant: null });
+  return loadSource(withBases(source), { overrides: [], bug: null, variant: null });
 }
 
 export async function scenarioOf(directory: string, fields: object = {}): Promise<Scenario> {

@@ -28,7 +28,11 @@ export function borrowedGlobals(): Readonly<Record<string, unknown>> {
   };
   const Params = class URLSearchParams extends host.URLSearchParams {};
   for (const key of Reflect.ownKeys(localMethods))
-    Object.defineProperty(Params.prototype, key, { value: Reflect.get(localMethods, key), writable: true, configurable: true });
+    Object.defineProperty(Params.prototype, key, {
+      value: Reflect.get(localMethods, key),
+      writable: true,
+      configurable: true,
+    });
 
   const Url = class URL extends host.URL {};
   const { get } = Object.getOwnPropertyDescriptor(host.URL.prototype, 'searchParams')!;
@@ -39,7 +43,9 @@ export function borrowedGlobals(): Readonly<Record<string, unknown>> {
     },
   });
   // The static `URL.parse` returns an instance of the host's class.
-  Object.assign(Url, { parse: (text: string, base?: string) => (host.URL.canParse(text, base) ? new Url(text, base) : null) });
+  Object.assign(Url, {
+    parse: (text: string, base?: string) => (host.URL.canParse(text, base) ? new Url(text, base) : null),
+  });
 
   const Decoder = class TextDecoder extends host.TextDecoder {
     override decode(...args: Parameters<InstanceType<typeof host.TextDecoder>['decode']>): string {

@@ -9,6 +9,15 @@ export class DOMException extends Error {
   }
 }
 
+/** The error of a timer that expired. Its stack would hold only the runtime's frames, which are slow to capture. */
+export function timeoutError(message: string): DOMException {
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = 0;
+  const error = new DOMException(message, 'TimeoutError');
+  Error.stackTraceLimit = limit;
+  return error;
+}
+
 export class Event {
   readonly type: string;
   target: EventTarget | null = null;
@@ -82,7 +91,7 @@ export class AbortSignal extends EventTarget {
 
   static timeout(ms: number): AbortSignal {
     const signal = new AbortSignal();
-    const expire = () => abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+    const expire = () => abort(signal, timeoutError('The operation was aborted due to timeout'));
     timers.setTimeout(expire, ms);
     return signal;
   }

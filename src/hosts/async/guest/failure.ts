@@ -1,7 +1,7 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { type Failure, PROGRAM_SCRIPT, type ProgramInfo } from '../port.js';
+import { type AwaitSite, type Failure, PROGRAM_SCRIPT, type ProgramInfo } from '../port.js';
 import { inspect } from './console.js';
-import { UnsupportedError } from './state.js';
+import { current, UnsupportedError } from './state.js';
 
 const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
@@ -13,7 +13,7 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;
-    return { kind: 'error', text: [head, ...frames.map(({ text }) => `    at ${text}`)].join('\n') };
+    return errorWith(head, frames);
   }
   const { module } = error;
   const sentences = [`${error.message}${frames[0] ? ` (called at ${frames[0].place})` : ''}.`];
@@ -25,24 +25,51 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
   return { kind: 'unsupported', text: sentences.join(' ') };
 }
 
+/** Describes a main function that can never continue. */
+export function deadlockAt(sites: readonly AwaitSite[], program: ProgramInfo): Failure {
+  const head = 'deadlock: the main function awaits a promise, but no timer, socket or handler is left to settle it';
+  return errorWith(head, awaitFrames(sites, program).slice(0, MAX_FRAMES));
+}
+
+function errorWith(head: string, frames: readonly Frame[]): Failure {
+  return { kind: 'error', text: [head, ...frames.map(({ text }) => `    at ${text}`)].join('\n') };
+}
+
 /** Errors from the kernel belong to a different realm, so `instanceof` does not recognize them. */
 function describe(error: unknown): string {
   const { name, message } = Object(error) as Partial<Error>;
   return typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : inspect(error, 1);
 }
 
-/** Returns the stack frames in the program and its packages, omitting the frames of the runtime and the polyfills. */
-function framesOf(error: unknown, program: ProgramInfo): readonly { readonly place: string; readonly text: string }[] {
-  if (!maps.has(program)) maps.set(program, new TraceMap(program.map));
-  const frames = String(Object(error).stack)
+interface Frame {
+  /** The file and line, without the column. */
+  readonly line: string;
+  readonly place: string;
+  readonly text: string;
+}
+
+/** Returns the error's stack frames, followed by the callers that awaited it. */
+function framesOf(error: unknown, program: ProgramInfo): readonly Frame[] {
+  const called = String(Object(error).stack)
     .split('\n')
     .flatMap((text) => {
       const [, name, line, column] = FRAME.exec(text) ?? [];
-      if (line === undefined) return [];
-      const found = originalPositionFor(maps.get(program)!, { line: Number(line), column: Number(column) - 1 });
-      if (!found.source) return [];
-      const place = `${found.source}:${found.line}:${found.column + 1}`;
-      return [{ place, text: name === undefined ? place : `${name} (${place})` }];
+      return line === undefined ? [] : frameAt([Number(line), Number(column) - 1], program, name);
     });
-  return frames.slice(0, MAX_FRAMES);
+  const awaiting = awaitFrames(current.awaitSites.get(error as object) ?? [], program);
+  // A function that throws before its first `await` has its caller on the stack already.
+  return [...called, ...awaiting.filter(({ line }) => !called.some((each) => each.line === line))].slice(0, MAX_FRAMES);
+}
+
+function awaitFrames(sites: readonly AwaitSite[], program: ProgramInfo): readonly Frame[] {
+  return sites.flatMap((site) => frameAt(site, program, 'await'));
+}
+
+/** Maps a position in the bundle to the program or a package. Positions in the runtime and the polyfills have no frame. */
+function frameAt([line, column]: AwaitSite, program: ProgramInfo, name: string | undefined): readonly Frame[] {
+  if (!maps.has(program)) maps.set(program, new TraceMap(program.map));
+  const found = originalPositionFor(maps.get(program)!, { line, column });
+  if (!found.source) return [];
+  const place = `${found.source}:${found.line}:${found.column + 1}`;
+  return [{ line: `${found.source}:${found.line}`, place, text: name === undefined ? place : `${name} (${place})` }];
 }

@@ -2,7 +2,7 @@ import { decode, encode } from '../data.js';
 import type { Envelope, Port, Write } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
 import { inspect } from './console.js';
-import { DOMException } from './events.js';
+import { timeoutError } from './events.js';
 import { delayOf, startTimer, stopTimer, timers } from './timers.js';
 
 const DEFAULT_TIMEOUT_MS = 1000;
@@ -13,6 +13,8 @@ export interface NodeEndpoint {
   readonly node: AsyncNode;
   onMessage(from: number, message: Envelope): void;
   onDurable(): void;
+  /** Whether a message or a disk write can still resume the program. */
+  expectsEvents(): boolean;
 }
 
 export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
@@ -22,7 +24,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
   let serve: Parameters<AsyncNode['serve']>[0] | null = null;
   // Call IDs start at a random value, so that a late response to an earlier incarnation does not match a new call.
   let lastCall = Math.floor(port.random() * 2 ** 30);
-  const { disk, onDurable } = createDisk(port);
+  const { disk, onDurable, isSyncing } = createDisk(port);
 
   function idOf(name: string): number {
     const id = names.indexOf(name);
@@ -45,7 +47,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
       };
       const onAbort = () => end(reject, signal!.reason);
       const timer = startTimer('Call', delayOf(Math.min(timeout, 2 ** 31 - 1)), () =>
-        end(reject, new DOMException(`${to} did not respond to ${type} within ${timeout} ms`, 'TimeoutError')),
+        end(reject, timeoutError(`${to} did not respond to ${type} within ${timeout} ms`)),
       );
       signal?.addEventListener('abort', onAbort);
       calls.set(id, (value) => end(resolve, value));
@@ -99,10 +101,10 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     mark: (name) => port.observe({ kind: 'mark', name }),
     observe: (observation) => port.observe(observation),
   };
-  return { node, onMessage, onDurable };
+  return { node, onMessage, onDurable, expectsEvents: () => handlers.size > 0 || serve !== null || isSyncing() };
 }
 
-function createDisk(port: Port): { readonly disk: AsyncNode['disk']; onDurable(): void } {
+function createDisk(port: Port): { readonly disk: AsyncNode['disk']; onDurable(): void; isSyncing(): boolean } {
   const stored = new Map<string, unknown>();
   const syncing: { readonly index: number; readonly resolve: () => void }[] = [];
   const apply = ({ key, value }: Write) => (value === undefined ? stored.delete(key) : stored.set(key, value));
@@ -123,5 +125,6 @@ function createDisk(port: Port): { readonly disk: AsyncNode['disk']; onDurable()
   }
 
   const get = <Value>(key: string) => decode(stored.get(key)) as Value | undefined;
-  return { disk: { get, keys: () => [...stored.keys()], set: write, delete: (key) => write(key) }, onDurable };
+  const disk = { get, keys: () => [...stored.keys()], set: write, delete: (key: string) => write(key) };
+  return { disk, onDurable, isSyncing: () => syncing.length > 0 };
 }

@@ -27,7 +27,7 @@ function outputStream(fd: number): object {
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
-export function createProcessObject(): { readonly process: object; shutDown(): void } {
+export function createProcessObject(): { readonly process: object; shutDown(): void; handlesSignal(): boolean } {
   let entries: readonly { readonly event: string; readonly listener: Listener; readonly once: boolean }[] = [];
   let isStopping = false;
   const listeners = (event: string) => entries.filter((each) => each.event === event).map((each) => each.listener);
@@ -84,6 +84,7 @@ export function createProcessObject(): { readonly process: object; shutDown(): v
   };
   return {
     process: complete(process, 'process', MISSING),
+    handlesSignal: () => listeners('SIGTERM').length > 0,
     shutDown() {
       isStopping = true;
       if (!emit('SIGTERM', 'SIGTERM')) exit();

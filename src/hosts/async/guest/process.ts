@@ -1,11 +1,13 @@
 import type { Failure, GuestProcess, Port, ProcessEvent, ProgramInfo } from '../port.js';
+import { callAsync, sitesBlocking } from './async-call.js';
 import { buffer } from './buffer.js';
-import { failureOf } from './failure.js';
+import { deadlockAt, failureOf } from './failure.js';
 import { fetchOver, serveHttp } from './fetch.js';
 import type { RequestInit } from './http-messages.js';
 import { complete, missing } from './missing.js';
 import { createNode } from './node.js';
 import { createProcessObject, EXITED } from './process-object.js';
+import { promises, type VirtualPromise } from './promise.js';
 import { countIteration, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
 import { Transport } from './transport.js';
@@ -20,13 +22,15 @@ export function createProcess(
   const state = new ProcessState(port);
   const transport = new Transport(port);
   const endpoint = createNode(port, (handler) => serveHttp(transport, handler as never));
-  const { process, shutDown } = createProcessObject();
+  const { process, shutDown, handlesSignal } = createProcessObject();
   const fetch = (input: unknown, init?: RequestInit) => fetchOver(transport, input, init);
   state.global = Object.assign(global, { process, fetch, global });
   const onMainError = (error: unknown) => {
     state.fatal ??= { error };
   };
-  const system: System = { transport, buffer, missing, complete, unsupported, onMainError };
+  const system: System = { transport, buffer, callAsync, missing, complete, unsupported, onMainError };
+  /** The result of the program's main function. */
+  let main: VirtualPromise | null = null;
 
   /** Handles the imports that the bundler could not resolve. */
   function require(name: string): never {
@@ -58,7 +62,10 @@ export function createProcess(
       case 'start':
         // Node also evaluates an ES module inside a promise job, so promise jobs that the module queues run before its
         // `nextTick` callbacks.
-        state.jobs.push(() => code(endpoint.node, system, countIteration, global, require).catch(onMainError));
+        state.jobs.push(() => {
+          main = code(endpoint.node, system, countIteration, global, require);
+          main.then(undefined, onMainError);
+        });
     }
   }
 
@@ -68,9 +75,15 @@ export function createProcess(
     queue.length = 0;
   }
 
+  /** Whether the main function waits although no event can reach the program. Node exits with code 13 in this state. */
+  function isDeadlocked(): boolean {
+    if (state.timers.size > 0 || main === null || promises.outcomeOf(main) !== null) return false;
+    return !endpoint.expectsEvents() && !transport.expectsEvents() && !handlesSignal();
+  }
+
   function outcome(): Failure | null {
     if (state.fatal !== null) return state.fatal.error === EXITED ? null : failureOf(state.fatal.error, program);
-    if (state.unhandled.size === 0) return null;
+    if (state.unhandled.size === 0) return isDeadlocked() ? deadlockAt(sitesBlocking(main!), program) : null;
     const [error] = state.unhandled.values();
     return failureOf(error, program, 'Unhandled rejection: ');
   }

@@ -8,6 +8,18 @@ const NativePromise = Promise;
 /** Creates a promise without resolving functions. */
 const INTERNAL: Executor = () => {};
 
+/** What `await` needs from a promise. These operations are not methods, because programs must not see them. */
+export let promises: {
+  pending(source: object): VirtualPromise;
+  sourceOf(promise: VirtualPromise): object | null;
+  resolve(promise: VirtualPromise, value: unknown): void;
+  reject(promise: VirtualPromise, reason: unknown): void;
+  /** Queues the job when the promise has settled. */
+  subscribe(promise: VirtualPromise, job: () => void): void;
+  outcomeOf(promise: VirtualPromise): Outcome | null;
+  valueOf(promise: VirtualPromise): unknown;
+};
+
 /**
  * A promise that follows ECMAScript's job ordering, but runs its jobs from the queue of the current simulated process.
  */
@@ -15,6 +27,24 @@ export class VirtualPromise {
   #outcome: Outcome | null = null;
   #value: unknown;
   #reactions: (() => void)[] | null = null;
+  /** The call of an async function that will settle this promise, if there is one. */
+  #source: object | null = null;
+
+  static {
+    promises = {
+      pending(source) {
+        const promise = new VirtualPromise(INTERNAL);
+        promise.#source = source;
+        return promise;
+      },
+      sourceOf: (promise) => promise.#source,
+      resolve: (promise, value) => promise.#resolve(value),
+      reject: (promise, reason) => promise.#settle('rejected', reason),
+      subscribe: (promise, job) => promise.#subscribe(job),
+      outcomeOf: (promise) => promise.#outcome,
+      valueOf: (promise) => promise.#value,
+    };
+  }
 
   constructor(executor: Executor) {
     if (typeof executor !== 'function') throw new TypeError('Promise resolver is not a function');
@@ -62,17 +92,25 @@ export class VirtualPromise {
   #settle(outcome: Outcome, value: unknown): void {
     this.#outcome = outcome;
     this.#value = value;
+    this.#source = null;
     if (this.#reactions !== null) for (const reaction of this.#reactions) current.jobs.push(reaction);
     else if (outcome === 'rejected') current.unhandled.set(this, value);
     this.#reactions = null;
   }
 
+  #subscribe(job: () => void): void {
+    countStep();
+    if (this.#outcome !== null) current.jobs.push(job);
+    else if (this.#reactions === null) this.#reactions = [job];
+    else this.#reactions.push(job);
+    if (this.#outcome === 'rejected') current.unhandled.delete(this);
+  }
+
   // biome-ignore lint/suspicious/noThenProperty: this is a promise
   then(onFulfilled?: Callback, onRejected?: Callback): VirtualPromise {
-    countStep();
     const Species = (this.constructor as typeof VirtualPromise)[Symbol.species] ?? VirtualPromise;
     const next = Species === VirtualPromise ? new VirtualPromise(INTERNAL) : new Species(() => {});
-    const reaction = () => {
+    this.#subscribe(() => {
       const handler = this.#outcome === 'fulfilled' ? onFulfilled : onRejected;
       if (typeof handler !== 'function') return next.#settle(this.#outcome!, this.#value);
       try {
@@ -80,11 +118,7 @@ export class VirtualPromise {
       } catch (error) {
         next.#settle('rejected', error);
       }
-    };
-    if (this.#outcome !== null) current.jobs.push(reaction);
-    else if (this.#reactions === null) this.#reactions = [reaction];
-    else this.#reactions.push(reaction);
-    if (this.#outcome === 'rejected') current.unhandled.delete(this);
+    });
     return next;
   }
 

@@ -1,4 +1,4 @@
-import type { Port } from '../port.js';
+import type { AwaitSite, Port } from '../port.js';
 
 // The limit is a step count instead of a time, so that an endless loop fails at the same place on every machine.
 const MAX_STEPS = 1_000_000;
@@ -33,6 +33,8 @@ export class ProcessState {
   readonly jobs: (() => void)[] = [];
   /** Rejected promises that have no handler yet, with their reasons. */
   readonly unhandled = new Map<object, unknown>();
+  /** The `await` expressions through which each error has propagated, innermost first. Stack traces lack them. */
+  readonly awaitSites = new WeakMap<object, readonly AwaitSite[]>();
   readonly timers = new Map<number, () => void>();
   lastTimer = 0;
   steps = 0;

@@ -1,4 +1,6 @@
+import type { callAsync } from './async-call.js';
 import type { complete, missing } from './missing.js';
+import type { VirtualPromise } from './promise.js';
 import type { Transport } from './transport.js';
 
 /**
@@ -8,6 +10,7 @@ import type { Transport } from './transport.js';
 export interface System {
   readonly transport: Transport;
   readonly buffer: object;
+  readonly callAsync: typeof callAsync;
   readonly missing: typeof missing;
   readonly complete: typeof complete;
   unsupported(feature: string, module: string): never;
@@ -25,4 +28,4 @@ export type ProgramCode = (
   countIteration: () => void,
   global: object,
   require: (name: string) => unknown,
-) => Promise<void>;
+) => VirtualPromise;

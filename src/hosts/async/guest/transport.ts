@@ -59,6 +59,11 @@ export class Transport {
     return this.port.names[this.port.id]!;
   }
 
+  /** Whether any socket is open. */
+  expectsEvents(): boolean {
+    return this.connections.size + this.servers.size + this.datagramSockets.size > 0;
+  }
+
   /** Returns the ID of the node with this host name, or null. */
   resolve(host: string): number | null {
     const id = LOOPBACK.includes(host) ? this.port.id : this.port.names.indexOf(host);
