@@ -128,6 +128,10 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
    * trace.
    */
   readonly disables?: true;
+  /** Set if the targets shut down instead of crashing. */
+  readonly isGraceful?: true;
+  /** Set if the fault can lose or change data that a disk had reported as durable. */
+  readonly altersDisks?: true;
   /** Returns true if these modifiers make the targets stop at their next disk write. */
   disablesLater?(modifiers: Given<M>): boolean;
   /** Set if the affected links deliver no messages. */
@@ -157,7 +161,6 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   /**
    * Resolves the fault's targets. If this method returns null, the fault waits until a target exists. By default, the
    * targets come from the value that follows the verb.
-   * c133x
    */
   hit?(cast: Cast, entry: FaultEntry<Kind, Given<M>>): Hit | null;
   start?(simulation: Simulation, episode: Episode<Kind, Given<M>>): void;

@@ -81,6 +81,7 @@ const FORMER_WORDING: readonly (readonly [current: RegExp, former: string])[] = 
   [/^([^:]*) returns /, '$1 is answered '],
   [/ succeeds after /, ' is done after '],
   [/^(\S+) resumes/, '$1 goes on'],
+  [/^(\S+) stops/, '$1 crashes'],
   [/ truncates (\S+) to /, ' cuts $1 back to '],
   [/ adopts configuration (.*) from entry (\d+)/, ' knows $1 as the members from entry $2 on'],
   [/ changes the members to ([^{]*)/, ' makes $1 the members '],

@@ -1,4 +1,5 @@
 import { formatTimeline } from '../report/counterexample/format-timeline.js';
+import { notationOf } from '../report/counterexample/notation.js';
 import { plainPainter } from '../report/painter.js';
 import type { RunRecord, RunResult } from '../runner/result.js';
 import type { SeedRun } from '../runner/run.js';
@@ -42,7 +43,7 @@ export async function replay(input: ScenarioInput, options: ReplayOptions = {}):
   const { name, protocol } = subject.scenario;
   const { trace = [], history = [] } = ran?.record ?? {};
   const { painter = plainPainter } = options;
-  const shown = { painter, columns: 80, leaderRole: protocol.leaderRole, verbose: false };
+  const shown = { painter, columns: 80, leaderRole: protocol.leaderRole, notation: notationOf(subject.scenario) };
   const text = ran === null ? '' : formatTimeline(trace, { ...shown, violations: ran.result.violations });
   return { name, seed, result: ran?.result ?? null, trace, history, text, stopped, lost };
 }

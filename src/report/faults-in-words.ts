@@ -20,8 +20,12 @@ export function faultInWords(entry: Pick<FaultEntry, 'verb' | 'subject'>): strin
  */
 export function hitInWords(verb: string, nodes: readonly string[], cut: readonly (readonly string[])[]): string {
   const noun = faultNoun(verb);
-  if (faultNamed(verb)?.subject === 'groups' && cut.length > 0)
-    return printable(`${noun} ${groupsOf(cut).join(' | ')}`);
+  if (faultNamed(verb)?.subject === 'groups' && cut.length > 0) {
+    const sides = sidesOf(cut);
+    if (sides !== null) return printable(`${noun} ${sides.map((side) => side.join(' ')).join(' | ')}`);
+    const links = cut.filter(([from = '', to = '']) => byName(from, to) < 0).map((link) => link.join('–'));
+    return printable(`${noun} of the links ${links.sort(byName).join(' ')}`);
+  }
   if (nodes.length > 0) return printable(`${noun} of ${nodes.join(' ')}`);
   return cut.length === 0 ? noun : printable(`${noun} from ${unique(cut, 0)} to ${unique(cut, 1)}`);
 }
@@ -49,8 +53,11 @@ export function markSentence(seed: number, name: string, { node, timeUs }: Pick<
   return `seed ${seed}: ${node === null ? '' : `${node} reaches `}${printable(name)} at ${moment(timeUs)}`;
 }
 
-/** Groups the nodes of a partition. Nodes that are cut off from the same peers are on the same side. */
-function groupsOf(cut: readonly (readonly string[])[]): readonly string[] {
+/**
+ * Groups the nodes of a partition. Nodes that are cut off from the same peers are on the same side. Returns null if some
+ * links between the sides are not cut, as in a ring.
+ */
+export function sidesOf(cut: readonly (readonly string[])[]): readonly (readonly string[])[] | null {
   const unreachable = new Map<string, string[]>();
   for (const [from = '', to = ''] of cut) {
     const others = unreachable.get(from);
@@ -63,7 +70,8 @@ function groupsOf(cut: readonly (readonly string[])[]): readonly string[] {
     sides.set(key, [...(sides.get(key) ?? []), node]);
   }
   const sorted = [...sides.values()].map((side) => side.toSorted(byName));
-  return sorted.toSorted(([a = ''], [b = '']) => byName(a, b)).map((side) => side.join(' '));
+  const isComplete = sorted.every((side) => new Set(unreachable.get(side[0]!)).size === unreachable.size - side.length);
+  return isComplete && sorted.length > 0 ? sorted.toSorted(([a = ''], [b = '']) => byName(a, b)) : null;
 }
 
 /** Sorts `n2` before `n10`. */

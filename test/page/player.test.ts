@@ -101,7 +101,7 @@ describe.skipIf(missing !== null)('a page of `view`', () => {
     await page.keyboard.press('v');
     expect(await page.textContent('.caption strong')).toBe('n5 overwrites committed entry 2');
     await page.keyboard.press('p');
-    expect(await page.textContent('.caption')).toContain('n1 is the leader of term 7elected by n1, n2, n5');
+    expect(await page.textContent('.caption')).toContain('n1 is the leader of term 7n1, n2, n5 voted for it');
   });
 
   it('links from a caught bug to a demonstration of its impact', async () => {

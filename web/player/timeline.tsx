@@ -5,12 +5,6 @@ import * as state from './state.js';
 
 const { moment, playing } = state;
 
-/** Abbreviates node names (`participant1` becomes `P1`), or gives a count if there are many. */
-function who(nodes: string | null): string {
-  const names = nodes?.split(' ') ?? [];
-  return names.length > 2 ? `${names.length} nodes` : names.map(short).join(' ');
-}
-
 export function Timeline() {
   const sought = useSignal('');
   const rows = useComputed(() => {
@@ -46,7 +40,7 @@ export function Timeline() {
                 }}
               >
                 <time>{(row.timeUs / 1e6).toFixed(3)}</time>
-                <b title={row.node ?? ''}>{who(row.node)}</b>
+                <b title={row.node ?? ''}>{short(row.node ?? '')}</b>
                 <i>{row.glyph}</i>
                 <span>
                   {row.text}

@@ -3,6 +3,7 @@ import type { Artifact } from '../../node/files/artifact.js';
 import { readText } from '../../node/files/text-file.js';
 import { type ReplayOptions, recordRun } from '../../node/replay.js';
 import { UsageError } from '../../options/usage-error.js';
+import { notationOf } from '../../report/counterexample/notation.js';
 import { playedReport } from '../../report/explored.js';
 import { defaultReport, formatTimeline } from '../../report/index.js';
 import type { Painter } from '../../report/painter.js';
@@ -50,7 +51,17 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const { violations } = result;
   const { leaderRole } = scenario.protocol;
   const span = { untilUs, ...(around === null ? {} : spanAround(around, result, untilUs)) };
-  const shown = { painter, columns, leaderRole, verbose, nodes, grep, ...span, violations };
+  const shown = {
+    painter,
+    columns,
+    leaderRole,
+    notation: notationOf(scenario),
+    verbose,
+    nodes,
+    grep,
+    ...span,
+    violations,
+  };
   const timeline = formatTimeline(record?.trace ?? [], shown);
   print(
     timeline === '' ? 'Nothing to show: no line of this run matches --until, --around, --node and --grep.' : timeline,

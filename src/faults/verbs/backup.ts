@@ -23,6 +23,7 @@ export const restore = defineFault({
   modifiers: { empty: { kind: 'flag', about: 'empties the disk even if there is a backup', default: false } },
   momentary: false,
   disables: true,
+  altersDisks: true,
   start(simulation, { nodes, entry }) {
     const exchange = entry.modifiers.empty === true ? 'empty' : 'backup';
     for (const node of nodes) simulation.crashWithDisk(node, exchange);

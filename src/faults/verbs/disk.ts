@@ -28,6 +28,7 @@ export const disk = defineFault({
   needs: 'one',
   momentary: false,
   momentaryWith: ['corrupt'],
+  altersDisks: true,
   disablesLater: isUseless,
   strikesLater: (given) => given.slow !== undefined || isUseless(given),
   /**

@@ -39,6 +39,7 @@ export const stop = defineFault({
   },
   momentary: false,
   disables: true,
+  isGraceful: true,
   noWorseThan: () => crash.verb,
   start(simulation, { nodes, entry }) {
     for (const node of nodes) simulation.termination.stop(node, entry.modifiers.grace ?? DEFAULT_GRACE_US);

@@ -54,13 +54,23 @@ function sumUpWork(work: readonly DescribedRow[], reached: Map<string | null, nu
   const furthest = Math.max(...spans.map(([, span]) => span.last));
   // Omit nodes that merely caught up to an index that was already shown, unless they had been far behind.
   if (furthest <= before && spans.every(([, span]) => span.last - span.first < farBehind)) return [];
-  const first = Math.min(...spans.filter(([, span]) => span.last === furthest).map(([, span]) => span.first));
-  const range = rangeInWords(first, furthest);
+  const ahead = spans.filter(([, span]) => span.last === furthest);
+  const range =
+    last.row.kind === 'commit'
+      ? rangeInWords(Math.min(...ahead.map(([, span]) => span.first)), furthest)
+      : appliedInWords(work.filter(({ node }) => ahead.some(([name]) => name === node)));
   const { one, many } = done[last.row.kind]!;
   if (spans.length === 1) return [{ ...last, text: `${one} ${range}`, note: null }];
   const behind = spans.filter(([, span]) => furthest - span.last >= farBehind);
   const note = behind.map(([node, span]) => `${node} up to ${span.last}`).join(', ');
   return [{ ...last, node: null, text: `${many} ${range}`, note: note === '' ? null : note }];
+}
+
+/** A commit covers all earlier entries, but a node may skip entries that a snapshot or another shard holds. */
+function appliedInWords(work: readonly DescribedRow[]): string {
+  const indexes = [...new Set(work.map(({ row }) => Number(row.index)))].sort((a, b) => a - b);
+  const [first, last] = [indexes[0]!, indexes.at(-1)!];
+  return last - first < indexes.length ? rangeInWords(first, last) : `${indexes.length} entries of ${first}..${last}`;
 }
 
 /** Returns the range of indexes that each node advanced through, and updates `reached`. */
@@ -94,8 +104,11 @@ function joinRepeats(rows: readonly TimelineRow[]): readonly TimelineRow[] {
   const joined: { row: TimelineRow; times: number }[] = [];
   for (const row of rows) {
     const previous = joined.at(-1);
-    if (previous?.row.node === row.node && previous.row.text === row.text) previous.times++;
+    if (previous?.row.node === row.node && previous.row.text === row.text && previous.row.note === row.note)
+      previous.times++;
     else joined.push({ row, times: 1 });
   }
-  return joined.map(({ row, times }) => (times === 1 ? row : { ...row, note: `${times} times` }));
+  return joined.map(({ row, times }) =>
+    times === 1 ? row : { ...row, note: `${row.note === null ? '' : `${row.note}, `}${times} times` },
+  );
 }

@@ -3,8 +3,10 @@ import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
 import { DiskWatch } from './disk-watch.js';
 import { narrate, operationInWords, type Sentence, type Words } from './narrate.js';
+import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
 import type { TimelineRow } from './timeline.js';
+import { TraceContext } from './trace-context.js';
 
 /**
  * The importance of a row. An `event` changes the course of the run, `routine` is normal work (commits, completed
@@ -35,10 +37,27 @@ export function describeTrace(
   rows: readonly TraceRow[],
   leaderRole: string | null,
   untilUs = Number.POSITIVE_INFINITY,
+  notation?: Notation,
 ): readonly DescribedRow[] {
-  const words = { leaderRole, epoch: epochWord(rows) };
-  const describer = new TraceDescriber(rows, words);
+  const describer = new TraceDescriber(rows, wordsOf(rows, leaderRole, notation));
   return rows.filter(({ timeUs }) => timeUs <= untilUs).map((row) => describer.describe(row));
+}
+
+/** Like `describeTrace`, but omits the low-level details, which are most of the rows and most of the cost. */
+export function describeEvents(
+  rows: readonly TraceRow[],
+  leaderRole: string | null,
+  untilUs = Number.POSITIVE_INFINITY,
+  notation?: Notation,
+): readonly DescribedRow[] {
+  const describer = new TraceDescriber(rows, wordsOf(rows, leaderRole, notation));
+  const described: DescribedRow[] = [];
+  for (const row of rows) {
+    if (row.timeUs > untilUs) break;
+    if (details.has(row.kind)) describer.skip(row);
+    else described.push(describer.describe(row));
+  }
+  return described.filter(({ weight }) => weight !== 'detail');
 }
 
 /**
@@ -50,14 +69,12 @@ class TraceDescriber {
   private readonly disks: DiskWatch;
   private readonly work: 'commit' | 'apply';
   private readonly startedUs = new Map<string | null, number>();
-  private readonly roles = new Map<string | null, string>();
-  private readonly voters = new Map<string, string[]>();
-  private readonly timers = new Map<string | null, TraceRow>();
+  private readonly context = new TraceContext();
   private readonly open = new Map<unknown, TraceRow>();
 
   constructor(rows: readonly TraceRow[], words: Words) {
     this.words = words;
-    this.disks = new DiskWatch(rows);
+    this.disks = new DiskWatch(rows, words.notation);
     this.work = rows.some(({ kind }) => kind === 'commit') ? 'commit' : 'apply';
   }
 
@@ -65,7 +82,19 @@ class TraceDescriber {
     const disk = this.disks.follow(row);
     const sentence = narrate(row, this.words);
     const described = { ...sentence, note: disk ?? sentence.note, ...this.inContext(row, sentence) };
+    this.follow(row);
     return { timeUs: row.timeUs, node: row.node, weight: this.weigh(row), row, ...described };
+  }
+
+  skip(row: TraceRow): void {
+    this.disks.follow(row);
+    this.follow(row);
+  }
+
+  private follow(row: TraceRow): void {
+    this.context.follow(row);
+    if (row.kind === 'restart') this.startedUs.set(row.node, row.timeUs);
+    if (row.kind === 'invoke') this.open.set(row.process, row);
   }
 
   private inContext(row: TraceRow, sentence: Sentence): Partial<DescribedRow> {
@@ -73,19 +102,9 @@ class TraceDescriber {
       case 'role':
         return this.enterRole(row, sentence);
       case 'vote':
-        return this.vote(row);
-      case 'timeout':
-        this.timers.set(row.node, row);
-        return {};
+        return row.node === null ? {} : { note: this.disks.doomed(row.node, row.timeUs) };
       case 'crash':
-        this.roles.delete(row.node);
-        return {};
-      case 'restart':
-        this.startedUs.set(row.node, row.timeUs);
-        return {};
-      case 'invoke':
-        this.open.set(row.process, row);
-        return {};
+        return this.context.isTargeted(row.node, ({ isGraceful }) => isGraceful === true) ? { text: 'stops' } : {};
       case 'ok':
       case 'fail':
       case 'info':
@@ -109,25 +128,17 @@ class TraceDescriber {
    */
   private enterRole(row: TraceRow, { text, tone }: Sentence): Partial<DescribedRow> {
     const role = String(row.role);
-    const before = this.roles.get(row.node);
-    this.roles.set(row.node, role);
+    const before = this.context.roleOf(row.node);
     if (role === this.words.leaderRole) {
-      const voters = this.voters.get(`${row.epoch} ${row.node}`) ?? [];
+      const voters = this.context.votersFor(row.node, row.epoch);
       return voters.length === 0 ? {} : { note: `votes ${voters.join(' ')}` };
     }
     const starts = before === undefined && row.timeUs === (this.startedUs.get(row.node) ?? 0);
     if (before === role || starts) return { weight: 'detail' };
-    const timer = this.timers.get(row.node);
-    const why = timer?.timeUs === row.timeUs ? `${valueInWords(timer.timer)} timer expired` : null;
+    const trigger = this.context.triggerOf(row);
+    const why = trigger?.kind === 'timeout' ? `${valueInWords(trigger.timer)} timer expired` : null;
     if (before === this.words.leaderRole) return { text: `steps down: ${text}`, tone: 'warn', note: why };
     return { tone, note: why };
-  }
-
-  private vote(row: TraceRow): Partial<DescribedRow> {
-    const key = `${row.epoch} ${row.candidate}`;
-    const voters = this.voters.get(key) ?? [];
-    if (row.node !== null && !voters.includes(row.node)) this.voters.set(key, [...voters, row.node].sort());
-    return row.node === null ? {} : { note: this.disks.doomed(row.node, row.timeUs) };
   }
 
   private complete(row: TraceRow, { text, note }: Sentence): Partial<DescribedRow> {
@@ -141,6 +152,10 @@ class TraceDescriber {
     if (row.kind === 'info') return { text: `gives up on ${operation}`, note: `${after}; ${note}` };
     return { text: `${operation} ${text}`, note: after };
   }
+}
+
+export function wordsOf(rows: readonly TraceRow[], leaderRole: string | null | undefined, notation?: Notation): Words {
+  return { leaderRole: leaderRole ?? null, epoch: notation?.epochName ?? epochWord(rows), notation };
 }
 
 const epochWords: readonly string[] = ['term', 'ballot', 'view', 'epoch'];

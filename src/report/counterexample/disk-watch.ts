@@ -1,4 +1,6 @@
+import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
 
 const writes: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
@@ -16,16 +18,26 @@ export class DiskWatch {
   /** The writes that are lost in a later crash. */
   private readonly lost = new Set<TraceRow>();
 
-  constructor(rows: readonly TraceRow[]) {
+  /** The nodes whose durable data a fault may have changed. The trace does not show what their disks hold. */
+  private readonly altered = new Set<unknown>();
+
+  private readonly format: (value: unknown) => string;
+
+  constructor(rows: readonly TraceRow[], notation?: Notation) {
+    this.format = (value) => valueInWords(notation === undefined ? value : notation.value(value));
     this.syncs = rows.some(({ kind }) => kind === 'durable');
     // Each write is annotated with whether a later crash loses it, so the whole trace must be scanned first.
     for (const row of rows) this.follow(row);
     this.pending.clear();
     this.durable.clear();
+    this.altered.clear();
   }
 
   /** Processes the next row. For a crash or restart, returns a description of the effect on the disk. */
   follow(row: TraceRow): string | null {
+    if (row.kind === 'fault' && faultNamed(String(row.verb))?.altersDisks === true) {
+      for (const node of row.nodes as readonly string[]) this.altered.add(node);
+    }
     if (row.node === null) return null;
     if (writes.has(row.kind)) this.write(row.node, row);
     else if (row.kind === 'durable') this.sync(row.node, Number(row.writes));
@@ -42,7 +54,7 @@ export class DiskWatch {
     const last = this.pendingOf(node).findLast(
       (row) => row.kind === 'cell' && row.timeUs === timeUs && this.lost.has(row),
     );
-    return last === undefined ? null : `${describe([last])}, not yet durable`;
+    return last === undefined ? null : `${describe([last], this.format)}, not yet durable`;
   }
 
   private write(node: string, row: TraceRow): void {
@@ -71,14 +83,16 @@ export class DiskWatch {
   private crash(node: string, lost: number): string | null {
     const pending = this.pendingOf(node);
     this.pending.set(node, []);
+    for (const row of pending.slice(0, Math.max(0, pending.length - lost))) this.settle(node, row);
     if (lost === 0 || pending.length !== lost) return null;
     for (const row of pending) this.lost.add(row);
-    return `lost: ${describe(pending)}`;
+    return `lost: ${describe(pending, this.format)}`;
   }
 
   private found(node: string): string | null {
+    if (this.altered.has(node)) return null;
     const cells = [...(this.durable.get(node) ?? [])].slice(0, 4);
-    return cells.length === 0 ? null : cells.map(([name, value]) => `${name} ${valueInWords(value)}`).join(', ');
+    return cells.length === 0 ? null : cells.map(([name, value]) => `${name} ${this.format(value)}`).join(', ');
   }
 
   private pendingOf(node: string): readonly TraceRow[] {
@@ -87,13 +101,13 @@ export class DiskWatch {
 }
 
 /** Summarizes writes, such as `votedFor = n2, log 12..14`, showing only the last value of each cell. */
-function describe(rows: readonly TraceRow[]): string {
+function describe(rows: readonly TraceRow[], format: (value: unknown) => string): string {
   const cells = new Map<string, string>();
   const appended = new Map<string, number[]>();
   let others = 0;
   for (const row of rows) {
     const name = String(row.name);
-    if (row.kind === 'cell') cells.set(name, `${name} = ${valueInWords(row.value)}`);
+    if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
     else if (row.kind === 'append') appended.set(name, [...(appended.get(name) ?? []), Number(row.index)]);
     else others++;
   }

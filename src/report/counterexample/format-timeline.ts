@@ -2,7 +2,8 @@ import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Painter } from '../painter.js';
 import { printable, stack } from '../terminal/text.js';
 import { collapse } from './collapse.js';
-import { type DescribedRow, describeTrace } from './counterexample.js';
+import { type DescribedRow, describeEvents, describeTrace } from './counterexample.js';
+import type { Notation } from './notation.js';
 import { inFull, isShortened } from './states.js';
 import { type TimelineRow, timelineTable } from './timeline.js';
 
@@ -14,6 +15,8 @@ export interface TimelineOptions {
   readonly leaderRole?: string | null;
   /** @deprecated Use `leaderRole`. */
   readonly office?: string | null;
+  /** The protocol's notation for epochs and values. Default: plain numbers and fields. */
+  readonly notation?: Notation | undefined;
   /** If true, every message, write, timer and operation gets its own row. */
   readonly verbose?: boolean;
   /** Restricts the timeline to events on these nodes and events that do not belong to any node. */
@@ -34,9 +37,18 @@ export interface TimelineOptions {
  * @returns lines without trailing spaces or a final newline, or an empty string if no rows match
  */
 export function formatTimeline(rows: readonly TraceRow[], options: TimelineOptions): string {
+  return stack([timelineTable(timelineRows(rows, options), options.painter, options.columns)]);
+}
+
+/** Returns the rows of `formatTimeline` before they are laid out. The player lists the same rows. */
+export function timelineRows(
+  rows: readonly TraceRow[],
+  options: Omit<TimelineOptions, 'painter' | 'columns'>,
+): readonly TimelineRow[] {
   const { fromUs = 0, untilUs = Number.POSITIVE_INFINITY, grep, nodes, verbose } = options;
+  const describe = verbose || grep !== undefined ? describeTrace : describeEvents;
   // Describe all rows before filtering, because the description of a row depends on earlier rows.
-  const described = describeTrace(rows, options.leaderRole ?? options.office ?? null, untilUs).filter(
+  const described = describe(rows, options.leaderRole ?? options.office ?? null, untilUs, options.notation).filter(
     (row) => row.timeUs >= fromUs && (nodes === undefined || row.node === null || nodes.includes(row.node)),
   );
   const shownRows =
@@ -44,7 +56,7 @@ export function formatTimeline(rows: readonly TraceRow[], options: TimelineOptio
   const verdicts = (options.violations ?? [])
     .map(violationRow)
     .filter(({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs);
-  return stack([timelineTable(inOrder(shownRows, verdicts), options.painter, options.columns)]);
+  return inOrder(shownRows, verdicts);
 }
 
 /**

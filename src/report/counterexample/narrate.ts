@@ -2,6 +2,7 @@ import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
 import { alterationOf, contentOf } from './message-fields.js';
+import type { Notation } from './notation.js';
 import { fieldsInWords, valueInWords } from './states.js';
 import type { Tone } from './timeline.js';
 
@@ -11,6 +12,12 @@ export interface Words {
   readonly epoch: string;
   /** The leader role, or null if there is none. */
   readonly leaderRole: string | null;
+  readonly notation?: Notation | undefined;
+}
+
+/** Formats an epoch with its name, such as `term 3` or `ballot (3, n2)`. */
+export function epochInWords(epoch: unknown, words: Words): string {
+  return `${words.epoch} ${valueInWords(words.notation?.epoch(Number(epoch)) ?? epoch)}`;
 }
 
 /** The description of one trace row. */
@@ -28,7 +35,9 @@ type Narrator = (row: TraceRow, words: Words) => Sentence;
  * description uses only the row's own fields. `describeTrace` adds the context from earlier rows.
  */
 export function narrate(row: TraceRow, words: Words): Sentence {
-  return (narrators[row.kind] ?? custom)(row, words);
+  const { notation } = words;
+  const fields = notation && Object.entries(row).map(([name, value]) => [name, notation.value(value)]);
+  return (narrators[row.kind] ?? custom)(fields ? Object.fromEntries(fields) : row, words);
 }
 
 const reasons: Readonly<Record<string, string>> = {
@@ -81,14 +90,14 @@ const narrators: Readonly<Record<string, Narrator>> = {
   role: (row, words) => {
     const role = word(row.role);
     const isLeader = role === words.leaderRole;
-    const epoch = Number(row.epoch) > 0 ? ` ${isLeader ? 'of' : 'in'} ${words.epoch} ${word(row.epoch)}` : '';
+    const epoch = Number(row.epoch) > 0 ? ` ${isLeader ? 'of' : 'in'} ${epochInWords(row.epoch, words)}` : '';
     return say(isLeader ? '★' : '○', isLeader ? 'good' : 'plain', role + epoch);
   },
   suspect: (row) => say('?', 'warn', `suspects ${word(row.suspect)}`),
   trust: (row) => say('!', 'plain', `trusts ${word(row.trusted)} again`),
   vote: (row, words) => {
     const candidate = row.candidate === row.node ? 'itself' : word(row.candidate);
-    return say('✓', 'plain', `votes for ${candidate} in ${words.epoch} ${word(row.epoch)}`);
+    return say('✓', 'plain', `votes for ${candidate} in ${epochInWords(row.epoch, words)}`);
   },
   commit: (row) => say('■', 'plain', `commits up to ${word(row.index)}`),
   apply: (row) => {

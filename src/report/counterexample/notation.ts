@@ -1,0 +1,37 @@
+import type { TraceSetting } from '../traces/trace-setting.js';
+
+/** A protocol's own way of writing epochs and values, from its `picture`. */
+export interface Notation {
+  readonly epochName: string | undefined;
+  epoch(epoch: number): string | undefined;
+  /** Replaces the objects that have their own notation, such as ballots, with strings, at any depth. */
+  value(value: unknown): unknown;
+}
+
+export function notationOf({ protocol: { picture }, nodes, options = {} }: TraceSetting): Notation {
+  const context = { servers: nodes.map(({ name }) => name), options };
+  const value = (given: unknown): unknown => {
+    if (picture?.formatValue === undefined || typeof given !== 'object' || given === null) return given;
+    if (Array.isArray(given)) return given.map(value);
+    if (given instanceof Map || given instanceof Set) return given;
+    return (
+      attempt(() => picture.formatValue!(given as Readonly<Record<string, unknown>>)) ??
+      Object.fromEntries(Object.entries(given).map(([name, field]) => [name, value(field)]))
+    );
+  };
+  return {
+    epochName: picture?.epochName,
+    epoch: (epoch) => attempt(() => picture?.formatEpoch?.(epoch, context)),
+    value,
+  };
+}
+
+/** A bug in a picture must not hide the run. The player reports such bugs. */
+function attempt(format: () => unknown): string | undefined {
+  try {
+    const text = format();
+    return typeof text === 'string' ? text : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,65 @@
+import type { FaultDefinition } from '../../faults/definition.js';
+import { faultNamed } from '../../faults/traits.js';
+import type { TraceRow } from '../../runner/result.js';
+
+/** The kinds of trace rows that start a handler for a reason other than a message or a timer. */
+const otherTriggers: ReadonlySet<string> = new Set(['durable', 'restart', 'resume', 'disconnect', 'must-refuse']);
+
+/** The facts that earlier rows of a trace have established. Call `follow` after a row has been described. */
+export class TraceContext {
+  private readonly roles = new Map<string | null, string>();
+  private readonly voters = new Map<string, readonly string[]>();
+  private readonly triggers = new Map<string | null, TraceRow>();
+  private readonly faults = new Map<unknown, TraceRow>();
+
+  follow(row: TraceRow): void {
+    const { kind, node } = row;
+    if (kind === 'deliver' || kind === 'timeout') this.triggers.set(node, row);
+    else if (otherTriggers.has(kind)) this.triggers.delete(node);
+    else if (kind === 'role') this.roles.set(node, String(row.role));
+    else if (kind === 'crash') this.roles.delete(node);
+    else if (kind === 'vote' && node !== null) {
+      const known = this.votersFor(row.candidate, row.epoch);
+      if (!known.includes(node)) this.voters.set(`${row.epoch} ${row.candidate}`, [...known, node].sort());
+    } else if (kind === 'fault') {
+      this.triggers.clear();
+      if (row.phase === 'end') this.faults.delete(row.fault);
+      else if (faultNamed(String(row.verb))?.momentary !== true) this.faults.set(row.fault, row);
+    }
+  }
+
+  /** The role that a node has announced since it last started. */
+  roleOf(node: string | null): string | undefined {
+    return this.roles.get(node);
+  }
+
+  /** The nodes that have voted for a candidate. The candidate may not have received all of their votes. */
+  votersFor(candidate: unknown, epoch: unknown): readonly string[] {
+    return this.voters.get(`${epoch} ${candidate}`) ?? [];
+  }
+
+  /** The delivery or timeout whose handler produced a row, if any. */
+  triggerOf({ node, timeUs }: TraceRow): TraceRow | undefined {
+    const trigger = this.triggers.get(node);
+    return trigger?.timeUs === timeUs ? trigger : undefined;
+  }
+
+  /** Whether an active fault that targets a node has a trait. */
+  isTargeted(node: string | null, hasTrait: (fault: FaultDefinition) => boolean): boolean {
+    return this.activeFaults(hasTrait).some(({ nodes }) => (nodes as readonly unknown[]).includes(node));
+  }
+
+  /** Whether an active fault blocks the link in this direction. */
+  isCut(from: string, to: string): boolean {
+    return this.activeFaults(({ cutsLinks }) => cutsLinks === true).some(({ cut }) =>
+      (cut as readonly (readonly string[])[]).some((link) => link[0] === from && link[1] === to),
+    );
+  }
+
+  private activeFaults(hasTrait: (fault: FaultDefinition) => boolean): readonly TraceRow[] {
+    return [...this.faults.values()].filter(({ verb }) => {
+      const fault = faultNamed(String(verb));
+      return fault !== undefined && hasTrait(fault);
+    });
+  }
+}

@@ -1,0 +1,54 @@
+import type { TraceRow } from '../../runner/result.js';
+import type { Words } from '../counterexample/narrate.js';
+import type { Tone } from '../counterexample/timeline.js';
+import type { TraceContext } from '../counterexample/trace-context.js';
+import type { TraceSetting } from '../traces/trace-setting.js';
+
+/** A key moment of a run, as one sentence. A caption states only facts that the trace shows. */
+export interface Caption {
+  readonly timeUs: number;
+  /** The number of trace rows up to and including the event. */
+  readonly row: number;
+  readonly text: string;
+  readonly note: string | null;
+  readonly tone: Tone;
+  /** The importance: 3 for a turning point, 2 for a main event, and 1 for a detail. */
+  readonly weight: 1 | 2 | 3;
+  readonly kind: 'election' | 'fault' | 'violation' | 'commit' | 'other';
+  /** The nodes that the caption is about. */
+  readonly nodes: readonly string[];
+}
+
+/** A caption without its position. The note defaults to none, and the kind to `other`. */
+export type Draft = Pick<Caption, 'text' | 'tone' | 'weight'> & Partial<Pick<Caption, 'note' | 'kind'>>;
+
+/** The run that is being captioned. */
+export interface Narration extends TraceSetting {
+  readonly trace: readonly TraceRow[];
+  readonly words: Words;
+  /** The facts before the current row. */
+  readonly context: TraceContext;
+}
+
+/** Creates a function that receives every row of one trace in order, and returns the row's caption if it has one. */
+export type Topic = (narration: Narration) => (row: TraceRow) => Draft | undefined;
+
+/** Formats a virtual duration, such as `3.2 ms`, `179 ms` or `1.09 s`. */
+export function span(us: number): string {
+  if (us < 1_000) return `${Math.round(us)} µs`;
+  if (us < 1_000_000) return `${us < 10_000 ? (us / 1_000).toFixed(1) : Math.round(us / 1_000)} ms`;
+  return `${(us / 1_000_000).toFixed(us < 10_000_000 ? 2 : 1)} s`;
+}
+
+/** Joins the parts of a note, or returns null if there are none. */
+export function noteOf(...parts: readonly (string | null | false)[]): string | null {
+  return parts.filter(Boolean).join('; ') || null;
+}
+
+/** Names the message or timer whose handler produced a row. */
+export function causeOf(row: TraceRow, context: TraceContext): string | null {
+  const trigger = context.triggerOf(row);
+  if (trigger === undefined) return null;
+  if (trigger.kind === 'timeout') return `its ${trigger.timer} timer expired`;
+  return `it received ${(trigger.message as { readonly type?: unknown } | null)?.type ?? 'a message'} from ${trigger.from}`;
+}

@@ -1,0 +1,64 @@
+import type { RunViolation, TraceRow } from '../../runner/result.js';
+import { printable } from '../../text/display.js';
+import { wordsOf } from '../counterexample/counterexample.js';
+import { notationOf } from '../counterexample/notation.js';
+import { TraceContext } from '../counterexample/trace-context.js';
+import type { TraceSetting } from '../traces/trace-setting.js';
+import type { Caption, Topic } from './caption.js';
+import { chosenValues, doubts, logs } from './decisions.js';
+import { faults } from './faults.js';
+import { leadership } from './leadership.js';
+import { outages } from './outages.js';
+import { suspicions } from './suspicions.js';
+
+/** The first time that a run reaches each coverage mark, explained in the protocol's own words. */
+const marks: Topic = ({ protocol }) => {
+  const reached = new Set<unknown>();
+  // Without elections or suspicions, marks are the main events.
+  const weight = (protocol.leaderRole ?? null) === null && protocol.isDetector !== true ? 2 : 1;
+  return ({ kind, node, name }) => {
+    if (kind !== 'mark' || reached.has(name) || !Object.hasOwn(protocol.marks, String(name))) return;
+    reached.add(name);
+    return { weight, tone: 'accent', text: `${node} reaches ${name}`, note: protocol.marks[String(name)]! };
+  };
+};
+
+const topics: readonly Topic[] = [faults, leadership, suspicions, outages, logs, chosenValues, doubts, marks];
+
+/** Summarises a run as its key moments, for `replay --summary` and for the player's subtitles. */
+export function captionsOf(
+  trace: readonly TraceRow[],
+  setting: TraceSetting,
+  violations: readonly Pick<RunViolation, 'property' | 'message' | 'atUs' | 'nodes'>[] = [],
+): readonly Caption[] {
+  const context = new TraceContext();
+  const { name, protocol, nodes } = setting;
+  const words = wordsOf(trace, protocol.leaderRole, notationOf(setting));
+  const readers = topics.map((topic) => topic({ name, protocol, nodes, trace, words, context }));
+  const captions: Caption[] = [];
+  trace.forEach((row, index) => {
+    for (const read of readers) {
+      const draft = read(row);
+      if (draft === undefined) continue;
+      const about = row.node === null ? (row.nodes as readonly string[]) : [row.node];
+      captions.push({ note: null, kind: 'other', ...draft, timeUs: row.timeUs, row: index + 1, nodes: about });
+    }
+    context.follow(row);
+  });
+  for (const { property, message: note, atUs: timeUs, nodes: about } of violations) {
+    const row = trace.findLastIndex((each) => each.timeUs <= timeUs) + 1;
+    captions.push({
+      timeUs,
+      row,
+      text: `Violated: ${property}`,
+      note,
+      tone: 'bad',
+      weight: 3,
+      kind: 'violation',
+      nodes: about,
+    });
+  }
+  return captions
+    .map((caption) => ({ ...caption, text: printable(caption.text), note: caption.note && printable(caption.note) }))
+    .sort((a, b) => a.timeUs - b.timeUs || a.row - b.row);
+}

@@ -1,0 +1,74 @@
+import { faultNamed } from '../../faults/traits.js';
+import type { Intercepted, TraceRow } from '../../runner/result.js';
+import { hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
+import { plural } from '../terminal/text.js';
+import { type Draft, noteOf, span, type Topic } from './caption.js';
+
+/** The start and end of each fault, and the crashes, restarts and pauses that faults cause. */
+export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
+  const crashedUs = new Map<string | null, number>();
+  const startedUs = new Map<unknown, number>();
+  /** The latest leader. A node that has been replaced may still believe that it is the leader. */
+  let leader: TraceRow | null = null;
+  const subject = (node: string | null) =>
+    leader?.node === node && context.roleOf(node) === leaderRole && node !== leaderRole
+      ? `${node}, the ${leaderRole},`
+      : node;
+  const draftOf = (row: TraceRow): Draft | undefined => {
+    const { node, timeUs } = row;
+    switch (row.kind) {
+      case 'role':
+        if (row.role === leaderRole && (leader === null || Number(row.epoch) >= Number(leader.epoch))) leader = row;
+        return;
+      case 'crash': {
+        crashedUs.set(node, timeUs);
+        const lost = Number(row.lostWrites ?? 0);
+        const verb = context.isTargeted(node, ({ isGraceful }) => isGraceful === true) ? 'stops' : 'crashes';
+        const note = noteOf(lost > 0 && `it loses ${plural(lost, 'write')} that had not reached its disk`);
+        return { weight: 3, tone: 'bad', text: `${subject(node)} ${verb}`, note };
+      }
+      case 'restart': {
+        const since = crashedUs.get(node);
+        const note = noteOf(since !== undefined && `after ${span(timeUs - since)}, with only the state on its disk`);
+        const isFixedLeader = nodes.some(({ name, role }) => name === node && role !== null && role === leaderRole);
+        return { weight: isFixedLeader ? 3 : 2, tone: 'plain', text: `${node} restarts`, note };
+      }
+      case 'pause':
+        return { weight: 3, tone: 'bad', text: `${subject(node)} pauses` };
+      case 'resume':
+        return { weight: 2, tone: 'plain', text: `${node} resumes` };
+      case 'fault':
+        if (row.phase === 'start') startedUs.set(row.fault, timeUs);
+        // An instantaneous fault needs only one caption.
+        else if (startedUs.get(row.fault) === timeUs) return;
+        return faultCaption(row, nodes);
+      default:
+        return;
+    }
+  };
+  return (row) => {
+    const draft = draftOf(row);
+    return draft && { ...draft, kind: 'fault' };
+  };
+};
+
+function faultCaption(row: TraceRow, servers: readonly { readonly name: string }[]): Draft | undefined {
+  const fault = faultNamed(String(row.verb));
+  // The crashes and pauses have their own captions.
+  if (fault?.disables === true) return;
+  const cut = row.cut as readonly (readonly string[])[];
+  const intercepted = row.intercepted as Intercepted | undefined;
+  const hit = intercepted
+    ? interceptedInWords(intercepted)
+    : hitInWords(String(row.verb), row.nodes as readonly string[], cut);
+  if (row.phase === 'end') return { weight: 2, tone: 'plain', text: `The ${hit} ends` };
+  const text = `${hit[0]!.toUpperCase()}${hit.slice(1)}`;
+  const isHarmless = fault?.endsOthers === true || fault?.subject === 'membership';
+  if (fault?.subject !== 'groups') return { weight: 3, tone: isHarmless ? 'accent' : 'bad', text };
+  const spared = servers.map(({ name }) => name).filter((name) => !cut.some(([from]) => from === name));
+  const note = noteOf(
+    sidesOf(cut) !== null && 'the links between these groups are cut',
+    spared.length > 0 && `it cuts no link of ${spared.join(', ')}`,
+  );
+  return { weight: 3, tone: 'bad', text, note };
+}

@@ -1,0 +1,44 @@
+import { faultNamed } from '../../faults/traits.js';
+import type { TraceRow } from '../../runner/result.js';
+import { epochInWords } from '../counterexample/narrate.js';
+import { hitInWords } from '../faults-in-words.js';
+import { causeOf, noteOf, span, type Topic } from './caption.js';
+
+/** Elections, new leaders and leaders that step down. */
+export const leadership: Topic = ({ protocol: { leaderRole }, nodes, words, context }) => {
+  /** The latest fault that took out a node or cut a link since a leader was last elected. */
+  let fault: TraceRow | null = null;
+  return (row) => {
+    const { kind, node, role, epoch, timeUs } = row;
+    if (kind === 'fault' && row.phase === 'start') {
+      const { disables, cutsLinks } = faultNamed(String(row.verb)) ?? {};
+      if (disables === true || cutsLinks === true) fault = row;
+    }
+    // A fixed role is assigned rather than elected.
+    if (kind !== 'role' || nodes.some((each) => each.name === node && each.role === role)) return;
+    const before = context.roleOf(node);
+    const inEpoch = (word: string) => (Number(epoch) > 0 ? ` ${word} ${epochInWords(epoch, words)}` : '');
+    if (role === leaderRole && before !== role) {
+      const voters = context.votersFor(node, epoch);
+      const note = noteOf(voters.length > 0 && `${voters.join(', ')} voted for it`, fault && since(fault, timeUs));
+      fault = null;
+      return { weight: 3, tone: 'good', kind: 'election', text: `${node} is the ${role}${inEpoch('of')}`, note };
+    }
+    if (before !== undefined && before === leaderRole && role !== leaderRole) {
+      const note = noteOf(causeOf(row, context), `it is now ${role}${inEpoch('in')}`);
+      return { weight: 2, tone: 'warn', text: `${node} steps down`, note };
+    }
+    if (role !== 'candidate') return;
+    return {
+      weight: 1,
+      tone: 'plain',
+      text: `${node} starts an election${inEpoch('in')}`,
+      note: causeOf(row, context),
+    };
+  };
+};
+
+function since({ verb, nodes, cut, timeUs }: TraceRow, nowUs: number): string {
+  const hit = hitInWords(String(verb), nodes as readonly string[], cut as readonly (readonly string[])[]);
+  return `${span(nowUs - timeUs)} after the ${hit}`;
+}

@@ -1,0 +1,61 @@
+import type { TraceRow } from '../../runner/result.js';
+import { span, type Topic } from './caption.js';
+
+/** An outage lasts at least this long, and at least `SLOWDOWN` times the median wait for the next completion. */
+const SHORTEST_OUTAGE_US = 100_000;
+const SLOWDOWN = 5;
+/** Service has recovered only if it lasts this long, and completes this fraction of the invoked operations. */
+const RECOVERED_FOR_US = 500_000;
+const RECOVERED_FRACTION = 0.8;
+
+/** The end of an outage. A few responses between two outages are not a recovery. */
+export const outages: Topic = ({ trace }) => {
+  const completions = completionsOf(trace);
+  const waits = completions.map(({ waitUs }) => waitUs).sort((a, b) => a - b);
+  const outageUs = Math.max(SHORTEST_OUTAGE_US, SLOWDOWN * (waits[waits.length >> 1] ?? 0));
+  const recoveries = new Map<TraceRow, number>();
+  completions.forEach((first, index) => {
+    if (index === 0 || first.waitUs <= outageUs) return;
+    for (let next = index + 1; next < completions.length && completions[next]!.waitUs <= outageUs; next += 1) {
+      const { row, invoked } = completions[next]!;
+      if (row.timeUs - first.row.timeUs < RECOVERED_FOR_US) continue;
+      const silenceUs = first.row.timeUs - completions[index - 1]!.row.timeUs;
+      if (next - index >= RECOVERED_FRACTION * (invoked - first.invoked)) recoveries.set(first.row, silenceUs);
+      return;
+    }
+  });
+  return (row) => {
+    const silenceUs = row.kind === 'ok' || row.kind === 'fail' ? recoveries.get(row) : undefined;
+    if (silenceUs === undefined) return;
+    const note = `none had completed for ${span(silenceUs)}`;
+    return { weight: 2, tone: 'good', kind: 'commit', text: 'Operations complete again', note };
+  };
+};
+
+interface Completion {
+  readonly row: TraceRow;
+  /** How long clients had waited for any operation to complete. Time without an open operation does not count. */
+  readonly waitUs: number;
+  /** The number of operations invoked so far. */
+  readonly invoked: number;
+}
+
+function completionsOf(trace: readonly TraceRow[]): readonly Completion[] {
+  const completions: Completion[] = [];
+  let [open, invoked] = [0, 0];
+  let waitingSinceUs: number | null = null;
+  for (const row of trace) {
+    const { kind, timeUs } = row;
+    if (kind === 'invoke') {
+      open += 1;
+      invoked += 1;
+      waitingSinceUs ??= timeUs;
+    }
+    if (kind !== 'ok' && kind !== 'fail' && kind !== 'info') continue;
+    open -= 1;
+    if (kind !== 'ok' && row.refused !== true) continue;
+    completions.push({ row, waitUs: timeUs - (waitingSinceUs ?? timeUs), invoked });
+    waitingSinceUs = open > 0 ? timeUs : null;
+  }
+  return completions;
+}

@@ -1,0 +1,87 @@
+import type { FaultDefinition } from '../../faults/definition.js';
+import { faultNamed } from '../../faults/traits.js';
+import type { TraceRow } from '../../runner/result.js';
+import { type Draft, type Narration, span, type Topic } from './caption.js';
+
+/** The first suspicion of a node, compared with the node's true state, and for detectors how far it has spread. */
+export const suspicions: Topic = (narration) => {
+  const watch = new SuspicionWatch(narration);
+  return (row) => watch.read(row);
+};
+
+const lies = (fault: FaultDefinition | undefined) => fault?.lies !== undefined;
+
+class SuspicionWatch {
+  private readonly narration: Narration;
+  /** For each node, the running nodes that suspect it now. */
+  private readonly suspectedBy = new Map<string, Set<string>>();
+  /** The nodes whose suspicion has had a caption since they last crashed. */
+  private readonly captioned = new Set<string>();
+  /** Each node's latest crash, restart, pause or resumption. */
+  private readonly changes = new Map<string, TraceRow>();
+  /** The nodes that have acted. A node that joins later is not running, although it has not crashed. */
+  private readonly started = new Set<string>();
+  private readonly haveLied = new Set<unknown>();
+
+  constructor(narration: Narration) {
+    this.narration = narration;
+  }
+
+  read(row: TraceRow): Draft | undefined {
+    const { kind, node } = row;
+    if (kind === 'fault' && lies(faultNamed(String(row.verb)))) {
+      for (const name of row.nodes as readonly string[]) this.haveLied.add(name);
+    }
+    if (node === null || kind === 'drop') return;
+    this.started.add(node);
+    if (kind === 'crash' || kind === 'restart' || kind === 'pause' || kind === 'resume') this.changes.set(node, row);
+    if (kind === 'crash') {
+      this.captioned.delete(node);
+      for (const observers of this.suspectedBy.values()) observers.delete(node);
+    }
+    if (kind === 'trust') this.suspectedBy.get(String(row.trusted))?.delete(node);
+    return kind === 'suspect' ? this.suspect(node, String(row.suspect), row.timeUs) : undefined;
+  }
+
+  private suspect(by: string, suspect: string, timeUs: number): Draft | undefined {
+    const observers = this.suspectedBy.get(suspect) ?? new Set<string>();
+    const isNew = !observers.has(by);
+    this.suspectedBy.set(suspect, observers.add(by));
+    const isDetector = this.narration.protocol.isDetector === true;
+    const isFirst = !this.captioned.has(suspect);
+    this.captioned.add(suspect);
+    const note = () => this.truthAbout(suspect, by, timeUs);
+    if (isFirst) return { weight: isDetector ? 3 : 2, tone: 'warn', text: `${by} suspects ${suspect}`, note: note() };
+    if (!isDetector || !isNew) return;
+    const others = this.narration.nodes.filter(({ name }) => name !== suspect && this.isRunning(name));
+    const count = others.filter(({ name }) => observers.has(name)).length;
+    if (count === 1) return { weight: 1, tone: 'warn', text: `${by} suspects ${suspect}`, note: note() };
+    if (count === others.length) {
+      const tone = this.isRunning(suspect) ? 'warn' : 'good';
+      return { weight: 3, tone, text: `All ${count} other running nodes suspect ${suspect}`, note: note() };
+    }
+    if (count !== Math.ceil(others.length / 2)) return;
+    const text = `${count} of ${others.length} other running nodes suspect ${suspect}`;
+    return { weight: 2, tone: 'warn', text, note: note() };
+  }
+
+  private isRunning(node: string): boolean {
+    return this.started.has(node) && this.changes.get(node)?.kind !== 'crash';
+  }
+
+  private truthAbout(suspect: string, by: string, timeUs: number): string | null {
+    const { context, protocol } = this.narration;
+    const change = this.changes.get(suspect);
+    const ago = span(timeUs - (change?.timeUs ?? 0));
+    if (change?.kind === 'crash') return `${suspect} went down ${ago} ago`;
+    if (change?.kind === 'pause') return `${suspect} is paused`;
+    if (context.isTargeted(suspect, lies)) return `${suspect} is Byzantine`;
+    if (!this.started.has(suspect)) return null;
+    if (context.isCut(suspect, by)) return `${suspect} is running, but its link to ${by} is cut`;
+    if (context.isCut(by, suspect)) return `${suspect} is running, but its link from ${by} is cut`;
+    if (this.haveLied.has(suspect)) return `${suspect} was Byzantine earlier`;
+    if (change !== undefined) return `${suspect} ${change.kind === 'restart' ? 'restarted' : 'resumed'} ${ago} ago`;
+    // Other protocols also suspect a node that runs but makes no progress, and are right to.
+    return protocol.isDetector === true ? `a false positive: ${suspect} is running` : `${suspect} is running`;
+  }
+}

@@ -1,0 +1,269 @@
+import type { Caption } from '../../../src/report/narration/caption.js';
+import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
+import { type Facts, isDuration, linksOf, namesFault, targetsOf } from './facts.js';
+
+/** The position of a caption. `about` is the suspected node, if there is one. */
+interface Place {
+  readonly facts: Facts;
+  readonly at: number;
+  readonly row: TraceRow;
+  readonly about: string;
+}
+type Claim = readonly [sentence: RegExp, isTrue: (place: Place, ...parts: string[]) => unknown];
+
+const is = ({ row }: Place, kind: string, node: string) => row.kind === kind && row.node === node;
+const sameSet = (text: string, rows: readonly TraceRow[]) =>
+  text === [...new Set(rows.map(({ node }) => node))].sort().join(', ');
+
+/** A plain number must be the row's epoch. A protocol's own notation is tested with its picture. */
+export const namesEpoch = (text: string | undefined, { epoch }: TraceRow) =>
+  text === undefined ? !epoch : text.startsWith('(') || text === `${epoch}`;
+
+function isLeader({ facts, at }: Place, node: string, role: string | undefined): boolean {
+  if (role === undefined) return true;
+  const own = facts.last(at - 1, 'role crash', { node });
+  return (
+    own?.role === role && facts.upTo(at, 'role', { role }).every(({ epoch }) => Number(epoch) <= Number(own.epoch))
+  );
+}
+
+/** The transactions that each participant has doubted and not decided since. */
+function openDoubts({ facts, at }: Place): TraceRow[] {
+  return facts.upTo(at, 'transaction:doubted').filter(({ node, transaction }) => {
+    return facts.last(at, 'transaction:doubted transaction:decided', { node, transaction })!.kind.endsWith('doubted');
+  });
+}
+
+function lastChange({ facts, at }: Place, node: string) {
+  return facts.last(at, 'crash restart pause resume', { node });
+}
+
+function isStopped({ facts, at }: Place, node: string): boolean {
+  return facts.activeFaults(at, /^stop$/).some((fault) => targetsOf(fault).includes(node));
+}
+
+const headlines: readonly Claim[] = [
+  [
+    /^(\S+?)(?:, the (\S+),)? (crashes|stops)$/,
+    (p, node, role, verb) =>
+      is(p, 'crash', node) && isLeader(p, node, role) && (verb === 'stops') === isStopped(p, node),
+  ],
+  [/^(\S+?)(?:, the (\S+),)? pauses$/, (p, node, role) => is(p, 'pause', node) && isLeader(p, node, role)],
+  [/^(\S+) (restart|resume)s$/, (p, node, kind) => is(p, kind, node)],
+  [
+    /^(\S+) is the (\S+)(?: of \w+ (.+))?$/,
+    (p, node, role, epoch) => is(p, 'role', node) && p.row.role === role && namesEpoch(epoch, p.row),
+  ],
+  [
+    /^(\S+) starts an election(?: in \w+ (.+))?$/,
+    (p, node, epoch) => is(p, 'role', node) && p.row.role === 'candidate' && namesEpoch(epoch, p.row),
+  ],
+  [
+    /^(\S+) steps down$/,
+    (p, node) => {
+      const { leaderRole } = p.facts.scenario.protocol;
+      return (
+        is(p, 'role', node) &&
+        p.row.role !== leaderRole &&
+        p.facts.last(p.at - 1, 'role crash', { node })?.role === leaderRole
+      );
+    },
+  ],
+  [/^(\S+) suspects (\S+)$/, (p, node, suspect) => is(p, 'suspect', node) && p.row.suspect === suspect],
+  [
+    /^(?:All|(\d+) of) (\d+) other running nodes suspect (\S+)$/,
+    ({ facts, at }, some, all, suspect) => {
+      const { others, suspecting } = facts.suspicionsOf(at, suspect);
+      return others.length === Number(all) && suspecting.length === Number(some ?? all);
+    },
+  ],
+  [
+    /^Operations complete again$/,
+    ({ facts, at, row }) => {
+      // The half second that follows must not hold an outage as long as the one that has ended.
+      const before = facts.completions(at);
+      const times = facts
+        .completions()
+        .slice(before.length - 1)
+        .map(({ timeUs }) => timeUs);
+      const outageUs = row.timeUs - before.at(-2)!.timeUs;
+      const end = times.findIndex((timeUs) => timeUs >= row.timeUs + 500_000);
+      const invoked = facts
+        .upTo(facts.trace.length, 'invoke')
+        .filter(({ timeUs }) => timeUs > row.timeUs && timeUs < times[end]!);
+      const isBusy = (fromUs: number, untilUs: number) =>
+        invoked.some(({ timeUs }) => timeUs <= untilUs - outageUs && timeUs >= fromUs);
+      return (
+        before.at(-1) === row &&
+        end > 0 &&
+        end >= 0.75 * invoked.length &&
+        times.slice(1, end + 1).every((timeUs, index) => !isBusy(times[index]!, timeUs))
+      );
+    },
+  ],
+  [
+    /^(\S+) (?:truncates (\S+) to entry (\d+)|empties (\S+))$/,
+    (p, node, name, length = '0', emptied) =>
+      is(p, 'truncate', node) && p.row.name === (name ?? emptied) && p.row.length === Number(length),
+  ],
+  [
+    /^(\S+) overwrites committed entry (\d+)$/,
+    (p, node, index) => {
+      const old = p.facts.entry(p.at - 1, node, Number(index));
+      return (
+        is(p, 'append', node) &&
+        p.row.index === Number(index) &&
+        old !== undefined &&
+        old !== JSON.stringify(p.row.entry)
+      );
+    },
+  ],
+  [/^(\S+) learns (\S+)$/, (p, node, value) => is(p, 'paxos:learn', node) && p.row.value === value],
+  [
+    /^(\S+) is in doubt about (\S+)$/,
+    (p, node, name) => is(p, 'transaction:doubted', node) && p.row.transaction === name,
+  ],
+  [
+    /^(\S+) decides to (\S+) (\S+)$/,
+    (p, node, outcome, name) =>
+      is(p, 'transaction:decided', node) && p.row.outcome === outcome && p.row.transaction === name,
+  ],
+  [/^(\S+) reaches (\S+)$/, (p, node, name) => is(p, 'mark', node) && p.row.name === name],
+  [/^The (.*) ends$/, ({ row }, fault) => row.phase === 'end' && namesFault(fault, row)],
+  [/^(.*)$/, ({ row }, fault) => row.phase === 'start' && namesFault(fault, row)],
+];
+
+const notes: readonly Claim[] = [
+  [/^it loses (\d+) writes? that had not reached its disk$/, ({ row }, count) => row.lostWrites === Number(count)],
+  [
+    /^after (.+), with only the state on its disk$/,
+    ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.last(at, 'crash', { node: row.node })!.timeUs),
+  ],
+  [/^the links between these groups are cut$/, ({ row }) => linksOf(row).length > 0],
+  [
+    /^it cuts no link of (.+)$/,
+    ({ row }, names) => !linksOf(row).some((link) => link.split('>').some((end) => names.split(', ').includes(end))),
+  ],
+  [
+    /^(.+) voted for it$/,
+    ({ facts, at, row }, names) => sameSet(names, facts.upTo(at, 'vote', { candidate: row.node, epoch: row.epoch })),
+  ],
+  [
+    /^(\S+ \S+) after the (.+)$/,
+    ({ facts, at, row }, time, fault) =>
+      facts
+        .upTo(at, 'fault', { phase: 'start' })
+        .some((each) => namesFault(fault, each) && isDuration(time, row.timeUs - each.timeUs)),
+  ],
+  [/^its (.+) timer expired$/, ({ facts, at }, timer) => facts.trigger(at)?.timer === timer],
+  [
+    /^it received (\S+) from (\S+)$/,
+    ({ facts, at }, type, from) => {
+      const trigger = facts.trigger(at);
+      return trigger?.from === from && (trigger.message as { type: string }).type === type;
+    },
+  ],
+  [/^it is now (\S+)(?: in \w+ (.+))?$/, ({ row }, role, epoch) => row.role === role && namesEpoch(epoch, row)],
+  [
+    /^(\S+) (went down|restarted|resumed) (.+) ago$/,
+    (p, node, verb, time) => {
+      const change = lastChange(p, node);
+      const kind = { 'went down': 'crash', restarted: 'restart', resumed: 'resume' }[verb];
+      return (
+        node === p.about &&
+        change !== undefined &&
+        change.kind === kind &&
+        isDuration(time, p.row.timeUs - change.timeUs)
+      );
+    },
+  ],
+  [/^(\S+) is paused$/, (p, node) => node === p.about && lastChange(p, node)?.kind === 'pause'],
+  [
+    /^(\S+) is Byzantine$/,
+    ({ facts, at }, node) => facts.activeFaults(at, /^byzantine$/).some((fault) => targetsOf(fault).includes(node)),
+  ],
+  [/^(\S+) was Byzantine earlier$/, ({ facts, at }, node) => facts.hasBeenByzantine(at, node)],
+  [
+    /^(\S+) is running, but its link (to|from) (\S+) is cut$/,
+    ({ facts, at }, node, way, other) =>
+      facts.isRunning(at, node) && (way === 'to' ? facts.isCut(at, node, other) : facts.isCut(at, other, node)),
+  ],
+  [
+    /^(a false positive: )?(\S+) is running$/,
+    (p, isFalse, node) => {
+      const { facts, at, row } = p;
+      const isHealthy =
+        !facts.hasBeenByzantine(at, node) && !facts.isCut(at, node, row.node!) && lastChange(p, node)?.kind !== 'pause';
+      return (
+        node === p.about && facts.isRunning(at, node) && isHealthy && (!isFalse || facts.scenario.protocol.isDetector)
+      );
+    },
+  ],
+  [
+    /^none had completed for (.+)$/,
+    ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.completions(at).at(-2)!.timeUs),
+  ],
+  [
+    /^(\S+) had committed the entry that it replaces$/,
+    ({ facts, at, row }, node) => {
+      const index = Number(row.index);
+      const commit = facts.upTo(at, 'commit', { node }).find((each) => Number(each.index) >= index);
+      return commit && facts.entry(facts.trace.indexOf(commit), node, index) === facts.entry(at - 1, row.node, index);
+    },
+  ],
+  [
+    /^(.+) accepted it in ballot \D*(\d+)\D.*?(\w+)\W$/,
+    ({ facts, at, row }, names, round, node) => {
+      const votes = facts.upTo(at, 'paxos:vote', { value: row.value });
+      return sameSet(
+        names,
+        votes.filter(({ ballot }) => JSON.stringify(ballot) === JSON.stringify({ round: Number(round), node })),
+      );
+    },
+  ],
+  [
+    /^a different value was learned earlier$/,
+    ({ facts, at, row }) => facts.upTo(at, 'paxos:learn').some(({ value }) => value !== row.value),
+  ],
+  [
+    /^it has not learned the outcome$/,
+    ({ facts, at, row: { node, transaction } }) =>
+      facts.last(at, 'transaction:decided crash', { node })?.transaction !== transaction,
+  ],
+  [
+    /^it keeps its locks$/,
+    ({ facts, at, row: { node, transaction } }) =>
+      facts.last(at, 'transaction:locked transaction:unlocked', { node, transaction })?.kind === 'transaction:locked',
+  ],
+  [
+    /^(\d+) participants are in doubt$/,
+    (p, count) => new Set(openDoubts(p).map(({ node }) => node)).size === Number(count),
+  ],
+  [/^every participant that was in doubt has now decided$/, (p) => openDoubts(p).length === 0],
+];
+
+/** A sentence that no claim matches is false, so a new kind of caption needs a check here. */
+function holds(claims: readonly Claim[], sentence: string, place: Place): boolean {
+  const claim = claims.find(([pattern]) => pattern.test(sentence));
+  return claim !== undefined && Boolean(claim[1](place, ...claim[0].exec(sentence)!.slice(1)));
+}
+
+/** Returns the captions that the trace does not support. */
+export function falseCaptions(
+  captions: readonly Caption[],
+  facts: Facts,
+  violations: readonly RunViolation[],
+): string[] {
+  return captions.flatMap(({ timeUs, row: count, text, note }) => {
+    const row = facts.trace[count - 1]!;
+    const place = { facts, at: count - 1, row, about: `${row?.suspect}` };
+    const parts =
+      note === null || (row?.kind === 'mark' && note === facts.scenario.protocol.marks[`${row.name}`])
+        ? []
+        : note.split('; ');
+    const isTrue = text.startsWith('Violated: ')
+      ? violations.some(({ property, atUs }) => text === `Violated: ${property}` && atUs === timeUs)
+      : row.timeUs === timeUs && holds(headlines, text, place) && parts.every((part) => holds(notes, part, place));
+    return isTrue ? [] : [`${timeUs} ${text}: ${note}`];
+  });
+}

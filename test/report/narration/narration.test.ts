@@ -1,0 +1,118 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { timelineRows } from '../../../src/report/counterexample/format-timeline.js';
+import { notationOf } from '../../../src/report/counterexample/notation.js';
+import { captionsOf } from '../../../src/report/narration/captions.js';
+import { NodeNames } from '../../../src/runner/node-names.js';
+import type { TraceRow } from '../../../src/runner/result.js';
+import { Run } from '../../../src/runner/run.js';
+import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import type { Scenario } from '../../../src/scenario/scenario.js';
+import { StoredCell } from '../../../src/sim/disk/stored-cell.js';
+import { Facts } from './facts.js';
+import { falseCaptions } from './false-captions.js';
+import { falseRows } from './false-rows.js';
+
+const isLong = process.env.MODE === 'narration';
+/** The checks search the trace for every line, so only this much of a longer run is checked. */
+const MOST_ROWS = 60_000;
+
+function load(text: string, changes: { variant?: string; bug?: string } = {}): readonly Scenario[] {
+  const { scenarios, problems } = loadScenarios({ file: 'test.yaml', text, registry: defaultRegistry(), ...changes });
+  expect(problems).toEqual([]);
+  return scenarios;
+}
+
+const bundled = (name: string, changes = {}) => load(readFileSync(`scenarios/${name}.yaml`, 'utf8'), changes);
+
+/** Runs a seed, checks its captions and timeline against its trace, and returns them as text. */
+function narrated(scenario: Scenario, seed = scenario.run.seeds[0]!.first) {
+  const run = new Run(scenario, seed, { record: true });
+  const { simulation } = run;
+  const names = new NodeNames(simulation, scenario.protocol.nodeFields);
+  const cells = new Map<TraceRow, Record<string, unknown>>();
+  let seen = 0;
+  for (run.start(); seen < MOST_ROWS && run.advance(); ) {
+    for (const { trace } = run.record()!; seen < trace.length; seen += 1) {
+      if (trace[seen]!.kind !== 'restart') continue;
+      const node = simulation.servers.find((id) => simulation.nameOf(id) === trace[seen]!.node)!;
+      const files = simulation.diskOf(node).files.filter((file) => file instanceof StoredCell);
+      cells.set(trace[seen]!, Object.fromEntries(files.map(({ name, durable }) => [name, names.of(name, durable)])));
+    }
+  }
+  if (seen < MOST_ROWS) run.finish();
+  const { trace } = run.record()!;
+  const { violations } = run.result();
+  const facts = new Facts(trace, scenario);
+  const captions = captionsOf(trace, scenario, violations);
+  const { leaderRole } = scenario.protocol;
+  const rows = timelineRows(trace, { leaderRole, notation: notationOf(scenario), violations });
+  const untrue = [...falseCaptions(captions, facts, violations), ...falseRows(rows, facts, violations, cells)];
+  expect(untrue.slice(0, 4), scenario.variant ?? '').toEqual([]);
+  return captions.map(({ timeUs, text, note }) => `${(timeUs / 1e6).toFixed(3)} ${text}: ${note}`).join('\n');
+}
+
+describe('captions', () => {
+  it('give the real reason why a leader steps down', () => {
+    expect(narrated(bundled('raft/isolated-leader')[0]!, 1)).toMatch(
+      /n4 steps down: its \w+ timer expired; it is now follower in term 1/,
+    );
+  });
+
+  it('do not call the suspicion of a Byzantine node a false positive', () => {
+    expect(narrated(bundled('pbft/equivocating-primary')[0]!, 1)).toContain('suspects n1: n1 is Byzantine');
+  });
+
+  it('do not announce a recovery in the middle of an outage', () => {
+    expect(narrated(bundled('load-balancer/retry-storm', { variant: 'retries' })[0]!, 1)).not.toMatch(
+      /^[2-5]\.\d+ Operations/m,
+    );
+    expect(narrated(bundled('raft/leader-crash')[0]!, 1)).toContain('Operations complete again');
+  });
+
+  it('report a committed entry that is overwritten', () => {
+    const [figure8] = bundled('raft/figure-8-overwritten', { bug: 'commits-earlier-terms' });
+    expect(narrated(figure8!, 90)).toContain('n5 overwrites committed entry 2: n3 had committed');
+  });
+
+  it.each(['bridge', 'majorities-ring', '[[n1], [n2], [n3, n4]]'])('name the links that partition %s cuts', (shape) => {
+    const faults = `[{ at: 300ms, partition: ${shape}, for: 1s }, { at: 400ms, isolate: n1, for: 300ms }]`;
+    const [scenario] = load(
+      `{ scenario: a, protocol: heartbeat, nodes: 5, run: { for: 2s, settle: 1s }, faults: ${faults} }`,
+    );
+    expect(narrated(scenario!, 1)).toContain('Partition');
+  });
+
+  it.each([
+    'stop: leader, for: 200ms',
+    'kill: leader, for: 200ms',
+    'restore: leader, for: 200ms',
+    'pause: leader, for: 400ms',
+    'block: { from: leader, to: all }, for: 400ms',
+    'clock: leader, jump: 1s',
+    'disk: all, lying-sync: true }, { at: 700ms, restart: all',
+    'isolate: leader }, { at: 1s, heal: all',
+  ])('are true for { %s }', (fault) => {
+    const faults = `[{ at: 500ms, ${fault} }]`;
+    narrated(
+      load(
+        `{ scenario: a, protocol: raft, nodes: 3, expect: { always: all }, run: { for: 1200ms, settle: 300ms }, faults: ${faults} }`,
+      )[0]!,
+      1,
+    );
+  });
+});
+
+describe('captions and timeline rows agree with the trace', () => {
+  it('when proposers duel', () => {
+    narrated(bundled('paxos/duelling-proposers', { variant: 'no-backoff' })[0]!, 1);
+  });
+
+  const all = readdirSync('scenarios', { recursive: true })
+    .flatMap((file) => /^(.*)\.yaml$/.exec(String(file).replaceAll('\\', '/'))?.[1] ?? [])
+    .sort();
+  const sample = ['two-phase-commit/coordinator-crash-in-doubt', 'paxos/happy-path'];
+  it.each(isLong ? all : sample)('in %s', (name) => {
+    for (const scenario of bundled(name).slice(0, isLong ? undefined : 1)) narrated(scenario);
+  });
+});
