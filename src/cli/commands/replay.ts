@@ -5,7 +5,7 @@ import { type ReplayOptions, recordRun } from '../../node/replay.js';
 import { UsageError } from '../../options/usage-error.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { playedReport } from '../../report/explored.js';
-import { defaultReport, formatTimeline } from '../../report/index.js';
+import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
 import type { Painter } from '../../report/painter.js';
 import type { RunResult, TraceRow } from '../../runner/result.js';
 import { resultOfSeed } from '../../runner/sweep.js';
@@ -73,7 +73,11 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     return codeOf(result.verdict);
   }
   const checked = resultOfSeed(scenario, result);
-  print(`\n${defaultReport([checked], { painter, columns, quiet: true })}`);
+  const first = checked.evidence.firstFailure?.violation;
+  // The timeline above replaces the diagram, but it does not show the messages that repeat during a stall.
+  const diagnosis = first?.kind === 'liveness' ? diagnose(record?.trace ?? [], first, [], leaderRole) : null;
+  const failureOf = () => diagnosis && { ...diagnosis, timeline: [], decisive: null, artifact: null };
+  print(`\n${defaultReport([checked], { painter, columns, quiet: true, failureOf })}`);
   if (artifact !== null) print(`\n${compareWith(artifact, result)}`);
   return codeOf(checked.verdict);
 }

@@ -1,7 +1,7 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { Senders } from './senders.js';
-import { type Step, triggerOf } from './step.js';
+import { messageTypeOf, type Step, triggerOf } from './step.js';
 
 /** The messages that a node has sent to a peer since it last heard from that peer. */
 export interface Unanswered {
@@ -111,10 +111,11 @@ export class Links {
   }
 
   /**
-   * Returns true if a message is a reply, meaning that it is sent to the node whose message triggered it. The sender of
+   * Returns true if a message is a reply, meaning that it is sent to a client or to the node whose message triggered it. The sender of
    * a reply does not wait for a response.
    */
   private isAnswer(send: TraceRow): boolean {
+    if (messageTypeOf(send) === 'Reply') return true;
     const step = this.senders.of(send);
     const trigger = step === null ? null : triggerOf(step);
     return trigger?.kind === 'deliver' && trigger.from === send.to;

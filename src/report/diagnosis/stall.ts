@@ -1,6 +1,7 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { Status } from '../../sim/world.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
+import { inFull, isShortened } from '../counterexample/states.js';
 import { moment } from '../quantities.js';
 import { plural, printable } from '../terminal/text.js';
 import { cycleOf, type Repeated } from './cycle.js';
@@ -35,6 +36,7 @@ const LAST_EVENTS = 5;
 const LOSSES_AT_MOST = 3;
 /** In a larger cluster, the servers that the violation names are listed first. */
 const SERVERS_AT_MOST = 12;
+const DISK_KEYS_AT_MOST = 6;
 
 const faultKinds: ReadonlySet<string> = new Set(['fault', 'crash', 'restart', 'pause', 'resume']);
 
@@ -163,9 +165,12 @@ function lossesAmong(
       }
     }
   }
+  // The cycle already shows the obstacles that keep dropping messages.
+  const obstacleOf = ({ kind, from, to, reason }: TraceRow) => `${kind} ${from} ${to} ${reason}`;
+  const lasting = new Set([...inCycle].map(({ row }) => obstacleOf(row)));
   // A message fault has its own row, which also names the message.
   const shown = [...lost.values()]
-    .filter(({ rows }) => !inCycle.has(rows[0]!))
+    .filter((drop) => !lasting.has(obstacleOf(triggerOf(drop))))
     .map((drop) => {
       if (triggerOf(drop).reason !== 'fault') return drop;
       const isStart = (step: Step) => triggerOf(step).intercepted !== undefined && triggerOf(step).phase === 'start';
@@ -182,9 +187,23 @@ function statesOf({ status, nodes }: RunViolation, rows: readonly DescribedRow[]
   const listed = servers.length > SERVERS_AT_MOST ? servers.toSorted((a, b) => isNamed(b) - isNamed(a)) : servers;
   return Object.fromEntries(
     listed.slice(0, SERVERS_AT_MOST).map(([name, state]) => {
-      return [name, state === null || Object.keys(state).length > 0 ? state : observedState(name, rows)];
+      return [
+        name,
+        state === null || Object.keys(state).length > 0 ? state && withDiskKeys(state) : observedState(name, rows),
+      ];
     }),
   );
+}
+
+/** A program's state includes its whole disk. Keys without a number, such as `term`, are worth showing among log entries. */
+function withDiskKeys(state: Status): Status {
+  const { disk } = state;
+  if (typeof disk !== 'object' || disk === null || !isShortened(inFull(disk))) return state;
+  const named = Object.entries(disk).filter(([key]) => !/\d/.test(key));
+  return {
+    ...state,
+    ...Object.fromEntries(named.slice(0, DISK_KEYS_AT_MOST).map(([key, value]) => [`disk.${key}`, value])),
+  };
 }
 
 function observedState(node: string, rows: readonly DescribedRow[]): Status {
