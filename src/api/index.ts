@@ -41,6 +41,7 @@ export type {
   BugDefinition,
   MonitorDefinition,
   NodeClass,
+  PersistentFault,
   ProtocolDefinition,
   ProtocolSource,
   Surroundings,

@@ -5,6 +5,7 @@ import type { JobPlatform } from './job.js';
 export const jobs = {
   seeds: async () => (await import('./seeds/seeds-job.js')).seedsJob,
   hunt: async () => (await import('./hunt/hunt-job.js')).huntJob,
+  probe: async () => (await import('./hunt/probe.js')).probeJob,
   record: async () => (await import('./record.js')).recordJob,
   explain: async () => (await import('./explain/explain-failure.js')).explainJob,
   shrink: async () => (await import('./shrink/shrink-job.js')).shrinkJob,

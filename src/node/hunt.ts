@@ -1,4 +1,6 @@
+import { DEFAULT_PROFILE } from '../jobs/hunt/profile.js';
 import { type HuntResult, SEEDS_PER_SCENARIO } from '../jobs/hunt/result.js';
+import type { GeneratorSettings } from '../jobs/hunt/scenario-generator.js';
 import { huntSeeds } from '../jobs/hunt/shards.js';
 import { type Failure, HuntTally } from '../jobs/hunt/tally.js';
 import { atLeastOne, type Shard } from '../jobs/seeds/seeds.js';
@@ -41,6 +43,8 @@ export interface HuntOptions extends CommonOptions, OutputOptions {
   readonly runId?: string | undefined;
   /** The string that seeds the scenario generator. A different name produces different scenarios. Default: `'1'`. */
   readonly name?: string | undefined;
+  /** The version of the scenario generator. Version 1 generates the scenarios of splitbrain 0.3. Default: 2. */
+  readonly generator?: number | string | undefined;
   /**
    * A directory that stores the findings and the position of the hunt. The scenarios already stored there run first.
    */
@@ -103,6 +107,7 @@ const SHRINKING = { fraction: 0.3, leastMs: 3000 } as const;
 export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Promise<HuntReport> {
   const { name = '1', strict = false, writeArtifacts = false, signal, onWarning } = options;
   const shard = shardOf(options.shard);
+  const generatorFlags = generatorVersionOf(options) === 1 ? ['--generator 1'] : [];
   const limits = limitsOf(options, shard);
   const outputDir = writeArtifacts ? outputDirOf(options) : null;
   const changes = parseChanges(options);
@@ -116,14 +121,14 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
     const origin = { build: buildIdentity(), runId: options.runId ?? null, identity: await identityOf(subject) };
     // The first shard has the same seeds as a hunt without shards.
     const part = shard === null || shard.index === 1 ? [] : ['--shard', shard.index];
-    const key = [subject.scenario.name, name, ...flagsOf(changes), ...part].join(' ');
+    const key = [subject.scenario.name, name, ...generatorFlags, ...flagsOf(changes), ...part].join(' ');
     const before = corpus === null ? START : readPosition(corpus, key);
     const plan = { pool, strict, stop: new Stop(signal) };
     try {
       const kept = (await corpus?.run(plan)) ?? NOTHING_RERUN;
       for (const result of kept.results) onWarning?.(regressionLine(result));
       const keptTexts = await describeRerun(kept, plan);
-      const { tally, lost, reported, stopped, endMs } = await search(
+      const { tally, lost, reported, stopped, endMs, settings } = await search(
         subject,
         limits.offset + before.next,
         limits,
@@ -140,11 +145,12 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
       const findings = await findingsOf(chosen, {
         ...plan,
         subject,
-        name,
+        settings,
         command: [
           'splitbrain hunt',
           quoted(label),
           ...(name === '1' ? [] : ['--name', quoted(name)]),
+          ...generatorFlags,
           ...flagsOf(changes),
         ].join(' '),
         corpus: corpus ?? (outputDir === null ? null : new Corpus(outputDir, null)),
@@ -179,6 +185,7 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
       };
       const flags = [
         `--name ${quoted(name)}`,
+        ...generatorFlags,
         ...flagsOf(changes),
         ...(options.seeds === undefined ? [] : [`--seeds ${options.seeds}`]),
         ...(strict ? ['--strict'] : []),
@@ -198,6 +205,11 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
   });
 }
 
+function generatorVersionOf({ generator = 2 }: HuntOptions): number {
+  if (['1', '2'].includes(String(generator))) return Number(generator);
+  throw new UsageError(`--generator takes 1 or 2, not '${generator}'.`);
+}
+
 function limitsOf({ seeds, bail, maxFailures = 20, timeBudget, corpus }: HuntOptions, shard: Shard | null) {
   const budgetMs = budgetMsOf(timeBudget ?? (seeds === undefined ? '1m' : undefined)) ?? Number.POSITIVE_INFINITY;
   return {
@@ -213,8 +225,9 @@ async function search(
   first: number,
   { count, maxFailures, budgetMs }: ReturnType<typeof limitsOf>,
   { pool, strict }: RerunPlan,
-  { name = '1', signal, onProgress, onWarning }: HuntOptions,
+  options: HuntOptions,
 ) {
+  const { name = '1', signal, onProgress, onWarning } = options;
   const tally = new HuntTally(subject.scenario);
   const untilMs = performance.now() + budgetMs;
   const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
@@ -227,6 +240,13 @@ async function search(
   };
   void searching.when.then(stopIfDue);
   try {
+    // If the protocol crashes or hangs the probe, the seeds will do the same and report it.
+    const probed =
+      generatorVersionOf(options) === 1 ? null : await pool.run('probe', subject, null, { signal: stop.signal });
+    const settings: GeneratorSettings = {
+      name,
+      profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
+    };
     const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
     const outcome = await runScenarios([sweep], {
       stop,
@@ -234,7 +254,7 @@ async function search(
       strict,
       maxFailures,
       jobs: pool.size,
-      hunt: name,
+      hunt: settings,
       record: false,
       checkDeterminism: false,
       createStore: () => nowhere,
@@ -262,7 +282,7 @@ async function search(
       ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
     );
     for (const text of [outcome.divergence, outcome.doubt]) if (text !== null) onWarning?.(text);
-    return { tally, lost, reported, endMs: untilMs, stopped: isFull() ? null : stop.reason };
+    return { tally, lost, reported, settings, endMs: untilMs, stopped: isFull() ? null : stop.reason };
   } finally {
     stop.release();
     searching.release();

@@ -1,4 +1,5 @@
 import { SEEDS_PER_SCENARIO } from '../jobs/hunt/result.js';
+import type { GeneratorSettings } from '../jobs/hunt/scenario-generator.js';
 import { Collector, type CollectorPlan, type ScenarioSeeds } from '../jobs/seeds/collector.js';
 import type { SeedOutcome } from '../jobs/seeds/run-one.js';
 import { type Batch, SeedQueue } from '../jobs/seeds/seed-queue.js';
@@ -26,8 +27,8 @@ export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
   readonly checkDeterminism: boolean;
   /** How many seeds may run in parallel. */
   readonly jobs: number;
-  /** The name of the hunt, if any. In a hunt, each seed runs in a generated scenario. */
-  readonly hunt?: string;
+  /** If set, each seed runs in a generated scenario. */
+  readonly hunt?: GeneratorSettings;
   /** If true, even a small sweep runs on workers instead of in the calling thread. */
   readonly onWorkersOnly?: boolean;
   readonly stop: Stop;
@@ -200,7 +201,7 @@ class SweepRun {
       };
       return hunt === undefined
         ? pool.run('seeds', subject, input, { signal, onUpdate })
-        : pool.run('hunt', subject, { ...input, name: hunt }, { signal, onUpdate });
+        : pool.run('hunt', subject, { ...input, settings: hunt }, { signal, onUpdate });
     });
     // Batches are awaited in order. This empty handler prevents a rejection from being reported as unhandled before its
     // batch is awaited.

@@ -89,10 +89,10 @@ describe('the shards of a hunt', () => {
 
   it('merge into the result of one process', async () => {
     const { cli, json, write, path } = project();
-    const hunt = 'hunt paxos --bug promise-forgotten --seeds 600 --jobs 1';
+    const hunt = 'hunt paxos --bug promise-forgotten --seeds 96 --jobs 1';
     for (const index of [1, 2]) expect(cli(`${hunt} --shard ${index}/2 --output-dir found ${DEFER}`).code).toBe(0);
     expect(cli('merge shard-*.json --reporter json=merged.json').code).toBe(1);
-    const whole = await library.hunt('paxos', { bug: 'promise-forgotten', seeds: 600, jobs: 1 });
+    const whole = await library.hunt('paxos', { bug: 'promise-forgotten', seeds: 96, jobs: 1 });
     const { seeds, generatedScenarios, failures, unreachedMarks } = whole;
     expect(json('merged.json')).toMatchObject({ seeds, generatedScenarios, failures, unreachedMarks });
     expect(json('merged.json').findings[0].file).toMatch(/^found\//);

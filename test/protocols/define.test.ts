@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stateMachineSafety } from '../../src/checkers/state-machine-safety.js';
 import { ProtocolSourceError } from '../../src/protocols/kit/check-source.js';
+import { crashRecovery } from '../../src/protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { Node } from '../../src/sim/node.js';
@@ -55,7 +56,12 @@ const without = (source: object, field: string) =>
 
 describe('defineProtocol', () => {
   it('takes what is complete, and fills in the rest', () => {
-    expect(defineProtocol(echo as never)).toMatchObject({ ...echo, heldRoles: ['node'], properties: [], survives: [] });
+    expect(defineProtocol(echo as never)).toMatchObject({
+      ...echo,
+      heldRoles: ['node'],
+      properties: [],
+      survives: crashRecovery,
+    });
     expect(problemsOf(lock)).toEqual([]);
     expect(problemsOf({ ...echo, properties: [property], leaderRole: 'node', isHeartbeat: () => true })).toEqual([]);
   });

@@ -1,46 +1,87 @@
+import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { BaseScenario } from '../../src/jobs/hunt/base-scenario.js';
+import { runGenerated } from '../../src/jobs/hunt/hunt-job.js';
+import { probe } from '../../src/jobs/hunt/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/jobs/hunt/result.js';
-import { fixedIn, ScenarioGenerator } from '../../src/jobs/hunt/scenario-generator.js';
+import { ScenarioGenerator } from '../../src/jobs/hunt/scenario-generator.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { runSeed } from '../../src/runner/run.js';
+import { withoutPause } from '../../src/runner/turns.js';
 import { type Document, defaultRegistry } from '../../src/scenario/index.js';
 
 const registry = defaultRegistry();
+const baseOf = (fixed: Document) => new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry);
+const profileOf = (fixed: Document) => withoutPause(probe(baseOf(fixed)));
+const RAFT = { protocol: { use: 'raft' } };
 
-function worldsOf(fixed: Document, name = 'test'): ScenarioGenerator {
-  return new ScenarioGenerator({ fixed: { scenario: 'test', ...fixed }, file: 'test.yaml', registry, name });
+function generatorOf(fixed: Document, name = 'test', version = 2): ScenarioGenerator {
+  return new ScenarioGenerator(baseOf(fixed), { name, profile: version === 1 ? null : profileOf(fixed) });
 }
+
+/** The first seed of each of the first scenarios. */
+const firstSeeds = (count: number) => Array.from({ length: count }, (_, index) => 1 + index * SEEDS_PER_SCENARIO);
+
+function violationsOf(generator: ScenarioGenerator, seed: number): readonly string[] {
+  const { result } = withoutPause(runGenerated(generator.of(seed), seed, { strict: false, checkDeterminism: false }));
+  return result.violations.map(({ property }) => property);
+}
+
+/** Returns the first violated property in scenarios of one kind. */
+function firstViolation(generator: ScenarioGenerator, kind: string, scenarios: number): string | undefined {
+  for (const first of firstSeeds(scenarios).filter((seed) => generator.of(seed).kind === kind)) {
+    for (let seed = first; seed < first + SEEDS_PER_SCENARIO; seed += 1) {
+      const [property] = violationsOf(generator, seed);
+      if (property !== undefined) return property;
+    }
+  }
+  return undefined;
+}
+
+describe('the probe', () => {
+  it("observes Raft's election timeout, votes and tolerated faults", () => {
+    const profile = profileOf(RAFT);
+    expect(profile.timeoutUs).toBeGreaterThan(100_000);
+    expect(profile.timeoutUs).toBeLessThan(650_000);
+    expect(profile).toMatchObject({ hasLeader: true, votes: ['PreVoteReply', 'RequestVoteReply'] });
+    expect(profile.writes).toEqual({ frequent: ['log'], rare: ['currentTerm', 'votedFor'] });
+    expect(profile.progressDespite).toEqual(['minority-down', 'link-cut', 'one-way-cut']);
+  });
+
+  it('does not expect progress during a fault that stops the protocol by design', () => {
+    expect(profileOf({ protocol: { use: 'raft', checkQuorum: false } }).progressDespite).not.toContain('one-way-cut');
+    expect(profileOf({ protocol: { use: 'two-phase-commit' } }).progressDespite).toEqual([]);
+  });
+});
 
 describe('generated scenarios', () => {
   it("depend only on the seed and the hunt's name", () => {
-    const [one, other] = [worldsOf({ protocol: { use: 'raft' } }), worldsOf({ protocol: { use: 'raft' } })];
-    const seeds = [1, 5, 9, 13];
-    const drawn = seeds.map((seed) => one.of(seed).document);
+    const [one, other] = [generatorOf(RAFT), generatorOf(RAFT)];
+    const seeds = firstSeeds(6);
+    const documents = seeds.map((seed) => one.of(seed).document);
     expect(seeds.toReversed().map((seed) => other.of(seed + SEEDS_PER_SCENARIO - 1).document)).toEqual(
-      drawn.toReversed(),
+      documents.toReversed(),
     );
-    expect(new Set(drawn.map((document) => JSON.stringify(document))).size).toBe(seeds.length);
-    expect(worldsOf({ protocol: { use: 'raft' } }, 'other').of(1).document).not.toEqual(drawn[0]);
+    expect(new Set(documents.map((document) => JSON.stringify(document))).size).toBe(seeds.length);
+    expect(generatorOf(RAFT, 'other').of(1).document).not.toEqual(documents[0]);
   });
 
   it.each(protocols.map(({ name }) => name))('for %s run without violations', (name) => {
-    const worlds = worldsOf({ protocol: { use: name } });
-    for (const seed of [1, 5, 9]) {
-      const { scenario, document } = worlds.of(seed);
-      const { violations } = runSeed(scenario, seed).result;
-      expect({ document, violations }).toEqual({ document, violations: [] });
-    }
+    const generator = generatorOf({ protocol: { use: name } });
+    for (const seed of [1, 5, 17]) expect([seed, violationsOf(generator, seed)]).toEqual([seed, []]);
   });
 
   it('keep the fields that the base scenario sets', () => {
-    const fixed = fixedIn({
-      ...{ protocol: { use: 'raft', heartbeat: '40ms' }, nodes: 5, clients: { count: 1 }, network: { latency: '7ms' } },
-      ...{ run: { seeds: '1..9' }, faults: [{ at: '100ms', pause: 'n2' }] },
+    const generator = generatorOf({
+      protocol: { use: 'raft', heartbeat: '40ms' },
+      nodes: 5,
+      clients: { count: 1 },
+      network: { latency: '7ms' },
+      run: { seeds: '1..9' },
+      faults: [{ at: '100ms', pause: 'n2' }],
       expect: { always: ['election-safety'], sometimes: ['split-vote'] },
     });
-    const worlds = worldsOf(fixed);
-    for (const seed of [1, 5, 9, 13, 17]) {
-      const { options, nodes, clients, network, faults, expect: expected } = worlds.of(seed).scenario;
+    for (const seed of firstSeeds(20)) {
+      const { options, nodes, clients, network, faults, expect: expected } = generator.of(seed).scenario;
       expect(options).toMatchObject({ heartbeat: 40_000 });
       expect(nodes.filter(({ joins }) => joins !== true)).toHaveLength(5);
       expect(clients.count).toBe(1);
@@ -51,21 +92,60 @@ describe('generated scenarios', () => {
     }
   });
 
-  it('include clients that switch servers, give up, hedge or stop at settle, and require no progress for those that stop', () => {
-    const worlds = worldsOf({ protocol: { use: 'zab' } });
-    const drawn = Array.from({ length: 60 }, (_, index) => worlds.of(1 + index * SEEDS_PER_SCENARIO));
-    const having = (field: string) => drawn.filter(({ document }) => field in (document.clients as Document));
-    expect(['ask', 'retry', 'hedge', 'until'].filter((field) => having(field).length === 0)).toEqual([]);
-    for (const { scenario } of having('until')) {
-      expect(scenario.expect.eventually.map(({ property }) => property)).toEqual(['converged']);
+  it('never use options that give up a listed property', () => {
+    const generator = generatorOf({ protocol: { use: 'quorum-replication' }, expect: { always: ['linearizable'] } });
+    for (const seed of firstSeeds(40)) {
+      const { protocol, options } = generator.of(seed).scenario;
+      expect(protocol.promises!(options)).toContain('linearizable');
     }
   });
 
-  it('find a planted bug that needs crashes at the right moment', () => {
-    const worlds = worldsOf({ protocol: { use: 'two-phase-commit' }, bug: 'aborts-alone-after-yes' });
-    const found = Array.from({ length: 100 }, (_, index) => index + 1).some((seed) => {
-      return runSeed(worlds.of(seed).scenario, seed, { stopAtViolation: true }).result.violations.length > 0;
+  it('check convergence, and progress during faults that never heal', () => {
+    const generator = generatorOf(RAFT);
+    const scenarios = firstSeeds(20).map((seed) => generator.of(seed).scenario);
+    const checked = scenarios.flatMap(({ faults, expect: { eventually } }) => {
+      const isPersistent = faults.some(({ lasts }) => lasts === 'forever');
+      return eventually.map(({ property, after }) => `${property} ${isPersistent ? 'persistent' : after.kind}`);
     });
-    expect(found).toBe(true);
+    expect(checked).toEqual(expect.arrayContaining(['converged settle', 'progress persistent', 'progress anytime']));
+  });
+
+  it.each([
+    ['150..300ms', '50ms'],
+    ['10..20s', '3s'],
+  ])('expose a durability bug to clients if the election timeout is %s', (electionTimeout, heartbeat) => {
+    const protocol = { use: 'raft', electionTimeout, heartbeat };
+    const generator = generatorOf({ protocol, bug: 'term-not-persisted', expect: { always: ['linearizable'] } });
+    expect(firstViolation(generator, 'rivals', 400)).toBe('linearizable');
+  });
+
+  it('raise no false alarm if the election timeout is long', () => {
+    const generator = generatorOf({ protocol: { use: 'raft', electionTimeout: '10..20s', heartbeat: '3s' } });
+    expect(firstSeeds(20).flatMap((seed) => violationsOf(generator, seed))).toEqual([]);
+  });
+});
+
+describe('generator 1', () => {
+  it('generates the scenarios of version 0.3.0', () => {
+    const documents = protocols.flatMap(({ name }) => {
+      const generator = generatorOf({ protocol: { use: name } }, '1', 1);
+      return firstSeeds(10).map((seed) => generator.of(seed).document);
+    });
+    expect(createHash('sha256').update(JSON.stringify(documents)).digest('hex').slice(0, 16)).toBe('6c762fa9d894fce5');
+  });
+
+  it('supplies every fourth scenario of generator 2', () => {
+    const [one, two] = [generatorOf(RAFT, '1', 1), generatorOf(RAFT, '1')];
+    for (const seed of [5, 21]) expect(two.of(seed).document).toEqual(one.of(seed).document);
+  });
+
+  it('requires no progress from clients that stop at settle', () => {
+    const generator = generatorOf({ protocol: { use: 'zab' } }, 'test', 1);
+    const stopping = firstSeeds(60)
+      .map((seed) => generator.of(seed).scenario)
+      .filter(({ clients }) => clients.untilUs != null);
+    expect(stopping).not.toEqual([]);
+    for (const scenario of stopping)
+      expect(scenario.expect.eventually.map(({ property }) => property)).toEqual(['converged']);
   });
 });

@@ -1,5 +1,6 @@
 import { isRecord } from '../../protocols/kit/check-rules.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
+import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../protocols/kit/definition.js';
 import type { Launch, Port, TimerName } from './port.js';
@@ -7,6 +8,9 @@ import { ProgramHost } from './program-host.js';
 
 /** The fields of a class definition that do not apply to programs. */
 const CLASS_FIELDS = ['node', 'receives', 'timers', 'disk', 'bugs', 'replicatedLog', 'asyncPrograms'] as const;
+
+/** The faults that a named nemesis injects by default. Stored seeds depend on this list. */
+const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block', 'link'];
 
 /** The argument of `defineAsync`. */
 export interface AsyncSource extends Omit<ProtocolSource<never, never>, (typeof CLASS_FIELDS)[number] | 'nodes'> {
@@ -50,7 +54,8 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
     Object.fromEntries(roles.map(([role, file]) => [role, valueFor(file)]));
   return defineProtocol<never, TimerName>({
     nodes: 3,
-    survives: ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block', 'link'],
+    survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
+    ...(rest.survives === undefined && { nemesisFaults: NEMESIS_FAULTS }),
     ...(roles[0] && { roles: byRole(() => 1), countedRole: roles[0][0] }),
     ...rest,
     node: typeof main === 'string' ? classOf(main) : byRole(classOf),

@@ -1,22 +1,20 @@
-import type { Scenario } from '../../scenario/scenario.js';
+import type { InTurns } from '../../runner/turns.js';
 import type { Job } from '../job.js';
-import { runOne, type SeedOutcome } from '../seeds/run-one.js';
+import { runOne, type SeedOptions, type SeedOutcome } from '../seeds/run-one.js';
 import type { SeedsInput } from '../seeds/seeds-job.js';
 import type { Subject } from '../subject.js';
-import { fixedIn, ScenarioGenerator } from './scenario-generator.js';
+import { BaseScenario } from './base-scenario.js';
+import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.js';
 
-const latest = new WeakMap<Subject, { readonly name: string; readonly generator: ScenarioGenerator }>();
+const latest = new WeakMap<Subject, { readonly key: string; readonly generator: ScenarioGenerator }>();
 
-/**
- * Creates the scenario generator of a hunt. Fields that the subject sets stay fixed, and the other fields are generated
- * from the seed string `name`.
- */
-export function generatorOf(subject: Subject, name: string): ScenarioGenerator {
+/** Returns the scenario generator of a hunt. Fields that the subject sets stay fixed. */
+export function generatorOf(subject: Subject, settings: GeneratorSettings): ScenarioGenerator {
+  const key = JSON.stringify(settings);
   const known = latest.get(subject);
-  if (known?.name === name) return known.generator;
-  const { document, source, registry } = subject;
-  const generator = new ScenarioGenerator({ fixed: fixedIn(document), file: source.file, registry, name });
-  latest.set(subject, { name, generator });
+  if (known?.key === key) return known.generator;
+  const generator = new ScenarioGenerator(BaseScenario.of(subject), settings);
+  latest.set(subject, { key, generator });
   return generator;
 }
 
@@ -25,18 +23,36 @@ export function generatorOf(subject: Subject, name: string): ScenarioGenerator {
  * seeds of its scenario are skipped. Those seeds would probably exhaust the checker's budget too, and one such seed
  * takes as long as hundreds of normal seeds.
  */
-export const huntJob: Job<SeedsInput & { readonly name: string }, SeedOutcome, void> = function* (subject, input) {
-  const generator = generatorOf(subject, input.name);
-  let undecided = null as { readonly scenario: Scenario; readonly outcome: SeedOutcome } | null;
+export const huntJob: Job<SeedsInput & { readonly settings: GeneratorSettings }, SeedOutcome, void> = function* (
+  subject,
+  input,
+) {
+  const generator = generatorOf(subject, input.settings);
+  let undecided = null as { readonly generated: GeneratedScenario; readonly outcome: SeedOutcome } | null;
   for (const seed of input.seeds) {
     yield 'events';
-    const { scenario } = generator.of(seed);
-    if (undecided?.scenario === scenario) {
+    const generated = generator.of(seed);
+    if (undecided?.generated === generated) {
       yield { ...undecided.outcome, result: { ...undecided.outcome.result, seed } };
       continue;
     }
-    const outcome: SeedOutcome = yield* runOne(scenario, seed, input, seed === input.sample);
-    if (outcome.result.verdict === 'inconclusive') undecided = { scenario, outcome };
+    const outcome: SeedOutcome = yield* runGenerated(generated, seed, input, seed === input.sample);
+    if (outcome.result.verdict === 'inconclusive') undecided = { generated, outcome };
     yield outcome;
   }
 };
+
+/** Runs one seed. A failure always comes from the full scenario, so that its document reproduces the failure. */
+export function* runGenerated(
+  generated: GeneratedScenario,
+  seed: number,
+  options: SeedOptions,
+  isSample = false,
+): InTurns<SeedOutcome> {
+  if (generated.screening !== undefined) {
+    const outcome = yield* runOne(generated.screening, seed, options, isSample);
+    if (outcome.result.verdict === 'pass') return outcome;
+    yield 'events';
+  }
+  return yield* runOne(generated.scenario, seed, options, isSample);
+}

@@ -1,5 +1,6 @@
 import { generatorOf } from '../../jobs/hunt/hunt-job.js';
 import type { Finding } from '../../jobs/hunt/result.js';
+import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
 import type { Failure } from '../../jobs/hunt/tally.js';
 import { type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -18,8 +19,7 @@ import { isSameKind, type Signature, signatureOf } from './signature.js';
 
 export interface FindingsPlan {
   readonly subject: Subject;
-  /** The `--name` of the hunt. */
-  readonly name: string;
+  readonly settings: GeneratorSettings;
   /** The command line of the hunt. */
   readonly command: string;
   readonly strict: boolean;
@@ -93,7 +93,7 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
 async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
   const { seed, run } = failure;
   const { corpus, strict, signal } = plan;
-  const { scenario, document } = generatorOf(plan.subject, plan.name).of(seed);
+  const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
   const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
   const subject = subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
   const output = corpus?.accepts(subject) ? corpus.pathOf(`${scenario.name}.yaml`) : undefined;

@@ -6,6 +6,7 @@ import type { Message } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { withAliases } from './aliases.js';
 import { checkSource } from './check-source.js';
+import { crashRecovery } from './crash-recovery.js';
 import type { ProtocolDefinition, ProtocolSource } from './definition.js';
 
 /** The default `source` of a definition. */
@@ -34,7 +35,9 @@ export function defineProtocol<Received extends Message, TimerName extends strin
     options: {},
     marks: {},
     disk: [],
-    survives: [],
+    survives: crashRecovery,
+    // A named nemesis injects only declared faults, so that stored seeds keep their runs.
+    ...(source.survives === undefined && { nemesisFaults: [] }),
     cooperates: [],
     bugs: [],
     replicatedLog: null,

@@ -61,6 +61,12 @@ interface SurroundingsLiveness {
   readonly eventually: Readonly<Record<string, Microseconds>>;
 }
 
+/**
+ * A fault that never heals: as many nodes as the protocol tolerates are down, the link between two nodes is cut, or a
+ * node can send messages but receives none.
+ */
+export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut';
+
 /** The source files of nodes that are async programs. Paths are relative to the file that lists them. */
 export interface AsyncPrograms {
   /** The program, or one program per role. */
@@ -95,6 +101,8 @@ export interface ProtocolDefinition {
   readonly appointingRole?: string;
   /** Names of options, messages and coverage marks that `hunt` leaves out of the scenarios that it generates. */
   readonly notFuzzed?: readonly string[];
+  /** Like `notFuzzed`, but only for scenarios with one-off faults, whose seeds must keep their meaning across releases. */
+  readonly notInGenerator1?: readonly string[];
   /**
    * External services that nodes can find with `nodesOf(name)`. Clients do not call them, and faults do not affect
    * them.
@@ -162,7 +170,7 @@ export interface ProtocolDefinition {
   readonly warnings?: (options: Readonly<Record<string, unknown>>, surroundings: Surroundings) => readonly string[];
   /** The protocol's custom liveness properties, by name. */
   readonly monitors?: Readonly<Record<string, LivenessProperty>>;
-  /** The fault types that the protocol is designed to tolerate. */
+  /** The fault types that the protocol is designed to tolerate. Default: those of the crash-recovery model. */
   readonly survives: readonly string[];
   /** The fault types that `nemesis: default` and `nemesis: hostile` inject. Default: `survives`. */
   readonly nemesisFaults?: readonly string[];
@@ -179,6 +187,11 @@ export interface ProtocolDefinition {
    * The default is a minority of the nodes.
    */
   readonly tolerates?: (nodes: number, options: Readonly<Record<string, unknown>>) => number;
+  /**
+   * Returns the faults that do not stop progress even if they never heal. If this function is omitted, `hunt` requires
+   * progress during the faults that a trial run with the default options has overcome.
+   */
+  readonly progressDespite?: (options: Readonly<Record<string, unknown>>) => readonly PersistentFault[];
   /** The fault types that need support from the protocol, such as `reconfigure`. */
   readonly cooperates: readonly string[];
   readonly bugs: readonly BugDefinition[];

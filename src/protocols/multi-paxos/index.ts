@@ -47,7 +47,7 @@ export const multiPaxos = defineProtocol<MultiPaxosMessage | Request, 'Leader' |
   receives,
   timers: { Leader: true, Heartbeat: true },
   needsTime: serviceNeedsTime,
-  notFuzzed: ['failoverOnDisconnect', 'serviceTime'],
+  notInGenerator1: ['failoverOnDisconnect', 'serviceTime'],
   idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
   isHeartbeat: ({ type }: Message) => type === 'Heartbeat' || type === 'HeartbeatReply',
   marks: {
@@ -85,6 +85,7 @@ export const multiPaxos = defineProtocol<MultiPaxosMessage | Request, 'Leader' |
   liveness: [progress],
   warnings: warningsFor,
   survives: crashRecovery,
+  progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],
   ballots: { role: 'candidate', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
   bugs: multiPaxosBugs,
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank', 'txn'],

@@ -106,7 +106,7 @@ export const primaryBackup = defineProtocol<
   timers: { Report: true, Resend: true, Check: true, ViewElection: true, ViewHeartbeat: true },
   needsTime: (options) =>
     options.demoteAfter == null ? serviceNeedsTime(options) : "'demoteAfter' relies on a deadline",
-  notFuzzed: [
+  notInGenerator1: [
     'minInSync',
     'uncleanElection',
     'demoteAfter',

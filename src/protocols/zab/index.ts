@@ -86,7 +86,7 @@ export const zab = defineProtocol<ZabMessage | Request, ZabTimer>({
   },
   timers: { Shout: true, Finalize: true, Retry: true, Patience: true, Tick: true },
   needsTime: serviceNeedsTime,
-  notFuzzed: ['serviceTime'],
+  notInGenerator1: ['serviceTime'],
   idleMessages: ({ tickTime }, nodes) => (2 * (nodes - 1) * 1_000_000) / (tickTime as number),
   isHeartbeat: (message: Message, type = message.type) =>
     (type === 'Ping' || type === 'Pong') && (message as Ping | Pong).confirm === 0,
@@ -111,5 +111,6 @@ export const zab = defineProtocol<ZabMessage | Request, ZabTimer>({
   warnings: warningsFor,
   bugs: zabBugs,
   survives: crashRecovery,
+  progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],
 });

@@ -56,7 +56,7 @@ function eventuallySchema(liveness: readonly LivenessProperty[], { faults }: Reg
       within: leafSchema({ kind: 'duration', about: 'time bound', default: '2s' }),
       after: {
         description: 'The event from which the time bound is measured.',
-        enum: ['settle', 'start', ...edges],
+        enum: ['settle', 'start', 'anytime', ...edges],
         default: 'settle',
       },
     },

@@ -96,7 +96,8 @@ export const EXPECTATION_NOTES: readonly string[] = [
   [
     '- `always: [property, …]` lists safety properties. `all` means every property that the workload or the protocol guarantees with the given options. An empty list ' +
       'checks nothing.',
-    '- `eventually: [{ progress: true, within: 1s, after: settle }]` lists liveness properties. `after: start` measures from the start of the run. `after: crash` opens a window whenever a crash starts, and ' +
+    '- `eventually: [{ progress: true, within: 1s, after: settle }]` lists liveness properties. `after: start` measures from the start of the run. ' +
+      '`after: anytime` checks consecutive windows throughout the run, regardless of faults. `after: crash` opens a window whenever a crash starts, and ' +
       '`after: crash.end` opens a window whenever a crash ends. A window is not checked if another fault starts during it. `within` defaults to 2 s or three times the longest timeout, whichever is longer. By default, ' +
       '`progress` is not required if a coordinator that has no successor is down `forever`.',
     '- `violated: [property, …]` makes the scenario a control, which passes only if each listed property is violated in at least one seed. `always` and ' +

@@ -30,7 +30,7 @@ export function readExplore(
   const { problems } = reading;
   const given = readSection(asMap(tree, 'explore', problems), EXPLORE_FIELDS, 'explore', problems);
   const { timers, commands, duplicates, changes, ...counts } = given;
-  const survivesLinks = protocol?.survives.includes(link.verb) === true;
+  const survivesLinks = (protocol?.nemesisFaults ?? protocol?.survives)?.includes(link.verb) === true;
   return {
     ...counts,
     ...(protocol === null ? {} : { builtIn: builtInCode(protocol, reading.registry) }),

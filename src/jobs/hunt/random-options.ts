@@ -17,25 +17,27 @@ const PACES = [0.2, 1.5] as const;
 /**
  * Chooses random non-default options. If liveness is checked, timeouts are not shortened, because no protocol
  * guarantees progress with timeouts below the network latency.
+ *
+ * @param mayScale whether all durations may be scaled by a common factor
  */
-export function drawnOptions(
+export function randomOptions(
   draws: Draws,
   { options, isDetector, runsPrograms }: ProtocolDefinition,
-  isCalm: boolean,
+  checksLiveness: boolean,
+  mayScale = !checksLiveness,
 ): Readonly<Record<string, unknown>> {
-  // The only option of external programs is the time mode. That option is not varied, because real-time runs are not
-  // reproducible.
+  // The options of external programs describe how to run them, so they are not varied.
   if (runsPrograms) return {};
-  const pace = !isCalm && draws.chance(PACED) ? draws.logBetween(...PACES) : 1;
-  const drawn = Object.entries(options).flatMap(([name, field]) => {
+  const pace = mayScale && draws.chance(PACED) ? draws.logBetween(...PACES) : 1;
+  const chosen = Object.entries(options).flatMap(([name, field]) => {
     const isOwn = draws.chance(field.kind === 'choice' ? OWN_CHOICE : OWN);
     if (!isOwn && (pace === 1 || !isTime(field))) return [];
     // In a failure detector, options that specify a count also act as timeouts.
-    if (isCalm && isDetector === true && field.kind === 'count') return [];
-    const value = isTime(field) ? drawnTime(draws, field, pace, isOwn, isCalm) : drawnValue(draws, field);
+    if (checksLiveness && isDetector === true && field.kind === 'count') return [];
+    const value = isTime(field) ? randomDuration(draws, field, pace, isOwn, checksLiveness) : randomValue(draws, field);
     return value === undefined ? [] : [[name, value] as const];
   });
-  return Object.fromEntries(drawn);
+  return Object.fromEntries(chosen);
 }
 
 type Time = Extract<Field, { kind: 'duration' | 'durations' }>;
@@ -44,7 +46,7 @@ function isTime(field: Field): field is Time {
   return field.kind === 'duration' || field.kind === 'durations';
 }
 
-function drawnValue(draws: Draws, field: Field): unknown {
+function randomValue(draws: Draws, field: Field): unknown {
   switch (field.kind) {
     case 'flag':
       return !field.default;
@@ -68,16 +70,22 @@ function drawnValue(draws: Draws, field: Field): unknown {
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000 };
 
 /** Chooses a random multiple of the option's default duration. An option that is disabled by default is enabled. */
-function drawnTime(draws: Draws, field: Time, pace: number, isOwn: boolean, isCalm: boolean): string | undefined {
+function randomDuration(
+  draws: Draws,
+  field: Time,
+  pace: number,
+  isOwn: boolean,
+  checksLiveness: boolean,
+): string | undefined {
   const range = /^(\d+)(?:\.\.(\d+))?(us|ms|s)?$/.exec(field.default ?? '');
   if (range === null) return undefined;
   const [, low, high, unit = 'ms'] = range;
   if (Number(low) === 0 && high === undefined) return isOwn ? inUs(draws.logBetween(20_000, 300_000)) : undefined;
-  const factor = UNITS[unit]! * pace * (isOwn ? draws.logBetween(isCalm ? 1 : 0.5, 2) : 1);
+  const factor = UNITS[unit]! * pace * (isOwn ? draws.logBetween(checksLiveness ? 1 : 0.5, 2) : 1);
   const from = inUs(Number(low) * factor);
   if (high === undefined) return from;
   // A narrow timeout range causes split votes, and a wide range keeps a deposed leader active for longer.
-  const spread = (Number(high) - Number(low)) * (isOwn && !isCalm ? draws.logBetween(0.1, 3) : 1);
+  const spread = (Number(high) - Number(low)) * (isOwn && !checksLiveness ? draws.logBetween(0.1, 3) : 1);
   return `${from}..${inUs((Number(low) + spread) * factor)}`;
 }
 

@@ -1,0 +1,97 @@
+import type { FaultDefinition } from '../../faults/definition.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Subject } from '../subject.js';
+
+/** The part of a scenario that the user wrote, which all generated scenarios share. */
+export class BaseScenario {
+  readonly fixed: Document;
+  readonly registry: Registry;
+  /** The path from which a protocol file is resolved. */
+  readonly file: string;
+  /** The fixed fields, with defaults for all other fields. */
+  readonly scenario: Scenario;
+  /** The warnings that the fixed fields cause. */
+  readonly warnings: ReadonlySet<string>;
+  private readonly servers = new Map<string, readonly string[]>();
+
+  constructor(document: Document, file: string, registry: Registry) {
+    this.fixed = fixedIn(document);
+    this.file = file;
+    this.registry = registry;
+    const { scenarios, problems, warnings } = this.load(this.fixed);
+    if (scenarios[0] === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
+    this.scenario = scenarios[0];
+    this.warnings = new Set(warnings.map(({ message }) => message));
+  }
+
+  static of({ document, source, registry }: Subject): BaseScenario {
+    return new BaseScenario(document, source.file, registry);
+  }
+
+  load(document: Document) {
+    return loadScenarios({ file: this.file, text: JSON.stringify(document), registry: this.registry });
+  }
+
+  /** Merges the fixed fields into generated ones, section by section. Fixed values take precedence. */
+  complete(generated: Document): Document {
+    const sections = Object.keys(generated).flatMap((key) => {
+      const [one, other] = [generated[key], this.fixed[key]];
+      return isMap(one) && isMap(other) ? [[key, { ...one, ...other }] as const] : [];
+    });
+    const document: Document = { ...generated, ...this.fixed, ...Object.fromEntries(sections) };
+    return { ...document, run: { ...(document.run as Document), seeds: '1..1' } };
+  }
+
+  /** Whether the user has set a field of a section, such as `timeout` of `clients`. */
+  sets(section: string, field: string): boolean {
+    const fields = this.fixed[section];
+    return isMap(fields) && fields[field] !== undefined;
+  }
+
+  get fixedFaults(): readonly Document[] {
+    return Array.isArray(this.fixed.faults) ? this.fixed.faults : [];
+  }
+
+  /** The lengths of the two phases of a run, or null for a length that may be generated. */
+  get fixedRun(): { readonly forUs: Microseconds | null; readonly settleUs: Microseconds | null } {
+    const { forUs, settleUs } = this.scenario.run;
+    return { forUs: this.sets('run', 'for') ? forUs : null, settleUs: this.sets('run', 'settle') ? settleUs : null };
+  }
+
+  /** The faults that a protocol is designed to tolerate. */
+  faultsOf({ survives, cooperates }: ProtocolDefinition): readonly FaultDefinition[] {
+    return this.registry.faults.filter(
+      ({ verb, needsProtocol }) => survives.includes(verb) && (needsProtocol !== true || cooperates.includes(verb)),
+    );
+  }
+
+  /** Whether the protocol relies on clocks if these options are added to the fixed ones. */
+  reliesOnClocks(options: Document): boolean {
+    return (this.scenario.protocol.needsTime?.({ ...this.scenario.options, ...options }) ?? null) !== null;
+  }
+
+  /** The names of the servers in a cluster of the document's size. */
+  serversOf({ nodes }: Document): readonly string[] {
+    const key = JSON.stringify(nodes);
+    const known = this.servers.get(key);
+    if (known !== undefined) return known;
+    const [scenario] = this.load({ ...this.fixed, nodes }).scenarios;
+    const names = (scenario ?? this.scenario).nodes.map(({ name }) => name);
+    this.servers.set(key, names);
+    return names;
+  }
+}
+
+/** Removes the seeds, and the expectations that depend on a particular scenario. */
+function fixedIn({ run, expect, ...rest }: Document): Document {
+  const { seeds: _seeds, seed: _seed, ...lengths } = (run ?? {}) as Document;
+  const kept = Object.entries((expect ?? {}) as Document).filter(([kind]) => kind === 'always' || kind === 'never');
+  return { ...rest, run: lengths, ...(kept.length === 0 ? {} : { expect: Object.fromEntries(kept) }) };
+}
+
+function isMap(value: unknown): value is Document {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

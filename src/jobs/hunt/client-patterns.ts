@@ -1,0 +1,117 @@
+// Clients whose histories reveal errors and can be checked quickly. Durations are multiples of the protocol's timeout.
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { Document } from '../../scenario/index.js';
+import { findWorkload } from '../../scenario/registry.js';
+import type { Draws } from '../../sim/random/draws.js';
+import type { WorkloadDefinition } from '../../workloads/workload.js';
+import type { BaseScenario } from './base-scenario.js';
+import type { Profile } from './profile.js';
+import type { Timing } from './timing.js';
+
+export interface ClientContext {
+  readonly draws: Draws;
+  readonly time: Timing;
+  readonly base: BaseScenario;
+  readonly profile: Profile;
+}
+
+/** Returns the section `clients`. */
+export type ClientPattern = (context: ClientContext) => Document;
+
+/**
+ * A few slow clients whose writes accumulate instead of overwriting each other, so any later read reveals a lost write.
+ * With few writes, a node that has missed some of them can still become leader.
+ */
+export const slowClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, ({ model }) => (model.growth === undefined ? 1 : 10));
+  return {
+    ...common(context, workload, 0.3, 1.2),
+    ...(workload.model.growth === undefined && withMoreReads(context, workload)),
+    count: draws.pick([2, 3, 3, 5]),
+    rate: time.rate(0.4, 4),
+    keys: 1,
+    ask: draws.pick(['sticky', 'any']),
+  };
+};
+
+/** Clients that mostly read, and keep asking every server, including a deposed leader. */
+export const readingClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
+  // Unknown outcomes are cheap to check only if later writes overwrite them.
+  const mayGiveUp =
+    workload.model.perKey && workload.model.growth === undefined && !isProgram(context.base.scenario.protocol);
+  return {
+    ...common(context, workload, 0.2, 0.8),
+    ...withMoreReads(context, workload),
+    ...(mayGiveUp && draws.chance(0.5) && { retry: { attempts: 1 } }),
+    count: draws.pick([4, 6]),
+    rate: time.rate(2, 6),
+    keys: 1,
+    ask: draws.pick(['any', 'any', 'nearest']),
+  };
+};
+
+/** Enough operations to fill batches and pipelines, and to trigger snapshots. */
+export const busyClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  return {
+    ...common(context, randomWorkload(context, preferringFirst(context)), 0.15, 1),
+    count: draws.pick([2, 3, 5]),
+    rate: time.rate(3, 15),
+    keys: draws.pick([1, 2, 4]),
+    ask: draws.pick(['sticky', 'any']),
+  };
+};
+
+/** Clients that try many servers within a liveness bound, and do not overload a healthy cluster. */
+export const persistentClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  return {
+    ...common(context, randomWorkload(context, preferringFirst(context)), 0.4, 0.6),
+    count: draws.pick([1, 2, 3]),
+    rate: time.rate(isProgram(context.base.scenario.protocol) ? 3 : 1, 8),
+    keys: draws.pick([1, 2, 4]),
+    ask: isProgram(context.base.scenario.protocol) ? 'sticky' : draws.pick(['sticky', 'any']),
+  };
+};
+
+/** The timeout is between `low` and `high`, but long enough for a healthy cluster to respond. */
+function common({ time, profile }: ClientContext, workload: WorkloadDefinition, low: number, high: number): Document {
+  const least = (4 * profile.responseUs) / time.timeoutUs;
+  return {
+    workload: workload.name,
+    timeout: time.random(Math.max(low, least), Math.max(high, least)),
+    retry: { backoff: time.range(0.08, 0.35) },
+  };
+}
+
+function withMoreReads({ base, draws }: ClientContext, { mix, model }: WorkloadDefinition): Document {
+  const { unsupportedOperations = [] } = base.scenario.protocol;
+  const operations = Object.keys(mix).filter((name) => !unsupportedOperations.includes(name));
+  const reads = operations.filter((name) => model.operations[name]?.readOnly);
+  if (reads.length === 0) return {};
+  const weight = draws.pick([1, 2, 4]) * (operations.length - reads.length || 1);
+  return { mix: Object.fromEntries(operations.map((name) => [name, reads.includes(name) ? weight : 1])) };
+}
+
+function randomWorkload({ base, draws }: ClientContext, weightOf: (workload: WorkloadDefinition) => number) {
+  const { protocol, clients } = base.scenario;
+  // A program serves only one of the workloads that programs in general may serve, and a mix belongs to one workload.
+  if (protocol.runsPrograms || base.sets('clients', 'workload') || base.sets('clients', 'mix'))
+    return clients.workload!;
+  const workloads = protocol.workloads.map((name) => findWorkload(base.registry, name)!);
+  return draws.weighted(workloads.map((workload) => [workload, weightOf(workload)] as const));
+}
+
+/** Gives the protocol's default workload as much weight as all the others together. */
+function preferringFirst({ base }: ClientContext) {
+  const { workloads } = base.scenario.protocol;
+  return ({ name }: WorkloadDefinition) => (name === workloads[0] ? Math.max(1, workloads.length - 1) : 1);
+}
+
+/** Whether nodes are external or async programs. Their clients do not retry by default. */
+export function isProgram({ runsPrograms, asyncPrograms }: ProtocolDefinition): boolean {
+  return runsPrograms === true || asyncPrograms !== undefined;
+}

@@ -1,0 +1,291 @@
+import { currentLeader } from '../../faults/targets.js';
+import type { PersistentFault } from '../../protocols/kit/definition.js';
+import { replicasOf } from '../../runner/replicas.js';
+import { Run } from '../../runner/run.js';
+import { EVENTS_A_TURN, type InTurns } from '../../runner/turns.js';
+import type { Document } from '../../scenario/index.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { Simulation } from '../../sim/simulation.js';
+import type { Job } from '../job.js';
+import { BaseScenario } from './base-scenario.js';
+import { DEFAULT_PROFILE, type Profile } from './profile.js';
+
+/** Limits for one wait. They bound the cost of probing a protocol that never reacts. */
+const LONGEST_WAIT_US = 120_000_000;
+const MOST_EVENTS = { programs: 20_000, other: 200_000 } as const;
+/** Shorter reactions are not caused by a timeout. */
+const SHORTEST_TIMEOUT_US = 10_000;
+/** Without a leader, a shorter outage may be caused by the clients' own timeout. */
+const SHORTEST_OUTAGE_US = 400_000;
+/** The number of timeouts after which a cluster counts as stalled. */
+const STALL_TIMEOUTS = 8;
+const MOST_CRASHES = 3;
+const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as const;
+
+export const probeJob: Job<null, never, Profile> = (subject) => probe(BaseScenario.of(subject));
+
+/** Observes one run in which servers crash and links are cut, one at a time. The result is deterministic. */
+export function* probe(base: BaseScenario): InTurns<Profile> {
+  const { protocol, options, clients } = base.scenario;
+  if (protocol.keepsRealTime?.(options)) return DEFAULT_PROFILE;
+  const { faults: _faults, nemesis: _nemesis, expect: _expect, ...fixed } = base.fixed;
+  const [scenario] = base.load({
+    nodes: protocol.tolerates === undefined ? 3 : protocol.nodes,
+    ...fixed,
+    ...(clients.count > 0 && { clients: { ...CLIENTS, ...(fixed.clients as Document) } }),
+    run: { for: '30m', settle: '0s', seeds: 1 },
+    expect: { always: [], eventually: [] },
+  }).scenarios;
+  if (scenario === undefined) return DEFAULT_PROFILE;
+  const observed = new Probe(scenario);
+  try {
+    return yield* observed.profile();
+  } finally {
+    observed.simulation.stop();
+  }
+}
+
+/** The first time at which each kind of reaction was observed since the latest fault. */
+interface Reactions {
+  leaderUs?: Microseconds;
+  suspicionUs?: Microseconds;
+  responseUs?: Microseconds;
+}
+
+class Probe {
+  readonly simulation: Simulation;
+  private readonly scenario: Scenario;
+  private readonly run: Run;
+  private isRunning = true;
+  private isHealthy = false;
+  private hasLeader = false;
+  private sinceUs = 0;
+  private reactions: Reactions = {};
+  private readonly invokedUs = new Map<NodeId, Microseconds>();
+  /** The number of operations that each client began and completed since the latest fault. */
+  private readonly completed = new Map<NodeId, number>();
+  private readonly responsesUs: Microseconds[] = [];
+  /** For each name, whether it occurred while the cluster was healthy. */
+  private readonly messages = new Map<string, boolean>();
+  private readonly writes = new Map<string, boolean>();
+  /** The messages between servers since the latest fault or election. */
+  private recent: { readonly from: NodeId; readonly to: NodeId; readonly type: string }[] = [];
+  private readonly votes = new Set<string>();
+  /** The longest delay of each timer. */
+  private readonly timerDelays = new Map<string, Microseconds>();
+  private readonly firedTimers = new Set<string>();
+
+  constructor(scenario: Scenario) {
+    this.scenario = scenario;
+    this.run = new Run(scenario, 1, { listener: this.listener() });
+    this.simulation = this.run.simulation;
+  }
+
+  *profile(): InTurns<Profile> {
+    if (!this.run.start()) return DEFAULT_PROFILE;
+    const { leaderRole = null, roles = {} } = this.scenario.protocol;
+    const isReady = () => (this.hasClients ? this.reactions.responseUs !== undefined : this.hasLeader);
+    const startsUp = this.hasClients || leaderRole !== null;
+    if (startsUp && !(yield* this.waitUntil(isReady))) return DEFAULT_PROFILE;
+    const startupUs = this.simulation.now();
+    yield* this.wait(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs / 2));
+    this.isHealthy = true;
+    yield* this.wait(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs));
+    this.isHealthy = false;
+    // A leader with a fixed role, such as a coordinator, has no successor.
+    const isElected = this.hasLeader && !Object.hasOwn(roles, leaderRole!);
+    const { reactionUs, recovers } = yield* this.crashServers(isElected, startupUs);
+    const timeoutUs = reactionUs >= SHORTEST_TIMEOUT_US ? reactionUs : this.typicalTimerUs();
+    // With fixed roles, the effect of a cut depends on the roles at its ends, so one trial says little about the others.
+    const cuts = recovers && isElected && Object.keys(roles).length === 0 ? yield* this.cutLinks(timeoutUs) : [];
+    return {
+      timeoutUs,
+      startupUs,
+      responseUs: median(this.responsesUs),
+      hasLeader: this.hasLeader,
+      messages: occurrences(this.messages),
+      votes: [...this.votes].filter((type) => this.messages.get(type) === false),
+      writes: occurrences(this.writes),
+      progressDespite: recovers ? ['minority-down', ...cuts] : [],
+    };
+  }
+
+  /** Crashes the leader, or each server in turn if no leader is known. Returns the slowest reaction. */
+  private *crashServers(isElected: boolean, startupUs: Microseconds) {
+    const { simulation } = this;
+    const { isDetector = false } = this.scenario.protocol;
+    let reactionUs = 0;
+    for (const server of replicasOf(this.scenario, simulation).slice(0, isElected ? 2 : MOST_CRASHES)) {
+      const target = isElected ? this.leader : server;
+      if (target === null) break;
+      this.inject(() => simulation.crash(target));
+      const isOver = () =>
+        this.hasClients
+          ? this.allClientsProgress
+          : this.reactions[isElected ? 'leaderUs' : 'suspicionUs'] !== undefined;
+      const isWatched = this.hasClients || isElected || isDetector;
+      // A fixed leader would keep the wait going until its limit.
+      const limitUs =
+        !isWatched || (this.hasLeader && !isElected)
+          ? STALL_TIMEOUTS * Math.max(startupUs, this.typicalTimerUs())
+          : LONGEST_WAIT_US;
+      const recovers = yield* this.waitUntil(isOver, limitUs);
+      const { leaderUs, suspicionUs = 0, responseUs = 0 } = this.reactions;
+      const outageUs = responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs;
+      reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
+      if (!recovers) return { reactionUs, recovers };
+      this.inject(() => simulation.restart(target));
+      yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
+    }
+    return { reactionUs, recovers: true };
+  }
+
+  /** Returns the kinds of link failure at the leader during which every client gets responses. */
+  private *cutLinks(timeoutUs: Microseconds): InTurns<readonly PersistentFault[]> {
+    const { simulation } = this;
+    const tolerated: PersistentFault[] = [];
+    for (const kind of this.hasClients ? (['link-cut', 'one-way-cut'] as const) : []) {
+      const { leader } = this;
+      if (leader === null) break;
+      const others = replicasOf(this.scenario, simulation).filter((node) => node !== leader);
+      const trials =
+        kind === 'link-cut'
+          ? others.slice(0, 2).map(
+              (other) =>
+                [
+                  [leader, other],
+                  [other, leader],
+                ] as const,
+            )
+          : [others.map((other) => [other, leader] as const)];
+      let isTolerated = true;
+      for (const links of trials) {
+        this.inject(() => {
+          for (const [from, to] of links) simulation.block(from, to);
+        });
+        // Operations may succeed until the cut is noticed.
+        yield* this.wait(2 * timeoutUs);
+        this.inject(() => {});
+        isTolerated &&= yield* this.waitUntil(() => this.allClientsProgress, STALL_TIMEOUTS * timeoutUs);
+        this.inject(() => {
+          for (const [from, to] of links) simulation.unblock(from, to);
+        });
+        yield* this.wait(timeoutUs);
+      }
+      if (isTolerated) tolerated.push(kind);
+    }
+    return tolerated;
+  }
+
+  private get hasClients(): boolean {
+    return this.scenario.clients.count > 0;
+  }
+
+  /** Several operations are required, because a cluster may serve reads while it cannot serve writes. */
+  private get allClientsProgress(): boolean {
+    return this.simulation.clients.every((client) => (this.completed.get(client) ?? 0) >= 3);
+  }
+
+  private get leader(): NodeId | null {
+    return currentLeader(this.simulation, this.scenario.protocol.leaderRole!);
+  }
+
+  /** The median delay of the servers' timers that fired. */
+  private typicalTimerUs(): Microseconds {
+    const medianUs = median([...this.firedTimers].map((name) => this.timerDelays.get(name) ?? 0));
+    // A short delay is more likely a polling interval than a timeout.
+    return Math.max(medianUs, DEFAULT_PROFILE.timeoutUs / 2);
+  }
+
+  private inject(fault: () => void): void {
+    this.sinceUs = this.simulation.now();
+    this.reactions = {};
+    this.completed.clear();
+    this.recent = [];
+    this.isRunning &&= this.run.intervene(this.sinceUs, fault);
+  }
+
+  private *wait(durationUs: Microseconds): InTurns<void> {
+    yield* this.waitUntil(() => false, durationUs);
+  }
+
+  private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): InTurns<boolean> {
+    const { simulation } = this;
+    const untilUs = simulation.now() + limitUs;
+    const most = MOST_EVENTS[this.scenario.protocol.runsPrograms ? 'programs' : 'other'];
+    for (let events = 1; this.isRunning && events <= most && simulation.now() < untilUs; events += 1) {
+      if (condition()) return true;
+      this.isRunning = this.run.advance();
+      if (!this.scenario.protocol.runsPrograms || events % EVENTS_A_TURN === 0) this.sampleTimers();
+      if (events % EVENTS_A_TURN === 0) yield 'events';
+    }
+    return false;
+  }
+
+  private sampleTimers(): void {
+    const { simulation, timerDelays } = this;
+    for (const server of simulation.servers) {
+      for (const { name, active, deadline } of simulation.timersOf(server)) {
+        if (active) timerDelays.set(name, Math.max(timerDelays.get(name) ?? 0, deadline - simulation.now()));
+      }
+    }
+  }
+
+  private noteVotes(leader: NodeId): void {
+    const sent = new Set(this.recent.filter(({ from }) => from === leader).map(({ type }) => type));
+    for (const { to, type } of this.recent) if (to === leader && !sent.has(type)) this.votes.add(type);
+    this.recent = [];
+  }
+
+  private listener(): Listener {
+    const isServer = (node: NodeId) => node < this.scenario.nodes.length;
+    const elapsedUs = () => this.simulation.now() - this.sinceUs;
+    const note = (names: Map<string, boolean>, name: string) => void names.set(name, names.get(name) || this.isHealthy);
+    const onWrite = (_node: NodeId, name: string) => note(this.writes, name);
+    const onResponse = (client: NodeId) => {
+      const invokedUs = this.invokedUs.get(client)!;
+      if (this.isHealthy) this.responsesUs.push(this.simulation.now() - invokedUs);
+      if (invokedUs < this.sinceUs) return;
+      this.reactions.responseUs ??= elapsedUs();
+      this.completed.set(client, (this.completed.get(client) ?? 0) + 1);
+    };
+    return {
+      onSend: (from, to, { type }) => {
+        if (!isServer(from) || !isServer(to) || from === to) return;
+        note(this.messages, type);
+        this.recent.push({ from, to, type });
+      },
+      onCell: onWrite,
+      onAppend: onWrite,
+      // An external program stores all its keys in one map. Keys that contain a number are too specific for a trigger.
+      onMap: (node, name, key) =>
+        onWrite(node, this.scenario.protocol.runsPrograms && !/\d/.test(String(key)) ? String(key) : name),
+      onTimeout: (node, timer) => {
+        if (isServer(node)) this.firedTimers.add(timer);
+      },
+      onRole: (node, { role }) => {
+        if (role !== this.scenario.protocol.leaderRole) return;
+        this.hasLeader = true;
+        this.noteVotes(node);
+        this.reactions.leaderUs ??= elapsedUs();
+      },
+      onSuspect: () => {
+        this.reactions.suspicionUs ??= elapsedUs();
+      },
+      onInvoke: (client) => void this.invokedUs.set(client, this.simulation.now()),
+      onOk: onResponse,
+      onFail: onResponse,
+    };
+  }
+}
+
+function occurrences(names: ReadonlyMap<string, boolean>): Profile['messages'] {
+  const having = (isFrequent: boolean) => [...names.keys()].filter((name) => names.get(name) === isFrequent);
+  return { frequent: having(true), rare: having(false) };
+}
+
+function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+}

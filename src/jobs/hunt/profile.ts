@@ -1,0 +1,41 @@
+import type { PersistentFault } from '../../protocols/kit/definition.js';
+import type { Microseconds } from '../../sim/message.js';
+
+/** The observed behaviour of a protocol, from which the timing and the triggers of generated faults are derived. */
+export interface Profile {
+  /** How long the protocol takes to react to a crash, such as its election timeout. */
+  readonly timeoutUs: Microseconds;
+  /** The time from the start of a run to the first completed operation. */
+  readonly startupUs: Microseconds;
+  /** The median response time without faults. */
+  readonly responseUs: Microseconds;
+  /** Whether any server reported the leader role. */
+  readonly hasLeader: boolean;
+  /** The types of the messages between servers. */
+  readonly messages: Occurrences;
+  /** The rare message types that a node received, but did not send, before it became leader, in order of appearance. */
+  readonly votes: readonly string[];
+  /** The names of the cells, logs and maps that servers wrote. */
+  readonly writes: Occurrences;
+  /** The faults during which clients continued to get responses. */
+  readonly progressDespite: readonly PersistentFault[];
+}
+
+export interface Occurrences {
+  /** Names that occurred while the cluster was healthy. */
+  readonly frequent: readonly string[];
+  /** Names that occurred only at startup or after a fault. */
+  readonly rare: readonly string[];
+}
+
+/** The profile of a protocol that could not be observed. */
+export const DEFAULT_PROFILE: Profile = {
+  timeoutUs: 250_000,
+  startupUs: 250_000,
+  responseUs: 20_000,
+  hasLeader: false,
+  messages: { frequent: [], rare: [] },
+  votes: [],
+  writes: { frequent: [], rare: [] },
+  progressDespite: [],
+};

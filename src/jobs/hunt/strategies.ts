@@ -1,0 +1,201 @@
+import { busyClients, type ClientPattern, persistentClients, readingClients, slowClients } from './client-patterns.js';
+import * as patterns from './fault-patterns.js';
+
+/** A kind of scenario with recurring faults. */
+export interface Strategy {
+  readonly name: string;
+  /** The fault patterns, each with the probability that a scenario includes it. */
+  readonly faults: readonly (readonly [pattern: patterns.Pattern, probability: number])[];
+  /** The client patterns, each with its weight. */
+  readonly clients: readonly (readonly [pattern: ClientPattern, weight: number])[];
+  /**
+   * When progress is required: never, once the faults have healed, while some faults persist, or throughout a run that
+   * has only faults that the protocol should mask.
+   */
+  readonly liveness: 'none' | 'healed' | 'persistent' | 'throughout';
+}
+
+/** Faults that any scenario may include, so that rare combinations occur too (Groce et al. 2012). */
+const occasional: Strategy['faults'] = [
+  [patterns.messageFaults, 0.2],
+  [patterns.slowLinks, 0.1],
+  [patterns.laggingNode, 0.1],
+  [patterns.clockJumps, 0.1],
+  [patterns.stalledDisks, 0.05],
+  [patterns.byzantineNodes, 0.8],
+  [patterns.leadershipTransfers, 0.1],
+  [patterns.membershipChanges, 0.1],
+];
+
+const mostlySlow: Strategy['clients'] = [
+  [slowClients, 6],
+  [readingClients, 1],
+  [busyClients, 1],
+];
+
+/** Aims at recovery: each new leader inherits the unfinished work of several predecessors. */
+export const churn: Strategy = {
+  name: 'churn',
+  faults: [
+    [patterns.leaderChurn, 1],
+    [patterns.shortLeadership, 0.7],
+    [patterns.quickRestarts, 0.4],
+    [patterns.faultAtStep, 0.4],
+    [patterns.cutLinks, 0.5],
+    [patterns.partitions, 0.15],
+    ...occasional,
+  ],
+  clients: mostlySlow,
+  liveness: 'none',
+};
+
+/** Aims at the handover between leaders: each leader completes at most a few operations. */
+export const handover: Strategy = {
+  name: 'handover',
+  faults: [
+    [patterns.outageAfterResponse, 1],
+    [patterns.shortLeadership, 0.7],
+    [patterns.outageAfterRequest, 0.6],
+    [patterns.restartsAfterVotes, 0.3],
+    [patterns.messageFaults, 0.3],
+    [patterns.quickRestarts, 0.15],
+    [patterns.cutLinks, 0.15],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  liveness: 'none',
+};
+
+/** Aims at promises: two leaders compete for a node that keeps restarting. */
+export const rivals: Strategy = {
+  name: 'rivals',
+  faults: [
+    [patterns.restartsAfterVotes, 0.85],
+    [patterns.lateVotes, 0.5],
+    [patterns.bridges, 1],
+    [patterns.quickRestarts, 0.3],
+    [patterns.clusterRestarts, 0.2],
+    [patterns.outageAfterResponse, 0.4],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  liveness: 'none',
+};
+
+/** Aims at durability: nodes restart right after they have made a promise. */
+export const restarts: Strategy = {
+  name: 'restarts',
+  faults: [
+    [patterns.faultAtStep, 1],
+    [patterns.faultAtStep, 0.5],
+    [patterns.quickRestarts, 0.5],
+    [patterns.clusterRestarts, 0.5],
+    [patterns.leaderChurn, 0.6],
+    [patterns.shortLeadership, 0.3],
+    [patterns.cutLinks, 0.4],
+    [patterns.partitions, 0.4],
+    ...occasional,
+  ],
+  clients: mostlySlow,
+  liveness: 'none',
+};
+
+/** Aims at stale reads: a deposed leader keeps its clients. */
+export const staleLeader: Strategy = {
+  name: 'stale-leader',
+  faults: [
+    [patterns.deposedLeader, 1],
+    [patterns.clockJumps, 0.3],
+    [patterns.cutLinks, 0.3],
+    [patterns.messageFaults, 0.3],
+    [patterns.quickRestarts, 0.2],
+    ...occasional,
+  ],
+  clients: [
+    [readingClients, 3],
+    [busyClients, 1],
+  ],
+  liveness: 'none',
+};
+
+/** Aims at messages that outlive the term in which they were sent. */
+export const lateMessages: Strategy = {
+  name: 'late-messages',
+  faults: [
+    [patterns.lateMessages, 1],
+    [patterns.slowLinks, 0.1],
+    [patterns.quickRestarts, 0.1],
+  ],
+  clients: [
+    [readingClients, 3],
+    [busyClients, 1],
+  ],
+  liveness: 'none',
+};
+
+/** Aims at retransmission, catch-up and membership changes under load. */
+export const reordering: Strategy = {
+  name: 'reordering',
+  faults: [
+    [patterns.messageFaults, 0.7],
+    [patterns.slowLinks, 0.6],
+    [patterns.laggingNode, 0.5],
+    [patterns.leaderChurn, 0.6],
+    [patterns.quickRestarts, 0.3],
+    [patterns.faultAtStep, 0.3],
+    [patterns.membershipChanges, 0.5],
+    [patterns.partitions, 0.3],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [
+    [slowClients, 1],
+    [readingClients, 1],
+    [busyClients, 2],
+  ],
+  liveness: 'none',
+};
+
+const beforeRecovery: Strategy['faults'] = [
+  [patterns.leaderChurn, 0.5],
+  [patterns.shortLeadership, 0.2],
+  [patterns.quickRestarts, 0.25],
+  [patterns.clusterRestarts, 0.2],
+  [patterns.faultAtStep, 0.35],
+  [patterns.cutLinks, 0.25],
+  [patterns.laggingNode, 0.4],
+  [patterns.messageFaults, 0.4],
+  [patterns.slowLinks, 0.2],
+];
+
+/** Aims at states from which the cluster does not recover. */
+export const recovery: Strategy = {
+  name: 'recovery',
+  faults: [
+    ...beforeRecovery,
+    [patterns.leadershipTransfers, 0.4],
+    [patterns.membershipChanges, 0.3],
+    [patterns.clockJumps, 0.1],
+  ],
+  clients: [[persistentClients, 1]],
+  liveness: 'healed',
+};
+
+/** Aims at stalls that a healthy majority would mask, and that healing would end. */
+export const degraded: Strategy = {
+  name: 'degraded',
+  faults: [...beforeRecovery, [patterns.oneTransfer, 0.4]],
+  clients: [[persistentClients, 1]],
+  liveness: 'persistent',
+};
+
+/** Aims at stalls during routine operations. */
+export const operations: Strategy = {
+  name: 'operations',
+  faults: [
+    [patterns.leadershipTransfers, 0.9],
+    [patterns.membershipChanges, 0.3],
+    [patterns.rollingRestarts, 0.4],
+  ],
+  clients: [[persistentClients, 1]],
+  liveness: 'throughout',
+};
