@@ -16,6 +16,7 @@ const suites = {
   languages: [
     'nodes in every language that is installed',
     'test/cli/languages.test.ts',
+    'test/cli/etcd.test.ts',
     'test/docs/any-language.test.ts',
     'test/node/wasm',
   ],

@@ -1,0 +1,12 @@
+module etcd-raft
+
+go 1.26
+
+require (
+	go.etcd.io/raft/v3 v3.7.0
+	google.golang.org/protobuf v1.36.11
+	program v0.0.0
+)
+
+// The splitbrain node library.
+replace program => ../../clients/go
