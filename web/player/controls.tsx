@@ -3,6 +3,7 @@ import { help } from './help.js';
 import { Icon } from './icon.js';
 import { toggle } from './playback.js';
 import * as state from './state.js';
+import { presenting, togglePresentation } from './viewport.js';
 
 const { moment, playing, speed } = state;
 
@@ -39,6 +40,14 @@ export function Controls() {
         }}
       >
         ?
+      </button>
+      <button
+        type="button"
+        title="Big layout for a projector (b)"
+        aria-pressed={presenting.value}
+        onClick={togglePresentation}
+      >
+        Present
       </button>
       <output>{seconds(moment.value.timeUs)}</output>
       <label class="speed">

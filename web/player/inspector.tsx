@@ -13,7 +13,7 @@ export function Inspector() {
   const step = state.stepOf(row);
   const since = step <= 0 ? 0 : shown.steps[step - 1]!;
   const isDown = valueAt(actor.up, row) === 'down';
-  const fields = Object.entries(actor.status);
+  const fields = Object.entries(actor.status).filter(([, track]) => valueAt(track, row) !== undefined);
   const timers = Object.entries(actor.timers).flatMap(([name, track]) => {
     const deadline = valueAt(track, row);
     return deadline == null || deadline < timeUs ? [] : [{ name, left: deadline - timeUs }];
@@ -21,7 +21,7 @@ export function Inspector() {
   const atRisk = valueAt(actor.atRisk, row) ?? [];
   return (
     <section class="inspector" aria-label="Node">
-      <nav>
+      <nav aria-label="Nodes">
         {shown.actors.map(
           ({ name, isServer }, each) =>
             isServer &&

@@ -2,6 +2,7 @@ import { help } from './help.js';
 import { toggle } from './playback.js';
 import { pick, zoomBy } from './pointing.js';
 import * as state from './state.js';
+import { presenting, togglePresentation } from './viewport.js';
 
 const { film, moment, picked } = state;
 
@@ -22,11 +23,13 @@ const keys: Readonly<Record<string, () => void>> = {
   e: () => state.jump(1, 'election'),
   f: () => state.jump(1, 'fault'),
   v: () => state.jump(1, 'violation'),
+  b: togglePresentation,
   '+': () => zoomBy(0.7),
   '-': () => zoomBy(1.4),
   Home: () => state.goTo(0),
   End: () => state.goTo(film.value!.endUs),
   Escape: () => {
+    if (!help.value && picked.value === null) presenting.value = false;
     picked.value = null;
     help.value = false;
   },
@@ -39,9 +42,12 @@ const keys: Readonly<Record<string, () => void>> = {
 export function onKey(event: KeyboardEvent): void {
   const { target, key, ctrlKey, metaKey, altKey } = event;
   if (film.value === null || ctrlKey || metaKey || altKey) return;
-  if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) return;
+  const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
+  if (isIn('input, select, textarea, [contenteditable]')) return;
   const action = keys[key];
-  if (action === undefined || ((key === ' ' || key === 'Enter') && target instanceof HTMLButtonElement)) return;
+  // A focused control keeps the keys that activate it.
+  if (action === undefined || (key === 'Enter' && isIn('a[href]'))) return;
+  if ((key === ' ' || key === 'Enter') && isIn('button, summary')) return;
   event.preventDefault();
   action();
 }

@@ -4,21 +4,28 @@ import { Controls } from './controls.js';
 import { Head } from './head.js';
 import { Help, help } from './help.js';
 import { Inspector } from './inspector.js';
+import { hasPanels, Panels } from './panels.js';
 import { Picture } from './pictures/canvas.js';
 import { drawLanes, drawOverview } from './pictures/lanes.js';
-import { drawLogs, hasLogs } from './pictures/logs.js';
 import { drawStage } from './pictures/stage.js';
 import { drop, pickEvent, pickNode, scrub, zoom } from './pointing.js';
 import { stop } from './simulator.js';
 import * as state from './state.js';
 import { Timeline } from './timeline.js';
+import { presentationZoom, presenting, viewport } from './viewport.js';
 import { Compare, WhatIf } from './what-if.js';
 
 const { film } = state;
 
-/** The player for one run. */
-export function Player() {
-  const tab = useSignal<'state' | 'story'>('story');
+/** At this window width and below, the style sheet stacks all panels vertically. */
+const PHONE_WIDTH = 900;
+
+/**
+ * The player for one run.
+ *
+ * @param compactBelow the window width below which the logs share a column with the timeline
+ */
+export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number }) {
   if (film.value === null) {
     const problems = state.problems.value;
     return (
@@ -27,9 +34,15 @@ export function Player() {
       </main>
     );
   }
-  const logs = hasLogs(film.value);
+  const { width } = viewport.value;
+  const isCompact = !presenting.value && width > PHONE_WIDTH && width < compactBelow;
+  const hasColumn = hasPanels() && !isCompact;
   return (
-    <main class={logs ? 'player logs' : 'player'} aria-busy={state.progress.value !== null}>
+    <main
+      class={['player', hasColumn && 'logs', presenting.value && 'presenting'].filter(Boolean).join(' ')}
+      style={{ zoom: presenting.value ? String(presentationZoom()) : '' }}
+      aria-busy={state.progress.value !== null}
+    >
       <Head />
       <Caption />
       <section class="stage">
@@ -38,45 +51,14 @@ export function Player() {
           draw={drawStage}
           onPoint={pickNode}
         />
+        {film.value.picture?.errors.map((error) => (
+          <p key={error} class="picture-error" role="status">
+            {error}
+          </p>
+        ))}
       </section>
-      {logs && (
-        <section class="entries">
-          <h2>
-            Logs{' '}
-            <small>
-              {film.value.isReplicated
-                ? `colour: ${film.value.epochWord} · pale: not committed`
-                : 'Prepared · Commit · Abort · End'}
-            </small>
-          </h2>
-          <Picture label="The logs of all nodes" draw={drawLogs} />
-        </section>
-      )}
-      <section class="side">
-        <nav class="tabs">
-          <button
-            type="button"
-            class={tab.value === 'story' ? 'on' : ''}
-            aria-pressed={tab.value === 'story'}
-            onClick={() => {
-              tab.value = 'story';
-            }}
-          >
-            Timeline
-          </button>
-          <button
-            type="button"
-            class={tab.value === 'state' ? 'on' : ''}
-            aria-pressed={tab.value === 'state'}
-            onClick={() => {
-              tab.value = 'state';
-            }}
-          >
-            State
-          </button>
-        </nav>
-        {tab.value === 'story' ? <Timeline /> : <Inspector />}
-      </section>
+      {hasColumn && <Panels />}
+      {!presenting.value && <Side withPanels={hasPanels() && isCompact} />}
       <section class="lanes">
         <Picture label="Messages over time" draw={drawLanes} onPoint={pickEvent} onWheel={zoom} />
       </section>
@@ -106,6 +88,34 @@ export function Player() {
         </div>
       )}
     </main>
+  );
+}
+
+/** Shows the timeline or the state of a node, or the table and logs if they have no column of their own. */
+function Side({ withPanels }: { readonly withPanels: boolean }) {
+  const tabs = { ...(withPanels ? { Protocol: Panels } : {}), Timeline, State: Inspector };
+  const chosen = useSignal('');
+  const all = Object.entries(tabs);
+  const [current, Content] = all.find(([name]) => name === chosen.value) ?? all[0]!;
+  return (
+    <section class="side">
+      <nav class="tabs" aria-label="Panels">
+        {all.map(([name]) => (
+          <button
+            type="button"
+            key={name}
+            class={name === current ? 'on' : ''}
+            aria-pressed={name === current}
+            onClick={() => {
+              chosen.value = name;
+            }}
+          >
+            {name}
+          </button>
+        ))}
+      </nav>
+      <Content />
+    </section>
   );
 }
 

@@ -6,6 +6,7 @@ import { orderOf, seedIn } from '../player/order.js';
 import { Player } from '../player/player.js';
 import { examine, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
+import { type Draft, loadDraft, saveDraft } from './draft.js';
 import { Editor } from './editor.js';
 import { pack, unpack } from './packed.js';
 import type { Schema } from './schema.js';
@@ -18,6 +19,11 @@ export interface Shelf {
 }
 
 const text = signal('');
+const draft = signal<Draft | null>(loadDraft());
+/** The scenario that the URL selects. Any other text in the editor is a draft. */
+let linkedText: string | null = null;
+/** The value of the draft in the list of examples. */
+const DRAFT = '.draft';
 
 /**
  * Builds a run request for the editor's text. An unmodified bundled scenario keeps its file name, so that the displayed
@@ -41,13 +47,39 @@ async function fromAddress(shelf: Shelf): Promise<void> {
   const { scenario, text: packed } = Object.fromEntries(link());
   const chosen =
     examples.find(({ name }) => name === scenario) ?? examples.find(({ name }) => name === 'raft/leader-crash')!;
+  let linked = chosen.text;
+  let problem: string | null = null;
   try {
-    text.value = packed === undefined ? chosen.text : await unpack(packed);
+    if (packed !== undefined) linked = await unpack(packed);
   } catch (error) {
-    state.problems.value = [`This link does not contain a valid scenario: ${(error as Error).message}`];
-    text.value = chosen.text;
+    problem = `This link does not contain a valid scenario: ${(error as Error).message}`;
   }
-  open({ order: orderFor(shelf), around: null });
+  const restored = draft.value?.fragment === location.hash ? draft.value.text : null;
+  linkedText = linked;
+  text.value = restored ?? linked;
+  open({ order: orderFor(shelf), around: null }, restored === null);
+  if (problem !== null) state.problems.value = [problem];
+}
+
+/** Saves every edit. After the user returns to the linked scenario, the draft stays available in the list of examples. */
+function keepDraft(): () => void {
+  return effect(() => {
+    const edited = text.value;
+    const before = draft.peek();
+    if (linkedText === null || (edited === linkedText && before === null)) return;
+    const next = edited === linkedText ? { ...before!, fragment: null } : { text: edited, fragment: location.hash };
+    draft.value = next;
+    saveDraft(next);
+  });
+}
+
+function choose(shelf: Shelf, name: string): void {
+  const fragment = `#scenario=${name}`;
+  if (name !== DRAFT && location.hash !== fragment) location.hash = fragment;
+  else {
+    text.value = name === DRAFT ? draft.value!.text : linkedText!;
+    run(shelf);
+  }
 }
 
 /**
@@ -73,10 +105,10 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
     const follow = () => void fromAddress(shelf);
     follow();
     addEventListener('hashchange', follow);
-    const stop = describe(shelf);
+    const stops = [describe(shelf), keepDraft()];
     return () => {
       removeEventListener('hashchange', follow);
-      stop();
+      for (const stop of stops) stop();
     };
   }, [shelf]);
   const folders = [...new Set(shelf.examples.map(({ name }) => name.split('/')[0]!))];
@@ -84,21 +116,20 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
   return (
     <div class="playground">
       <section class="desk" aria-label="Scenario">
-        <nav>
+        <nav aria-label="Site">
           <a href="index.html">splitbrain</a>
           <a href="lessons.html">Lessons</a>
           <a href="docs/reference/scenario.html">Fields</a>
         </nav>
         <select
           aria-label="Example scenarios"
-          value={chosen?.name ?? ''}
-          onChange={(event) => {
-            location.hash = `scenario=${event.currentTarget.value}`;
-          }}
+          value={chosen?.name ?? (draft.value?.text === text.value ? DRAFT : '')}
+          onChange={(event) => choose(shelf, event.currentTarget.value)}
         >
           <option value="" disabled>
             custom
           </option>
+          {draft.value !== null && <option value={DRAFT}>your draft</option>}
           {folders.map((folder) => (
             <optgroup key={folder} label={folder}>
               {shelf.examples
@@ -123,7 +154,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
           <Verdict />
         </div>
       </section>
-      <Player />
+      <Player compactBelow={1700} />
     </div>
   );
 }

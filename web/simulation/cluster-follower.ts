@@ -1,4 +1,5 @@
-import type { MessageLabel, PicturedMessage } from '../../src/protocols/kit/picture.js';
+import { SuspicionPainter } from '../../src/protocols/detectors/picture.js';
+import type { MessageLabel, PictureDefinition, PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { NodeNames } from '../../src/runner/node-names.js';
 import type { TraceRow } from '../../src/runner/result.js';
@@ -26,8 +27,11 @@ export class ClusterFollower {
   private hasTable = false;
 
   constructor(simulation: Simulation, scenario: Scenario) {
-    const { picture = {}, replicatedLog, nodeFields } = scenario.protocol;
-    const context = { servers: simulation.servers.map((id) => simulation.nameOf(id)), options: scenario.options };
+    const { replicatedLog, nodeFields, isDetector } = scenario.protocol;
+    const picture: PictureDefinition =
+      scenario.protocol.picture ?? (isDetector ? { cluster: () => new SuspicionPainter() } : {});
+    const options = { model: scenario.clients.workload?.model ?? null, ...scenario.options };
+    const context = { servers: simulation.servers.map((id) => simulation.nameOf(id)), options };
     // The compiler has checked the results of the bundled pictures.
     const isBundled = protocols.some((protocol) => protocol.picture === picture);
     const logName = picture.log === null ? null : (picture.log?.name ?? replicatedLog);

@@ -84,11 +84,19 @@ export class Follower {
     const { kind } = row;
     if (DISK_ROWS.has(kind)) this.isDiskChanged = true;
     if (kind === 'append' && row.name === this.logName) this.setEntry(count, Number(row.index), row.entry);
-    else if (kind === 'commit' || kind === 'restore') this.observedCommit = Number(row.index);
+    else if (kind === 'commit') this.observedCommit = Number(row.index);
+    else if (kind === 'restore') this.onSnapshot(count, Number(row.index));
     else if (kind === 'crash' || kind === 'restart') {
       this.isLogReplaced = true;
       if (kind === 'crash') this.observedCommit = 0;
     }
+  }
+
+  /** A snapshot replaces the node's uncommitted entries, which may differ from the entries that the snapshot covers. */
+  private onSnapshot(count: number, last: number): void {
+    const committed = this.committed.values.at(-1) ?? 0;
+    for (const cell of this.cells.slice(committed, last)) cell?.set(count, -1);
+    this.observedCommit = last;
   }
 
   /** Records the node's current state. Returns true if the node is a server and its state, role or status changed. */
@@ -153,7 +161,10 @@ export class Follower {
 
   private durableValue(name: string, key: string | number | undefined): unknown {
     const file = this.simulation.diskOf(this.node).handle(name);
-    if (file instanceof StoredLog) return file.survivingLength;
+    if (file instanceof StoredLog) {
+      if (key === undefined) return file.survivingLength;
+      return Number(key) > file.survivingLength ? undefined : this.names.within(file.at(Number(key)));
+    }
     if (file instanceof StoredCell) return this.names.of(name, file.durable);
     return file instanceof StoredMap ? this.names.within(file.durable(key)) : undefined;
   }

@@ -6,6 +6,7 @@ import { General } from './general.js';
 import { generalsLies } from './lies.js';
 import type { GeneralsMessage } from './messages.js';
 import { type GeneralsOptions, generalsOptions } from './options.js';
+import { generalsPicture } from './picture.js';
 
 function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency, isLossy }: Surroundings) {
   const { messages, traitors, round } = options as Pick<GeneralsOptions, 'messages' | 'traitors' | 'round'>;
@@ -38,5 +39,6 @@ export const byzantineGenerals = defineProtocol<GeneralsMessage, 'Order' | 'Deci
   lies: generalsLies,
   tolerates: (nodes) => Math.floor((nodes - 1) / 3),
   survives: ['byzantine'],
+  picture: generalsPicture,
   bugs: generalsBugs,
 });

@@ -12,6 +12,7 @@ import { chainBugs } from './bugs.js';
 import { Master } from './master.js';
 import type { ChainMessage, Update } from './messages.js';
 import { type ChainOptions, chainOptions } from './options.js';
+import { chainPicture } from './picture.js';
 import { decidedByMajority } from './properties/decided-by-majority.js';
 import { heldByAll } from './properties/held-by-all.js';
 import { oneChain } from './properties/one-chain.js';
@@ -88,6 +89,7 @@ export const chainReplication = defineProtocol<ChainMessage | Request, 'Report' 
   liveness: [progress, converged],
   warnings: warningsFor,
   survives: crashRecovery,
+  picture: chainPicture,
   bugs: chainBugs,
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],
 });

@@ -9,6 +9,7 @@ import type { CheckpointingMessage } from './messages.js';
 import { checkpointingMetrics } from './metrics.js';
 import { type CheckpointingOptions, checkpointingOptions } from './options.js';
 import { paymentsWorkload } from './payments.js';
+import { checkpointingPicture } from './picture.js';
 import { consistentCut } from './properties/consistent-cut.js';
 import { moneyConserved } from './properties/money-conserved.js';
 import { outputOnce } from './properties/output-once.js';
@@ -89,6 +90,7 @@ export const checkpointing = defineProtocol<CheckpointingMessage | Request, 'Che
   liveness: [progress, paymentsArrive],
   metrics: [checkpointingMetrics],
   survives: crashRecovery,
+  picture: checkpointingPicture,
   bugs: checkpointingBugs,
   workloads: [paymentsWorkload],
 });

@@ -8,6 +8,7 @@ import { diagnosisLies } from './lies.js';
 import type { DiagnosisMessage } from './messages.js';
 import { rounds } from './metrics.js';
 import { type DiagnosisOptions, diagnosisOptions } from './options.js';
+import { diagnosisPicture } from './picture.js';
 import { complete, correct } from './properties.js';
 import { minorityOf } from './syndrome.js';
 import { Unit } from './unit.js';
@@ -55,5 +56,6 @@ export const diagnosis = defineProtocol<DiagnosisMessage, 'Round' | 'Findings' |
     return model === 'pmc' && testers !== null ? Math.min(testers, minorityOf(nodes)) : minorityOf(nodes);
   },
   survives: ['crash', 'restart', 'pause', 'byzantine'],
+  picture: diagnosisPicture,
   bugs: diagnosisBugs,
 });

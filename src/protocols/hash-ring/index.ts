@@ -12,6 +12,7 @@ import { Coordinator } from './coordinator.js';
 import type { RingMessage } from './messages.js';
 import { moves } from './metrics.js';
 import { type HashRingOptions, hashRingOptions } from './options.js';
+import { hashRingPicture } from './picture.js';
 import { distinctReplicas } from './properties/distinct-replicas.js';
 import { fullyReplicated } from './properties/fully-replicated.js';
 import { handoverOrder } from './properties/handover-order.js';
@@ -84,6 +85,7 @@ export const hashRing = defineProtocol<RingMessage | Request | Reconfigure, 'Rep
   losses: (world) => new AcknowledgedWrites(world),
   metrics: [moves],
   warnings: warningsFor,
+  picture: hashRingPicture,
   bugs: hashRingBugs,
   survives: [...crashRecovery, 'reconfigure'],
   cooperates: ['reconfigure'],

@@ -1,5 +1,6 @@
 import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
+import { detectorPicture } from '../detectors/picture.js';
 import { trustedAgain } from '../detectors/suspicions.js';
 import { defineProtocol } from '../kit/define.js';
 import type { Surroundings } from '../kit/definition.js';
@@ -44,5 +45,6 @@ export const heartbeat = defineProtocol<HeartbeatMessage, 'Beat' | 'Freshness'>(
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'message'],
   // Push mode needs synchronised clocks, whereas ping mode uses only the local clock.
   survivesToo: ({ mode }) => (mode === 'ping' ? ['clock'] : []),
+  picture: detectorPicture,
   bugs: heartbeatBugs,
 });

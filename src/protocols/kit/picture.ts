@@ -9,9 +9,10 @@ import type { Status } from '../../sim/world.js';
  */
 export interface PictureDefinition<State = Status> {
   /**
-   * `circle` arranges the servers in a circle, or one circle per side of a partition. `columns` has one column per fixed
-   * role. `chain` has one row in the order that `cluster` returns. `ring` surrounds the key ranges that `cluster`
-   * returns. Default: `columns` if the servers have different fixed roles, otherwise `circle`.
+   * `circle` has one circle per side of a partition. `columns` has one column per fixed role. `chain` has one row in the
+   * order that `cluster` returns. `ring` surrounds the key ranges that `cluster` returns. Except in `columns`, only the
+   * nodes of the first fixed role are arranged in this way, and the others are drawn beside them. Default: `columns` if
+   * the servers have different fixed roles, otherwise `circle`.
    */
   readonly layout?: 'circle' | 'columns' | 'chain' | 'ring';
   /** The timers to draw as a countdown around a node. The first one that is set is drawn. Default: none. */
@@ -54,8 +55,8 @@ export interface PicturedNode<State = Status> {
   /** Returns true if the scenario or the protocol assigns this role to the node permanently. */
   plays(role: string): boolean;
   /**
-   * Returns what would survive a crash: the value of a cell, the value of a map at `key`, or the length of a log. The
-   * result is undefined if the node has no such file.
+   * Returns what would survive a crash: the value of a cell, the value of a map at `key`, the entry of a log at index
+   * `key`, or without a key the length of a log. The result is undefined if there is no such data.
    */
   durable(name: string, key?: string | number): unknown;
 }

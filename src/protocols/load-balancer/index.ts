@@ -10,6 +10,7 @@ import type { LoadBalancerMessage } from './messages.js';
 import { ejections, load } from './metrics.js';
 import { type LoadBalancerOptions, loadBalancerOptions } from './options.js';
 import { pagesWorkload } from './pages.js';
+import { loadBalancerPicture } from './picture.js';
 import { dnsTtl } from './properties/dns-ttl.js';
 import { gracefulDrain } from './properties/graceful-drain.js';
 import { healthCheckThresholds } from './properties/health-check-thresholds.js';
@@ -95,6 +96,7 @@ export const loadBalancer = defineProtocol<
     'reconfigure',
   ],
   cooperates: ['reconfigure'],
+  picture: loadBalancerPicture,
   bugs: loadBalancerBugs,
   workloads: [pagesWorkload],
 });

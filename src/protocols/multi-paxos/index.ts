@@ -19,6 +19,7 @@ import { multiPaxosBugs } from './bugs.js';
 import { type MultiPaxosMessage, receives } from './messages.js';
 import { MultiPaxos } from './multi-paxos.js';
 import { type MultiPaxosOptions, multiPaxosOptions } from './options.js';
+import { multiPaxosPicture } from './picture.js';
 import { holesFilled } from './properties/holes-filled.js';
 import { noHolesApplied } from './properties/no-holes-applied.js';
 import { votesKept } from './properties/votes-kept.js';
@@ -87,6 +88,7 @@ export const multiPaxos = defineProtocol<MultiPaxosMessage | Request, 'Leader' |
   survives: crashRecovery,
   progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],
   ballots: { role: 'candidate', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
+  picture: multiPaxosPicture,
   bugs: multiPaxosBugs,
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank', 'txn'],
 });

@@ -9,6 +9,7 @@ import { LostUpdates } from './lost-updates.js';
 import type { MultiPrimaryMessage } from './messages.js';
 import { spread } from './metrics.js';
 import { type MultiPrimaryOptions, multiPrimaryOptions } from './options.js';
+import { multiPrimaryPicture } from './picture.js';
 import { acknowledgedIsDurable } from './properties/acknowledged-is-durable.js';
 import { boundedResponseTime } from './properties/bounded-response-time.js';
 import { caughtUp } from './properties/caught-up.js';
@@ -84,6 +85,7 @@ export const multiPrimary = defineProtocol<MultiPrimaryMessage | Request, 'Gossi
   isHeartbeat: ({ type }) => type === 'Digest',
   idleMessages: ({ gossip }, nodes) => (nodes * 1_000_000) / (gossip as MultiPrimaryOptions['gossip']).min,
   survives: crashRecovery,
+  picture: multiPrimaryPicture,
   bugs: multiPrimaryBugs,
   workloads: [cartWorkload, 'register', 'counter', stockWorkload],
   unsupportedOperations: ['cas'],

@@ -36,3 +36,8 @@ export function isSameBallot(a: Ballot, b: Ballot): boolean {
 export function epochOf({ round, node }: Ballot): number {
   return round === 0 ? 0 : round * NODES + node + 1;
 }
+
+/** The inverse of `epochOf`, for an epoch above 0. */
+export function ballotOfEpoch(epoch: number): Ballot {
+  return { round: Math.floor((epoch - 1) / NODES), node: ((epoch - 1) % NODES) as NodeId };
+}

@@ -12,6 +12,7 @@ import { paxosBugs } from './bugs.js';
 import { type PaxosMessage, receives } from './messages.js';
 import { type PaxosOptions, paxosOptions } from './options.js';
 import { Paxos } from './paxos.js';
+import { paxosPicture } from './picture.js';
 
 function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency }: Surroundings): readonly string[] {
   const { proposers, timeout } = options as PaxosOptions;
@@ -59,5 +60,6 @@ export const paxos = defineProtocol<PaxosMessage, 'Learn' | 'Propose'>({
   warnings: warningsFor,
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   ballots: { role: 'proposer', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
+  picture: paxosPicture,
   bugs: paxosBugs,
 });

@@ -12,6 +12,7 @@ import { liarsAmong } from './certificates.js';
 import { pbftLies } from './lies.js';
 import type { PbftMessage } from './messages.js';
 import { type PbftOptions, pbftOptions } from './options.js';
+import { pbftPicture } from './picture.js';
 import { checkpointsAgree } from './properties/checkpoints-agree.js';
 import { committedIsPrepared } from './properties/committed-is-prepared.js';
 import { committedKeepsItsNumber } from './properties/committed-keeps-its-number.js';
@@ -86,6 +87,7 @@ export const pbft = defineProtocol<PbftMessage | Request, 'Patience' | 'Progress
   tolerates: liarsAmong,
   replyQuorum: (servers) => liarsAmong(servers) + 1,
   survives: [...crashRecovery, 'byzantine'],
+  picture: pbftPicture,
   bugs: pbftBugs,
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank', 'txn'],
 });

@@ -1,6 +1,7 @@
 import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
 import { AccrualDetector } from '../detectors/accrual-detector.js';
+import { detectorPicture } from '../detectors/picture.js';
 import { defineProtocol } from '../kit/define.js';
 import { phiAccrualBugs } from './bugs.js';
 import type { Heartbeat } from './messages.js';
@@ -24,5 +25,6 @@ export const phiAccrual = defineProtocol<Heartbeat, 'Beat' | 'Suspicion'>({
   nodeFields: ['suspected'],
   liveness: [strongCompleteness, eventualStrongAccuracy],
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
+  picture: detectorPicture,
   bugs: phiAccrualBugs,
 });

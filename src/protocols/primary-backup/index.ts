@@ -13,6 +13,7 @@ import { serviceNeedsTime } from '../kit/process-options.js';
 import { primaryBackupBugs } from './bugs.js';
 import type { PrimaryBackupMessage, Replicate } from './messages.js';
 import { type PrimaryBackupOptions, primaryBackupOptions } from './options.js';
+import { primaryBackupPicture } from './picture.js';
 import { acknowledgedSurvives } from './properties/acknowledged-survives.js';
 import { promoteOnlyCurrent } from './properties/promote-only-current.js';
 import { singlePrimary } from './properties/single-primary.js';
@@ -158,6 +159,7 @@ export const primaryBackup = defineProtocol<
   liveness: [progress],
   warnings: warningsFor,
   survives: crashRecovery,
+  picture: primaryBackupPicture,
   bugs: primaryBackupBugs,
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],
 });

@@ -8,6 +8,7 @@ import { AcknowledgedWrites } from './acknowledged-writes.js';
 import { quorumBugs } from './bugs.js';
 import type { QuorumMessage } from './messages.js';
 import { type QuorumOptions, quorumOptions } from './options.js';
+import { quorumPicture } from './picture.js';
 import { handedOver } from './properties/handed-over.js';
 import { heldByQuorum } from './properties/held-by-quorum.js';
 import { hintedHandoffRetry } from './properties/hinted-handoff-retry.js';
@@ -100,6 +101,7 @@ export const quorumReplication = defineProtocol<QuorumMessage | Request, 'Patien
   warnings: warningsFor,
   losses: (world) => new AcknowledgedWrites(world),
   survives: crashRecovery,
+  picture: quorumPicture,
   bugs: quorumBugs,
   workloads: ['register'],
   unsupportedOperations: ['cas'],

@@ -1,5 +1,6 @@
 import { eventualStrongAccuracy } from '../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../checkers/liveness/strong-completeness.js';
+import { detectorPicture } from '../detectors/picture.js';
 import { trustedAgain } from '../detectors/suspicions.js';
 import { defineProtocol } from '../kit/define.js';
 import { swimBugs } from './bugs.js';
@@ -43,5 +44,6 @@ export const swim = defineProtocol<SwimMessage, 'Period' | 'Direct' | 'Suspicion
       ? []
       : ["'timeout' is not shorter than 'period', so each period will end before indirect probes are sent"],
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
+  picture: detectorPicture,
   bugs: swimBugs,
 });

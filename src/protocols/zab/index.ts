@@ -13,6 +13,7 @@ import { serviceNeedsTime } from '../kit/process-options.js';
 import { zabBugs } from './bugs.js';
 import type { Ping, Pong, ZabMessage } from './messages.js';
 import { type ZabOptions, zabOptions } from './options.js';
+import { zabPicture } from './picture.js';
 import { agreement } from './properties/agreement.js';
 import { committedIsDurable } from './properties/committed-is-durable.js';
 import { epochIsNew } from './properties/epoch-is-new.js';
@@ -109,6 +110,7 @@ export const zab = defineProtocol<ZabMessage | Request, ZabTimer>({
   promises: promisesOf,
   liveness: [progress, converged],
   warnings: warningsFor,
+  picture: zabPicture,
   bugs: zabBugs,
   survives: crashRecovery,
   progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],

@@ -38,12 +38,26 @@ export function quartersOf(
   );
 }
 
-function groupsAt({ actors, faults, regions }: Film, timeUs: number): readonly (readonly number[])[] {
-  const cut = new Set(
+/** Returns the indexes of the groups with which a client can exchange messages in at least one direction. */
+export function reachableSides(film: Film, timeUs: number, client: number, groups: Sides['groups']): readonly number[] {
+  if (groups.length === 1) return [0];
+  const cut = cutAt(film, timeUs);
+  const isReachable = (server: number) => !cut.has(`${client} ${server}`) || !cut.has(`${server} ${client}`);
+  return [...groups.keys()].filter((side) => groups[side]!.some(isReachable));
+}
+
+/** Returns the blocked links as `from to`. */
+function cutAt({ faults }: Film, timeUs: number): ReadonlySet<string> {
+  return new Set(
     faults
       .filter(({ startUs, endUs }) => startUs <= timeUs && (endUs === null || endUs > timeUs))
       .flatMap((fault) => fault.cut.map(([from, to]) => `${from} ${to}`)),
   );
+}
+
+function groupsAt(film: Film, timeUs: number): readonly (readonly number[])[] {
+  const { actors, regions } = film;
+  const cut = cutAt(film, timeUs);
   const servers = actors.flatMap(({ isServer }, index) => (isServer ? [index] : []));
   // Nodes with different fixed roles are laid out by role instead.
   if (new Set(servers.map((index) => actors[index]!.fixedRole)).size > 1) return [servers];

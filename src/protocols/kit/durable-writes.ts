@@ -1,0 +1,25 @@
+import type { PicturedEvent } from './picture.js';
+
+const WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
+const NONE = { durable: [], lost: [] } as const;
+
+/** Follows a trace and reports when each disk write becomes durable or is lost in a crash. */
+export class DurableWrites {
+  private readonly pending = new Map<string | null, PicturedEvent[]>();
+
+  /** Returns the earlier writes whose fate this event decides. */
+  onEvent(event: PicturedEvent): Readonly<Record<'durable' | 'lost', readonly PicturedEvent[]>> {
+    const { kind, node } = event;
+    if (kind !== 'durable' && kind !== 'crash' && !WRITES.has(kind)) return NONE;
+    const pending = this.pending.get(node) ?? [];
+    this.pending.set(node, pending);
+    if (kind === 'durable') return { durable: pending.splice(0, Number(event.writes)), lost: [] };
+    if (kind === 'crash') {
+      // A torn crash keeps a prefix of the unsynced writes.
+      const durable = pending.splice(0, Math.max(0, pending.length - Number(event.lostWrites)));
+      return { durable, lost: pending.splice(0) };
+    }
+    pending.push(event);
+    return NONE;
+  }
+}

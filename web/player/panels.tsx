@@ -1,0 +1,26 @@
+import { Picture } from './pictures/canvas.js';
+import { countLogs, describeEntry, drawLogs, hasLogs } from './pictures/logs.js';
+import { ClusterTable, hasTable } from './pictures/table.js';
+import { film } from './state.js';
+
+export const hasPanels = () => hasLogs(film.value!) || hasTable(film.value!);
+
+/** Shows the table and the logs of the protocol's picture. */
+export function Panels() {
+  const shown = film.value!;
+  const logs = countLogs(shown);
+  const legend = [shown.picture?.logLegend, shown.isReplicated && 'pale: not committed'].filter(Boolean).join(' · ');
+  return (
+    <div class={hasTable(shown) ? 'entries with-table' : 'entries'} style={{ '--logs': logs }}>
+      <ClusterTable />
+      {logs > 0 && (
+        <section class="log-panel" aria-label="Logs">
+          <h2>
+            Logs <small>{legend}</small>
+          </h2>
+          <Picture label="The logs of all nodes" draw={drawLogs} onHover={describeEntry} />
+        </section>
+      )}
+    </div>
+  );
+}

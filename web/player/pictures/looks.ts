@@ -1,0 +1,38 @@
+import { type Actor, type Film, valueAt } from '../../film.js';
+import { colourOf, type Theme } from './theme.js';
+
+/** The appearance of a node at one moment. */
+export interface Looks {
+  readonly state: 'up' | 'down' | 'paused';
+  readonly isByzantine: boolean;
+  readonly isLeader: boolean;
+  readonly isHighlighted: boolean;
+  readonly colour: string;
+  readonly text: string;
+  readonly details: readonly string[];
+  readonly gauge: number | undefined;
+}
+
+/** Returns the label that the protocol declares for a node. Whatever it omits comes from the node's role and epoch. */
+export function looksOf(shown: Film, actor: Actor, row: number, colours: Theme): Looks {
+  const state = valueAt(actor.up, row) ?? 'up';
+  const role = valueAt(actor.role, row) ?? '';
+  const epoch = valueAt(actor.epoch, row) ?? 0;
+  const label = valueAt(actor.label, row) ?? {};
+  const isLeader = role === shown.leaderRole && state !== 'down';
+  return {
+    state,
+    isByzantine: valueAt(actor.isByzantine, row) ?? false,
+    isLeader,
+    isHighlighted: state !== 'down' && (label.isHighlighted ?? isLeader),
+    colour: colourOf(label.colour ?? epoch, colours),
+    text: label.text ?? (epoch > 0 ? `${role} · ${epochInWords(shown, epoch)}` : role),
+    details: label.details ?? [],
+    gauge: label.gauge,
+  };
+}
+
+/** Formats an epoch in the protocol's terms, such as `term 3` or `ballot (3, n2)`. */
+export function epochInWords({ epochWord, picture }: Film, epoch: number): string {
+  return `${epochWord} ${picture?.epochs[epoch] ?? epoch}`;
+}

@@ -1,0 +1,62 @@
+import { useComputed } from '@preact/signals';
+import type { ClusterPicture, PictureText } from '../../../src/protocols/kit/picture.js';
+import { type Film, valueAt } from '../../film.js';
+import { short } from '../../words.js';
+import { film, moment } from '../state.js';
+import { colourOf, textColour, theme } from './theme.js';
+
+export const hasTable = ({ picture }: Film) => picture?.hasTable === true;
+
+/** Shows the table of the protocol's picture at the current time, such as the ballots of Paxos. */
+export function ClusterTable() {
+  // Depend on the JSON instead of the time, so that the table is rendered only when it changes.
+  const json = useComputed(() => valueAt(film.value?.picture?.cluster, moment.value.row) ?? '{}');
+  const { table }: ClusterPicture = JSON.parse(json.value);
+  if (table === undefined) return null;
+  const isNode = (name: string) => film.value!.actors.some((actor) => actor.name === name);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable with the keyboard
+    <section class="facts" aria-label={table.title} tabIndex={0}>
+      <h2>
+        {table.title} <small>{table.legend}</small>
+      </h2>
+      {table.rows.length === 0 ? (
+        <p>None yet.</p>
+      ) : (
+        <table>
+          <thead>
+            <tr>
+              {table.columns.map((name, column) => (
+                <th key={column} scope="col">
+                  {isNode(name) ? short(name) : name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {table.rows.map(([heading = '', ...cells], row) => (
+              <tr key={row}>
+                <th scope="row">
+                  <Cell content={heading} />
+                </th>
+                {cells.map((cell, column) => (
+                  <td key={column}>
+                    <Cell content={cell} />
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </section>
+  );
+}
+
+function Cell({ content }: { readonly content: string | PictureText }) {
+  if (typeof content === 'string') return <>{content}</>;
+  const colours = theme();
+  const isPlain = (content.colour ?? 'plain') === 'plain';
+  const style = { color: textColour(colourOf(content.colour, colours), colours), fontWeight: isPlain ? 400 : 650 };
+  return <span style={style}>{content.text}</span>;
+}
