@@ -23,6 +23,11 @@ const suites = {
   lessons: ['every lesson from start to end, in a browser', 'test/page/lesson.test.ts'],
   narration: ['captions and timelines of every bundled scenario against its trace', 'test/report/narration'],
   oracle: ['the linearizability checker against brute force', 'test/checkers/linearizability/oracle.test.ts'],
+  pages: [
+    'the pictures of all bundled scenarios; layout and accessibility of all pages',
+    'test/page/pictures.test.ts',
+    'test/page/layout.test.ts',
+  ],
   queues: ['the load balancer against queueing theory', 'test/fidelity/load-balancer.test.ts'],
   slurm: ['a sweep and a hunt as job arrays on a local Slurm (Debian)', 'test/integration/slurm.test.ts'],
   'transactions-oracle': ['the transaction checker against brute force', 'test/checkers/transactions/oracle.test.ts'],

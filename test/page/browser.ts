@@ -3,6 +3,7 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, onTestFinished } from 'vitest';
+import { textRecorder } from './audit.js';
 
 /** Chrome's default install locations, for systems on which it is not in the PATH. */
 const usual = [
@@ -55,6 +56,7 @@ export async function visit(file: string, fragment = ''): Promise<Visit> {
   const ready = async () => {
     await page.locator('main[aria-busy=false]').waitFor({ timeout: 60_000 });
   };
+  await page.addInitScript(textRecorder);
   await page.goto(`${pathToFileURL(file)}${fragment}`);
   await ready();
   return { page, troubles, ready };

@@ -66,4 +66,29 @@ describe('the site', () => {
     }
     expect([...troubles, ...other.troubles]).toEqual([]);
   });
+
+  it.skipIf(missing !== null)(
+    'keeps a draft, shows every panel beside the editor, and leaves Enter to links',
+    async () => {
+      const { page, ready } = await visit(join(site, 'playground.html'), '#scenario=paxos/happy-path');
+      const panels = { Protocol: '.facts table', Timeline: '.story', State: '.inspector' };
+      for (const [name, panel] of Object.entries(panels)) {
+        await page.getByRole('button', { name, exact: true }).click();
+        expect(await page.locator(panel).isVisible()).toBe(true);
+      }
+
+      await page.locator('.cm-content').fill('scenario: unsaved\nprotocol: paxos\n');
+      await page.reload();
+      await ready();
+      expect(await page.textContent('h1')).toBe('unsaved');
+      const examples = page.getByLabel('Example scenarios');
+      await examples.selectOption('paxos/happy-path');
+      await page.getByRole('heading', { name: 'paxos-happy-path' }).waitFor();
+      await examples.selectOption({ label: 'your draft' });
+      await page.getByRole('heading', { name: 'unsaved' }).waitFor();
+
+      await page.getByRole('link', { name: 'Lessons' }).press('Enter');
+      await page.waitForURL(/lessons\.html$/);
+    },
+  );
 });

@@ -1,10 +1,11 @@
 import { countUpTo, valueAt } from '../film.js';
 import { Caption } from '../player/caption.js';
 import { Icon } from '../player/icon.js';
+import { Panels } from '../player/panels.js';
 import { Picture } from '../player/pictures/canvas.js';
 import { drawLanes, drawOverview } from '../player/pictures/lanes.js';
-import { drawLogs } from '../player/pictures/logs.js';
 import { drawStage } from '../player/pictures/stage.js';
+import { hasTable } from '../player/pictures/table.js';
 import { toggle } from '../player/playback.js';
 import { pickEvent, scrub, zoom } from '../player/pointing.js';
 import * as state from '../player/state.js';
@@ -18,17 +19,14 @@ export function Run() {
   // Hide the logs if they are nearly empty, to leave more room for the other panels.
   const last = countUpTo(shown.time, state.lessonTimesUs.value?.at(-1) ?? shown.endUs);
   const hasLogs = shown.actors.some(({ log }) => log !== null && (valueAt(log.length, last) ?? 0) > 1);
+  const hasPanels = hasLogs || hasTable(shown);
   return (
-    <section class={`run ${hasLogs ? 'logs' : ''} ${playing.value ? 'plays' : ''}`} aria-label="The run">
+    <section class={`run ${hasPanels ? 'logs' : ''} ${playing.value ? 'plays' : ''}`} aria-label="The run">
       <Caption />
       <div class="stage">
         <Picture label="The cluster at the current time, as described in the caption above" draw={drawStage} />
       </div>
-      {hasLogs && (
-        <div class="entries">
-          <Picture label="The logs of all servers, aligned by index" draw={drawLogs} />
-        </div>
-      )}
+      {hasPanels && <Panels />}
       <div class="lanes">
         <Picture label="Messages over time" draw={drawLanes} onPoint={pickEvent} onWheel={zoom} />
       </div>

@@ -1,6 +1,7 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { countUpTo } from '../film.js';
 import { short } from '../words.js';
+import { useRowWindow } from './row-window.js';
 import * as state from './state.js';
 
 const { moment, playing } = state;
@@ -13,20 +14,21 @@ export function Timeline() {
   });
   const times = useComputed(() => rows.value.map(({ timeUs }) => timeUs));
   const at = useComputed(() => countUpTo(times.value, moment.value.timeUs));
-  const first = Math.max(0, at.value - 9);
+  const { first, end, ref, onScroll } = useRowWindow(rows.value, at.value);
   return (
     <>
       <input
         id="search"
         type="search"
+        aria-label="Search the timeline"
         placeholder="search the timeline  /"
         value={sought.value}
         onInput={(event) => {
           sought.value = event.currentTarget.value;
         }}
       />
-      <ol class="story" aria-label="Timeline">
-        {rows.value.slice(first, first + 24).map((row, offset) => {
+      <ol class="story" aria-label="Timeline" ref={ref} onScroll={onScroll}>
+        {rows.value.slice(first, end).map((row, offset) => {
           const index = first + offset;
           const when = index === at.value - 1 ? 'now' : index >= at.value ? 'later' : '';
           return (

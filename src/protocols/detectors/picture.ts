@@ -63,8 +63,8 @@ export class SuspicionPainter implements ClusterPainter {
         rows: shown.map(({ node, isFaulty, suspecting, trusting }) => [
           node.name,
           truthOf(node),
-          suspecting.length === 0 ? '' : { text: listed(suspecting), colour: isFaulty ? 'good' : 'bad' },
-          isFaulty && trusting.length > 0 ? { text: listed(trusting), colour: 'warn' } : '',
+          suspecting.length === 0 ? '' : { text: listed(suspecting, 'nodes', 5), colour: isFaulty ? 'good' : 'bad' },
+          isFaulty && trusting.length > 0 ? { text: listed(trusting, 'nodes', 5), colour: 'warn' } : '',
         ]),
       },
     };

@@ -6,9 +6,9 @@ export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }
 
-/** Lists up to three names, such as `n1, n2`, and counts a longer list, such as `4 nodes`. */
-export function listed(names: readonly string[], noun = 'nodes'): string {
-  return names.length > 3 ? `${names.length} ${noun}` : names.join(', ');
+/** Lists a few names, such as `n1, n2`, and counts a longer list, such as `4 nodes`. */
+export function listed(names: readonly string[], noun = 'nodes', most = 3): string {
+  return names.length > most ? `${names.length} ${noun}` : names.join(', ');
 }
 
 /** Describes a client command, such as `write x 3`. Null stands for a no-op. */

@@ -139,7 +139,10 @@ function inCircles(shown: Film, groups: readonly (readonly number[])[], area: Ar
     const room = (area.width * weightOf(nodes)) / total;
     const tall = Math.min(height - above - below, Math.max(room, 180));
     const top = area.top + above + (height - above - below - tall) / 2;
-    const half = Math.max(0, Math.min(room / 2 - (isCrowd ? above : Math.min(72, room / 4)), tall * (count > 4 ? 1.1 : 0.9)));
+    const half = Math.max(
+      0,
+      Math.min(room / 2 - (isCrowd ? above : Math.min(72, room / 4)), tall * (count > 4 ? 1.1 : 0.9)),
+    );
     // A polygon with an odd number of corners does not reach the bottom of its circle.
     const lowest = -Math.cos((2 * Math.PI * Math.floor(nodes.length / 2)) / nodes.length);
     const isPair = nodes.length === 2 && circles.length === 1;
@@ -150,7 +153,12 @@ function inCircles(shown: Film, groups: readonly (readonly number[])[], area: Ar
       const sides: readonly Side[] = ['below', outwards, 'above', outwards === 'left' ? 'right' : 'left'];
       // The label of the top node would cover the middle of the circle, where most messages cross.
       const isTop = index === 0 && nodes.length > 2 && circles.length === 1;
-      places[node] = { x: from + room / 2 + half * Math.sin(angle), y: top + tall * depth, size, sides: isTop ? RIGHT : sides };
+      places[node] = {
+        x: from + room / 2 + half * Math.sin(angle),
+        y: top + tall * depth,
+        size,
+        sides: isTop ? RIGHT : sides,
+      };
     });
     from += room;
     return { nodes, left: from - room, right: from };

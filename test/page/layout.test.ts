@@ -1,0 +1,149 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { pageOf } from '../../src/report/page/opening.js';
+import { orderOf } from '../../web/player/order.js';
+import { passing, root, splitbrain } from '../cli/binary.js';
+import { accessibilityProblems, canvasText, layoutProblems } from './audit.js';
+import { missing, visit } from './browser.js';
+
+const isLong = process.env.MODE === 'pages';
+const directory = mkdtempSync(join(tmpdir(), 'splitbrain-layout-'));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+const sizes = [
+  { width: 1366, height: 650 },
+  { width: 1920, height: 1080 },
+];
+
+function pageFor(name: string): string {
+  const file = join(directory, 'page.html');
+  const order = orderOf(readFileSync(join(root, `scenarios/${name}.yaml`), 'utf8'), 1);
+  writeFileSync(file, pageOf(readFileSync(join(root, 'dist/web/player.html'), 'utf8'), { order, around: 0 }));
+  return file;
+}
+
+async function expectAccessible(page: Page): Promise<void> {
+  for (const colorScheme of isLong ? (['dark', 'light'] as const) : (['light'] as const)) {
+    await page.emulateMedia({ colorScheme });
+    await canvasText(page);
+    expect(await accessibilityProblems(page)).toEqual([]);
+  }
+}
+
+/** One scenario per protocol, and the largest clusters and the layouts with partitions, regions and several roles. */
+const scenarios = [
+  'raft/minority-partition',
+  'raft/grow-and-shrink',
+  'faults/isolate-region',
+  'paxos/duelling-proposers',
+  'paxos/separate-roles',
+  'multi-paxos/leader-crash-with-holes',
+  'zab/leader-crash',
+  'two-phase-commit/two-coordinators',
+  'three-phase-commit/coordinator-crash-pre-committed',
+  'primary-backup/primary-crash',
+  'chain-replication/masters-apart',
+  'quorum-replication/replica-crash',
+  'multi-primary/siblings',
+  'hash-ring/join-under-load',
+  'pbft/equivocating-primary',
+  'byzantine-generals/traitorous-commander',
+  'diagnosis/recovery',
+  'checkpointing/one-crash',
+  'heartbeat/one-way-loss',
+  'phi-accrual/crash-for-ever',
+  'swim/churn',
+  'load-balancer/random-faults-with-dns',
+];
+
+describe.skipIf(missing !== null)('the player', () => {
+  it.each(isLong ? scenarios : ['paxos/separate-roles'])(
+    'has no overlapping labels and is accessible: %s',
+    async (name) => {
+      const { page, troubles } = await visit(pageFor(name));
+      for (const key of isLong ? ['f', 'n', 'n', 'End'] : ['n']) {
+        await page.keyboard.press(key);
+        for (const size of sizes) {
+          await page.setViewportSize(size);
+          expect(await layoutProblems(page)).toEqual([]);
+        }
+      }
+      await expectAccessible(page);
+      await page.keyboard.press('b');
+      expect(await page.locator('.side').count()).toBe(0);
+      for (const size of sizes) {
+        await page.setViewportSize(size);
+        expect(await layoutProblems(page)).toEqual([]);
+      }
+      expect(troubles).toEqual([]);
+    },
+  );
+
+  it('labels every node, and keeps the current row of the timeline in view', async () => {
+    const { page } = await visit(pageFor('two-phase-commit/coordinator-crash-in-doubt'), '#at=1.326s');
+    await page.setViewportSize(sizes[0]!);
+    const [stage] = await canvasText(page);
+    const labels = stage!.drawn.map(({ text }) => text);
+    expect(labels.filter((text) => text === 'in doubt' || text.startsWith('locks '))).toHaveLength(6);
+    expect(labels).toContain('coordinator1 is down');
+
+    const row = (await page.locator('.story [aria-current]').boundingBox())!;
+    const list = (await page.locator('.story').boundingBox())!;
+    expect(row.y).toBeGreaterThanOrEqual(list.y);
+    expect(row.y + row.height).toBeLessThanOrEqual(list.y + list.height);
+    const rendered = await page.locator('.story li').count();
+    await page.locator('.story li').last().scrollIntoViewIfNeeded();
+    await page.locator('.story li').nth(rendered).waitFor();
+  });
+});
+
+describe.skipIf(missing !== null || !isLong)('the other pages', () => {
+  const site = join(directory, 'site');
+  beforeAll(() => {
+    expect(spawnSync(process.execPath, ['scripts/build-site.js', site], { cwd: root }).status).toBe(0);
+  });
+
+  it("the player's state panel, help and comparison are accessible", async () => {
+    const { page, ready } = await visit(pageFor('paxos/happy-path'), '#at=0.02s');
+    await page.getByRole('button', { name: 'Next seed' }).click();
+    await page.locator('.before').waitFor();
+    await ready();
+    await page.getByRole('button', { name: 'State', exact: true }).click();
+    await expectAccessible(page);
+    await page.keyboard.press('?');
+    await expectAccessible(page);
+  });
+
+  it('the playground is accessible', async () => {
+    const { page } = await visit(join(site, 'playground.html'), '#scenario=paxos/duelling-proposers');
+    for (const size of sizes) {
+      await page.setViewportSize(size);
+      expect(await layoutProblems(page)).toEqual([]);
+      await expectAccessible(page);
+    }
+  });
+
+  const lessons = readdirSync(join(root, 'lessons')).filter((file) => /^\d.*\.md$/.test(file));
+  it.each(['', ...lessons.map((file) => `#${file.replace(/^\d+-|\.md$/g, '')}/2`)])(
+    'the lessons are accessible: %s',
+    async (fragment) => {
+      const { page } = await visit(join(site, 'lessons.html'), fragment);
+      await page.setViewportSize(sizes[0]!);
+      expect(await layoutProblems(page)).toEqual([]);
+      await expectAccessible(page);
+    },
+  );
+
+  it('a report is accessible', async () => {
+    writeFileSync(
+      join(directory, 'small.yaml'),
+      `${passing}matrix: { nodes: [3, 5], bug: [null, vote-not-persisted] }\n`,
+    );
+    splitbrain(['run', 'small.yaml', '--reporter', 'html=report.html', '--quiet', '--jobs', '1'], { directory });
+    await expectAccessible((await visit(join(directory, 'report.html'))).page);
+  });
+});

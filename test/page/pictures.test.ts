@@ -1,0 +1,310 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { defineProtocol } from '../../src/protocols/kit/define.js';
+import type { PictureDefinition, PictureText } from '../../src/protocols/kit/picture.js';
+import { raft } from '../../src/protocols/raft/index.js';
+import { protocols } from '../../src/protocols/registry.js';
+import type { TraceRow } from '../../src/runner/result.js';
+import { runSeed } from '../../src/runner/run.js';
+import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { clusterAt, type Film, messageLabelOf, valueAt } from '../../web/film.js';
+import { record } from '../../web/simulation/record.js';
+
+const isLong = process.env.MODE === 'pages';
+const seeds = isLong ? [1, 2, 3, 4, 5, 6] : [1];
+const directory = new URL('../../scenarios/', import.meta.url);
+const bundled = (name: string) => readFileSync(new URL(`${name}.yaml`, directory), 'utf8');
+
+function scenarioOf(text: string, variant: string | null = null, bug: string | null = null): Scenario {
+  const { scenarios, problems } = loadScenarios({ file: 'test.yaml', text, variant, bug, registry: defaultRegistry() });
+  expect(problems).toEqual([]);
+  return scenarios[0]!;
+}
+
+function recorded(scenario: Scenario, seed = 1) {
+  const silent = { onProgress() {}, onGlimpse() {}, patienceMs: Number.POSITIVE_INFINITY };
+  const { film, kept } = record(scenario, { seed, strict: false }, silent);
+  expect(film.picture!.errors).toEqual([]);
+  return { film, rows: kept.rows };
+}
+
+/** Replays a trace, and calls `check` at each position at which the player can pause. */
+function replay(
+  { film, rows }: ReturnType<typeof recorded>,
+  onRow: (row: TraceRow, message: Readonly<Record<string, unknown>>) => void,
+  check: (row: number) => void,
+): void {
+  let seen = 0;
+  for (const step of film.steps) {
+    for (; seen < step; seen += 1) onRow(rows[seen]!, (rows[seen]!.message ?? {}) as Record<string, unknown>);
+    check(step);
+  }
+}
+
+const textOf = (cell: string | PictureText) => (typeof cell === 'string' ? cell : cell.text);
+const serversOf = ({ actors }: Film) => actors.filter(({ isServer }) => isServer);
+
+/** Replaces a protocol's picture. The results of a picture that is not bundled are validated. */
+const withPicture = (scenario: Scenario, picture: PictureDefinition): Scenario => ({
+  ...scenario,
+  protocol: { ...scenario.protocol, picture },
+});
+
+describe('the picture of a bundled protocol', () => {
+  const short = protocols.map(({ name }) => [
+    name,
+    `scenario: short\nprotocol: ${name}\nrun: { for: 500ms, settle: 100ms }\nfaults: [{ at: 300ms, crash: any }]\nexpect: { always: all }`,
+  ]);
+  const files = (readdirSync(directory, { recursive: true }) as string[]).filter((file) => file.endsWith('.yaml'));
+  const all = isLong ? files.map((file) => [file, bundled(file.slice(0, -5))]) : short;
+  it.each(all)('is valid and does not change the run: %s', (_, text) => {
+    const whole = scenarioOf(text!);
+    // Some scenarios simulate hours.
+    const scenario = { ...whole, run: { ...whole.run, forUs: Math.min(whole.run.forUs, 20e6) } };
+    const { film } = recorded(withPicture(scenario, { ...scenario.protocol.picture! }));
+    expect(film.hash).toBe(runSeed(scenario, 1).result.hash);
+  });
+
+  it.each(['raft', 'multi-paxos', 'zab', 'pbft', 'primary-backup', 'chain-replication'])(
+    'has the commit point that the nodes of %s announce, and equal entries up to it',
+    (name) => {
+      const run = recorded(scenarioOf(`scenario: logs\nprotocol: ${name}\nclients: 2\nrun: { for: 600ms, settle: 0 }`));
+      const announced = new Map<string | null, unknown>();
+      const logs = serversOf(run.film).flatMap(({ name, log }) => (log === null ? [] : [{ name, ...log }]));
+      const wrong: string[] = [];
+      replay(
+        run,
+        ({ kind, node, index }) => kind === 'commit' && announced.set(node, index),
+        (row) => {
+          for (const log of logs) {
+            if (valueAt(log.committed, row) !== (announced.get(log.name) ?? 0)) wrong.push(`${log.name} at row ${row}`);
+          }
+        },
+      );
+      expect(wrong).toEqual([]);
+      const end = run.rows.length;
+      const common = Math.min(...logs.map(({ committed }) => valueAt(committed, end)!));
+      const [first, ...others] = logs.map(({ cells, entries }) =>
+        cells.slice(0, common).map((cell) => entries[valueAt(cell!, end)!]!.title),
+      );
+      expect(new Set(first).size).toBeGreaterThan(2);
+      for (const other of others) expect(other).toEqual(first);
+    },
+  );
+});
+
+describe('the picture of Paxos', () => {
+  /** Checks the picture against the `Accepted` messages, and returns the last headline. */
+  function checkAgainstVotes(scenario: Scenario, seed: number): string {
+    const run = recorded(scenario, seed);
+    const votes = new Map<string, Set<unknown>>();
+    const count = (key: string) => votes.get(key)?.size ?? 0;
+    let headline = '';
+    replay(
+      run,
+      ({ kind, node }, { type, ballot, value }) => {
+        if (kind !== 'send' || type !== 'Accepted') return;
+        const { round, node: proposer } = ballot as { round: number; node: string };
+        const key = `(${round}, ${proposer}) ${value}`;
+        votes.set(key, (votes.get(key) ?? new Set()).add(node));
+      },
+      (row) => {
+        const cluster = clusterAt(run.film, row);
+        const acceptors = cluster.table!.columns.length - 3;
+        const chosen = [
+          ...new Set([...votes.keys()].filter((key) => 2 * count(key) > acceptors).map((key) => key.split(') ')[1])),
+        ];
+        headline = cluster.headline!.text;
+        expect(headline).toBe(
+          chosen.length > 1 ? `${chosen.length} values are chosen` : `${chosen[0] ?? 'no value'} is chosen`,
+        );
+        for (const [ballot, value, ...cells] of cluster.table!.rows) {
+          expect(cells.filter((cell) => cell === '●').length).toBe(count(`${textOf(ballot!)} ${textOf(value!)}`));
+        }
+      },
+    );
+    return headline;
+  }
+
+  it.each(seeds)(
+    'shows the votes that acceptors sent, and a value as chosen once a majority voted (seed %d)',
+    (seed) => {
+      expect(checkAgainstVotes(scenarioOf(bundled('paxos/duelling-proposers'), 'no-backoff'), seed)).toMatch(/^value-/);
+      expect(checkAgainstVotes(scenarioOf(bundled('paxos/separate-roles')), seed)).toMatch(/^value-/);
+    },
+  );
+
+  it('writes ballots in one notation', () => {
+    const { film } = recorded(scenarioOf(bundled('paxos/happy-path')));
+    const [first] = film.actors;
+    expect(messageLabelOf(film, 0).text).toBe('Prepare (1, n1)');
+    expect(first!.status.promised!.values).toContain('(1, n1)');
+    expect(first!.label!.values.at(-1)!.details).toEqual(['promised (1, n1)', 'accepted (1, n1) value-1']);
+    expect(film.picture!.epochs[1001]).toBe('(1, n1)');
+  });
+
+  it.each(seeds)('shows a slot of Multi-Paxos as chosen after its votes and before it is learned (seed %d)', (seed) => {
+    const text =
+      'scenario: slots\nprotocol: multi-paxos\nclients: 2\nrun: { for: 900ms, settle: 100ms }\nfaults: [{ at: 500ms, crash: leader }]';
+    const run = recorded(scenarioOf(text), seed);
+    const votes = new Map<string, Set<unknown>>();
+    let [learned, voted, chosen] = [0, 0, 0];
+    replay(
+      run,
+      ({ kind, node, key, value, index }) => {
+        if (kind === 'commit') learned = Math.max(learned, Number(index));
+        if (kind !== 'map') return;
+        const vote = JSON.stringify([key, value]);
+        votes.set(vote, (votes.get(vote) ?? new Set()).add(node));
+        if (votes.get(vote)!.size >= 3) voted = Math.max(voted, Number(key));
+      },
+      (row) => {
+        chosen = Number(/(\d+) \w+ chosen/.exec(clusterAt(run.film, row).detail ?? '')?.[1] ?? 0);
+        if (chosen < learned || chosen > voted) expect.fail(`${chosen} is not in ${learned}..${voted} at row ${row}`);
+      },
+    );
+    expect(chosen).toBeGreaterThan(5);
+  });
+});
+
+describe('the picture of a commit protocol', () => {
+  it.each(['two-phase-commit/coordinator-crash-in-doubt', 'three-phase-commit/coordinator-crash-uncertain'])(
+    'shows a participant in doubt and with locks from its yes vote until it decides: %s',
+    (name) => {
+      const run = recorded(scenarioOf(bundled(name)));
+      const waiting = new Set<string>();
+      let longest = 0;
+      replay(
+        run,
+        ({ kind, node, transaction, entry }) => {
+          const prepared = entry as { record: string; transaction: string } | undefined;
+          if (kind === 'append' && prepared!.record === 'prepared') waiting.add(`${node} ${prepared!.transaction}`);
+          if (kind === 'transaction:decided') waiting.delete(`${node} ${transaction}`);
+        },
+        (row) => {
+          const { table, notes } = clusterAt(run.film, row);
+          const shown = table!.rows.flatMap((cells) =>
+            cells.flatMap((cell, column) =>
+              /in doubt|pre-commit/.test(textOf(cell)) ? [`${table!.columns[column]} ${cells[0]}`] : [],
+            ),
+          );
+          expect(shown.sort()).toEqual([...waiting].sort());
+          for (const each of waiting) expect(notes![each.split(' ')[0]!]!.text).toMatch(/^locks /);
+          longest = Math.max(longest, waiting.size);
+        },
+      );
+      expect(longest).toBeGreaterThan(1);
+    },
+  );
+
+  it('shows that three-phase commit can disagree in a partition', () => {
+    const { film, rows } = recorded(scenarioOf(bundled('three-phase-commit/partition-violates-agreement')));
+    expect(film.violations.map(({ property }) => property)).toContain('ac1-agreement');
+    expect(clusterAt(film, rows.length).headline!.text).toBe('the sites disagree');
+  });
+});
+
+describe('the picture of primary-backup', () => {
+  const scenarioIn = (mode: string) =>
+    scenarioOf(`scenario: risk
+protocol: { use: primary-backup, mode: ${mode} }
+clients: { count: 2, workload: log }
+run: { for: 900ms, settle: 300ms }
+faults:
+  - { at: 300ms, block: { from: n1, to: [n2, n3] }, for: 200ms }
+  - { at: 400ms, crash: n1, for: forever }
+expect: { always: [] }`);
+
+  it.each(seeds)(
+    'shows as at risk, and then as missing, the writes that the lost-writes metric counts (seed %d)',
+    (seed) => {
+      const scenario = scenarioIn('asynchronous');
+      const { film, rows } = recorded(scenario, seed);
+      const lost = runSeed(scenario, seed).result.metrics['lost-writes']![0]!.value;
+      expect(lost).toBeGreaterThan(1);
+      const crash = rows.findIndex(({ kind }) => kind === 'crash');
+      expect(clusterAt(film, crash - 1).headline!.text).toBe(`${lost} writes at risk`);
+      expect(clusterAt(film, rows.length).headline!.text).toBe(`${lost} writes missing`);
+      const lengthOf = (index: number) => valueAt(film.actors[index]!.log!.durable, crash - 1)!;
+      expect(clusterAt(film, crash - 1).notes!.n2!.text).toBe(`${lengthOf(0) - lengthOf(1)} entries behind`);
+    },
+  );
+
+  it('shows no write at risk with synchronous replication, once the backups have joined', () => {
+    const { film } = recorded(scenarioIn('synchronous'));
+    const steps = [...film.steps].filter((row) => film.time[row - 1]! > 100_000 && film.time[row - 1]! < 500_000);
+    expect(new Set(steps.map((row) => clusterAt(film, row).headline!.text))).toEqual(new Set(['no writes at risk']));
+  });
+});
+
+describe('the picture of a failure detector', () => {
+  it.each(['heartbeat', 'phi-accrual', 'swim'])(
+    "shows the suspicions in the nodes' status against the truth: %s",
+    (name) => {
+      const faults = '[{ at: 1s, crash: n1, for: 2s }, { at: 1s, isolate: n2, for: 2s }]';
+      const { film } = recorded(
+        scenarioOf(`scenario: s\nprotocol: ${name}\nnodes: 4\nrun: { for: 3500ms, settle: 0 }\nfaults: ${faults}`),
+      );
+      const colours = new Set<unknown>();
+      for (const row of film.steps) {
+        const running = film.actors.filter(({ up }) => valueAt(up, row) === 'up');
+        const expected = running.flatMap(({ name: from, status }) =>
+          (valueAt(status.suspected, row) as string[]).map(
+            (to) => `${from} ${to} ${running.some((actor) => actor.name === to) ? 'bad' : 'good'}`,
+          ),
+        );
+        const arrows = clusterAt(film, row).arrows!;
+        expect(arrows.map(({ from, to, colour }) => `${from} ${to} ${colour}`).sort()).toEqual(expected.sort());
+        for (const { colour } of arrows) colours.add(colour);
+      }
+      expect(colours).toEqual(new Set(['good', 'bad']));
+    },
+  );
+});
+
+it('marks a node as Byzantine while the fault lasts', () => {
+  const faults = '[{ at: 100ms, byzantine: n2, silent: true, for: 100ms }]';
+  const { film } = recorded(
+    scenarioOf(`scenario: s\nprotocol: pbft\nrun: { for: 300ms, settle: 0 }\nfaults: ${faults}`),
+  );
+  expect(serversOf(film).map(({ isByzantine }) => isByzantine!.values)).toEqual([
+    [false],
+    [false, true, false],
+    [false],
+    [false],
+  ]);
+  expect(film.actors[1]!.isByzantine!.at.slice(1).map((row) => film.time[row - 1])).toEqual([100_000, 200_000]);
+});
+
+describe("a user's picture", () => {
+  const scenario = scenarioOf('scenario: own\nprotocol: raft\nnodes: 3\nclients: 1\nrun: { for: 600ms, settle: 0 }');
+  const filmWith = (picture: object) =>
+    record(withPicture(scenario, picture), { seed: 1, strict: false }, { onProgress() {}, onGlimpse() {} }).film;
+
+  it('defaults to blank entries and the commit point that nodes announce', () => {
+    const { log, label } = filmWith({}).actors[0]!;
+    expect(log!.entries).toEqual([{}]);
+    expect(label!.values).toEqual([{}]);
+    expect(log!.committed!.values).toEqual(recorded(scenario).film.actors[0]!.log!.committed!.values);
+  });
+
+  it.each([
+    [{ node: () => 'leader' }, 'picture.node returned an invalid result'],
+    [{ node: () => ({ color: 'good' }) }, "picture.node returned an invalid 'color'"],
+    [{ message: () => ({ colour: 'red' }) }, "picture.message returned an invalid 'colour'"],
+    [{ log: { committed: () => undefined } }, 'picture.log.committed returned an invalid result'],
+    [{ cluster: () => ({ draw: (nodes: []) => nodes.at(9)!['name'] }) }, 'picture.cluster().draw threw TypeError'],
+  ])('does not hide the run if it is faulty: %#', (picture, error) => {
+    const film = filmWith(picture);
+    expect(film.picture!.errors).toEqual([expect.stringContaining(error)]);
+    expect(film.verdict).not.toBeNull();
+  });
+
+  it('is validated when the protocol is defined', () => {
+    const picture = { layout: 'star', mesage: () => ({}) };
+    expect(() => defineProtocol({ ...raft, picture } as never)).toThrow(
+      /Did you mean 'message'.*one of circle, columns/s,
+    );
+  });
+});
