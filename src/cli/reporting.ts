@@ -42,7 +42,7 @@ export interface ReportingPlan {
   /** Replays failures to collect their counterexamples. */
   readonly explanations: (failed: readonly ScenarioResult[], stop: Stop) => Promise<Explanations>;
   /** Loads the player that HTML reports embed. */
-  readonly player: () => Promise<Player>;
+  readonly player: (results: readonly ScenarioResult[], stop: Stop) => Promise<Player>;
 }
 
 /** The failure details per scenario. A scenario has no entry if none are available. */
@@ -110,11 +110,10 @@ export class Reporting {
     }
     await this.streamed;
     this.comparison = await compare?.(reportDocument(results, { version, provenance }));
-    if (this.outputs.some(({ reporter }) => reporter.needsPlayer === true)) this.player = await this.plan.player();
     const summaries = this.outputs.flatMap(({ reporter: { summary } }) =>
       summary !== undefined && process.env[summary.variable] ? [summary] : [],
     );
-    const explaining = this.outputs.filter(({ reporter }) => reporter.needsCounterexamples);
+    const explaining = this.outputs.filter(({ reporter }) => reporter.needsCounterexamples || reporter.needsPlayer);
     await this.write(
       this.outputs.filter((output) => !explaining.includes(output)),
       results,
@@ -122,6 +121,7 @@ export class Reporting {
     const failed = results.filter(hasCounterexample);
     if (failed.length > 0 && explaining.length + summaries.length > 0)
       this.explanations = await this.plan.explanations(failed, stop);
+    if (explaining.some(({ reporter }) => reporter.needsPlayer)) this.player = await this.plan.player(results, stop);
     await this.write(explaining, results);
     const summarised = await attempt(async () => {
       for (const summary of new Set(summaries)) this.summarise(summary, results);

@@ -62,16 +62,22 @@ export function recordRun(
     const budgetMs = budgetMsOf(options.timeBudget);
     const chosen = await chooseRun(input, { ...options, pool }, 'replay');
     check?.(chosen);
-    const { subject, seed, strict, artifact } = chosen;
-    const stop = new Stop(options.signal, budgetMs);
-    const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
-    const schedule = artifact?.schedule;
-    const running = schedule
-      ? runJob('play', subject, schedule, how)
-      : runJob('record', subject, { seed, strict }, how);
-    const end = await running.finally(() => stop.release());
-    if (end.kind === 'done') return { ...chosen, ran: end.result, stopped: null, lost: null };
-    const lost = end.kind === 'lost' ? end.reason : end.cause === 'memory' ? NO_ROOM : null;
-    return { ...chosen, ran: null, stopped: stop.reason, lost };
+    return { ...chosen, ...(await recordChosen(chosen, { ...options, pool }, budgetMs)) };
   });
+}
+
+/** Records a run that has already been chosen. */
+export async function recordChosen(
+  { subject, seed, strict, artifact }: OneRun,
+  { pool, signal }: Pick<ReplayOptions, 'pool' | 'signal'>,
+  budgetMs?: ReturnType<typeof budgetMsOf>,
+): Promise<Ending & { readonly ran: SeedRun | null }> {
+  const stop = new Stop(signal, budgetMs);
+  const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
+  const schedule = artifact?.schedule;
+  const running = schedule ? runJob('play', subject, schedule, how) : runJob('record', subject, { seed, strict }, how);
+  const end = await running.finally(() => stop.release());
+  if (end.kind === 'done') return { ran: end.result, stopped: null, lost: null };
+  const lost = end.kind === 'lost' ? end.reason : end.cause === 'memory' ? NO_ROOM : null;
+  return { ran: null, stopped: stop.reason, lost };
 }

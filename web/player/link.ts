@@ -10,28 +10,45 @@ export const link = () => new URLSearchParams(location.hash.slice(1));
 /** Returns the time in the URL in microseconds, or null if there is none. */
 export function linkedMoment(): number | null {
   const seconds = /^(\d+(?:\.\d+)?)s$/.exec(link().get('at') ?? '')?.[1];
-  return seconds === undefined ? null : Number(seconds) * 1e6;
+  return seconds === undefined ? null : Math.round(Number(seconds) * 1e6);
 }
 
+/** Applies the URL's parameters. An absent parameter keeps the request's value, and an empty one clears it. */
 export function withLink(order: Order): Order {
+  if (order.recording !== undefined) return order;
   const asked = link();
   const seed = asked.get('seed');
-  const sets = asked.getAll('set').map((text) => {
-    const [path = '', ...value] = text.split('=');
-    return { path, value: value.join('=') };
-  });
+  const named = (name: 'bug' | 'variant') => (asked.has(name) ? asked.get(name) || null : order[name]);
+  const sets = asked
+    .getAll('set')
+    .filter(Boolean)
+    .map((text) => {
+      const [path = '', ...value] = text.split('=');
+      return { path, value: value.join('=') };
+    });
   return {
     ...order,
     seed: seed !== null && /^\d+$/.test(seed) ? Number(seed) : order.seed,
-    bug: asked.has('bug') ? asked.get('bug') || null : order.bug,
+    bug: named('bug'),
+    variant: named('variant'),
     overrides: asked.has('set') ? sets : order.overrides,
   };
 }
 
-/** Returns a URL for this page that shows a run at a given time. */
-export function linkTo({ seed, bug, overrides }: Order, timeUs: number): string {
-  const at = `${Math.round(timeUs) / 1e6}s`;
-  const fragment = new URLSearchParams({ ...source.value, at, seed: String(seed), bug: bug ?? '' });
-  for (const { path, value } of overrides) fragment.append('set', `${path}=${value}`);
+/** Returns a URL for this page that shows a run at a given time. It states everything that the user can change. */
+export function linkTo({ key, seed, bug, variant, overrides, recording }: Order, timeUs: number): string {
+  const at = `${(Math.floor(timeUs) / 1e6).toFixed(6).replace(/\.?0+$/, '')}s`;
+  const fragment = new URLSearchParams({
+    ...source.value,
+    ...(key !== undefined && { run: key }),
+    at,
+    seed: String(seed),
+  });
+  if (recording === undefined) {
+    fragment.set('bug', bug ?? '');
+    if (variant !== null) fragment.set('variant', variant);
+    for (const { path, value } of overrides) fragment.append('set', `${path}=${value}`);
+    if (overrides.length === 0) fragment.set('set', '');
+  }
   return `${location.href.split('#')[0]}#${fragment}`;
 }

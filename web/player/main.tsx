@@ -5,6 +5,7 @@ import { Lessons } from '../lesson/lessons.js';
 import { ComparisonReport } from '../report/comparison.js';
 import { Report } from '../report/report.js';
 import { begin } from './begin.js';
+import { linkedRun } from './linked-run.js';
 import { Player } from './player.js';
 import { open } from './simulator.js';
 import * as state from './state.js';
@@ -21,6 +22,13 @@ function Page() {
   return 'sweep' in opening && state.order.value === null ? <Report sweep={opening.sweep} /> : <Player />;
 }
 
-if ('order' in opening) open(opening);
-else if ('sweep' in opening) state.hasReport.value = true;
+function followLink(): void {
+  const run = linkedRun(opening);
+  if (run !== null) open(run);
+}
+
+state.hasReport.value = 'sweep' in opening;
+followLink();
+// A link that is pasted into the address bar of this page does not reload it.
+addEventListener('hashchange', followLink);
 render(<Page />, document.getElementById('app')!);

@@ -41,6 +41,11 @@ export const playing = signal(false);
 export const speed = signal<number | null>(null);
 /** The time span that the diagram shows, in microseconds. */
 export const zoomUs = signal(60_000);
+/** The time window that the diagram shows. More of the past is shown than of the future. */
+export const diagramWindow = computed(() => {
+  const fromUs = moment.value.timeUs - zoomUs.value * 0.62;
+  return { fromUs, toUs: fromUs + zoomUs.value };
+});
 export const node = signal<number | null>(null);
 /** The step number of the event whose causes and effects are highlighted. */
 export const picked = signal<number | null>(null);

@@ -1,5 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { Order } from '../../src/report/page/opening.js';
+import { Export } from './export.js';
 import { linkTo } from './link.js';
 import { Picture } from './pictures/canvas.js';
 import { drawBefore } from './pictures/lanes.js';
@@ -39,6 +40,17 @@ export function WhatIf() {
   const shown = film.value!;
   const asked = order.value!;
   const change = (part: Partial<Order>) => run({ ...asked, ...part });
+  if (asked.recording !== undefined) {
+    return (
+      <footer>
+        <span>
+          Recorded run{shown.hash !== '' && `, seed ${shown.seed}`}. Its nodes do not run in this page, so it cannot be
+          changed here.
+        </span>
+        <Sharing />
+      </footer>
+    );
+  }
   return (
     <footer>
       <label>
@@ -93,17 +105,29 @@ export function WhatIf() {
         }}
       />
       {asked.overrides.length > 0 && <Copy label="copy as YAML" text={() => asVariant(asked)} />}
+      <Sharing />
+    </footer>
+  );
+}
+
+/** The ways to take the run elsewhere: a link, a diagram or a command. */
+function Sharing() {
+  const { command, verdict, hash, events, simulatedInMs } = film.value!;
+  const asked = order.value!;
+  return (
+    <>
       <Copy label="copy link" text={() => linkTo(asked, moment.value.timeUs)} />
-      <Copy class="command" label={shown.command} text={() => shown.command} />
+      <Export />
+      {command !== '' && <Copy class="command" label={command} text={() => command} />}
       <span class="hash">
-        {shown.verdict !== null && (
+        {verdict !== null && hash !== '' && (
           <>
-            trace <code>{shown.hash}</code> ·{' '}
+            trace <code>{hash}</code> ·{' '}
           </>
         )}
-        {shown.events.toLocaleString('en')} events in {Math.round(shown.simulatedInMs)} ms
+        {events.toLocaleString('en')} events{asked.recording === undefined && ` in ${Math.round(simulatedInMs)} ms`}
       </span>
-    </footer>
+    </>
   );
 }
 

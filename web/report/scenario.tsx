@@ -1,4 +1,5 @@
 import type { MetricPage, ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
+import { reportedRun } from '../player/linked-run.js';
 import { open } from '../player/simulator.js';
 import { Histogram } from './histogram.js';
 
@@ -13,10 +14,8 @@ const glyphs = { pass: '✔', fail: '✖', inconclusive: '◌', 'not-judged': '�
 /** Shows one scenario as a summary line that expands to the full results. */
 export function Scenario({ scenario, sweep, isOnly }: Props) {
   const { label, about, verdict, seeds, toWatch, story, expectations, diagnostics, metrics } = scenario;
-  const watch = (seed: number, violated: string | null) => {
-    const order = { ...sweep.sources[scenario.source]!, ...scenario.choice, seed };
-    open({ order, around: violated === null ? null : 'violation' });
-  };
+  const runOf = (seed: number) => reportedRun(sweep, sweep.scenarios.indexOf(scenario), seed);
+  const playable = toWatch.filter(({ seed }) => runOf(seed) !== null);
   return (
     <details
       class={`scenario ${verdict}`}
@@ -32,15 +31,15 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
           {seeds.passed} of {seeds.run}
         </span>
       </summary>
-      {sweep.sources[scenario.source]!.isPlayable && (
+      {playable.length > 0 && (
         <p class="watch">
           {verdict === 'fail' ? 'Watch it fail: ' : 'Watch it: '}
-          {toWatch.map(({ seed, violated }, index) => (
-            <button type="button" key={seed} onClick={() => watch(seed, violated)}>
-              ▶ seed {seed} {violated !== (toWatch[index - 1]?.violated ?? null) && <small>{violated}</small>}
+          {playable.map(({ seed, violated }, index) => (
+            <button type="button" key={seed} onClick={() => open(runOf(seed)!, false)}>
+              ▶ seed {seed} {violated !== (playable[index - 1]?.violated ?? null) && <small>{violated}</small>}
             </button>
           ))}
-          {seeds.failed > toWatch.length && <small>and {seeds.failed - toWatch.length} more</small>}
+          {seeds.failed > playable.length && <small>and {seeds.failed - playable.length} more</small>}
         </p>
       )}
       {story !== '' && <pre>{story}</pre>}

@@ -1,51 +1,60 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, parse, resolve } from 'node:path';
 import { parseMoment } from '../../node/duration.js';
 import { packageRoot } from '../../node/files/package-root.js';
 import { readText } from '../../node/files/text-file.js';
-import { chooseRun, type SeedChoice } from '../../node/load/failing-seed.js';
-import { carriedProtocol, playerPage } from '../../node/load/player.js';
+import { isTraceFile, refuseChangingTrace } from '../../node/files/trace-file.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../../node/load/failing-seed.js';
+import { pageOrder } from '../../node/load/page-order.js';
+import { playerPage } from '../../node/load/player.js';
 import { UsageError } from '../../options/usage-error.js';
 import { type Order, pageOf } from '../../report/page/opening.js';
+import type { SeedRun } from '../../runner/run.js';
 import { loadScenarios } from '../../scenario/load.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { commonOptions, type GlobalFlags } from '../common-options.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
+import { elapsed, whileShown } from '../sweep/progress.js';
 import { createPainter } from '../terminal/painter.js';
 import { print, warn } from '../terminal/terminal.js';
 
-interface ViewOptions extends SeedChoice {
+interface ViewOptions extends SeedChoice, GlobalFlags {
   readonly output?: string;
   readonly around?: string;
   readonly open?: true;
-  readonly color?: boolean;
 }
 
-/**
- * `splitbrain view`: writes an HTML page that embeds the scenario and the simulator, and replays one seed when it is
- * opened.
- */
+/** `splitbrain view`: writes an HTML page that plays one seed or a saved trace. */
 export async function viewCommand(file: string, options: ViewOptions): Promise<ExitCode> {
   const around = options.around === undefined ? null : parseMoment(options.around, '--around');
-  const chosen = await chooseRun(
-    file,
-    { ...options, painter: await createPainter(options.color), onWarning: warn },
-    'view',
-  );
-  const output = options.output ?? `${chosen.subject.scenario.name}-${chosen.seed}.html`;
-  if (options.open && output === STANDARD_OUTPUT) {
+  if (options.open && options.output === STANDARD_OUTPUT) {
     throw new UsageError('--open needs a file to open.', 'Pass -o FILE, or omit -o.');
   }
+  const common = { ...options, painter: await createPainter(options.color), onWarning: warn };
+  const chosen = isTraceFile(file) ? null : await chooseRun(file, common, 'view');
+  if (chosen === null) refuseChangingTrace(options);
+  const output =
+    options.output ?? `${chosen ? `${chosen.subject.scenario.name}-${chosen.seed}` : parse(file).name}.html`;
   checkWritable([output]);
-  const { seed, strict } = chosen;
-  const { source, changes } = chosen.subject;
-  const order = { ...source, ...changes, seed, strict, protocol: await carriedProtocol(source, changes) };
-  const demonstration = demonstrationOf(chosen.subject.scenario, order);
+  if (resolve(output) === resolve(file)) throw new UsageError(`${file} would be overwritten.`, 'Pass -o FILE.');
+  const order = chosen
+    ? await pageOrder(chosen.subject, chosen, () => record(chosen, options))
+    : (await import('../../node/recording.js')).orderOfTrace(file);
+  const demonstration =
+    chosen && order.recording === undefined ? demonstrationOf(chosen.subject.scenario, order) : null;
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
   if (options.open) await (await import('../open-file.js')).openFile(output);
   return exitCode.pass;
+}
+
+async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
+  const work = (await import('../../node/replay.js')).recordChosen(chosen, await commonOptions(options));
+  const { ran, lost } = await whileShown((ms) => `recording · ${elapsed(ms)}`, work);
+  if (ran === null) throw new UsageError(`Cannot record seed ${chosen.seed}: ${lost ?? 'interrupted'}.`);
+  return ran;
 }
 
 /**

@@ -43,8 +43,12 @@ export function sweepReporting(
       const artifactOf = (result: ScenarioResult) => artifacts.pathOf(result);
       return explainFailures(failed, { subjects, strict, jobs: pool.size, stop, pool, artifactOf, onWarning: warn });
     },
-    player: async () =>
-      (await import('../../node/load/player.js')).playerFor(selectionOf(subjects), changes, strict, warn),
+    player: async (results, { signal }) =>
+      (await import('../../node/load/player.js')).playerFor(selectionOf(subjects), changes, results, {
+        strict,
+        signal,
+        onWarning: warn,
+      }),
   });
 }
 

@@ -15,7 +15,7 @@ import type { ScenarioResult } from '../../runner/result.js';
 import { hasCounterexample } from '../../runner/verdict.js';
 import { displayName } from '../../text/names.js';
 import { parseChanges } from '../load/changes.js';
-import { carriedProtocol } from '../load/player.js';
+import { pageOrder } from '../load/page-order.js';
 import { InvalidScenarioError, onlySubject, selectScenarios } from '../load/select.js';
 import { runInThread } from '../pool/run-job.js';
 import { nowhere } from '../run-spool.js';
@@ -65,17 +65,21 @@ async function sweep(subject: Subject): Promise<ScenarioResult> {
   return collector.results[0]!;
 }
 
-async function outcomeOf({ source, changes }: Subject, result: ScenarioResult): Promise<ScenarioOutcome> {
+async function outcomeOf(subject: Subject, result: ScenarioResult): Promise<ScenarioOutcome> {
   if (result.verdict === 'pass') return { passed: true, reason: null, seed: null, text: '', order: null };
   const failure = result.evidence.firstFailure;
   if (failure === null) return { passed: false, reason: firstReason(result), seed: null, text: '', order: null };
   const { seed, violation } = failure;
   const reason = `${displayName(violation.property)}: ${violation.message}`;
   try {
-    const order = { ...source, ...changes, seed, strict: false, protocol: await carriedProtocol(source, changes) };
+    const order = await pageOrder(subject, { seed, strict: false }, async () => {
+      const end = await runInThread('record', subject, { seed, strict: false });
+      if (end.kind !== 'done' || end.result.result.verdict !== 'fail') throw new Error('the failure did not repeat');
+      return end.result;
+    });
     return { passed: false, reason, seed, text: '', order };
   } catch {
-    // A browser cannot run programs, or modules that import packages.
+    // The run is too long for a page, or it cannot be repeated. The grade does not depend on the page.
     return { passed: false, reason, seed, text: '', order: null };
   }
 }

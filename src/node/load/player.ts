@@ -4,10 +4,11 @@ import { UsageError } from '../../options/usage-error.js';
 import type { CarriedModules } from '../../report/page/opening.js';
 import type { Source } from '../../report/page/sweep-page.js';
 import type { Player } from '../../report/reporters/reporter.js';
+import type { ScenarioResult } from '../../runner/result.js';
 import { asyncProgramsOf, customProtocolPath } from '../../scenario/load.js';
 import { changesOf } from '../files/artifact.js';
 import { packageRoot } from '../files/package-root.js';
-import type { OnWarning } from '../options.js';
+import type { RecordingPlan } from '../record-for-report.js';
 import { type Changes, runsPrograms, type ScenarioSource } from './load.js';
 import type { Selection } from './select.js';
 
@@ -22,10 +23,7 @@ export async function carriedProtocol(
   { overrides }: Pick<Changes, 'overrides'>,
 ): Promise<CarriedModules | null> {
   if (runsPrograms(text, overrides)) {
-    throw new UsageError(
-      `Cannot embed ${file} in a page, because a browser cannot start its programs.`,
-      'Use splitbrain replay to inspect a seed.',
-    );
+    throw new UsageError(`Cannot embed ${file} in a page, because a browser cannot start its programs.`);
   }
   const path = customProtocolPath(text, overrides);
   if (path === null) {
@@ -43,27 +41,34 @@ export async function carriedProtocol(
 export async function playerFor(
   selection: Selection,
   changes: Changes,
-  strict: boolean,
-  onWarning?: OnWarning,
+  results: readonly ScenarioResult[],
+  plan: Omit<RecordingPlan, 'subjects'>,
 ): Promise<Player> {
   const { scenarios, sources, subjects } = selection;
-  const carried = await Promise.all(sources.map((source) => carriedSource(source, changes, onWarning)));
+  const carried = await Promise.all(sources.map((source) => carriedSource(source, changes)));
+  const sourceOf = ({ scenario }: ScenarioResult) =>
+    carried[sources.indexOf(subjects[scenarios.indexOf(scenario)]!.source)]!;
+  const unplayable = results.filter((result) => !sourceOf(result).isPlayable);
+  const recordings =
+    unplayable.length === 0
+      ? null
+      : await (await import('../record-for-report.js')).recordForReport(unplayable, { ...plan, subjects });
   return {
     page: playerPage(),
-    originOf: ({ scenario }) => ({
-      source: carried[sources.indexOf(subjects[scenarios.indexOf(scenario)]!.source)]!,
-      choice: { ...changesOf(scenario), strict },
+    originOf: (result) => ({
+      source: sourceOf(result),
+      choice: { ...changesOf(result.scenario), strict: plan.strict },
     }),
+    recordingOf: (result, seed) =>
+      recordings?.get(result)?.seed === seed ? recordings.get(result)!.recording : undefined,
   };
 }
 
-/** The HTML report is still written even if it cannot replay some of its runs. */
-async function carriedSource(source: ScenarioSource, changes: Changes, onWarning?: OnWarning): Promise<Source> {
+async function carriedSource(source: ScenarioSource, changes: Changes): Promise<Source> {
   try {
     return { ...source, protocol: await carriedProtocol(source, changes), isPlayable: true };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    onWarning?.(error.text);
     return { ...source, protocol: null, isPlayable: false };
   }
 }

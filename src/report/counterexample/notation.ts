@@ -1,3 +1,4 @@
+import type { PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 
 /** A protocol's own way of writing epochs and values, from its `picture`. */
@@ -6,6 +7,8 @@ export interface Notation {
   epoch(epoch: number): string | undefined;
   /** Replaces the objects that have their own notation, such as ballots, with strings, at any depth. */
   value(value: unknown): unknown;
+  /** The label of a message in a diagram. */
+  message(message: unknown): string | undefined;
 }
 
 export function notationOf({ protocol: { picture }, nodes, options = {} }: TraceSetting): Notation {
@@ -23,6 +26,7 @@ export function notationOf({ protocol: { picture }, nodes, options = {} }: Trace
     epochName: picture?.epochName,
     epoch: (epoch) => attempt(() => picture?.formatEpoch?.(epoch, context)),
     value,
+    message: (message) => attempt(() => picture?.message?.(message as PicturedMessage, context).text),
   };
 }
 

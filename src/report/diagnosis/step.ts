@@ -28,6 +28,9 @@ const openers: ReadonlySet<string> = new Set([
 /** The kinds of trace rows that are not produced by a handler. Each such row forms a step by itself. */
 const alone: ReadonlySet<string> = new Set(['drop', 'fault', 'settle', 'crash']);
 
+/** Whether a trace row records an event, rather than something that a handler did. */
+export const startsStep = ({ kind }: TraceRow) => openers.has(kind);
+
 /** Splits a trace into execution steps. */
 export function stepsOf(shown: readonly DescribedRow[]): readonly Step[] {
   const steps: (Step & { readonly rows: DescribedRow[] })[] = [];

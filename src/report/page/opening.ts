@@ -52,6 +52,10 @@ export interface Order {
   readonly moments?: readonly string[];
   /** The modules of a custom protocol, or null for a built-in protocol. */
   readonly protocol: CarriedModules | null;
+  /** A packed `RecordedRun` and its trace. If set, the page plays it instead of simulating, and nothing can be changed. */
+  readonly recording?: string | undefined;
+  /** Identifies the run's scenario in links, on a page that has several. */
+  readonly key?: string;
 }
 
 /**

@@ -49,7 +49,11 @@ export interface ScenarioPage {
   readonly diagnostics: readonly { readonly severity: Diagnostic['severity']; readonly text: string }[];
   readonly metrics: readonly MetricPage[];
   /** The seeds that can be replayed: the first failing seeds in order, or one example seed if none failed. */
-  readonly toWatch: readonly { readonly seed: number; readonly violated: string | null }[];
+  readonly toWatch: readonly {
+    readonly seed: number;
+    readonly violated: string | null;
+    readonly recording?: string | undefined;
+  }[];
   /** The terminal report of the first failure, or an empty string if there was no failure. */
   readonly story: string;
   readonly source: number;
@@ -88,7 +92,7 @@ export function sweepPage(
       expectations: expectations.map((each) => ({ ...each, name: displayLabel(each.name) })),
       diagnostics: result.diagnostics.map((each) => ({ severity: each.severity, text: diagnosticText(each) })),
       metrics: metricsOf(result),
-      toWatch: seedsOf(result),
+      toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),
       story: verdict === 'fail' ? stack(failureBlocks(result, failureOf(result), plainPainter, COLUMNS)) : '',
       source: sources.indexOf(source),
       choice,
@@ -117,7 +121,7 @@ function metricsOf({ metrics, evidence }: ScenarioResult): readonly MetricPage[]
   });
 }
 
-function seedsOf({ runs, expectations }: ScenarioResult): ScenarioPage['toWatch'] {
+export function seedsToWatch({ runs, expectations }: ScenarioResult): ScenarioPage['toWatch'] {
   const failing: { readonly seed: number; readonly violated: string | null }[] = [];
   let first: number | null = null;
   for (const { seed, verdict, violations } of runs) {

@@ -38,6 +38,8 @@ export interface Player {
   readonly page: string;
   /** Returns the inputs from which the runs of a result can be reproduced. */
   originOf(result: ScenarioResult): { readonly source: Source; readonly choice: Choice };
+  /** Returns the `Order.recording` of a seed that the page cannot simulate, if one was made. */
+  recordingOf?(result: ScenarioResult, seed: number): string | undefined;
 }
 
 /** The output of a streaming reporter. Each method returns one line, including its newline. */

@@ -1,10 +1,11 @@
 import type { TraceRow } from '../../runner/result.js';
-import type { Scenario } from '../../scenario/scenario.js';
 import { jsonText } from '../../text/display.js';
-import { epochWord } from '../counterexample/counterexample.js';
+import { wordsOf } from '../counterexample/counterexample.js';
 import { narrate, operationInWords, type Words } from '../counterexample/narrate.js';
+import { notationOf } from '../counterexample/notation.js';
 import { hitInWords } from '../faults-in-words.js';
-import type { TraceFormat } from './trace-format.js';
+import { rowsWithin, type TraceFormat } from './trace-format.js';
+import type { TraceSetting } from './trace-setting.js';
 
 /**
  * An event in the Trace Event Format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU
@@ -36,8 +37,10 @@ const pid = 1;
 export const perfetto: TraceFormat = {
   name: 'perfetto',
   about: 'Chrome trace JSON for ui.perfetto.dev: nodes as threads, roles as slices, messages as arrows',
-  *write(trace, { name, protocol, nodes }) {
-    const words = { leaderRole: protocol.leaderRole ?? null, epoch: epochWord(trace) };
+  *write(whole, setting, part) {
+    const { name, protocol, nodes } = setting;
+    const words = wordsOf(whole, protocol.leaderRole, notationOf(setting));
+    const trace = rowsWithin(whole, part);
     const threads = threadsOf(trace, nodes);
     yield '{"displayTimeUnit":"ms","traceEvents":[\n';
     yield jsonText({ ph: 'M', name: 'process_name', pid, tid: WORLD, args: { name } } satisfies TraceEvent);
@@ -53,7 +56,7 @@ export const perfetto: TraceFormat = {
 };
 
 /** Assigns thread IDs to the servers in order and then to the clients, with c2 before c10. */
-function threadsOf(trace: readonly TraceRow[], nodes: Scenario['nodes']): ReadonlyMap<string, number> {
+function threadsOf(trace: readonly TraceRow[], nodes: TraceSetting['nodes']): ReadonlyMap<string, number> {
   const servers = nodes.map(({ name }) => name);
   const others = new Set(trace.flatMap(({ node }) => (node === null || servers.includes(node) ? [] : [node])));
   const clients = [...others].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));

@@ -1,7 +1,8 @@
 import { printable } from '../../text/display.js';
-import { epochWord } from '../counterexample/counterexample.js';
+import { wordsOf } from '../counterexample/counterexample.js';
 import { narrate } from '../counterexample/narrate.js';
-import type { TraceFormat } from './trace-format.js';
+import { notationOf } from '../counterexample/notation.js';
+import { rowsWithin, type TraceFormat } from './trace-format.js';
 
 type Clock = Readonly<Record<string, number>>;
 
@@ -13,12 +14,14 @@ type Clock = Readonly<Record<string, number>>;
 export const shiviz: TraceFormat = {
   name: 'shiviz',
   about: 'a log with vector clocks for ShiViz, which draws the happens-before graph',
-  *write(trace, { protocol }) {
-    const words = { leaderRole: protocol.leaderRole ?? null, epoch: epochWord(trace) };
+  *write(trace, setting, part) {
+    const words = wordsOf(trace, setting.protocol.leaderRole, notationOf(setting));
     const clocks = new Map<string, Clock>();
     /** The sender's vector clock for each message. */
     const sent = new Map<unknown, Clock>();
-    for (const row of trace) {
+    // ShiViz reads a pattern and a delimiter from the first two lines of a file. Empty lines select its defaults.
+    yield '\n\n';
+    for (const row of rowsWithin(trace, part)) {
       const { kind, node, timeUs } = row;
       if (node === null || kind === 'drop') continue;
       const known = merged(clocks.get(node) ?? {}, kind === 'deliver' ? (sent.get(row.id) ?? {}) : {});
@@ -26,7 +29,9 @@ export const shiviz: TraceFormat = {
       clocks.set(node, clock);
       if (kind === 'send') sent.set(row.id, clock);
       const { text, note } = narrate(row, words);
-      const event = `${(timeUs / 1e6).toFixed(6)} ${text}${note === null ? '' : ` (${note})`}`;
+      // The pattern would take a description that starts with a brace for a vector clock.
+      const verb = text.trimStart().startsWith('{') || text.trim() === '' ? 'prints ' : '';
+      const event = `${(timeUs / 1e6).toFixed(6)} ${verb}${text}${note === null ? '' : ` (${note})`}`;
       yield `${printable(event)}\n${node} ${JSON.stringify(clock)}\n`;
     }
   },

@@ -1,9 +1,31 @@
-import type { TraceRow } from '../../runner/result.js';
-import type { Scenario } from '../../scenario/scenario.js';
+import type { RunViolation, TraceRow } from '../../runner/result.js';
+import type { TraceSetting } from './trace-setting.js';
 
-/** An output format for `--trace`, which writes every event of a run. */
+/** The part of a run to export. The default is all of it. */
+export interface TracePart {
+  /** Inclusive bounds in microseconds of virtual time. */
+  readonly fromUs?: number | undefined;
+  readonly untilUs?: number | undefined;
+  /** Restricts the export to these nodes, their messages and the events that belong to no node. */
+  readonly nodes?: readonly string[] | undefined;
+  /** The violations that a diagram marks. */
+  readonly violations?: readonly RunViolation[] | undefined;
+}
+
+/** An output format for `--trace`. */
 export interface TraceFormat {
   readonly name: string;
   readonly about: string;
-  write(trace: readonly TraceRow[], scenario: Pick<Scenario, 'name' | 'protocol' | 'nodes'>): Iterable<string>;
+  /** The file extensions that select the format. By default, its name selects it anywhere in a file name. */
+  readonly extensions?: readonly string[];
+  write(trace: readonly TraceRow[], setting: TraceSetting, part?: TracePart): Iterable<string>;
 }
+
+export function isWithin({ timeUs, node, from, to }: TraceRow, part: TracePart): boolean {
+  const { fromUs = 0, untilUs = Number.POSITIVE_INFINITY, nodes } = part;
+  if (timeUs < fromUs || timeUs > untilUs) return false;
+  return nodes === undefined || node === null || nodes.some((name) => name === node || name === from || name === to);
+}
+
+export const rowsWithin = (trace: readonly TraceRow[], part: TracePart = {}) =>
+  trace.filter((row) => isWithin(row, part));

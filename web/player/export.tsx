@@ -1,0 +1,33 @@
+import { exportDiagram } from './simulator.js';
+import * as state from './state.js';
+
+const formats = [
+  { format: 'svg', label: 'SVG', extension: 'svg', type: 'image/svg+xml' },
+  { format: 'mermaid', label: 'Mermaid', extension: 'mmd', type: 'text/plain' },
+] as const;
+
+/** Buttons that save the time window of the message diagram as a sequence diagram. */
+export function Export() {
+  const save = async ({ format, extension, type }: (typeof formats)[number]) => {
+    const { title } = state.film.value!;
+    const { fromUs, toUs } = state.diagramWindow.value;
+    const part = { fromUs: Math.max(0, Math.round(fromUs)), untilUs: Math.round(Math.min(toUs, state.limitUs.value)) };
+    const anchor = document.createElement('a');
+    anchor.href = URL.createObjectURL(new Blob([await exportDiagram({ format, ...part })], { type }));
+    anchor.download = `${title}-${Math.round(part.fromUs / 1000)}ms.${extension}`;
+    anchor.click();
+    setTimeout(() => URL.revokeObjectURL(anchor.href), 60_000);
+  };
+  return formats.map((each) => (
+    <button
+      type="button"
+      key={each.format}
+      class="copy"
+      title="Save the time window of the message diagram as a sequence diagram. Zoom to change the window."
+      disabled={state.progress.value !== null}
+      onClick={() => save(each)}
+    >
+      <code>save {each.label}</code>
+    </button>
+  ));
+}

@@ -1,0 +1,30 @@
+import type { Opening, RunOpening } from '../../src/report/page/opening.js';
+import type { SweepPage } from '../../src/report/page/sweep-page.js';
+import { link } from './link.js';
+
+const DEMONSTRATION = 'demonstration';
+
+/** Returns the request for a seed of a report's scenario, or null if the page cannot play that seed. */
+export function reportedRun({ scenarios, sources }: SweepPage, index: number, seed: number): RunOpening | null {
+  const scenario = scenarios[index];
+  if (scenario === undefined) return null;
+  const { isPlayable, ...source } = sources[scenario.source]!;
+  const { recording, violated = null } = scenario.toWatch.find((each) => each.seed === seed) ?? {};
+  if (!isPlayable && recording === undefined) return null;
+  const order = { ...source, ...scenario.choice, seed, key: String(index), recording };
+  return { order, around: violated === null ? null : 'violation' };
+}
+
+/** Returns the run that the URL selects among those of a page, or null if the page should show no run. */
+export function linkedRun(opening: Opening): RunOpening | null {
+  const { run, seed } = Object.fromEntries(link());
+  if ('sweep' in opening) {
+    const index = /^\d+$/.test(run ?? '') ? Number(run) : -1;
+    const usual = opening.sweep.scenarios[index]?.toWatch[0]?.seed ?? 1;
+    return reportedRun(opening.sweep, index, /^\d+$/.test(seed ?? '') ? Number(seed) : usual);
+  }
+  if (!('order' in opening)) return null;
+  const demonstration = opening.demonstration ? { ...opening.demonstration, key: DEMONSTRATION } : null;
+  if (run === DEMONSTRATION && demonstration !== null) return { order: demonstration, around: null, demonstration };
+  return { ...opening, demonstration };
+}

@@ -1,0 +1,108 @@
+import { faultNamed } from '../../src/faults/traits.js';
+import { startsStep } from '../../src/report/diagnosis/step.js';
+import type { RecordedRun } from '../../src/report/page/recorded-run.js';
+import type { TraceRow } from '../../src/runner/result.js';
+import type { FaultBand } from '../film.js';
+import type { Recorded } from './record.js';
+import { readingOf } from './trace-reading.js';
+import { TracedNode } from './traced-node.js';
+
+/** Unpacks `Order.recording`. */
+export async function unpackRecording(packed: string): Promise<{ run: RecordedRun; rows: readonly TraceRow[] }> {
+  const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
+  const text = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
+  const [run, ...rows] = text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  return { run, rows };
+}
+
+/** Builds what the player shows from a trace alone, without simulating anything. */
+export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed: number): Recorded {
+  const { setting, violations } = run;
+  const servers = setting.nodes.map(({ name }) => name);
+  const others = [...new Set(rows.flatMap(namesIn))].filter((name) => !servers.includes(name));
+  const names = [...servers, ...others.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))];
+  const numberOf = new Map(names.map((name, index) => [name, index]));
+  const endUs = Math.max(1, run.endUs);
+  const nodes = tracedNodes(rows, names);
+  // The first step is the start of the nodes, even if it left no rows.
+  const steps = [...rows.flatMap((row, index) => (startsStep(row) ? [index] : [])), rows.length];
+  const { kept, ...shown } = readingOf(rows, setting, { violations, numberOf, endUs });
+  const film = {
+    ...shown,
+    about: run.about,
+    isReplicated: false,
+    seed,
+    verdict: run.verdict,
+    reasons: run.reasons,
+    variant: null,
+    variants: [],
+    hash: run.hash,
+    command: run.command,
+    events: steps.length - 1,
+    endUs,
+    untilUs: endUs,
+    settleUs: rows.find(({ kind }) => kind === 'settle')?.timeUs ?? endUs,
+    bugs: run.bug === null ? [] : [run.bug],
+    bug: run.bug?.name ?? null,
+    actors: names.map((name, index) =>
+      nodes.get(name)!.actor(name, index < servers.length, setting.nodes[index]?.role ?? null),
+    ),
+    regions: Object.entries(run.regions).map(([name, members]) => ({
+      name,
+      nodes: members.flatMap((member) => numberOf.get(member) ?? []),
+    })),
+    steps: Uint32Array.from(steps),
+    faults: faultBands(rows, numberOf),
+    nextFault: 0,
+    simulatedInMs: 0,
+    moments: [],
+  };
+  return { film, kept };
+}
+
+function namesIn({ kind, node, from, to, nodes, cut }: TraceRow): readonly string[] {
+  if (kind === 'fault') return [nodes, cut].flat(2) as readonly string[];
+  if (kind === 'send' || kind === 'deliver' || kind === 'drop') return [String(from), String(to)];
+  return node === null ? [] : [node];
+}
+
+function tracedNodes(rows: readonly TraceRow[], names: readonly string[]): ReadonlyMap<string, TracedNode> {
+  const syncs = rows.some(({ kind }) => kind === 'durable');
+  const nodes = new Map(names.map((name) => [name, new TracedNode(syncs)]));
+  const alteredDisks = new Set<string>();
+  const lies = new Map<string, number>();
+  rows.forEach((row, index) => {
+    const { kind, node } = row;
+    if (node !== null) nodes.get(node)!.follow(index + 1, row);
+    if (kind === 'restart' && alteredDisks.has(node!)) nodes.get(node!)!.forgetDisk(index + 1);
+    if (kind !== 'fault') return;
+    const fault = faultNamed(String(row.verb));
+    for (const name of row.nodes as readonly string[]) {
+      if (fault?.altersDisks === true) alteredDisks.add(name);
+      if (fault?.lies === undefined) continue;
+      lies.set(name, (lies.get(name) ?? 0) + (row.phase === 'end' ? -1 : 1));
+      nodes.get(name)!.setByzantine(index + 1, lies.get(name)! > 0);
+    }
+  });
+  return nodes;
+}
+
+function faultBands(rows: readonly TraceRow[], numberOf: ReadonlyMap<string, number>): readonly FaultBand[] {
+  const faults = rows.filter(({ kind }) => kind === 'fault');
+  const ends = new Map(faults.filter(({ phase }) => phase === 'end').map(({ fault, timeUs }) => [fault, timeUs]));
+  return faults
+    .filter(({ phase }) => phase === 'start')
+    .map(({ fault, verb, nodes, cut, timeUs }) => ({
+      entry: null,
+      verb: String(verb),
+      nodes: (nodes as readonly string[]).map((name) => numberOf.get(name)!),
+      cut: (cut as readonly (readonly [string, string])[]).map(
+        ([from, to]) => [numberOf.get(from)!, numberOf.get(to)!] as const,
+      ),
+      startUs: timeUs,
+      endUs: ends.get(fault) ?? null,
+    }));
+}

@@ -1,0 +1,36 @@
+import { wordsOf } from '../../src/report/counterexample/counterexample.js';
+import { notationOf } from '../../src/report/counterexample/notation.js';
+import { captionsOf } from '../../src/report/narration/captions.js';
+import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
+import type { RunViolation, TraceRow } from '../../src/runner/result.js';
+import { columnsOf } from './columns.js';
+import { answersOf, operationsOf } from './operations.js';
+
+interface Outcome {
+  readonly violations: readonly RunViolation[];
+  /** The index of each node in `Film.actors`. */
+  readonly numberOf: ReadonlyMap<string, number>;
+  readonly endUs: number;
+}
+
+/** Returns the fields of a `Film` that follow from the trace, whether the run was simulated here or recorded. */
+export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { violations, numberOf, endUs }: Outcome) {
+  const { protocol } = setting;
+  const words = wordsOf(rows, protocol.leaderRole, notationOf(setting));
+  return {
+    ...columnsOf(rows, numberOf),
+    title: setting.name,
+    protocol: protocol.name,
+    leaderRole: words.leaderRole,
+    epochWord: words.epoch,
+    isDetector: protocol.isDetector === true,
+    chapters: captionsOf(rows, setting, violations).map((caption) => ({
+      ...caption,
+      nodes: caption.nodes.map((name) => numberOf.get(name) ?? -1),
+    })),
+    violations: violations.map(({ property, message, atUs }) => ({ property, message, timeUs: atUs })),
+    operations: operationsOf(rows, violations, numberOf),
+    answers: answersOf(rows, endUs),
+    kept: { rows, setting, words, violations },
+  };
+}
