@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openRoom } from '../../src/node/programs/launcher.js';
 import { ProgramProcess } from '../../src/node/programs/program-process.js';
+import { Watchdog } from '../../src/node/programs/watchdog.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const hasPipes = process.platform !== 'win32';
@@ -59,7 +60,30 @@ describe.skipIf(!hasPipes)('a program that', () => {
   it('exits is reported with its standard error', () => {
     const program = start(`${idle}; read -r line; echo "no key x9" >&2; exit 1`);
     program.exchange(null);
-    expect(() => program.exchange('{"now":5}')).toThrow(/n1 ended after this line: \{"now":5\}[\s\S]*no key x9/);
+    expect(() => program.exchange('{"now":5}')).toThrow(/n1 ended.* after this line: \{"now":5\}[\s\S]*no key x9/);
+  });
+
+  it.runIf(process.platform === 'linux').each([
+    ['exit 3', 'n1 ended with exit code 3 after'],
+    ['kill -s TERM $$', 'n1 ended on signal SIGTERM after'],
+  ])('runs `%s` is reported with its exit status', (command, expected) => {
+    expect(() => start(command).exchange(null)).toThrow(expected);
+  });
+
+  it.runIf(process.platform === 'linux')('keeps allocating is stopped', () => {
+    const small = { ...room, watchdog: new Watchdog(undefined, 16 * 2 ** 20) };
+    const program = start('x=$(printf %020000000d 0); read -r line', small);
+    expect(() => program.exchange(null)).toThrow('n1 used more than 16 MB of memory');
+  });
+
+  it.each([
+    ['head -c 70000000 /dev/zero >&2', 'virtual', 'flooded standard error'],
+    ['echo | dd bs=1 seek=1100000000 >&2', 'real', 'flooded standard error'],
+    ['head -c 20000000 /dev/zero', 'real', 'printed more than 16 MB'],
+  ] as const)('runs `%s` in %s time is stopped', (command, time, expected) => {
+    const program = new ProgramProcess('n1', ['/bin/sh', '-c', `${command}; read -r line`], { cwd: '/', time }, room);
+    started.push(program);
+    expect(() => (time === 'real' ? program.heard(null) : program.exchange(null))).toThrow(expected);
   });
 
   it('does not respond is killed', () => {

@@ -6,10 +6,13 @@ import { type Child, isIdle, ProgramError, type Time } from '../../hosts/program
 import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../hosts/programs/stderr.js';
 import type { Guard } from './guard.js';
 import type { Pipes } from './pipes.js';
+import { endingOf } from './process-status.js';
 import type { Watchdog } from './watchdog.js';
 
 /** The maximum size of one response, in bytes. */
 const MOST_ANSWERED = 16 * 2 ** 20;
+/** The maximum size of standard error in real time, which keeps a program that logs in a loop from filling the disk. */
+const MOST_LOGGED_IN_REAL_TIME = 2 ** 30;
 /** Limits on the program output that an error message quotes. */
 const LINES_SHOWN = 8;
 const CHARACTERS_SHOWN = 200;
@@ -34,8 +37,11 @@ interface Place {
 
 /** The reasons why a program stopped responding. */
 const ENDED = 'ended';
+const FLOODED = 'flooded standard error';
 const SILENT = 'did not respond';
 const UNREADY = 'did not answer init with init_ok';
+/** The time that a program has to exit after it has closed its output. */
+const EXIT_MS = 1000;
 /** The time that a program has to exit after its input is closed. */
 const LAST_WORDS_MS = 2000;
 
@@ -160,10 +166,12 @@ export class ProgramProcess implements Child {
   private printed(): readonly string[] {
     const { buffer } = this.room;
     try {
+      if (fstatSync(this.log).size > MOST_LOGGED_IN_REAL_TIME) this.fail(FLOODED, null, []);
       for (let count = buffer.length; count === buffer.length; ) {
         count = readSync(this.output, buffer);
         if (count === 0) this.fail(ENDED, null, []);
         this.rest += this.decoder.write(buffer.subarray(0, count));
+        if (this.rest.length > MOST_ANSWERED) this.fail(`printed more than ${MOST_ANSWERED / 2 ** 20} MB`, null, []);
       }
     } catch (error) {
       // There is nothing more to read yet.
@@ -196,7 +204,14 @@ export class ProgramProcess implements Child {
   private get reason(): string {
     const { watchdog } = this.room;
     if (!watchdog.hasKilled(this.pid)) return ENDED;
-    return watchdog.isFlooded(this.log) ? 'flooded standard error' : SILENT;
+    if (watchdog.exceededMemory) return `used more than ${watchdog.memoryLimit / 2 ** 20} MB of memory`;
+    return watchdog.isFlooded(this.log) ? FLOODED : SILENT;
+  }
+
+  /** The exit status, which becomes available shortly after the process has closed its output. */
+  private get ending(): string {
+    for (let waitedMs = 0; waitedMs < EXIT_MS && endingOf(this.pid) === null; waitedMs += 1) sleep(1);
+    return endingOf(this.pid) ?? '';
   }
 
   private write(text: string): void {
@@ -212,6 +227,7 @@ export class ProgramProcess implements Child {
     const { watchdog } = this.room;
     const patience = what === SILENT || what === UNREADY ? ` within ${watchdog.patienceMs / 1000} s` : '';
     watchdog.end();
+    const ending = what === ENDED ? this.ending : '';
     const printed = [...lines, this.rest].filter((text) => text !== '').slice(0, LINES_SHOWN);
     const logged = this.lastLogged();
     this.finalStderr = this.stderr();
@@ -220,7 +236,7 @@ export class ProgramProcess implements Child {
     const after = line !== null ? ` after this line: ${line.slice(0, 300)}` : isNew ? ' after it was started.' : '.';
     throw new ProgramError(
       [
-        `${this.name} ${what}${patience}${after}`,
+        `${this.name} ${what}${ending}${patience}${after}`,
         ...(printed.length === 0 ? ['It printed nothing.'] : ['It printed:', ...printed.map(indented)]),
         ...(logged.length === 0 ? [] : ['On standard error:', ...logged.map(indented)]),
         ...(isNew ? this.hintFor(what, printed) : []),
