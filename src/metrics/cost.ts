@@ -55,15 +55,15 @@ export class MessageCount implements Listener {
   private readonly isHeartbeat: ((message: Message, type: string) => boolean) | null;
 
   /**
-   * True for async programs. Such programs wait for the disk themselves, so the kernel cannot tell which syncs delay a
+   * True for async and WebAssembly programs. Such programs wait for the disk themselves, so the kernel cannot tell which syncs delay a
    * message.
    */
   private readonly countsEverySync: boolean;
 
-  constructor(world: World, { isHeartbeat, asyncPrograms }: MetricsContext['protocol']) {
+  constructor(world: World, { isHeartbeat, asyncPrograms, blocksInSyncs }: MetricsContext['protocol']) {
     this.servers = world.servers.length;
     this.isHeartbeat = isHeartbeat ?? null;
-    this.countsEverySync = asyncPrograms !== undefined;
+    this.countsEverySync = asyncPrograms !== undefined || blocksInSyncs === true;
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -74,5 +74,5 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
   }
 
   const base = programs(launchNative);
-  return { ...base, node: WasmNode, disk: [...(base.disk ?? []), FILES] };
+  return { ...base, node: WasmNode, blocksInSyncs: true, disk: [...(base.disk ?? []), FILES] };
 }
