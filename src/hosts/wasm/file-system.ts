@@ -62,7 +62,7 @@ export class FileSystem {
     if (place.inode !== undefined && mode.create && mode.exclusive) fail('exist');
     if (place.inode === undefined && mode.create) {
       if (path.endsWith('/')) fail('isdir');
-      this.storage.change({ op: 'create', to: linkOf(place), inode: this.storage.nextInode });
+      this.storage.change({ op: 'create', path: place.path, to: linkOf(place), inode: this.storage.nextInode });
     }
     const inode = this.lookUp(base, path);
     if (inode instanceof Directory && (mode.write || mode.create)) fail('isdir');
@@ -126,19 +126,19 @@ export class FileSystem {
   makeDirectory(base: number, path: string): void {
     const place = this.resolve(base, path);
     if (place.inode !== undefined) fail('exist');
-    this.storage.change({ op: 'mkdir', to: linkOf(place), inode: this.storage.nextInode });
+    this.storage.change({ op: 'mkdir', path: place.path, to: linkOf(place), inode: this.storage.nextInode });
   }
 
   unlink(base: number, path: string): void {
     if (this.lookUp(base, path) instanceof Directory) fail('isdir');
-    this.storage.change({ op: 'remove', from: linkOf(this.resolve(base, path)) });
+    this.remove(this.resolve(base, path));
   }
 
   removeDirectory(base: number, path: string): void {
     const inode = this.lookUp(base, path);
     if (inode instanceof RegularFile) fail('notdir');
     if (inode.entries.size > 0) fail('notempty');
-    this.storage.change({ op: 'remove', from: linkOf(this.resolve(base, path)) });
+    this.remove(this.resolve(base, path));
   }
 
   link(fromBase: number, fromPath: string, toBase: number, toPath: string): void {
@@ -146,7 +146,7 @@ export class FileSystem {
     const to = this.resolve(toBase, toPath);
     if (to.inode !== undefined) fail('exist');
     if (inode instanceof Directory) fail('perm');
-    this.storage.change({ op: 'link', to: linkOf(to), inode: inode.inode });
+    this.storage.change({ op: 'link', path: to.path, to: linkOf(to), inode: inode.inode });
   }
 
   rename(fromBase: number, fromPath: string, toBase: number, toPath: string): void {
@@ -157,7 +157,11 @@ export class FileSystem {
     if (to.inode instanceof RegularFile && inode instanceof Directory) fail('notdir');
     if (to.inode instanceof Directory && inode instanceof RegularFile) fail('isdir');
     if (to.inode instanceof Directory && to.inode.entries.size > 0) fail('notempty');
-    this.storage.change({ op: 'rename', from: linkOf(from), to: linkOf(to) });
+    this.storage.change({ op: 'rename', path: from.path, newPath: to.path, from: linkOf(from), to: linkOf(to) });
+  }
+
+  private remove(place: Place): void {
+    this.storage.change({ op: 'remove', path: place.path, from: linkOf(place) });
   }
 
   private resize({ inode, path }: OpenFile, size: number): void {

@@ -65,18 +65,18 @@ export interface Link {
   readonly name: string;
 }
 
-/** A change to the contents of a file. The path is included only for traces. */
-export type DataChange = { readonly path: string; readonly inode: number } & (
+type DataChange = { readonly inode: number } & (
   | { readonly op: 'write'; readonly at: number; readonly data: string }
   | { readonly op: 'truncate'; readonly size: number }
 );
 
-export type DirectoryChange =
+type DirectoryChange =
   | { readonly op: 'create' | 'mkdir' | 'link'; readonly to: Link; readonly inode: number }
-  | { readonly op: 'rename'; readonly from: Link; readonly to: Link }
+  | { readonly op: 'rename'; readonly from: Link; readonly to: Link; readonly newPath: string }
   | { readonly op: 'remove'; readonly from: Link };
 
-export type Change = DataChange | DirectoryChange;
+/** A change to a file or a directory. Paths are included only for traces. */
+export type Change = { readonly path: string } & (DataChange | DirectoryChange);
 
 export const WORKING_DIRECTORY = 'home';
 /** The inode numbers below this one belong to the directories that exist from the start. */
@@ -88,7 +88,7 @@ export class FileTree {
 
   constructor() {
     for (const [index, name] of [WORKING_DIRECTORY, 'tmp'].entries()) {
-      this.apply({ op: 'mkdir', to: { directory: this.root.inode, name }, inode: 2 + index });
+      this.apply({ op: 'mkdir', path: `/${name}`, to: { directory: this.root.inode, name }, inode: 2 + index });
     }
   }
 

@@ -52,7 +52,7 @@ export class Instance {
     return (...args) => {
       this.calls += 1;
       if (this.calls > LIMITS.calls)
-        throw new GuestFailure(`made ${LIMITS.calls} system calls without blocking, as in a busy wait`);
+        throw new GuestFailure(`made ${LIMITS.calls / 1e6} million system calls without blocking, as in a busy wait`);
       if (typeof call !== 'function') return ERRNO.nosys;
       try {
         call.apply(this.wasi, args);

@@ -16,6 +16,8 @@ export const LIMITS = {
   written: 64 * 2 ** 20,
   /** The writes, syncs and directory changes that a node may make in one run. */
   fileChanges: 500_000,
+  /** The writes and directory changes that a program may make without a sync or a wait. */
+  fileChangesAtOnce: 50_000,
   /** The size of one file, including holes. */
   fileSize: 2 ** 30,
   openFiles: 1024,

@@ -43,6 +43,7 @@ export class Storage {
   private readonly random: RandomStream;
   private hasStarted = false;
   private written = 0;
+  private changesInEvent = 0;
 
   /** Recovers the files that earlier processes left on the disk. */
   constructor(log: Log<FileRecord>, random: RandomStream) {
@@ -64,11 +65,18 @@ export class Storage {
     return FIRST_INODE + this.log.length + (this.hasStarted ? 0 : 1);
   }
 
+  beginEvent(): void {
+    this.changesInEvent = 0;
+  }
+
   /** @throws GuestFailure if the node has exceeded a limit */
   change(change: Change): void {
     if (change.op === 'write') this.written += change.data.length;
     if (this.written > LIMITS.written)
       throw new GuestFailure(`wrote more than ${megabytes(LIMITS.written)} to files in one run`);
+    this.changesInEvent += 1;
+    if (this.changesInEvent > LIMITS.fileChangesAtOnce)
+      throw new GuestFailure(`made more than ${LIMITS.fileChangesAtOnce} file changes without blocking`);
     this.checkRoom();
     this.start();
     this.log.appendUnforced(change);

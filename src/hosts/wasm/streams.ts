@@ -7,6 +7,8 @@ const NEWLINE = 10;
 const TAIL_BYTES = 16384;
 const LINES_SHOWN = 8;
 const CHARACTERS_SHOWN = 200;
+/** The Go runtime begins a fatal report with a separate write of one of these strings. */
+const PANICS = ['panic: ', 'fatal error: '];
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -43,6 +45,8 @@ export class Streams {
   private errorBytes = 0;
   /** The end of all standard error. */
   private readonly tail = new Bytes();
+  /** The beginning of the report of a panic, which the runtime may spread over several events. */
+  private panic: Bytes | null = null;
 
   beginEvent(): void {
     this.errors.length = 0;
@@ -88,6 +92,8 @@ export class Streams {
     if (this.errorBytes > LIMITS.stderr)
       throw new GuestFailure(`flooded standard error with more than ${megabytes(LIMITS.stderr)} at once`);
     this.errors.append(bytes.subarray(0, STDERR_BYTES_PER_EVENT - this.errors.length));
+    if (this.panic === null && bytes.length < 16 && PANICS.includes(decoder.decode(bytes))) this.panic = new Bytes();
+    this.panic?.append(bytes.subarray(0, TAIL_BYTES - this.panic.length));
     this.tail.append(bytes.subarray(-TAIL_BYTES));
     if (this.tail.length > 2 * TAIL_BYTES) this.tail.drop(this.tail.length - TAIL_BYTES);
   }
@@ -99,12 +105,9 @@ export class Streams {
 
   /** The lines of standard error that best explain a failure: the start of a Go panic, or else the last lines. */
   excerpt(): readonly string[] {
-    const recent = this.errorLines();
-    const cause = recent.findIndex((line) => /^(panic|fatal error):/.test(line));
+    const linesOf = ({ content }: Bytes) => stderrLines(decoder.decode(content));
     const lines =
-      cause >= 0
-        ? recent.slice(cause, cause + LINES_SHOWN)
-        : stderrLines(decoder.decode(this.tail.content)).slice(-LINES_SHOWN);
+      this.panic === null ? linesOf(this.tail).slice(-LINES_SHOWN) : linesOf(this.panic).slice(0, LINES_SHOWN);
     return lines.map((line) => line.slice(0, CHARACTERS_SHOWN));
   }
 }

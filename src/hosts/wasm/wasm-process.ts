@@ -34,6 +34,7 @@ export class WasmProcess implements Child {
   exchange(line: string | null): readonly string[] {
     const { streams } = this.wasi;
     streams.beginEvent();
+    this.environment.storage.beginEvent();
     const message = line === null ? null : this.receive(line);
     if (!this.waitsForDisk || this.isSynced) this.run(message);
     const lines = streams.takeOutput();

@@ -8,7 +8,7 @@ import { INLINE_FILE } from '../../text/names.js';
 import { findFiles } from '../files/files.js';
 import type { CommonOptions } from '../options.js';
 import { applyFilter, type Filter } from './filter.js';
-import { isUserCode, loadSource, readSources } from './load.js';
+import { isUserCode, loadSource, readSources, runsPrograms } from './load.js';
 
 /** A scenario given as YAML text. Protocol files and programs are found relative to `file`, which need not exist. */
 export interface InlineScenario {
@@ -76,7 +76,8 @@ export async function selectScenarios(
   const read = [...mistakes, ...readSources(wanted).map(({ source }) => source)];
   const problems = read.filter((each) => each instanceof UsageError).map(({ text }) => visibleLines(text));
   const sources = read.filter((each): each is ScenarioSource => !(each instanceof UsageError));
-  if (sources[0] !== undefined && isUserCode(sources[0], changes))
+  // A Go package must be built before a worker loads it, or the worker would build it too.
+  if (sources[0] !== undefined && isUserCode(sources[0], changes) && !runsPrograms(sources[0].text, changes.overrides))
     pool?.preload({ source: sources[0], changes, index: 0 });
   const subjects: Subject[] = [];
   for (const source of sources) {

@@ -1,6 +1,7 @@
 import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
+import { fileRecordInWords } from './file-records.js';
 import { alterationOf, contentOf } from './message-fields.js';
 import type { Notation } from './notation.js';
 import { fieldsInWords, valueInWords } from './states.js';
@@ -70,6 +71,8 @@ const narrators: Readonly<Record<string, Narrator>> = {
     return say('·', 'dim', row.value === undefined ? `deletes ${name}` : `writes ${name} = ${word(row.value)}`);
   },
   append: (row) => {
+    const fileChange = fileRecordInWords(row.name, row.entry);
+    if (fileChange !== null) return say('+', 'dim', printable(fileChange));
     const members = membersOf(row.entry);
     const change = members === null ? '' : `, which changes the members to ${members.map(word).join(' ')}`;
     return say('+', 'dim', `appends ${word(row.name)} entry ${word(row.index)}${change}`, word(row.entry));
