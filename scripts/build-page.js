@@ -83,5 +83,8 @@ export async function pageFrom(entry, folders, rules = []) {
 export async function buildPage() {
   const file = join(root, 'dist/web/player.html');
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, await pageFrom('web/player/main.tsx', ['player', 'report', 'lesson', 'histories']));
+  writeFileSync(
+    file,
+    await pageFrom('web/player/main.tsx', ['player', 'report', 'lesson', 'hands-on', 'histories'], ['img-src data:']),
+  );
 }

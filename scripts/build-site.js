@@ -137,7 +137,7 @@ const shelf = {
 };
 // Browsers add style attributes to editable content.
 const rules = [`style-src-attr 'unsafe-inline'`];
-const playground = await pageFrom('web/playground/main.tsx', ['player', 'lesson', 'playground'], rules);
+const playground = await pageFrom('web/playground/main.tsx', ['player', 'lesson', 'hands-on', 'playground'], rules);
 const packed = gzipSync(JSON.stringify(shelf), { level: 9 }).toString('base64');
 writeFileSync(join(site, 'playground.html'), playground.replace('{{opening}}', packed));
 

@@ -1,14 +1,9 @@
+import { takenOverScenario } from '../explorer/explored-scenario.js';
+import { checkedProperties } from '../runner/observers.js';
+import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.js';
 import { examine } from './examine.js';
-import {
-  type Block,
-  type Claim,
-  type Exercise,
-  type Lesson,
-  type Moment,
-  momentsIn,
-  type Step,
-  solved,
-} from './lesson.js';
+import { type Exercise, type Lesson, type Puzzle, type Step, solved } from './lesson.js';
+import { attemptOf } from './puzzle.js';
 import { type Line, type RunSummary, saysSo, scenarioOf, seedOf, summaryOf, timesOf } from './witness.js';
 
 /** A claim in a lesson and whether it is true. */
@@ -18,7 +13,7 @@ export interface Finding {
   readonly text: string;
 }
 
-/** Verifies every claim of a lesson against its run, and checks every exercise. */
+/** Verifies every claim of a lesson against its run, and checks every exercise and puzzle. */
 export function checkLesson(lesson: Lesson, file: string): readonly Finding[] {
   return new Checker(lesson, file).check();
 }
@@ -90,18 +85,18 @@ class Checker {
   }
 
   private step(step: Step): void {
-    const { title, line, run, before, after, question, exercise } = step;
+    const { title, line, run, before, after, question, exercise, puzzle } = step;
     const summary = run === null ? null : this.runs[run]!;
     const times = run === null ? [] : this.times[run]!;
     if (summary !== null) {
       let recent: number[] = [];
-      const parts = [...before, ...after].flat();
+      const parts = leavesIn([...before, ...after]);
       for (const [place, part] of parts.entries()) {
         if (part.kind === 'moment') {
           const at = times[part.index]!;
           this.moment(part.says, part.line, at, summary.lines, recent.at(-1) ?? 0);
           if (at !== null) recent = [...recent.slice(-1), at];
-        } else if ('line' in part) {
+        } else if ('line' in part && part.kind !== 'image') {
           const next = parts.slice(place).find(({ kind }) => kind === 'moment') as Moment | undefined;
           this.claim(part, summary, recent, next === undefined ? Number.POSITIVE_INFINITY : (times[next.index] ?? 0));
         }
@@ -114,7 +109,13 @@ class Checker {
         this.report(false, line, `${title}: link a moment before the question, to mark where the run pauses`);
       if (momentsIn(after).length === 0)
         this.report(false, line, `${title}: link a moment after the question that shows the answer`);
-    } else if (exercise === null) this.report(false, line, `${title}: a step must have a question or an exercise`);
+    } else if (exercise === null && puzzle === null) {
+      this.report(false, line, `${title}: a step must have a question, an exercise or a puzzle`);
+    }
+    if (puzzle !== null && momentsIn([...before, ...after]).length > 0) {
+      this.report(false, line, `${title}: a puzzle cannot link to moments, because the student chooses the events`);
+    }
+    if (puzzle !== null && summary !== null) this.puzzle(puzzle, this.lesson.runs[run!]!.text);
     if (exercise !== null) this.exercise(exercise);
   }
 
@@ -186,8 +187,8 @@ class Checker {
    */
   private unchecked(block: Block, scenario: string, line: number): void {
     const written = scenario.replace(/\s+/g, '');
-    for (const part of block) {
-      if (part.kind !== 'text' && part.kind !== 'strong') continue;
+    for (const part of leavesIn([block])) {
+      if (part.kind !== 'text') continue;
       for (const [figure] of part.text.matchAll(/\d+(?:\.\d+)?\s?(?:µs|ms|s|%)(?!\w)/g)) {
         if (written.includes(figure.replace(/\s/g, ''))) continue;
         this.report(
@@ -200,12 +201,12 @@ class Checker {
   }
 
   private exercise(exercise: Exercise): void {
-    const { line, value, answer } = exercise;
+    const { line, value, answers, wrongAnswers } = exercise;
     const passes = (text: string) => {
       try {
-        return examine(solved(exercise, text));
+        return { ...examine(solved(exercise, text)), isInvalid: false };
       } catch (error) {
-        return { isSolved: false, reasons: [(error as Error).message] };
+        return { isSolved: false, isInvalid: true, reasons: [(error as Error).message] };
       }
     };
     const given = passes(value);
@@ -214,15 +215,56 @@ class Checker {
       line,
       `with the initial value, the exercise ${given.isSolved ? 'already passes' : 'does not pass'}`,
     );
-    if (answer === null) {
+    if (answers.length === 0) {
       this.report(false, line, 'the exercise has no reference answer; add one, such as <!-- ? 150..300ms -->');
       return;
     }
-    const mark = passes(answer);
-    this.report(
-      mark.isSolved,
-      line,
-      `passes with ${answer}${mark.isSolved ? '' : `: false, ${mark.reasons.join('; ')}`}`,
-    );
+    for (const answer of answers) {
+      const { isSolved, reasons } = passes(answer);
+      this.report(isSolved, line, `passes with ${answer}${isSolved ? '' : `: false, ${reasons.join('; ')}`}`);
+    }
+    for (const answer of wrongAnswers) {
+      const { isSolved, isInvalid, reasons } = passes(answer);
+      const instead = isSolved ? ': false, it passes' : isInvalid ? `: false, the value is invalid\n${reasons[0]}` : '';
+      this.report(instead === '', line, `fails with ${answer}${instead}`);
+    }
+    if (wrongAnswers.length > 0) return;
+    // The lesson makes no claim about these values, so they are only listed for the author to compare with the text.
+    for (const nearby of valuesNear(answers[0]!).filter((each) => each !== value && !answers.includes(each))) {
+      const { isSolved, isInvalid } = passes(nearby);
+      if (isInvalid) continue;
+      const advice = '; if that is a wrong answer, tighten the exercise and add <!-- ! VALUE -->';
+      this.report(true, line, isSolved ? `also passes with ${nearby}${advice}` : `fails with ${nearby}`);
+    }
   }
+
+  private puzzle(puzzle: Puzzle, text: string): void {
+    const { line, violate, solution } = puzzle;
+    const scenario = scenarioOf(text, this.file);
+    const checked = checkedProperties(takenOverScenario(scenario)).map(({ name }) => name);
+    if (!checked.includes(violate)) {
+      this.report(false, line, `the scenario does not check '${violate}'; expected one of: ${checked.join(', ')}`);
+      return;
+    }
+    const { isSolved, refusal } = attemptOf(scenario, puzzle, solution);
+    if (refusal !== null) {
+      this.report(false, line, `'${refusal.command}' is not possible: ${refusal.reason}`);
+      return;
+    }
+    this.report(isSolved, line, `the solution violates ${violate}${isSolved ? '' : ': false'}`);
+    const isTrivial = attemptOf(scenario, puzzle, ['wait 1s']).isSolved;
+    this.report(!isTrivial, line, `waiting for one second does not solve the puzzle${isTrivial ? ': false' : ''}`);
+    if (scenario.bug === null) return;
+    const isUnrelated = attemptOf({ ...scenario, bug: null }, puzzle, solution).isSolved;
+    this.report(!isUnrelated, line, `the solution needs the planted bug${isUnrelated ? ': false' : ''}`);
+  }
+}
+
+/** Returns likely attempts of a student: each end of a range on its own, and a tenth and ten times the answer. */
+function valuesNear(answer: string): readonly string[] {
+  const [, low, high, unit] = /^([\d.]*\d)\.\.([\d.]+)(\D*)$/.exec(answer) ?? [];
+  const scaled = [0.1, 10].map((factor) =>
+    answer.replace(/\d+(?:\.\d+)?/g, (number) => String(+(Number(number) * factor).toFixed(3))),
+  );
+  return [...new Set([...(low === undefined ? [] : [low + unit!, high! + unit!]), ...scaled])];
 }

@@ -1,3 +1,5 @@
+import { type Block, type Image, leavesIn, type Part, textOf } from './blocks.js';
+
 /** A parsed lesson. A lesson is plain data so that it can be embedded in a web page. */
 export interface Lesson {
   /** The file name without its extension. */
@@ -6,6 +8,8 @@ export interface Lesson {
   readonly introduction: readonly Block[];
   readonly runs: readonly LessonRun[];
   readonly steps: readonly Step[];
+  /** The `data:` URL of each image, keyed by its path in the lesson. Only a page has images. */
+  readonly images?: Readonly<Record<string, string>>;
 }
 
 /** A simulation run that one or more lesson steps refer to. */
@@ -28,17 +32,20 @@ export interface Step {
   readonly line: number;
   /** The index of the run that the step refers to, or null before the first run. */
   readonly run: number | null;
-  /** The text before the question or exercise. */
+  /** The text before the question, exercise or puzzle. */
   readonly before: readonly Block[];
   readonly question: readonly Option[] | null;
   readonly exercise: Exercise | null;
+  readonly puzzle: Puzzle | null;
   /** The text that explains the answer. */
   readonly after: readonly Block[];
 }
 
 export interface Option {
-  readonly text: string;
+  readonly parts: readonly Part[];
   readonly isRight: boolean;
+  /** The comment for a student who chooses this option. */
+  readonly feedback: readonly Block[];
 }
 
 /** A scenario with one line that the student can edit. */
@@ -51,51 +58,45 @@ export interface Exercise {
   readonly open: number;
   readonly head: string;
   readonly value: string;
-  /**
-   * The reference answer, which makes the scenario pass, or null if the lesson gives none. The answer is never included
-   * in the generated page.
-   */
-  readonly answer: string | null;
+  /** Values that make the scenario pass. The first is the reference answer. A generated page includes none of them. */
+  readonly answers: readonly string[];
+  /** Values with which the scenario must not pass. */
+  readonly wrongAnswers: readonly string[];
 }
 
-/** A paragraph. */
-export type Block = readonly Part[];
-
-export type Part =
-  | { readonly kind: 'text' | 'strong' | 'code'; readonly text: string }
-  | { readonly kind: 'link'; readonly text: string; readonly url: string }
-  | Moment
-  | Claim;
-
-/** An event in the run that the lesson refers to. `index` is its position among the run's referenced events. */
-export interface Moment {
-  readonly kind: 'moment';
-  readonly text: string;
-  readonly says: string;
-  readonly index: number;
+/** A run that the student steers by hand until a property is violated. */
+export interface Puzzle {
   readonly line: number;
+  /** The property to violate. */
+  readonly violate: string;
+  readonly hint: string;
+  /** The hands-on commands that are played before the student takes over. */
+  readonly setup: readonly string[];
+  /** The commands of the reference solution, which is never included in the generated page. */
+  readonly solution: readonly string[];
 }
 
-/** A claim that the lesson makes about the run. Claims are evaluated only by `check`. */
-export type Claim = {
-  readonly text: string;
-  readonly line: number;
-} /** A `not` claim states that a given event does not occur between the two events that the lesson references before and after the claim. */ & (
-  | { readonly kind: 'not'; readonly says: string }
-  /** `step` is the title of the step whose run is measured, or null for the current step. */
-  | { readonly kind: 'figure'; readonly metric: string; readonly step: string | null }
-  /** A claim about the time between the two most recently referenced events. */
-  | { readonly kind: 'later' }
-);
+/** The first paragraph of the introduction, for a list of lessons. */
+export function abstractOf({ introduction }: Lesson): string {
+  return introduction.flatMap((block) => (block.kind === 'paragraph' ? [textOf(block.parts)] : []))[0] ?? '';
+}
 
-export const momentsIn = (blocks: readonly Block[]): readonly Moment[] =>
-  blocks.flat().filter((part): part is Moment => part.kind === 'moment');
+export function imagesIn({ introduction, steps }: Lesson): readonly Image[] {
+  const blocks = steps.flatMap(({ before, question, after }) => [
+    ...before,
+    ...(question ?? []).flatMap(({ parts, feedback }): Block[] => [{ kind: 'paragraph', parts }, ...feedback]),
+    ...after,
+  ]);
+  return leavesIn([...introduction, ...blocks]).filter((leaf) => leaf.kind === 'image');
+}
 
 /** Returns the lesson as students receive it, without the reference answers. */
 export function withoutAnswers(lesson: Lesson): Lesson {
-  const steps = lesson.steps.map((step) => {
-    return step.exercise === null ? step : { ...step, exercise: { ...step.exercise, answer: null } };
-  });
+  const steps = lesson.steps.map(({ exercise, puzzle, ...step }) => ({
+    ...step,
+    exercise: exercise && { ...exercise, answers: [], wrongAnswers: [] },
+    puzzle: puzzle && { ...puzzle, solution: [] },
+  }));
   return { ...lesson, steps };
 }
 

@@ -1,6 +1,9 @@
-import { lexer, type Token, type Tokens } from 'marked';
+import { lexer, type MarkedToken, type Tokens } from 'marked';
 import { isMap, parseDocument } from 'yaml';
-import type { Block, Exercise, Lesson, LessonRun, Option, Part, Step } from './lesson.js';
+import { SCENARIO_FIELDS } from '../scenario/fields/table.js';
+import { type Block, type Part, textOf } from './blocks.js';
+import type { Exercise, Lesson, LessonRun, Option, Puzzle, Step } from './lesson.js';
+import { type AnchorReader, MarkdownReader, withLines } from './markdown.js';
 
 /** An error in a lesson and its line number. */
 export interface LessonError {
@@ -11,11 +14,9 @@ export interface LessonError {
 /** Parses a lesson from Markdown, using the syntax described in the teaching guide. This function never throws. */
 export function readLesson(name: string, markdown: string): { lesson: Lesson; mistakes: readonly LessonError[] } {
   const reader = new Reader();
-  let line = 1;
-  for (const token of lexer(markdown.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n'))) {
+  for (const [token, line] of withLines(lexer(markdown.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')), 1)) {
     reader.line = line;
-    reader.read(token);
-    line += token.raw.split('\n').length - 1;
+    reader.read(token as MarkedToken);
   }
   reader.close();
   const { title, introduction, runs, steps, mistakes } = reader;
@@ -35,20 +36,18 @@ class Reader {
   readonly mistakes: LessonError[] = [];
   private step: (Omit<Draft<Step>, 'question'> & { question: Option[] | null }) | null = null;
 
-  /** The handler for each kind of Markdown token. */
-  private readonly kinds: Readonly<Record<string, (token: Token) => void>> = {
-    space: () => {},
-    heading: (token) => this.heading(token as Tokens.Heading),
-    code: (token) => this.code(token as Tokens.Code),
-    list: (token) => this.question(token as Tokens.List),
-    html: ({ raw }) => this.comment(raw),
-    paragraph: (token) => this.paragraph((token as Tokens.Paragraph).tokens),
-  };
+  private readonly markdown = new MarkdownReader((link) => this.anchor(link));
+  /** The options of a question are not part of the run's sequence of moments. */
+  private readonly plain = new MarkdownReader(({ text }) => ({ kind: 'text', text }));
 
-  read(token: Token): void {
-    const meant = this.kinds[token.type];
-    if (meant === undefined) this.wrong(`a ${token.type} is not supported in a lesson: use a paragraph`);
-    else meant(token);
+  read(token: MarkedToken): void {
+    const answers = token.type === 'html' ? [...token.raw.matchAll(/<!--\s*([?!])\s*([\s\S]*?)\s*-->/g)] : [];
+    for (const [, sign, value] of answers) this.answer(sign === '?', value!);
+    if (token.type === 'heading' && token.depth <= 2) this.heading(token);
+    else if (token.type === 'list' && token.items.some(({ task }) => task)) this.question(token);
+    else if (token.type === 'code' && token.lang === 'puzzle') this.puzzle(token);
+    else if (token.type === 'code' && isScenario(token)) this.scenario(token);
+    else this.prose().push(...this.markdown.blocks([token], this.line));
   }
 
   /** Finishes the current step. */
@@ -61,71 +60,74 @@ class Reader {
     this.mistakes.push({ line, text });
   }
 
-  private heading({ depth, text }: Tokens.Heading): void {
+  private heading({ depth, tokens }: Tokens.Heading): void {
+    const title = textOf(this.plain.parts(tokens, this.line));
     if (depth === 1 && this.title === '') {
-      this.title = text;
+      this.title = title;
       return;
     }
-    if (depth !== 2) this.wrong('a lesson can have only one title (#) and steps (##)');
+    if (depth !== 2) this.wrong('a lesson can have only one title (#); use ## for a step and ### inside a step');
     this.close();
     const run = this.runs.length === 0 ? null : this.runs.length - 1;
-    this.step = { title: text, line: this.line, run, before: [], question: null, exercise: null, after: [] };
+    this.step = { title, line: this.line, run, before: [], question: null, exercise: null, puzzle: null, after: [] };
   }
 
-  private paragraph(tokens: readonly Token[]): void {
-    const block = this.parts(tokens);
-    if (this.step === null) this.introduction.push(block);
-    else if (this.step.question === null && this.step.exercise === null) this.step.before.push(block);
-    else this.step.after.push(block);
+  private get hasTask(): boolean {
+    return (this.step?.question ?? this.step?.exercise ?? this.step?.puzzle ?? null) !== null;
   }
 
-  private parts(tokens: readonly Token[]): Part[] {
-    let { line } = this;
-    return tokens.map((token): Part => {
-      const at = line;
-      line += token.raw.split('\n').length - 1;
-      if (token.type === 'link') return this.link(token as Tokens.Link, at);
-      if (token.type === 'codespan') return { kind: 'code', text: token.text };
-      if (token.type === 'strong' || token.type === 'em') return { kind: 'strong', text: token.text };
-      // The page does its own line breaking, and inline HTML is kept as plain text.
-      return { kind: 'text', text: (token.type === 'escape' ? token.text : token.raw).replace(/\s*\n\s*/g, ' ') };
-    });
+  /** The blocks to which text at the current position belongs. */
+  private prose(): Block[] {
+    if (this.step === null) return this.introduction;
+    return this.hasTask ? this.step.after : this.step.before;
   }
 
-  private link({ href, title, text }: Tokens.Link, line: number): Part {
-    const common = { text: text.replace(/\s*\n\s*/g, ' '), line };
-    const says = (title ?? '').trim();
-    if (!href.startsWith('#')) return { kind: 'link', text: common.text, url: href };
-    const target = href.slice(1);
-    if (target === 'later') return { kind: 'later', ...common };
+  private anchor({ text, target, title: says, line }: Parameters<AnchorReader>[0]): Part {
+    if (target === 'later') return { kind: 'later', text, line };
     if (target === 'not') {
-      if (says === '') this.wrong(`[${text}] needs an event to check, as in (#not "n5 leader")`, common.line);
-      return { kind: target, says, ...common };
+      if (says === '') this.wrong(`[${text}] needs an event to check, as in (#not "n5 leader")`, line);
+      return { kind: target, says, text, line };
     }
-    if (target !== '') return { kind: 'figure', metric: target, step: says === '' ? null : says, ...common };
-    if (says === '') this.wrong(`[${text}] needs an event to find, as in (# "n2 leader of term 1")`, common.line);
+    if (target !== '') return { kind: 'figure', metric: target, step: says === '' ? null : says, text, line };
+    if (says === '') this.wrong(`[${text}] needs an event to find, as in (# "n2 leader of term 1")`, line);
     const run = this.step?.run == null ? undefined : this.runs[this.step.run];
-    if (run === undefined) this.wrong(`[${text}] links to a moment, but the lesson has no run yet`, common.line);
-    return { kind: 'moment', says, index: (run?.moments.push(says) ?? 1) - 1, ...common };
+    if (run === undefined) this.wrong(`[${text}] links to a moment, but the lesson has no run yet`, line);
+    return { kind: 'moment', says, index: (run?.moments.push(says) ?? 1) - 1, text, line };
   }
 
   private question({ items }: Tokens.List): void {
     const { step } = this;
     if (step === null || items.some(({ task }) => !task)) {
-      this.wrong('a list must be a question inside a step, with - [ ] options and one - [x]');
+      this.wrong('a question must be inside a step, and each of its options must start with - [ ] or - [x]');
       return;
     }
-    if (step.question !== null || step.exercise !== null) this.wrong('a step can have only one question');
-    const options = items.map(({ text, checked }) => ({ text, isRight: checked === true }));
+    if (this.hasTask) this.wrong('a step can have only one question, exercise or puzzle');
+    const options = withLines(items, this.line).map(([{ tokens, checked }, line]) => {
+      const [first, ...feedback] = this.plain.blocks(tokens, line);
+      return { parts: first?.kind === 'paragraph' ? first.parts : [], isRight: checked === true, feedback };
+    });
     if (options.filter(({ isRight }) => isRight).length !== 1)
       this.wrong('a question must have exactly one right answer, marked - [x]');
     step.question = options;
   }
 
-  private code({ text, raw }: Tokens.Code): void {
+  private puzzle({ text }: Tokens.Code): void {
     const { step } = this;
     const line = this.line + 1;
-    if (!raw.startsWith('```')) this.wrong('a scenario must be between ```yaml and ```');
+    if (step?.run == null) this.wrong('a puzzle must follow a scenario inside a step');
+    else if (this.hasTask) this.wrong('a step can have only one question, exercise or puzzle');
+    else {
+      try {
+        step.puzzle = { line, ...puzzleFieldsOf(text) };
+      } catch (error) {
+        this.wrong((error as Error).message, line);
+      }
+    }
+  }
+
+  private scenario({ text }: Tokens.Code): void {
+    const { step } = this;
+    const line = this.line + 1;
     if (step === null) {
       this.wrong('a scenario must be inside a step (## Title)');
       return;
@@ -136,7 +138,7 @@ class Reader {
       if (lines.filter((each) => OPEN.test(each)).length > 1)
         this.wrong('an exercise must have exactly one line marked # ?', line);
       const [, head = '', value = ''] = OPEN.exec(lines[open]!)!;
-      step.exercise = { text, line, open, head, value, answer: null };
+      step.exercise = { text, line, open, head, value, answers: [], wrongAnswers: [] };
       return;
     }
     const before = this.runs.at(-1);
@@ -157,17 +159,43 @@ class Reader {
     }
   }
 
-  /** Reads `<!-- ? 150..300ms -->` as the answer to the preceding exercise. Other HTML comments are ignored. */
-  private comment(raw: string): void {
-    const answer = /^<!--\s*\?\s*([\s\S]*?)\s*-->/.exec(raw)?.[1];
-    if (answer === undefined) {
-      if (!raw.startsWith('<!--')) this.wrong('HTML is not supported in a lesson');
-      return;
-    }
+  /** Records `<!-- ? 150..300ms -->` or `<!-- ! 150ms -->` for the preceding exercise. */
+  private answer(isRight: boolean, value: string): void {
     const exercise = this.step?.exercise as Draft<Exercise> | null | undefined;
-    if (exercise == null) this.wrong('an answer must follow its exercise');
-    else exercise.answer = answer;
+    if (exercise != null) exercise[isRight ? 'answers' : 'wrongAnswers'].push(value);
+    else if (isRight) this.wrong('an answer must follow its exercise');
   }
+}
+
+/** A block without a language is a scenario if it starts with a field of a scenario. Other code is only displayed. */
+function isScenario({ lang = '', text, codeBlockStyle }: Tokens.Code): boolean {
+  if (lang !== '') return /^ya?ml\b/i.test(lang) || (/^scenario:/m.test(text) && !/^te?xt\b/i.test(lang));
+  return codeBlockStyle !== 'indented' && Object.hasOwn(SCENARIO_FIELDS, /^(\w+):/m.exec(text)?.[1] ?? '');
+}
+
+const PUZZLE_FIELDS = ['violate', 'hint', 'setup', 'solution'];
+
+/** @throws Error if a field is unknown, missing or not a string */
+function puzzleFieldsOf(text: string): Omit<Puzzle, 'line'> {
+  const document = parseDocument(text);
+  const [problem] = document.errors;
+  if (problem !== undefined) throw new Error(problem.message.split('\n')[0]);
+  const fields: Record<string, unknown> = { setup: '', ...(isMap(document.contents) ? document.toJS() : {}) };
+  const unknown = Object.keys(fields).find((name) => !PUZZLE_FIELDS.includes(name));
+  if (unknown !== undefined)
+    throw new Error(`a puzzle has no field '${unknown}'; expected ${PUZZLE_FIELDS.join(', ')}`);
+  const [violate, hint, setup, solution] = PUZZLE_FIELDS.map((name) => {
+    const value = fields[name];
+    if (typeof value !== 'string')
+      throw new Error(`a puzzle needs '${name}' as a string; for several lines, write ${name}: |`);
+    return value.trim();
+  }) as [string, string, string, string];
+  const commands = (lines: string) =>
+    lines
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => line !== '' && !line.startsWith('#'));
+  return { violate, hint, setup: commands(setup), solution: commands(solution) };
 }
 
 /** Matches the line of an exercise that the student can edit. */

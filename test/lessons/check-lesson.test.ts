@@ -1,8 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLesson } from '../../src/lessons/check-lesson.js';
+import { withoutAnswers } from '../../src/lessons/lesson.js';
+import { blockLines } from '../../src/lessons/lesson-text.js';
 import { readLesson } from '../../src/lessons/read-lesson.js';
 import { saysSo } from '../../src/lessons/witness.js';
+import { plainPainter } from '../../src/report/painter.js';
 
 /** A valid lesson. Each test breaks one part of it. */
 const right = `# Who leads?
@@ -96,11 +99,36 @@ describe('the lesson checker', () => {
     ['an answer that is none', '<!-- ? 150..300ms -->', '<!-- ? 800ms -->', /passes with 800ms: false/],
     ['an exercise without an answer', '<!-- ? 150..300ms -->', '', /has no reference answer/],
     ['two right answers', '- [ ] n1', '- [x] n1', /^20: a question must have exactly one right answer/],
-    ['HTML', 'Three servers.', '<div>Three servers.</div>', /HTML is not supported/],
+    [
+      'a wrong answer that passes',
+      '300ms -->',
+      '300ms -->\n<!-- ! 160..300ms -->',
+      /fails with 160..300ms: false, it passes/,
+    ],
+    [
+      'a wrong answer with a typo',
+      '300ms -->',
+      '300ms -->\n<!-- ! 80oms -->',
+      /fails with 80oms: false, the value is invalid/,
+    ],
+    ['a second answer that fails', '300ms -->', '300ms -->\n<!-- ? 700ms -->', /passes with 700ms: false/],
+    [
+      'a wrong figure in a table',
+      'Who will lead?',
+      'Who?\n\n|a|\n|-|\n|**[7 ms](#first-leader-time.max)**|',
+      /^22: 7 ms/,
+    ],
+    ['an unchecked time in a list', 'Who will lead?', 'Who?\n\n1. *After 30 ms*', /'30 ms' is not checked/],
   ])('finds %s', (_, text, instead, said) => {
     const found = wrong(text, instead);
     expect(found).not.toEqual([]);
     expect(found.join('\n')).toMatch(said);
+  });
+
+  it('lists which nearby values pass if the lesson names no wrong answer', () => {
+    const findings = checkLesson(readLesson('test', right).lesson, 'test.md').map(({ text }) => text);
+    expect(findings).toContain('fails with 1500..3000ms');
+    expect(findings.join('\n')).toContain('also passes with 15..30ms');
   });
 
   it('reads files saved on other platforms', () => {
@@ -129,6 +157,87 @@ describe('the lesson checker', () => {
       }),
       { seed: 1, numRuns: 300 },
     );
+  });
+});
+
+const puzzle = `# Break it
+
+## Two values
+
+\`\`\`yaml
+scenario: small
+protocol: { use: paxos, start: 0 }
+bug: accept-unchecked
+nodes: 3
+network: { latency: 10ms }
+\`\`\`
+
+\`\`\`puzzle
+violate: agreement
+hint: Start two ballots.
+setup: cut n1 n2
+solution: |
+  fire n1 Propose
+  deliver n1 n3 Prepare
+  deliver n3 n1 Promise
+  fire n2 Propose
+  deliver n2 n3 Prepare
+  flush
+\`\`\`
+`;
+
+describe('the checker of a puzzle', () => {
+  const forgetful = puzzle.replace('accept-unchecked', 'promise-forgotten').replace('  flush', '  restart n3\n  flush');
+  const problemsOf = (markdown: string) => {
+    const { lesson, mistakes } = readLesson('test', markdown);
+    const found = mistakes.length > 0 ? mistakes : checkLesson(lesson, 'test.md').filter(({ holds }) => !holds);
+    return found.map(({ text }) => text).join('\n');
+  };
+
+  it('accepts a solution that reaches the goal, and keeps it out of pages', () => {
+    expect(problemsOf(forgetful)).toBe('');
+    expect(JSON.stringify(withoutAnswers(readLesson('test', forgetful).lesson))).not.toContain('restart n3');
+  });
+
+  it('finds a puzzle that solves itself', () => {
+    expect(problemsOf(puzzle)).toContain('waiting for one second does not solve the puzzle: false');
+  });
+
+  it.each([
+    ['  restart n3\n', '', 'the solution violates agreement: false'],
+    ['deliver n1 n3 Prepare', 'deliver n1 n3 Accept', "'deliver n1 n3 Accept' is not possible"],
+    ['violate: agreement', 'violate: agrement', "does not check 'agrement'; expected one of: "],
+    ['hint:', 'clue:', "a puzzle has no field 'clue'"],
+    ['hint: Start two ballots.\n', '', "a puzzle needs 'hint'"],
+  ])('finds the problem if %j becomes %j', (text, instead, said) => {
+    expect(problemsOf(forgetful.replace(text, instead))).toContain(said);
+  });
+});
+
+describe('ordinary Markdown', () => {
+  const shown = (markdown: string) => {
+    const { lesson, mistakes } = readLesson('test', right.replace('Three servers.', markdown));
+    expect(mistakes).toEqual([]);
+    return blockLines(lesson.introduction, 60, plainPainter).join('\n');
+  };
+
+  it.each([
+    ['3. a\n4. b\n   - c', '3. a\n4. b\n   • c'],
+    ['> a **b**', '│ a b'],
+    ['|N|quorum|\n|-|-|\n|3|`2`|', 'N  quorum\n3  2'],
+    ['```python\nif a: b  # ?\n```', '  if a: b  # ?'],
+    ['```\nterm: 3\n```', '  term: 3'],
+    ['### A *b*', 'A b'],
+    ['![A figure](f.png)', '[image: A figure, f.png]'],
+    ['<div>a</div>', '<div>a</div>'],
+    ['a <u>b</u> &amp; &#8804; `&amp;`<!-- c --> [d][e]\n\n[e]: https://example.org', 'a <u>b</u> & ≤ &amp; d'],
+  ])('shows %j', (markdown, text) => {
+    expect(shown(markdown)).toBe(text);
+  });
+
+  it('keeps the formatting and the feedback of an option', () => {
+    const { lesson } = readLesson('test', right.replace('- [ ] n1', '- [ ] **n1**\n  > Too slow.'));
+    expect(lesson.steps[0]!.question![1]).toMatchObject({ parts: [{ kind: 'strong' }], feedback: [{ kind: 'quote' }] });
   });
 });
 

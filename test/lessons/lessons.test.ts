@@ -13,9 +13,9 @@ describe('the lessons', () => {
     const findings = checkLesson(lesson, file);
     expect(findings.filter(({ holds }) => !holds)).toEqual([]);
     expect(findings.length).toBeGreaterThan(5);
-    // At most five screens, the last of which is an exercise.
+    // At most five screens, the last of which is an exercise or a puzzle.
     expect(lesson.steps.length).toBeLessThanOrEqual(5);
-    expect(lesson.steps.at(-1)!.exercise).not.toBeNull();
+    expect(lesson.steps.at(-1)!.exercise ?? lesson.steps.at(-1)!.puzzle).not.toBeNull();
   });
 
   it('follow the documented format', () => {

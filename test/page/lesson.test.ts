@@ -45,6 +45,24 @@ describe.skipIf(missing !== null)('a lesson in a page', () => {
 });
 
 describe.skipIf(missing !== null)('an answer', () => {
+  it('is played next to its exercise, also if the page opens at that step', async () => {
+    const file = join(temporaryDirectory(), 'lessons.html');
+    splitbrain(['learn', 'the-duel', '--html', '-o', file]);
+    const { page, troubles } = await visit(file, '#the-duel/4');
+    const lastCaption = async () => {
+      await page.locator('.exercise .go:enabled').blur();
+      await page.locator('h2').first().press('End');
+      return page.textContent('.caption');
+    };
+    const duel = await lastCaption();
+    await page.locator('.exercise input').fill('10..100ms');
+    await page.locator('.exercise input').press('Enter');
+    await page.locator('.mark.pass').waitFor();
+    await expect.poll(lastCaption, { timeout: 60_000 }).not.toBe(duel);
+    expect(await page.locator('.mark.pass').count()).toBe(1);
+    expect(troubles).toEqual([]);
+  });
+
   it('may be given before the run is ready', async () => {
     const file = join(temporaryDirectory(), 'lessons.html');
     splitbrain(['learn', '--html', '-o', file]);
@@ -69,7 +87,7 @@ describe.skipIf(missing !== null)('an answer', () => {
 /** Every lesson from its first question to its solved exercise, as on a phone: `npm run test:long -- lessons`. */
 describe.runIf(missing === null && process.env.MODE === 'lessons')('every lesson', () => {
   const directory = join(root, 'lessons');
-  it.each(readdirSync(directory))('%s can be completed', async (name) => {
+  it.each(readdirSync(directory).filter((name) => !name.includes('break-it')))('%s can be completed', async (name) => {
     const file = join(temporaryDirectory(), 'lesson.html');
     splitbrain(['learn', name, '--html', '-o', file]);
     const { page, troubles, ready } = await visit(file);

@@ -1,9 +1,11 @@
 import { batch, signal } from '@preact/signals';
-import { type Lesson, momentsIn, type Step } from '../../src/lessons/lesson.js';
+import { momentsIn } from '../../src/lessons/blocks.js';
+import { type Lesson, type Step, solved } from '../../src/lessons/lesson.js';
 import type { Film } from '../film.js';
+import { leave as leaveHandsOn, takeOver } from '../hands-on/session.js';
 import { orderOf, seedIn } from '../player/order.js';
 import { playTo } from '../player/playback.js';
-import { runFor } from '../player/simulator.js';
+import { runFor, stop } from '../player/simulator.js';
 import * as state from '../player/state.js';
 
 /** The current lesson and step. */
@@ -11,7 +13,7 @@ export const lesson = signal<Lesson | null>(null);
 export const at = signal(0);
 
 /**
- * The student's answer to each step, either a chosen option or the solution of an exercise. Answers are stored only in
+ * The student's answer to each step, either a chosen option or the solution of an exercise or a puzzle. Answers are stored only in
  * this browser.
  */
 export type Answers = Readonly<Record<number, number | string>>;
@@ -33,11 +35,17 @@ export function answersTo(name: string): Answers {
   }
 }
 
-export function keep(answer: number | string): void {
+function keep(answer: number | string): void {
   answers.value = { ...answers.value, [at.value]: answer };
   try {
     localStorage.setItem(shelf(lesson.value!.name), JSON.stringify(answers.value));
   } catch {}
+}
+
+/** Records the solution of an exercise or a puzzle, and reveals the explanation. */
+export function solve(solution: string): void {
+  keep(solution);
+  revealed.value = new Set([...revealed.value, at.value]);
 }
 
 export function begin(chosen: Lesson, index: number): void {
@@ -51,6 +59,7 @@ export function begin(chosen: Lesson, index: number): void {
 }
 
 export function leave(): void {
+  leaveHandsOn();
   batch(() => {
     lesson.value = null;
     state.film.value = null;
@@ -63,20 +72,29 @@ export function leave(): void {
 let whole: { readonly film: Film; readonly text: string } | null = null;
 
 export function show(index: number): void {
+  leaveHandsOn();
+  // The run of the previous step must not arrive after this step has opened.
+  if (state.progress.value !== null) stop();
   batch(() => {
     at.value = index;
     state.mark.value = null;
     state.problems.value = [];
     state.playing.value = false;
   });
-  const { run, exercise } = step();
-  if (exercise !== null || run === null) {
-    // Keep the previous run visible.
-    if (whole !== null) reveal(Number.POSITIVE_INFINITY);
+  const { run, exercise, puzzle } = step();
+  const kept = answers.value[index];
+  if (exercise !== null) {
+    whole = null;
+    state.film.value = null;
+    showSeed(solved(exercise, typeof kept === 'string' ? kept : exercise.value));
     return;
   }
+  if (run === null) return;
   const { text, moments } = lesson.value!.runs[run]!;
-  if (whole?.text === text) open();
+  if (puzzle !== null) {
+    const commands = typeof kept === 'string' && kept !== '' ? kept.split('\n') : [];
+    takeOver({ order: orderOf(text, seedIn(text)), from: { events: 0, atUs: 0 }, setup: puzzle.setup, commands });
+  } else if (whole?.text === text) open();
   else {
     whole = null;
     state.film.value = null;
@@ -110,8 +128,8 @@ function veiled(film: Film, untilUs: number): Film {
       const isOpen = operation.endUs === null || operation.endUs > untilUs;
       return {
         ...operation,
-        isBroken: operation.isBroken && violations.length > 0,
-        ...(isOpen ? { endUs: null, outcome: 'open' as const } : {}),
+        isBroken: operation.isBroken && violations.length === film.violations.length,
+        ...(isOpen ? { endUs: null, outcome: 'open' as const, result: undefined } : {}),
       };
     }),
   };
@@ -140,9 +158,12 @@ function open(): void {
   batch(() => {
     reveal(isAsked ? questionUs : nextQuestionUs());
     state.lessonTimesUs.value = [...asked, ...answered].sort((a, b) => a - b);
-    // Zoom so that all events of this step fit in the diagram.
-    const spanUs = (answered.at(-1) ?? questionUs) - questionUs;
-    state.zoomUs.value = Math.min(film.latencyUs * 60, Math.max(film.latencyUs * 14, spanUs * 1.6));
+    // Zoom so that the diagram shows this step's events, and recent ones of the previous step, which it may build on.
+    const previous = lesson.value!.steps[at.value - 1];
+    const earlier = previous?.run === step().run ? timesOf([...previous.before, ...previous.after]) : [];
+    const recent = [...earlier, ...asked].filter((timeUs) => questionUs - timeUs < film.latencyUs * 20);
+    const spanUs = (answered.at(-1) ?? questionUs) - Math.min(questionUs, ...recent);
+    state.zoomUs.value = Math.min(film.latencyUs * 60, Math.max(film.latencyUs * 14, spanUs * 1.7));
     state.beginUs.value = Math.max(0, Math.min(...asked, questionUs) - 4 * film.latencyUs);
     state.goTo(state.beginUs.value);
   });
@@ -172,8 +193,9 @@ function playAnswer(): void {
   });
 }
 
-/** Shows a seed in which the exercise still fails, starting just before the failure. */
-export function showSeed(text: string, seed: number): void {
+/** Shows one seed of an exercise, starting just before its first fault or violation. The exercise's result stays. */
+export function showSeed(text: string, seed = seedIn(text)): void {
+  const mark = state.mark.value;
   runFor(orderOf(text, seed, []), (film) => {
     whole = { film, text: `${seed} ${text}` };
     reveal(Number.POSITIVE_INFINITY);
@@ -183,4 +205,5 @@ export function showSeed(text: string, seed: number): void {
     state.goTo(state.beginUs.value);
     state.playing.value = !matchMedia('(prefers-reduced-motion: reduce)').matches;
   });
+  state.mark.value = mark;
 }

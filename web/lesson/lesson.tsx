@@ -1,18 +1,17 @@
 import { useSignal } from '@preact/signals';
-import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { type Block, type Exercise, type Option, type Part, solved } from '../../src/lessons/lesson.js';
+import { type Exercise, type Option, solved } from '../../src/lessons/lesson.js';
 import { arrive } from '../player/playback.js';
 import { examine } from '../player/simulator.js';
 import * as state from '../player/state.js';
-import { answer, answers, at, keep, lesson, revealed, show, showSeed, step, timeOf } from './course.js';
-
-const { moment } = state;
+import { answer, answers, at, lesson, revealed, show, showSeed, solve, step } from './course.js';
+import { Prose, wordsOf } from './prose.js';
+import { PuzzleTask } from './puzzle.js';
 
 /** Shows the text of a lesson, one step at a time. */
 export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null }) {
   const { title, introduction, steps, runs } = lesson.value!;
-  const { title: name, before, after, question, exercise, run } = step();
+  const { title: name, before, after, question, exercise, puzzle, run } = step();
   const heading = useRef<HTMLHeadingElement>(null);
   const index = at.value;
   const isOpen = revealed.value.has(index);
@@ -47,8 +46,8 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
           />
         ))}
       </nav>
-      {index === 0 && <h1>{title}</h1>}
-      {index === 0 && introduction.map((block, place) => <Text key={place} block={block} />)}
+      <h1 class={index === 0 ? '' : 'small'}>{title}</h1>
+      {index === 0 && <Prose blocks={introduction} />}
       <h2 ref={heading} tabIndex={-1}>
         {name}
       </h2>
@@ -58,12 +57,11 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
           <pre>{change}</pre>
         </div>
       )}
-      {before.map((block, place) => (
-        <Text key={place} block={block} />
-      ))}
+      <Prose blocks={before} />
       {question !== null && <Question key={index} options={question} />}
       {exercise !== null && <Task key={index} exercise={exercise} />}
-      <div aria-live="polite">{isOpen && after.map((block, place) => <Text key={place} block={block} />)}</div>
+      {puzzle !== null && <PuzzleTask key={index} puzzle={puzzle} />}
+      <div aria-live="polite">{isOpen && <Prose blocks={after} />}</div>
       {isOpen && !isLast && (
         <button type="button" class="go" onClick={() => show(index + 1)}>
           Next
@@ -84,57 +82,16 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
   );
 }
 
-function Text({ block }: { readonly block: Block }) {
-  return (
-    <p>
-      {block.map((part, index) => (
-        <Words key={index} part={part} />
-      ))}
-    </p>
-  );
-}
-
-function Words({ part }: { readonly part: Part }): JSX.Element | string {
-  const { kind, text } = part;
-  switch (kind) {
-    case 'strong':
-      return <strong>{text}</strong>;
-    case 'code':
-      return <code>{text}</code>;
-    case 'figure':
-    case 'later':
-      return <b>{text}</b>;
-    case 'link':
-      return /^https?:/.test(part.url) ? <a href={part.url}>{text}</a> : text;
-    case 'moment': {
-      const timeUs = timeOf(part.index);
-      const isNow = Math.abs(moment.value.timeUs - timeUs) < 500;
-      return (
-        <button
-          type="button"
-          class={`moment ${isNow ? 'now' : ''}`}
-          title={`Show this moment: ${(timeUs / 1e6).toFixed(3)} s`}
-          onClick={() => state.show(timeUs)}
-        >
-          {text}
-        </button>
-      );
-    }
-    default:
-      return text;
-  }
-}
-
 function Question({ options }: { readonly options: readonly Option[] }) {
   const choice = answers.value[at.value];
   const isRevealed = revealed.value.has(at.value);
   return (
     <section class="options" aria-label="Your answer">
-      {options.map(({ text, isRight }, index) => {
+      {options.map(({ parts, isRight }, index) => {
         const look = isRevealed && isRight ? 'right' : choice !== index ? '' : isRevealed ? 'wrong' : 'chosen';
         return (
           <button
-            key={text}
+            key={index}
             type="button"
             class={look}
             aria-disabled={choice !== undefined}
@@ -142,11 +99,12 @@ function Question({ options }: { readonly options: readonly Option[] }) {
           >
             {look === 'right' && <i>✔</i>}
             {look === 'wrong' && <i>✖</i>}
-            {text}
+            <span>{parts.map(wordsOf)}</span>
             {choice === index && <small>{isRevealed && isRight ? 'correct' : 'your answer'}</small>}
           </button>
         );
       })}
+      {isRevealed && typeof choice === 'number' && <Prose blocks={options[choice]?.feedback ?? []} />}
       {choice !== undefined && !isRevealed && (
         <p class="watch" role="status">
           Watch the run.{' '}
@@ -162,15 +120,16 @@ function Question({ options }: { readonly options: readonly Option[] }) {
 function Task({ exercise }: { readonly exercise: Exercise }) {
   const kept = answers.value[at.value];
   const value = useSignal(typeof kept === 'string' ? kept : exercise.value);
-  const tried = useSignal('');
+  const tried = useSignal<string | null>(null);
   const mark = state.mark.value;
-  const share = state.progress.value;
+  // The run next to the exercise reports its progress too, but must not block an attempt.
+  const share = tried.value === null || mark !== null ? null : state.progress.value;
   const problems = state.problems.value;
   const text = solved(exercise, value.value);
   useEffect(() => {
-    if (mark?.isSolved !== true) return;
-    keep(tried.value);
-    revealed.value = new Set([...revealed.value, at.value]);
+    if (mark?.isSolved !== true || tried.value === null) return;
+    solve(tried.value);
+    showSeed(solved(exercise, tried.value));
   }, [mark]);
   return (
     <form
@@ -204,7 +163,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
           <p class="mark fail">
             ✖ Not yet: {brief(mark.reasons[0] ?? '')}
             {mark.seed !== null && (
-              <button type="button" onClick={() => showSeed(solved(exercise, tried.value), mark.seed!)}>
+              <button type="button" onClick={() => showSeed(solved(exercise, tried.value!), mark.seed!)}>
                 Show seed {mark.seed}
               </button>
             )}

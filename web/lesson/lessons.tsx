@@ -1,5 +1,7 @@
 import { useEffect } from 'preact/hooks';
-import type { Lesson } from '../../src/lessons/lesson.js';
+import { abstractOf, type Lesson } from '../../src/lessons/lesson.js';
+import { Board, SaveSchedule } from '../hands-on/board.js';
+import { isBusy, session } from '../hands-on/session.js';
 import { film } from '../player/state.js';
 import { answersTo, at, begin, leave, lesson } from './course.js';
 import { LessonText } from './lesson.js';
@@ -32,9 +34,15 @@ export function Lessons({ lessons }: { readonly lessons: readonly Lesson[] }) {
     location.hash = '';
   };
   return (
-    <main class="lesson" aria-busy={film.value === null}>
+    <main class="lesson" aria-busy={film.value === null || isBusy.value}>
       <LessonText onLeave={lessons.length > 1 ? onLeave : null} />
-      <Run />
+      {session.value === null ? (
+        <Run />
+      ) : (
+        <Board key={index}>
+          <SaveSchedule />
+        </Board>
+      )}
     </main>
   );
 }
@@ -45,13 +53,14 @@ function List({ lessons }: { readonly lessons: readonly Lesson[] }) {
       <h1>How distributed systems fail</h1>
       <p>Each lesson pauses a run just before a decisive event. Predict what happens next, then watch the result.</p>
       <ol>
-        {lessons.map(({ name, title, introduction, steps }) => {
+        {lessons.map((each) => {
+          const { name, title, steps } = each;
           const done = Object.keys(answersTo(name)).length;
           return (
             <li key={name}>
               <a href={`#${name}`}>
                 <strong>{title}</strong>
-                <span>{introduction[0]?.map(({ text }) => text).join('')}</span>
+                <span>{abstractOf(each)}</span>
                 <small>
                   {done === 0
                     ? `${steps.length} steps`

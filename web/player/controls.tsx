@@ -1,3 +1,4 @@
+import { TakeOver } from '../hands-on/take-over.js';
 import { span } from '../words.js';
 import { help } from './help.js';
 import { Icon } from './icon.js';
@@ -50,6 +51,7 @@ export function Controls() {
         Present
       </button>
       <output>{seconds(moment.value.timeUs)}</output>
+      <TakeOver />
       <label class="speed">
         <button
           type="button"

@@ -1,4 +1,6 @@
 import { useSignal } from '@preact/signals';
+import { HandsOn } from '../hands-on/hands-on.js';
+import { session } from '../hands-on/session.js';
 import { Caption } from './caption.js';
 import { Controls } from './controls.js';
 import { Head } from './head.js';
@@ -26,6 +28,7 @@ const PHONE_WIDTH = 900;
  * @param compactBelow the window width below which the logs share a column with the timeline
  */
 export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number }) {
+  if (session.value !== null) return <HandsOn />;
   if (film.value === null) {
     const problems = state.problems.value;
     return (

@@ -17,7 +17,7 @@ export class ClusterFollower {
   /** True if the log that is drawn is the replicated log. */
   readonly isReplicated: boolean;
   private readonly scenario: Scenario;
-  private readonly painter: Painter;
+  readonly painter: Painter;
   private readonly followers: readonly Follower[];
   private readonly servers: readonly Follower[];
   private readonly touched: Set<Follower>;

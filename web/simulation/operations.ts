@@ -1,4 +1,5 @@
 import { operationInWords } from '../../src/report/counterexample/narrate.js';
+import { valueInWords } from '../../src/report/counterexample/states.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
 import type { Operation } from '../film.js';
 
@@ -12,18 +13,21 @@ export function operationsOf(
   const evidence = violations.flatMap((violation) => violation.evidence ?? []);
   const all: { -readonly [K in keyof Operation]: Operation[K] }[] = [];
   const open = new Map<unknown, (typeof all)[number]>();
+  const queries = new Set<Operation>();
   for (const row of rows) {
     const { kind, node, process, timeUs } = row;
     if (kind === 'invoke') {
       const asked = { client: numberOf.get(node!) ?? -1, startUs: timeUs, endUs: null, outcome: 'open' as const };
       const operation = { ...asked, label: operationInWords(row), isBroken: false };
       all.push(operation);
+      if (row.value == null) queries.add(operation);
       open.set(process, operation);
     } else if (kind === 'ok' || kind === 'fail' || kind === 'info') {
       const operation = open.get(process);
       if (operation === undefined) continue;
       operation.endUs = timeUs;
       operation.outcome = outcomes[kind];
+      if (kind === 'ok' && queries.has(operation)) operation.result = valueInWords(row.value ?? null);
       open.delete(process);
     }
   }

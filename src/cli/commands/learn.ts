@@ -1,10 +1,11 @@
 import { checkLesson } from '../../lessons/check-lesson.js';
-import { withoutAnswers } from '../../lessons/lesson.js';
+import { abstractOf, withoutAnswers } from '../../lessons/lesson.js';
 import { playerPage } from '../../node/load/player.js';
 import { UsageError } from '../../options/usage-error.js';
 import { pageOf } from '../../report/page/opening.js';
 import { paragraph } from '../../report/terminal/text.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
+import { withImages } from '../lessons/embed-images.js';
 import { lessonFile, lessonFiles, lessonIn, readLessonFile } from '../lessons/lesson-files.js';
 import { takeLesson } from '../lessons/take-lesson.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
@@ -29,16 +30,17 @@ export async function learnCommand(name: string | null, options: LearnOptions): 
   const lessons = lessonFiles().map(lessonIn);
   const width = Math.max(...lessons.map((lesson) => lesson.name.length)) + 2;
   const columns = Math.min(100, columnsOf(process.stdout));
-  for (const { name: each, introduction } of lessons) {
-    const about = introduction[0]?.map(({ text }) => text).join('') ?? '';
-    print(`${painter.bold(each.padEnd(width))}${paragraph(about, columns, width).trimStart()}`);
+  for (const lesson of lessons) {
+    print(`${painter.bold(lesson.name.padEnd(width))}${paragraph(abstractOf(lesson), columns, width).trimStart()}`);
   }
   print(`\nStart in the terminal: splitbrain learn ${lessons[0]!.name}\nIn a browser: splitbrain learn --open`);
   return exitCode.pass;
 }
 
 async function writePage(name: string | null, { output, open }: LearnOptions): Promise<ExitCode> {
-  const lessons = (name === null ? lessonFiles() : [lessonFile(name)]).map(lessonIn);
+  const lessons = (name === null ? lessonFiles() : [lessonFile(name)]).map((path) =>
+    withImages(lessonIn(path), path, warn),
+  );
   const file = output ?? `${name === null ? 'lessons' : lessons[0]!.name}.html`;
   if (open && file === STANDARD_OUTPUT) {
     throw new UsageError('--open needs a file to open.', 'Pass -o FILE, or omit -o.');
@@ -56,6 +58,7 @@ export async function checkCommand(names: readonly string[], options: { readonly
   let wrong = 0;
   for (const file of names.length === 0 ? lessonFiles() : names.map(lessonFile)) {
     const { lesson, mistakes } = readLessonFile(file);
+    withImages(lesson, file, warn);
     const findings =
       mistakes.length > 0 ? mistakes.map((each) => ({ ...each, holds: false })) : checkLesson(lesson, file);
     const failed = findings.filter(({ holds }) => !holds);

@@ -1,17 +1,13 @@
 import { createInterface } from 'node:readline';
+import { COMMANDS } from '../../explorer/hands-on.js';
+import { type Block, momentsIn } from '../../lessons/blocks.js';
 import { examine } from '../../lessons/examine.js';
-import {
-  type Block,
-  type Exercise,
-  type Lesson,
-  momentsIn,
-  type Option,
-  type Step,
-  solved,
-} from '../../lessons/lesson.js';
+import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved } from '../../lessons/lesson.js';
+import { blockLines, terminalText } from '../../lessons/lesson-text.js';
+import { attemptOf, positionLines, withMessageNamed } from '../../lessons/puzzle.js';
 import { type Line, saysSo, scenarioOf, summaryOf, timesOf } from '../../lessons/witness.js';
 import type { Painter } from '../../report/painter.js';
-import { paragraph } from '../../report/terminal/text.js';
+import { cut, paragraph } from '../../report/terminal/text.js';
 import { columnsOf, print } from '../terminal/terminal.js';
 
 /** Runs a lesson in the terminal. Each step asks a question, shows what the run did, and explains it. */
@@ -59,7 +55,7 @@ class Teacher {
   }
 
   private async step(step: Step, number: number): Promise<void> {
-    const { title, before, question, exercise, after, run } = step;
+    const { title, before, question, exercise, puzzle, after, run } = step;
     print(`${this.painter.accent(`${number}/${this.lesson.steps.length}`)}  ${this.painter.bold(title)}\n\n`);
     const change = run === null ? null : this.lesson.runs[run]!.change;
     if (change !== null && exercise === null)
@@ -67,11 +63,16 @@ class Teacher {
     this.say(before);
     if (question !== null) await this.question(step, question);
     if (exercise !== null) await this.exercise(exercise);
+    if (puzzle !== null) await this.puzzle(puzzle, this.lesson.runs[run!]!.text);
     this.say(after);
   }
 
   private say(blocks: readonly Block[]): void {
-    for (const block of blocks) print(`${paragraph(block.map(({ text }) => text).join(''), this.columns, 2)}\n\n`);
+    this.list(blockLines(blocks, this.columns - 2, this.painter));
+  }
+
+  private list(lines: readonly string[]): void {
+    if (lines.length > 0) print(`${lines.map((line) => line && `  ${line}`).join('\n')}\n\n`);
   }
 
   private async ask(prompt: string): Promise<string> {
@@ -86,7 +87,7 @@ class Teacher {
   }
 
   private async question(step: Step, options: readonly Option[]): Promise<void> {
-    print(`${options.map(({ text }, index) => `    ${index + 1}  ${text}`).join('\n')}\n\n`);
+    print(`${options.map(({ parts }, index) => `    ${index + 1}  ${terminalText(parts)}`).join('\n')}\n\n`);
     let choice = Number.NaN;
     while (options[choice - 1] === undefined)
       choice = Number(await this.ask(`  Your answer (1 to ${options.length}, or q to quit): `));
@@ -96,7 +97,8 @@ class Teacher {
     const { good, bad } = this.painter;
     const verdict =
       choice - 1 === right ? good('✔ Correct') : `${bad(`✖ You chose ${choice}.`)} The correct answer is ${right + 1}`;
-    print(`  ${verdict}: ${options[right]!.text}\n\n`);
+    print(`  ${verdict}: ${terminalText(options[right]!.parts)}\n\n`);
+    this.say(options[choice - 1]!.feedback);
   }
 
   /** Prints the events between the question and the end of the explanation. */
@@ -138,9 +140,43 @@ class Teacher {
     return run;
   }
 
+  private async puzzle(puzzle: Puzzle, text: string): Promise<void> {
+    const { good, bad, dim } = this.painter;
+    const scenario = scenarioOf(text);
+    const wrapped = (words: string) => paragraph(words, this.columns - 2, 0).split('\n');
+    const task = `Violate ${puzzle.violate}. Type a command, or one of: help, hint, undo, ? (show a solution), q (quit).`;
+    let commands: readonly string[] = [];
+    let attempt = attemptOf(scenario, puzzle, commands);
+    this.list([...wrapped(task), '', ...positionLines(attempt.position, this.columns - 2)]);
+    while (!attempt.isSolved) {
+      const typed = withMessageNamed(await this.ask('  > '), attempt.position);
+      if (typed === 'hint') this.list(wrapped(puzzle.hint));
+      if (typed === 'help') this.list(Object.entries(COMMANDS).map((command) => command.join(' ')));
+      if (['', 'hint', 'help'].includes(typed)) continue;
+      if (typed === '?')
+        this.list(['A solution, from the start:', ...puzzle.solution.map((command) => `  ${command}`)]);
+      const wanted = typed === '?' ? puzzle.solution : typed === 'undo' ? commands.slice(0, -1) : [...commands, typed];
+      const next = attemptOf(scenario, puzzle, wanted);
+      if (next.refusal !== null) {
+        this.list(wrapped(next.refusal.reason).map(bad));
+        continue;
+      }
+      const events = typed === '?' ? [] : next.events.slice(attempt.events.length).slice(-12);
+      this.list(events.map((event) => dim(cut(event, this.columns - 2))));
+      [commands, attempt] = [wanted, next];
+      this.list(attempt.violations.flatMap(({ property, message }) => wrapped(`✖ ${property}: ${message}`)));
+      this.list(
+        attempt.isSolved
+          ? [good(`✔ Solved in ${commands.length} commands.`)]
+          : positionLines(attempt.position, this.columns - 2),
+      );
+    }
+  }
+
   private async exercise(exercise: Exercise): Promise<void> {
     const { good, bad } = this.painter;
-    const { head, value: given, answer } = exercise;
+    const { head, value: given, answers } = exercise;
+    const [answer = null] = answers;
     const name = head.trim();
     const task = `Enter a value to replace ${given} so that the scenario passes. Type ? to see a solution, or q to quit.`;
     print(`${exercise.text.replace(/^/gm, '    ')}\n\n${paragraph(task, this.columns, 2)}\n\n`);

@@ -1,0 +1,111 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { FIGURE_8, FIGURE_8_COMMANDS } from '../explorer/figure-8.js';
+import { accessibilityProblems } from './audit.js';
+import { missing, visit } from './browser.js';
+
+function pageOf(scenario: string, ...flags: string[]): string {
+  const directory = temporaryDirectory();
+  const [file, page] = [join(directory, 'scenario.yaml'), join(directory, 'page.html')];
+  writeFileSync(file, scenario);
+  expect(splitbrain(['view', file, '-o', page, ...flags]).code).toBe(0);
+  return page;
+}
+
+const settled = (page: Page) => page.locator('main[aria-busy=false] .board .tools').waitFor();
+const stepsOf = (page: Page) => page.locator('.steps li:not(.undone)').allTextContents();
+
+/** Performs a command as a user would: it selects the node or the message in the picture, and then the action. */
+async function click(page: Page, command: string): Promise<void> {
+  const [, first, second] = command.split(' ');
+  if (first !== undefined) {
+    const isMessage = /^(deliver|drop|duplicate) /.test(command);
+    await page.click(`.cluster [aria-label${isMessage ? `$="from ${first} to ${second}"` : `="Node ${first}"`}]`);
+  }
+  await page.click(`${first === undefined ? '.tools' : '.menu'} [data-command="${command}"]`);
+  await settled(page);
+}
+
+/** Saves the schedule, and replays it in the terminal. */
+async function replayed(page: Page) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save schedule')]);
+  const file = join(temporaryDirectory(), download.suggestedFilename());
+  await download.saveAs(file);
+  const { code, stdout } = splitbrain(['replay', file]);
+  expect(stdout).toContain(`This run matches the artifact: hash ${JSON.parse(readFileSync(file, 'utf8')).hash}.`);
+  return { code, stdout };
+}
+
+describe.skipIf(missing !== null)('the hands-on mode', () => {
+  it("reaches Raft's Figure 8 by hand, and saves a schedule that replays with the same result", async () => {
+    const { page, troubles } = await visit(pageOf(FIGURE_8, '--bug', 'commits-earlier-terms'), '#at=0s');
+    await page.getByRole('button', { name: 'Take over' }).click();
+    await settled(page);
+    for (const command of FIGURE_8_COMMANDS) await click(page, command);
+    expect(await stepsOf(page)).toEqual(['start', ...FIGURE_8_COMMANDS]);
+    expect(await page.textContent('.outcome')).toContain('state-machine-safety is violated');
+    const buggy = await replayed(page);
+    expect(buggy.code).toBe(1);
+    expect(buggy.stdout).toContain('state-machine-safety');
+
+    await page.getByLabel('Planted bug').selectOption('');
+    await page.locator('.outcome.pass').waitFor();
+    expect(await stepsOf(page)).toEqual(['start', ...FIGURE_8_COMMANDS]);
+    const correct = await replayed(page);
+    expect(correct.code).toBe(0);
+    expect(correct.stdout).toMatch(/n3 .*truncates log to entry 1/);
+    expect(troubles).toEqual([]);
+  });
+
+  it('takes over in the middle of a run, works by keyboard, undoes steps, and links to the result', async () => {
+    const { page, troubles } = await visit(pageOf(`${FIGURE_8}faults: [{ at: 400ms, isolate: n5 }]`), '#at=0.6s');
+    await page.getByRole('button', { name: 'Take over' }).press('Enter');
+    await settled(page);
+    const press = async (...keys: string[]) => {
+      for (const key of keys) {
+        await page.keyboard.press(key);
+        await settled(page);
+      }
+    };
+    const start = await page.textContent('.in-flight');
+    expect(start).toContain('Heal isolation of n5');
+    await page.getByRole('button', { name: 'Node n5' }).press('Enter');
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await press('Enter', 'n', 'ArrowLeft', 'a');
+    expect(await stepsOf(page)).toEqual(['start', 'fire n5 Election', 'next', 'flush']);
+    await press('u', 'u', 'u');
+    expect(await page.textContent('.in-flight')).toBe(start);
+    await press('r', 'r');
+    const state = await page.textContent('.board');
+
+    await page.click('text=Copy link');
+    await page.reload();
+    await settled(page);
+    expect(await page.textContent('.board')).toBe(state!.replace(/flush$/, ''));
+    expect((await replayed(page)).code).toBe(0);
+    await page.click('text=Back to the run');
+    expect(await page.textContent('output')).toBe('0.6000 s');
+    expect(troubles).toEqual([]);
+  });
+
+  it('marks a puzzle as solved once its property is violated', async () => {
+    const file = join(temporaryDirectory(), 'puzzles.html');
+    splitbrain(['learn', 'break-it', '--html', '-o', file]);
+    const { page, troubles } = await visit(file);
+    await settled(page);
+    const phase1 = (node: string) => [
+      `fire ${node} Propose`,
+      `deliver ${node} n3 Prepare`,
+      `deliver n3 ${node} Promise`,
+    ];
+    for (const command of [...phase1('n1'), ...phase1('n2'), 'restart n3', 'deliver n1 n3 Accept'])
+      await click(page, command);
+    expect(await page.textContent('article')).not.toContain('Solved');
+    await click(page, 'deliver n2 n3 Accept');
+    await page.locator('article', { hasText: 'writes each promise to disk' }).waitFor();
+    expect(troubles).toEqual([]);
+  });
+});

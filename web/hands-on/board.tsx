@@ -1,0 +1,178 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { hasPanels, Panels } from '../player/panels.js';
+import { Action, Faults, Messages } from './actions.js';
+import { Cluster } from './cluster.js';
+import { closeMenu, Menu, menu } from './menu.js';
+import { act, refusal, rewindTo, session, steered, undone } from './session.js';
+import type { Steered } from './steered.js';
+
+const undo = () => rewindTo(session.value!.commands.length - 1);
+const redo = () => rewindTo(session.value!.commands.length + 1);
+
+function onKey(event: KeyboardEvent): void {
+  // The player's shortcuts listen on the window, and would move away from the current state.
+  event.stopPropagation();
+  const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event;
+  if (key === 'Escape') closeMenu();
+  if (altKey || (target as Element).closest('select, input[type=text], [contenteditable=true]') !== null) return;
+  const keys: Readonly<Record<string, () => void>> =
+    ctrlKey || metaKey
+      ? { z: shiftKey ? redo : undo }
+      : { n: () => act('next'), a: () => act('flush'), u: undo, r: redo };
+  const action = keys[key.toLowerCase()];
+  if (action === undefined) return;
+  event.preventDefault();
+  action();
+}
+
+/** The cluster and the controls of a hands-on session. `children` are added to the toolbar. */
+export function Board({ children }: { readonly children?: ComponentChildren }) {
+  const shown = steered.value;
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    document.addEventListener('keydown', onKey);
+    return () => {
+      document.removeEventListener('keydown', onKey);
+      menu.value = null;
+    };
+  }, []);
+  useLayoutEffect(closeMenu, [shown, refusal.value]);
+  useEffect(() => {
+    // If the focused button has disappeared with its message, keyboard users continue at the next message.
+    if (document.activeElement !== document.body || menu.value !== null) return;
+    (panel.current?.querySelector<HTMLElement>('.messages button:enabled') ?? panel.current)?.focus({
+      preventScroll: true,
+    });
+  }, [shown]);
+  if (shown === null) return <div class="board waiting">{refusal.value ?? 'Simulating …'}</div>;
+  const { position } = shown;
+  const { inFlight, messages, next, syncsAutomatically } = position;
+  const { commands } = session.value!;
+  return (
+    <div class={hasPanels() ? 'board with-panels' : 'board'}>
+      <div class="tools">
+        <Action command="next" class="primary" disabled={next === null} title={`${next ?? 'No event is pending'} (n)`}>
+          Next event
+        </Action>
+        <Action command="flush" title="Deliver messages, including new ones, until none is in flight (a)">
+          Deliver all
+        </Action>
+        <Action command="drop">Drop all</Action>
+        <Action command="wait 100ms" title="Take all events that are due within 100 ms, in their usual order">
+          Run 100 ms
+        </Action>
+        <button type="button" title="Undo (u)" aria-disabled={commands.length === 0} onClick={undo}>
+          Undo
+        </button>
+        <button type="button" title="Redo (r)" aria-disabled={undone.value.length === 0} onClick={redo}>
+          Redo
+        </button>
+        <label title="If this is on, a write is durable only after you complete the sync in the node's menu">
+          <input
+            type="checkbox"
+            checked={!syncsAutomatically}
+            onChange={() => act(syncsAutomatically ? 'disks manual' : 'disks auto')}
+          />
+          Manual disk syncs
+        </label>
+        {children}
+      </div>
+      <Outcome steered={shown} />
+      <Cluster steered={shown} />
+      {menu.value !== null && <Menu steered={shown} />}
+      {hasPanels() && <Panels />}
+      <section class="in-flight" aria-label="Messages in flight" tabIndex={-1} ref={panel}>
+        <div class="row">
+          <Faults steered={shown} />
+        </div>
+        <h2>
+          In flight{' '}
+          <small>{inFlight > messages.length ? `the first ${messages.length} of ${inFlight}` : inFlight}</small>
+        </h2>
+        {inFlight === 0 && (
+          <p class="empty">No message is in flight. Select a node to fire a timer, or a client to send a request.</p>
+        )}
+        <Messages steered={shown} />
+      </section>
+      <Steps />
+    </div>
+  );
+}
+
+/** Shows the result of the property checks, and what the last command did. */
+function Outcome({ steered: { film, effects, unchecked, position, takeover } }: { readonly steered: Steered }) {
+  const { violations, verdict } = film;
+  const last = session.value!.commands.at(-1);
+  const said = effects
+    .map(({ node, text, note }) => [node, text, note && `(${note})`].filter(Boolean).join(' '))
+    .join(' · ');
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the region scrolls, so keyboard users must be able to focus it
+    <div class={`outcome ${verdict}`} role="status" tabIndex={0}>
+      {refusal.value !== null && <p class="fail">{refusal.value}</p>}
+      {violations.toReversed().map(({ property, message, timeUs }) => (
+        <p key={property}>
+          <strong>
+            ✖ {property} {timeUs < takeover.atUs ? 'was violated before you took over' : 'is violated'}:
+          </strong>{' '}
+          {message}
+        </p>
+      ))}
+      <p>
+        {verdict === 'pass' && <strong>✔ No safety property is violated. </strong>}
+        {verdict === 'inconclusive' && <strong>◌ Not checked: {unchecked.join('; ')}. </strong>}
+        {last === undefined ? 'Select a node or a message to act on it.' : <code>{last}</code>}{' '}
+        {last !== undefined && said}
+      </p>
+      {position.caveats.map((caveat) => (
+        <p key={caveat}>{caveat}</p>
+      ))}
+    </div>
+  );
+}
+
+/** Lists the commands. Selecting one undoes or redoes the commands after it. */
+function Steps() {
+  const { commands } = session.value!;
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    const current = list.current!.querySelector<HTMLElement>('[aria-current]')!;
+    list.current!.scrollTop = current.offsetTop - list.current!.clientHeight + 2 * current.offsetHeight;
+  }, [commands.length]);
+  return (
+    <section class="steps" aria-label="Your steps">
+      <h2>
+        Your steps <small>{commands.length}</small>
+      </h2>
+      <ol ref={list}>
+        {['start', ...commands, ...undone.value].map((command, count) => (
+          <li key={count} class={count > commands.length ? 'undone' : ''}>
+            <button
+              type="button"
+              aria-current={count === commands.length ? 'step' : undefined}
+              onClick={() => rewindTo(count)}
+            >
+              {command}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Downloads the session as an artifact that `splitbrain replay` plays. */
+export function SaveSchedule() {
+  const save = () => {
+    const { artifact, film } = steered.value!;
+    const href = URL.createObjectURL(new Blob([artifact], { type: 'application/json' }));
+    Object.assign(document.createElement('a'), { href, download: `${film.title}-by-hand.json` }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  };
+  return (
+    <button type="button" title="Play the file with: splitbrain replay FILE" onClick={save}>
+      Save schedule
+    </button>
+  );
+}

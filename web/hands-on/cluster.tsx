@@ -1,0 +1,94 @@
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Picture } from '../player/pictures/canvas.js';
+import { drawStage, places } from '../player/pictures/stage.js';
+import { colourOf, theme } from '../player/pictures/theme.js';
+import { arrowOf, type Box, chipOn } from './layout.js';
+import { openMenu } from './menu.js';
+import type { Steered } from './steered.js';
+
+/** The estimated width of one character of a chip's label, and the space around the label. */
+const [CHARACTER, PADDING] = [6.9, 20];
+
+/** The player's picture of the cluster, with a button on each node and on each link that has messages in flight. */
+export function Cluster({ steered }: { readonly steered: Steered }) {
+  const element = useRef<HTMLElement>(null);
+  const size = useSignal({ width: 0, height: 0 });
+  useLayoutEffect(() => {
+    const measure = () => {
+      size.value = { width: element.current?.clientWidth ?? 0, height: element.current?.clientHeight ?? 0 };
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(element.current!);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  const { film, position, labels } = steered;
+  const { width, height } = size.value;
+  const seats = width === 0 ? [] : places(film, width, height, film.untilUs);
+  const seatOf = (name: string) => seats[film.actors.findIndex((actor) => actor.name === name)];
+  const taken: Box[] = seats.flatMap(({ x, y, size: radius }) => [
+    { x, y, width: 2 * radius + 8, height: 2 * radius + 8 },
+    { x, y: y + radius + 18, width: 4 * radius, height: 24 },
+  ]);
+  // The picture's headline is in the middle of the servers.
+  const servers = seats.filter((_, index) => film.actors[index]!.isServer);
+  const mean = (axis: 'x' | 'y') => servers.reduce((sum, seat) => sum + seat[axis], 0) / servers.length;
+  if (servers.length > 0) taken.push({ x: mean('x'), y: mean('y'), width: 150, height: 44 });
+  const links = [...Map.groupBy(position.messages, ({ from, to }) => `${from} ${to}`)].flatMap(([key, messages]) => {
+    const first = messages[0]!;
+    const [from, to] = [seatOf(first.from), seatOf(first.to)];
+    if (from === undefined || to === undefined) return [];
+    const text = messages.length === 1 ? first.type : `${first.type} +${messages.length - 1}`;
+    const arrow = arrowOf(from, to);
+    const box = chipOn(arrow, text.length * CHARACTER + PADDING, taken);
+    taken.push(box);
+    const colour = colourOf(labels[position.messages.indexOf(first)]!.colour, theme());
+    return [{ key, first, text, arrow, box, colour, count: messages.length }];
+  });
+  return (
+    <section class="cluster" aria-label="Cluster" ref={element}>
+      <Picture label="The cluster. Select a node to see its state." draw={drawStage} />
+      <svg aria-hidden="true" width={width} height={height}>
+        {links.map(({ key, arrow: [start, end], colour }) => (
+          <g key={key} stroke={colour} fill={colour}>
+            <line x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
+            <path
+              d="M0 0l-9 -3.5v7z"
+              transform={`translate(${end.x} ${end.y}) rotate(${(Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI})`}
+            />
+          </g>
+        ))}
+      </svg>
+      {seats.map(({ x, y, size: radius }, index) => {
+        const { name } = film.actors[index]!;
+        const diameter = `${2 * radius + 8}px`;
+        return (
+          <button
+            key={name}
+            type="button"
+            class="node"
+            style={{ left: `${x}px`, top: `${y}px`, width: diameter, height: diameter }}
+            aria-label={`Node ${name}`}
+            aria-haspopup="dialog"
+            onClick={({ currentTarget }) => openMenu({ node: name }, currentTarget)}
+          />
+        );
+      })}
+      {links.map(({ key, first: { from, to }, text, box, colour, count }) => (
+        <button
+          key={key}
+          type="button"
+          class="chip"
+          style={{ left: `${box.x}px`, top: `${box.y}px`, minWidth: `${box.height}px`, borderColor: colour }}
+          title={`${text} from ${from} to ${to}`}
+          aria-label={`${box.width > box.height ? '' : `${count} in flight: `}${text} from ${from} to ${to}`}
+          aria-haspopup="dialog"
+          onClick={({ currentTarget }) => openMenu({ from, to }, currentTarget)}
+        >
+          {box.width > box.height ? text : count}
+        </button>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,114 @@
+import { batch, effect, signal } from '@preact/signals';
+import type { Order } from '../../src/report/page/opening.js';
+import type { Answer, Film } from '../film.js';
+import { linkTo } from '../player/link.js';
+import { address } from '../player/simulator.js';
+import * as state from '../player/state.js';
+import type { Steered, SteerRequest } from './steered.js';
+
+/** What the user has taken over, or null outside the hands-on mode. `commands` excludes the setup. */
+export const session = signal<SteerRequest | null>(null);
+/** The state after the session's commands, or null until it has been computed for the first time. */
+export const steered = signal<Steered | null>(null);
+/** The commands that were undone, with the most recently undone first. */
+export const undone = signal<readonly string[]>([]);
+export const isBusy = signal(false);
+/** The reason why the last command was not played. */
+export const refusal = signal<string | null>(null);
+
+/** The player's run and position, which are restored when the user leaves. */
+let saved: { readonly film: Film | null; readonly moment: state.Moment } | null = null;
+/** The session has its own worker, so that the player's worker keeps its run. */
+let worker: Promise<Worker> | null = null;
+
+export function takeOver(request: SteerRequest): void {
+  leave();
+  saved = { film: state.film.value, moment: state.moment.value };
+  batch(() => {
+    state.playing.value = false;
+    state.picked.value = null;
+    session.value = request;
+  });
+  play(request, []);
+}
+
+/** Returns to the run that was taken over. */
+export function leave(): void {
+  if (isBusy.value) stopWorker();
+  batch(() => {
+    if (saved !== null) [state.film.value, state.moment.value] = [saved.film, saved.moment];
+    saved = null;
+    session.value = null;
+    steered.value = null;
+    refusal.value = null;
+    isBusy.value = false;
+  });
+}
+
+// The playground can start a different run at any time.
+effect(() => {
+  if (state.progress.value !== null && session.peek() !== null) queueMicrotask(leave);
+});
+
+function stopWorker(): void {
+  worker?.then((port) => port.terminate());
+  worker = null;
+}
+
+/** Does nothing while a command is being played, because the user chose the new command in an outdated state. */
+function change(part: Partial<SteerRequest>, thenUndone: readonly string[]): void {
+  if (session.value !== null && !isBusy.value) play({ ...session.value, ...part }, thenUndone);
+}
+
+export const act = (command: string) => change({ commands: [...session.value!.commands, command] }, []);
+export const plant = (bug: string | null) => change({ order: { ...session.value!.order, bug } }, undone.value);
+
+/** Undoes or redoes commands until `count` of them are played. */
+export function rewindTo(count: number): void {
+  const all = [...session.value!.commands, ...undone.value];
+  if (count >= 0 && count <= all.length) change({ commands: all.slice(0, count) }, all.slice(count));
+}
+
+async function play(request: SteerRequest, thenUndone: readonly string[]): Promise<void> {
+  isBusy.value = true;
+  worker ??= address.then((url) => new Worker(url));
+  const own = worker;
+  const port = await own;
+  port.onmessage = ({ data }: MessageEvent<Answer>) => {
+    if (worker !== own) return;
+    batch(() => {
+      isBusy.value = false;
+      if (data.kind === 'steered') show(request, data.steered, thenUndone);
+      else if (data.kind === 'problems') refusal.value = data.problems.join('\n');
+    });
+  };
+  port.postMessage({ steer: request });
+}
+
+function show(request: SteerRequest, result: Steered, thenUndone: readonly string[]): void {
+  const { film, takeover, played } = result;
+  session.value = { ...request, from: takeover, commands: request.commands.slice(0, played) };
+  // If a different bug or an outdated link stops a sequence of commands, the rest can still be inspected.
+  const rest = request.commands.slice(played);
+  undone.value = rest.length > 1 ? [...rest, ...thenUndone] : thenUndone;
+  steered.value = result;
+  refusal.value = result.refusal;
+  state.film.value = film;
+  state.horizonUs.value = Number.POSITIVE_INFINITY;
+  state.moment.value = { timeUs: film.untilUs, row: film.time.length };
+}
+
+/** Returns a URL that opens this page with the same commands played. */
+export function linkToSession(): string {
+  const { order, commands } = session.value!;
+  const { atUs, events } = steered.value!.takeover;
+  const steps = new URLSearchParams([['events', String(events)], ...commands.map((command) => ['do', command])]);
+  return `${linkTo(order, atUs)}&${steps}`;
+}
+
+/** The session that a link describes, or null if it describes none. */
+export function linkedSession(link: URLSearchParams, order: Order, atUs: number): SteerRequest | null {
+  const events = link.get('events') ?? '';
+  if (!/^\d+$/.test(events)) return null;
+  return { order, from: { events: Number(events), atUs }, setup: [], commands: link.getAll('do') };
+}

@@ -1,0 +1,36 @@
+import type { Position } from '../../src/explorer/position.js';
+import type { Takeover } from '../../src/explorer/schedule.js';
+import type { MessageLabel } from '../../src/protocols/kit/picture.js';
+import type { Order } from '../../src/report/page/opening.js';
+import type { Film, TimelineRow } from '../film.js';
+
+/** Asks the worker to play a run up to a takeover, and then to play commands. */
+export interface SteerRequest {
+  readonly order: Order;
+  /** The takeover, as a number of kernel events or of trace rows. */
+  readonly from: { readonly atUs: number } & ({ readonly events: number } | { readonly rows: number });
+  /** A puzzle's commands, which come first and cannot be undone. */
+  readonly setup: readonly string[];
+  readonly commands: readonly string[];
+}
+
+/** The state of a run after a user's commands. */
+export interface Steered {
+  readonly takeover: Takeover;
+  /** The number of commands that were played. */
+  readonly played: number;
+  /** The reason why the next command is impossible, or null if all were played. */
+  readonly refusal: string | null;
+  readonly film: Film;
+  readonly position: Position;
+  /** The appearance and the formatted fields of each message in `position`. */
+  readonly labels: readonly (MessageLabel & { readonly fields: string })[];
+  /** A description of each fault in `position`. */
+  readonly faults: readonly string[];
+  /** The notable events that the last command caused. */
+  readonly effects: readonly TimelineRow[];
+  /** The properties that could not be checked, with the reasons. */
+  readonly unchecked: readonly string[];
+  /** The JSON text of the artifact that `replay` plays. */
+  readonly artifact: string;
+}
