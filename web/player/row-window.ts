@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { viewport } from './viewport.js';
 
 /** The number of rows that are rendered on each side of the current row, and added when the user scrolls to an end. */
 const STEP = 30;
@@ -23,7 +24,7 @@ export function useRowWindow(rows: readonly unknown[], at: number) {
     const current = list.querySelector<HTMLElement>('[aria-current]');
     const bottom = current === null ? 0 : current.offsetTop + current.offsetHeight;
     list.scrollTop = Math.min(current?.offsetTop ?? 0, bottom - 0.6 * list.clientHeight);
-  }, [rows, at]);
+  }, [rows, at, viewport.value]);
   useLayoutEffect(() => {
     if (fromEnd.current !== null) ref.current!.scrollTop = ref.current!.scrollHeight - fromEnd.current;
     fromEnd.current = null;

@@ -38,6 +38,7 @@ class ReplicationPainter implements ClusterPainter<State> {
   private readonly acknowledged = new Set<Write>();
   /** The acknowledged writes that are not known to be on the disks of both the primary and a second replica. */
   private unconfirmed = new Set<Write>();
+  private lastPrimary: string | null = null;
 
   constructor({ options }: PictureContext) {
     this.model = options.model as Model | undefined;
@@ -68,13 +69,16 @@ class ReplicationPainter implements ClusterPainter<State> {
     const [primary] = replicas
       .filter(({ role, status }) => role === 'primary' && status !== null)
       .sort((a, b) => b.epoch - a.epoch);
+    // While there is no primary, the lag is measured against the disk of the previous one.
+    const reference = primary ?? replicas.find(({ name }) => name === this.lastPrimary);
     const risk = this.riskOf(replicas, primary);
-    if (primary === undefined) return risk;
-    const others = replicas.filter((replica) => replica !== primary);
+    if (reference === undefined) return risk;
+    this.lastPrimary = reference.name;
+    const others = replicas.filter((replica) => replica !== reference);
     return {
       ...risk,
-      notes: Object.fromEntries(others.map((replica) => [replica.name, lagOf(replica, primary)])),
-      arrows: primary.status!.backups.map((to) => ({ from: primary.name, to, colour: primary.epoch })),
+      notes: Object.fromEntries(others.map((replica) => [replica.name, lagOf(replica, reference)])),
+      arrows: primary?.status!.backups.map((to) => ({ from: primary.name, to, colour: primary.epoch })) ?? [],
     };
   }
 

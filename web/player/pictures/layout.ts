@@ -187,19 +187,21 @@ function onRing(nodes: readonly number[], { left, top, width, height }: Area, pl
 function inColumns(columns: readonly (readonly number[])[], area: Area, places: Place[]): void {
   const longest = Math.max(...columns.map(({ length }) => length));
   const size = Math.max(4, Math.min(26, area.height / longest / 2 - 5, area.width / columns.length / 4));
-  // The labels of the last column are on its right, and the other labels are below their nodes.
-  const first = area.left + Math.min(60, area.width / 6);
-  const last = area.left + area.width - Math.min(210, area.width / 2.4);
+  const isTall = (nodes: readonly number[]) => nodes.length > 2 && columns.length > 1;
+  // A tall column has its labels on the right, and a short one has them below its nodes.
+  const margin = Math.min(60, area.width / 6);
+  const forLabels = Math.min(230, area.width / 2.3);
+  const first = area.left + margin;
+  const last = area.left + area.width - (isTall(columns.at(-1)!) ? forLabels : margin);
   columns.forEach((nodes, column) => {
-    const isLast = column === columns.length - 1 && column > 0;
-    const x =
-      columns.length === 1 ? area.left + area.width / 2 : first + ((last - first) * column) / (columns.length - 1);
+    const even = columns.length === 1 ? area.left + area.width / 2 : first + ((last - first) * column) / (columns.length - 1);
+    const x = isTall(nodes) && column < columns.length - 1 ? Math.max(first, Math.min(even, last - forLabels - 30)) : even;
     const room = area.height / nodes.length;
-    const lift = isLast ? 0 : Math.max(0, Math.min(room / 2 - size - 6, size + 6 + 2 * LINE_HEIGHT - room / 2));
+    const lift = isTall(nodes) ? 0 : Math.max(0, Math.min(room / 2 - size - 6, size + 6 + 2 * LINE_HEIGHT - room / 2));
     nodes.forEach((node, index) => {
       // An arc keeps the messages between the nodes of a column visible.
-      const bulge = isLast && nodes.length > 2 ? 44 * (Math.sin((Math.PI * (index + 0.5)) / nodes.length) - 0.6) : 0;
-      places[node] = { x: x + bulge, y: area.top + room * (index + 0.5) - lift, size, sides: isLast ? RIGHT : BELOW };
+      const bulge = isTall(nodes) ? 44 * (Math.sin((Math.PI * (index + 0.5)) / nodes.length) - 0.6) : 0;
+      places[node] = { x: x + bulge, y: area.top + room * (index + 0.5) - lift, size, sides: isTall(nodes) ? RIGHT : BELOW };
     });
   });
 }
