@@ -1,5 +1,6 @@
 import type { CheckVerdict } from '../../src/report/histories/checked-history.js';
 import type { HistoriesPage } from '../../src/report/page/opening.js';
+import { Preformatted } from '../preformatted.js';
 import { HistoryDiagram } from './diagram.js';
 
 const words: Readonly<Record<CheckVerdict, string>> = {
@@ -18,7 +19,7 @@ export function Histories({ histories }: { readonly histories: HistoriesPage }) 
             {file} {words[verdict]} <small>{model}</small>
           </h1>
           {picture !== null && <HistoryDiagram picture={picture} />}
-          <pre>{text}</pre>
+          <Preformatted>{text}</Preformatted>
         </section>
       ))}
     </main>

@@ -22,7 +22,7 @@ const look = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', color: 'var(--ink)', backgroundColor: 'var(--raised)' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'ui-monospace, Menlo, Consolas, monospace', lineHeight: '1.5' },
-  '.cm-gutters': { color: 'var(--faint)', backgroundColor: 'var(--raised)', border: '0' },
+  '.cm-gutters': { color: 'var(--soft)', backgroundColor: 'var(--raised)', border: '0' },
   '.cm-cursor': { borderLeftColor: 'var(--ink)' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'color-mix(in srgb, var(--accent) 8%, transparent)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
@@ -102,7 +102,7 @@ export function Editor({ text, schema, onRun }: Props) {
           linter(async ({ state }) =>
             (await findProblems(state.doc.toString())).map((problem) => markOf(state.doc, problem)),
           ),
-          EditorView.contentAttributes.of({ 'aria-label': 'The scenario, in YAML' }),
+          EditorView.contentAttributes.of({ 'aria-label': 'The scenario, in YAML', tabindex: '0' }),
           EditorView.updateListener.of(({ docChanged, state }) => {
             if (docChanged) text.value = state.doc.toString();
           }),

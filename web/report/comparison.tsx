@@ -1,4 +1,5 @@
 import type { ComparedRow, ComparisonPage } from '../../src/report/comparison/page.js';
+import { Preformatted } from '../preformatted.js';
 
 const ranks = { fail: 0, inconclusive: 1, pass: 2 } as const;
 const width = 240;
@@ -39,10 +40,10 @@ function Compared({ label, verdict, scope, isOpen, remarks, worstSeed, metrics }
       {remarks.map(({ severity, message, replay }) => (
         <div key={message} class={`remark ${severity}`}>
           {message}
-          {replay !== null && <pre>Reproduce: {replay}</pre>}
+          {replay !== null && <Preformatted>Reproduce: {replay}</Preformatted>}
         </div>
       ))}
-      {worstSeed.length > 0 && <pre>{worstSeed.join('\n')}</pre>}
+      {worstSeed.length > 0 && <Preformatted>{worstSeed.join('\n')}</Preformatted>}
       {metrics.length > 0 && (
         <table>
           <tr>

@@ -61,7 +61,7 @@ export function HeatMap({ family }: { readonly family: readonly ScenarioPage[] }
                     ? Number(metric !== undefined)
                     : (metric.p99 - least) / Math.max(1e-9, most - least);
                 return (
-                  <td key={column} class={scenario.verdict} style={{ '--heat': `${Math.round(heat * 70)}%` }}>
+                  <td key={column} class={scenario.verdict} style={{ '--heat': `${Math.round(heat * 45)}%` }}>
                     {scenario.verdict === 'pass' ? '' : scenario.verdict === 'fail' ? '✖ ' : '◌ '}
                     {metric?.figures[2] ?? '–'}
                   </td>

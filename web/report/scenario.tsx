@@ -1,6 +1,7 @@
 import type { MetricPage, ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
 import { reportedRun } from '../player/linked-run.js';
 import { open } from '../player/simulator.js';
+import { Preformatted } from '../preformatted.js';
 import { Histogram } from './histogram.js';
 
 interface Props {
@@ -42,7 +43,7 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
           {seeds.failed > playable.length && <small>and {seeds.failed - playable.length} more</small>}
         </p>
       )}
-      {story !== '' && <pre>{story}</pre>}
+      {story !== '' && <Preformatted>{story}</Preformatted>}
       <div class="findings">
         <ul>
           {diagnostics.map(({ severity, text }) => (

@@ -78,7 +78,7 @@ class ReplicationPainter implements ClusterPainter<State> {
     return {
       ...risk,
       notes: Object.fromEntries(others.map((replica) => [replica.name, lagOf(replica, reference)])),
-      arrows: primary?.status!.backups.map((to) => ({ from: primary.name, to, colour: primary.epoch })) ?? [],
+      arrows: primary?.status?.backups.map((to) => ({ from: primary.name, to, colour: primary.epoch })) ?? [],
     };
   }
 

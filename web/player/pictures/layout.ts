@@ -194,14 +194,21 @@ function inColumns(columns: readonly (readonly number[])[], area: Area, places: 
   const first = area.left + margin;
   const last = area.left + area.width - (isTall(columns.at(-1)!) ? forLabels : margin);
   columns.forEach((nodes, column) => {
-    const even = columns.length === 1 ? area.left + area.width / 2 : first + ((last - first) * column) / (columns.length - 1);
-    const x = isTall(nodes) && column < columns.length - 1 ? Math.max(first, Math.min(even, last - forLabels - 30)) : even;
+    const even =
+      columns.length === 1 ? area.left + area.width / 2 : first + ((last - first) * column) / (columns.length - 1);
+    const x =
+      isTall(nodes) && column < columns.length - 1 ? Math.max(first, Math.min(even, last - forLabels - 30)) : even;
     const room = area.height / nodes.length;
     const lift = isTall(nodes) ? 0 : Math.max(0, Math.min(room / 2 - size - 6, size + 6 + 2 * LINE_HEIGHT - room / 2));
     nodes.forEach((node, index) => {
       // An arc keeps the messages between the nodes of a column visible.
       const bulge = isTall(nodes) ? 44 * (Math.sin((Math.PI * (index + 0.5)) / nodes.length) - 0.6) : 0;
-      places[node] = { x: x + bulge, y: area.top + room * (index + 0.5) - lift, size, sides: isTall(nodes) ? RIGHT : BELOW };
+      places[node] = {
+        x: x + bulge,
+        y: area.top + room * (index + 0.5) - lift,
+        size,
+        sides: isTall(nodes) ? RIGHT : BELOW,
+      };
     });
   });
 }
