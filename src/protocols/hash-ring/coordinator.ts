@@ -165,6 +165,7 @@ export class Coordinator
   private next(range: Range, target: readonly NodeId[]): Range {
     // Let a handover in progress finish, unless one of the replicas involved is suspected of having failed.
     if (range.from !== null && !range.holders.some((holder) => this.isSilent(holder))) return range;
+    if (range.holders === target) return range;
     const owner = this.nextOwner(range, target);
     const holders = owner === target[0] ? target : [owner, ...target.filter((node) => node !== owner)];
     if (isSame(holders, range.holders)) return range;

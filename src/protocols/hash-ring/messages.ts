@@ -32,6 +32,16 @@ export interface Layout {
 
 export const NO_LAYOUT: Layout = { number: 0, members: [], leaving: [], present: [], ranges: [], salt: 0 };
 
+/** Returns the indexes of the ranges that were replaced. Layouts share the ranges that did not change. */
+export function replacedRanges(before: readonly Range[], after: readonly Range[]): readonly number[] {
+  const indexes: number[] = [];
+  if (before === after) return indexes;
+  for (let index = 0; index < after.length; index += 1) {
+    if (index >= before.length || after[index] !== before[index]) indexes.push(index);
+  }
+  return indexes;
+}
+
 // === The coordinator =================================================================================================
 
 /** A heartbeat from a node to the coordinator. */

@@ -18,6 +18,7 @@ import {
   type Question,
   type Range,
   type RingMessage,
+  replacedRanges,
   type Store,
   type Stored,
 } from './messages.js';
@@ -133,7 +134,7 @@ export class Replica
       this.observe({ kind: 'configuration', index: number, members: [...members, ...this.nodesOf('coordinator')] });
       this.becomes(members.includes(this.id) ? 'member' : IDLE, { epoch: 0 });
     }
-    const changed = [...ranges.keys()].filter((range) => ranges[range]!.epoch !== before[range]?.epoch);
+    const changed = replacedRanges(before, ranges).filter((range) => ranges[range]!.epoch !== before[range]?.epoch);
     this.stopServing(changed);
     return changed.filter((range) => ranges[range]!.holders[0] === this.id);
   }
@@ -145,8 +146,10 @@ export class Replica
   private stopServing(changed: readonly number[]): void {
     const ranges = changed.filter((range) => this.served.delete(range));
     if (ranges.length > 0) this.observe({ kind: 'ring:rests', ranges });
+    if (changed.length === 0) return;
+    const abandoned = new Set(changed);
     for (const [number, { question, operation, missing }] of this.rounds) {
-      if (!changed.includes(question.range)) continue;
+      if (!abandoned.has(question.range)) continue;
       this.rounds.delete(number);
       if (operation !== null && missing > 0) this.keepWaiting(operation);
     }

@@ -3,7 +3,7 @@ import type { Hears, Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
 import { majorityOf } from '../../kit/quorum.js';
 import { AcknowledgedWrites, layoutOf, type Write } from '../acknowledged-writes.js';
-import { type Layout, NO_LAYOUT, type Range } from '../messages.js';
+import { type Layout, NO_LAYOUT, type Range, replacedRanges } from '../messages.js';
 
 /** The ranges that a node starts or stops serving. */
 export interface Ranges {
@@ -28,10 +28,10 @@ class HandoverOrder implements Listener, Hears<'ring:serves', Ranges> {
   onCell(node: NodeId, name: string, value: unknown): void {
     if (name !== 'layout' || !this.context.world.plays(node, 'coordinator')) return;
     const { ranges } = value as Layout;
-    ranges.forEach((range, index) => {
+    for (const index of replacedRanges(this.before.ranges, ranges)) {
       const before = this.before.ranges[index];
-      if (before !== undefined && before !== range) this.checkStep(index, before, range);
-    });
+      if (before !== undefined) this.checkStep(index, before, ranges[index]!);
+    }
     this.before = value as Layout;
   }
 

@@ -1,13 +1,13 @@
 import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
-import type { Layout, Range } from '../messages.js';
+import { type Layout, type Range, replacedRanges } from '../messages.js';
 
 /** Checks the layouts that replicas receive. The coordinator may safely lose a layout that it never announced. */
 class OneOwner implements Listener {
   private readonly context: PropertyContext;
   /** The owner of each range in each epoch. */
-  private readonly owners = new Map<string, NodeId>();
+  private readonly owners = new Map<number, NodeId>();
   /**
    * The ranges of the most recently checked layout. Consecutive layouts share most ranges, so unchanged ranges can be
    * skipped.
@@ -22,17 +22,16 @@ class OneOwner implements Listener {
     const { world } = this.context;
     if (name !== 'layout' || world.plays(node, 'coordinator')) return;
     const { ranges } = value as Layout;
-    if (ranges === this.known) return;
-    ranges.forEach((range, index) => {
-      if (range === this.known[index]) return;
-      const name = `${index} ${range.epoch}`;
+    for (const index of replacedRanges(this.known, ranges)) {
+      const range = ranges[index]!;
+      const key = range.epoch * ranges.length + index;
       const owner = range.holders[0]!;
-      const other = this.owners.get(name) ?? owner;
-      this.owners.set(name, owner);
-      if (other === owner) return;
+      const other = this.owners.get(key) ?? owner;
+      this.owners.set(key, owner);
+      if (other === owner) continue;
       const names = `${world.nameOf(other)} and ${world.nameOf(owner)}`;
       this.context.violate([other, owner], `range ${index} has two owners in epoch ${range.epoch}: ${names}.`);
-    });
+    }
     this.known = ranges;
   }
 }
