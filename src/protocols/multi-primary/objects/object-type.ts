@@ -1,4 +1,5 @@
 import type { Operation } from '../../../models/client.js';
+import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import type { NodeId } from '../../../sim/message.js';
 import { joined, type Vector } from '../vectors.js';
@@ -31,10 +32,13 @@ export interface Held<Content = unknown> {
 /** Merges two concurrent versions of an object. */
 export function merged<Content>(type: ObjectType<Content>, one: Held<Content>, other: Held<Content>): Held<Content> {
   const done: Record<string, number> = { ...one.done };
-  for (const [session, sequence] of Object.entries(other.done)) {
-    done[session] = Math.max(sequence, done[session] ?? 0);
-  }
+  for (const session in other.done) done[session] = Math.max(other.done[session]!, done[session] ?? 0);
   return { vector: joined(one.vector, other.vector), done, content: type.merge(one, other) };
+}
+
+/** Returns true if readers see the same value. Equal contents are the usual case, and are much cheaper to compare. */
+export function haveSameValue<Content>(type: ObjectType<Content>, one: Content, other: Content): boolean {
+  return equalJson(one as Json, other as Json) || equalJson(type.value(one), type.value(other));
 }
 
 /** A replicated data type, which defines how concurrent updates are merged. */

@@ -33,7 +33,8 @@ export const orSet: ObjectType<Items> = {
   update({ content: { added, removed } }, { session, sequence, operation, node, number }) {
     if (operation.f === 'add') {
       const tag = `${session}.${sequence}`;
-      if ([...added, ...removed].some((known) => known.tag === tag)) return { added, removed };
+      const hasTag = (known: Added | Tombstone) => known.tag === tag;
+      if (added.some(hasTag) || removed.some(hasTag)) return { added, removed };
       return { added: [...added, { tag, item: operation.value as Json }], removed };
     }
     const text = canonicalText(operation.value as Json);
@@ -44,12 +45,9 @@ export const orSet: ObjectType<Items> = {
     };
   },
   merge({ content: one }, { content: other }) {
-    const removed = new Map([...one.removed, ...other.removed].map((tombstone) => [tombstone.tag, tombstone]));
-    const added = new Map([...one.added, ...other.added].map((each) => [each.tag, each]));
-    return {
-      added: [...added.values()].filter(({ tag }) => !removed.has(tag)).sort(byTag),
-      removed: [...removed.values()].sort(byTag),
-    };
+    const removed = unionByTag(one.removed, other.removed);
+    const removedTags = new Set(removed.map(({ tag }) => tag));
+    return { added: unionByTag(one.added, other.added).filter(({ tag }) => !removedTags.has(tag)), removed };
   },
   value({ added }) {
     const items = new Map(added.map(({ item }) => [canonicalText(item), item]));
@@ -60,6 +58,24 @@ export const orSet: ObjectType<Items> = {
     return removed.length === content.removed.length ? content : { ...content, removed };
   },
 };
+
+/** Sorts by tag. If both lists contain a tag, the element of `other` is kept. */
+function unionByTag<Tagged extends { readonly tag: string }>(one: readonly Tagged[], other: readonly Tagged[]): Tagged[] {
+  const [left, right] = [sortedByTag(one), sortedByTag(other)];
+  const union: Tagged[] = [];
+  let at = 0;
+  for (const element of right) {
+    while (at < left.length && left[at] !== element && left[at]!.tag < element.tag) union.push(left[at++]!);
+    if (at < left.length && left[at]!.tag === element.tag) at += 1;
+    union.push(element);
+  }
+  return union.concat(left.slice(at));
+}
+
+/** A list is already sorted unless it was updated after its last merge. */
+function sortedByTag<Tagged extends { readonly tag: string }>(list: readonly Tagged[]): readonly Tagged[] {
+  return list.every(({ tag }, index) => index === 0 || list[index - 1]!.tag < tag) ? list : list.toSorted(byTag);
+}
 
 function byTag(one: { readonly tag: string }, other: { readonly tag: string }): number {
   return one.tag < other.tag ? -1 : Number(one.tag > other.tag);

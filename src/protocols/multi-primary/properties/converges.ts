@@ -1,15 +1,14 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
 import { canonicalText } from '../../../models/json.js';
-import type { Json } from '../../../models/model.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
-import type { Held, ObjectType } from '../objects/object-type.js';
+import { type Held, haveSameValue, type ObjectType } from '../objects/object-type.js';
 import { objectTypeOf } from '../objects/registry.js';
 import type { MultiPrimaryOptions } from '../options.js';
 import { ownUpdates } from '../vectors.js';
 
 interface Seen extends Moment {
-  readonly text: string;
+  readonly content: unknown;
   /** The number of updates in the object that originated at this node. */
   readonly own: number;
 }
@@ -48,16 +47,17 @@ class Converges implements Listener {
     const known = this.values.get(String(key)) ?? new Map<string, Seen>();
     this.values.set(String(key), known);
     const { world } = this.context;
-    const now = { node, atUs: world.now(), text: canonicalText(this.type.value(content) as Json), own: vector[node]! };
+    const now = { node, atUs: world.now(), content, own: vector[node]! };
     const first = known.get(vector.join());
     if (first === undefined) {
       if (known.size === REMEMBERED) known.delete(known.keys().next().value!);
       known.set(vector.join(), now);
-    } else if (first.text !== now.text) {
+    } else if (!haveSameValue(this.type, first.content, content)) {
+      const [before, after] = [first.content, content].map((each) => canonicalText(this.type!.value(each)));
       const what = key === '' ? 'the object' : String(key);
       this.context.violate(
         [first.node, node],
-        `${world.nameOf(first.node)} and ${world.nameOf(node)} have seen the same updates to ${what}, but hold ${first.text} and ${now.text}.`,
+        `${world.nameOf(first.node)} and ${world.nameOf(node)} have seen the same updates to ${what}, but hold ${before} and ${after}.`,
         now.atUs,
         () => [first, now],
       );
