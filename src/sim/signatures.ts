@@ -14,6 +14,7 @@ export interface Signed<Content> {
  */
 export class Signatures {
   private readonly seed: string;
+  private readonly keys = new Map<NodeId, RollingHash>();
   /** A cache of verification results. Many nodes verify the same object, and sent objects are never mutated. */
   private readonly signers = new WeakMap<Signed<unknown>, NodeId | null>();
 
@@ -37,9 +38,18 @@ export class Signatures {
     return signer;
   }
 
+  private keyOf(by: NodeId): RollingHash {
+    let key = this.keys.get(by);
+    if (key === undefined) {
+      key = new RollingHash();
+      key.foldText(`${this.seed}/signature ${by}`);
+      this.keys.set(by, key);
+    }
+    return key;
+  }
+
   private signatureOf(by: NodeId, content: unknown): string {
-    const hash = new RollingHash();
-    hash.foldText(`${this.seed}/signature ${by}`);
+    const hash = this.keyOf(by).copy();
     // Hash the JSON string, because `foldValue` may not distinguish two very small numbers.
     hash.foldText(JSON.stringify(content) ?? '');
     return hash.toString();

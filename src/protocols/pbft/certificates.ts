@@ -23,8 +23,15 @@ export function quorumOf(replicas: number): number {
   return Math.floor((replicas + liarsAmong(replicas)) / 2) + 1;
 }
 
+/** Every replica hashes each request several times, and requests never change. */
+const digests = new WeakMap<Order, Digest>();
+
 export function digestOf(order: Order | null): Digest {
-  return hashOf(JSON.stringify(order));
+  let digest = order === null ? undefined : digests.get(order);
+  if (digest !== undefined) return digest;
+  digest = hashOf(JSON.stringify(order));
+  if (order !== null) digests.set(order, digest);
+  return digest;
 }
 
 /** Returns true if a pre-prepare is signed by the primary of its view and its digest matches its request. */

@@ -58,7 +58,17 @@ function lie(message: Sent, _to: NodeId, { id, random, sign }: Liar): Sent {
 }
 
 /** Impersonates the primary, replaces prepared requests with no-ops, and forges the signatures of other replicas. */
-function forge(message: Sent, _to: NodeId, { sign }: Liar): Sent {
+function forge(message: Sent, _to: NodeId, liar: Liar): Sent {
+  // View changes are large, and are broadcast and retransmitted unchanged.
+  const signed = message.type === 'ViewChange' ? message.change : message.type === 'NewView' ? message.opening : null;
+  if (signed === null) return forgeAnew(message, liar);
+  if (forgeries.get(signed)?.liar !== liar) forgeries.set(signed, { liar, forged: forgeAnew(message, liar) });
+  return forgeries.get(signed)!.forged;
+}
+
+const forgeries = new WeakMap<Signed<unknown>, { readonly liar: Liar; readonly forged: Sent }>();
+
+function forgeAnew(message: Sent, { sign }: Liar): Sent {
   const pretend = <Content>({ by }: Signed<unknown>, content: Content): Signed<Content> => ({ ...sign(content), by });
   const nothing = (statement: Signed<Statement>) => {
     return pretend(statement, { ...statement.content, digest: digestOf(null) });

@@ -246,7 +246,9 @@ export class Replica
     if (proposal === undefined || !this.isIn(proposal.statement.content.view)) return;
     const { view, digest } = proposal.statement.content;
     if (this.prepared.get(number)?.proposal.statement.content.view === view) return;
-    const prepares = [...tallyOf(this.prepares, number).values()].filter(({ content, by }) => {
+    const heard = tallyOf(this.prepares, number);
+    if (heard.size < this.quorum - 1) return;
+    const prepares = [...heard.values()].filter(({ content, by }) => {
       const isDurable = by !== this.id || this.accepted.durable(number)?.statement.content.view === view;
       return content.view === view && content.digest === digest && by !== this.primaryOf(view) && isDurable;
     });
@@ -265,10 +267,12 @@ export class Replica
 
   /** Once a replica has 2f + 1 matching commits, the request keeps its sequence number in all later views. */
   protected commitIfAgreed(number: number): void {
-    const proposal = this.prepared.get(number)?.proposal;
-    if (proposal === undefined || number <= this.executed.length) return;
+    const proposal = number > this.executed.length ? this.prepared.get(number)?.proposal : undefined;
+    if (proposal === undefined) return;
     const { view, digest } = proposal.statement.content;
-    const commits = [...tallyOf(this.commits, number)].filter(([by, commit]) => {
+    const heard = tallyOf(this.commits, number);
+    if (heard.size < this.quorum) return;
+    const commits = [...heard].filter(([by, commit]) => {
       const isDurable = by !== this.id || this.prepared.durable(number)?.proposal.statement.content.view === view;
       return commit.view === view && commit.digest === digest && isDurable;
     });

@@ -3,6 +3,7 @@ import { hashOf } from '../../../sim/hash.js';
 import type { Listener } from '../../../sim/listening/listener.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { Signed } from '../../../sim/signatures.js';
+import { digestOf } from '../certificates.js';
 import type { Certificate, Opening, PrePrepare, StableCheckpoint } from '../messages.js';
 
 /**
@@ -32,7 +33,7 @@ class ValidCertificates implements Listener {
       const { view, digest } = statement.content;
       if (statement.by !== this.primaryOf(view))
         this.report(node, `a pre-prepare for sequence number ${key} that is not from the primary of view ${view}`);
-      if (digest !== hashOf(JSON.stringify(order)))
+      if (digest !== digestOf(order))
         this.report(node, `a pre-prepare for sequence number ${key} whose request does not match the signed digest`);
     } else if (name === 'prepared') {
       const { proposal, prepares } = value as Certificate;
