@@ -42,15 +42,38 @@ export async function loadCustomProtocol(path: string, scenarioFile: string): Pr
  */
 export async function importUserFile(path: string, file: string): Promise<{ readonly default?: unknown }> {
   if (/\.[cm]?tsx?$/.test(file)) await prepareForTypeScript(path, dirname(file));
-  hookModules();
   userCode.beforeLoad?.(path);
   await prepareReload(file);
-  const url = pathToFileURL(file).href + (userCode.revision === 0 ? '' : `${revisionMark}${userCode.revision}`);
+  const query = userCode.revision === 0 ? '' : `${revisionMark}${userCode.revision}`;
+  const url = pathToFileURL(file).href + query;
   try {
+    const standalone = await importStandalone(file, query);
+    if (standalone !== null) return standalone;
+    hookModules();
     return await import(url + protocolMark);
   } catch (error) {
     throw new CustomProtocolError(path, describeFailure(error, path, placeOf(error, file, url)));
   }
+}
+
+/** The `data:` URL of each file and revision, so that a file is evaluated once even if it is edited meanwhile. */
+const standaloneUrls = new Map<string, string | null>();
+
+/** Imports a file without hooks, if that is faster and possible. A library's caller may import the same file itself. */
+async function importStandalone(file: string, query: string): Promise<{ readonly default?: unknown } | null> {
+  if ('registerHooks' in module || userCode.beforeLoad === null) return null;
+  const key = file + query;
+  if (!standaloneUrls.has(key)) {
+    const { standaloneUrl } = await import('./standalone-module.js');
+    standaloneUrls.set(key, await standaloneUrl(file, entryModule('index.js').href, query));
+  }
+  const url = standaloneUrls.get(key);
+  if (url == null) return null;
+  return import(url).catch((error) => {
+    // Node names the `data:` URL in syntax errors.
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  });
 }
 
 /** The revision at which each file was last loaded. */

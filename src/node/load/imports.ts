@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, resolve } from 'node:path';
-import { init, parse } from 'es-module-lexer';
+import { parse } from 'es-module-lexer';
 
 const requireFile = module.createRequire(resolve('any.js'));
 const { cache } = requireFile;
@@ -11,7 +11,6 @@ const { cache } = requireFile;
  * are included, so that a watcher notices when they appear. Packages and computed specifiers are excluded.
  */
 export async function localModules(entry: string): Promise<readonly string[]> {
-  await init;
   const files = new Set([resolve(entry)]);
   for (const file of files) for (const imported of importsOf(file)) files.add(imported);
   return [...files];

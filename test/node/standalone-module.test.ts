@@ -1,0 +1,19 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { standaloneUrl } from '../../src/node/load/standalone-module.js';
+import { directoryWith } from '../cli/binary.js';
+
+const urlOf = (code: string) => standaloneUrl(join(directoryWith({ 'a b.js': code }), 'a b.js'), 'node:path', '');
+
+it('keeps the file name and the line in stack traces', async () => {
+  const url = await urlOf("import { sep } from 'splitbrain';\nimport 'fs';\nthrow new Error('é' + sep.length);");
+  const code = `import(${JSON.stringify(url)}).catch(({ stack }) => console.log(stack))`;
+  const { stdout } = spawnSync(process.execPath, ['-e', code], { encoding: 'utf8' });
+  expect(stdout).toMatch(/^Error: é1\n\s+at file:.*a%20b\.js:3:7/);
+});
+
+it.each(["import './other.js';", "export * from 'yaml';", 'import.meta.url;', 'import("fs");', 'import {'])(
+  'leaves a file with %s to Node',
+  async (code) => expect(await urlOf(code)).toBeNull(),
+);
