@@ -10,8 +10,11 @@ interface Snapshot {
   readonly json: string;
 }
 
-/** The watch stops taking snapshots after this many characters, so that it stays cheap in a long run. */
-const CHARACTERS_AT_MOST = 20_000_000;
+/**
+ * How many characters of messages and stored values are watched. A snapshot costs several times as much as an event, so a
+ * sweep watches only the start of a run.
+ */
+export const WATCH_LIMITS = { sweep: 100_000, replay: 20_000_000 } as const;
 const WARNINGS_AT_MOST = 3;
 const REMEDY = 'Run with --strict to find the line';
 
@@ -28,10 +31,11 @@ export class MutationWatch implements Listener {
   /** The stored objects, by node, file and key. */
   private readonly stored = new Map<string, Snapshot & { readonly node: NodeId; readonly file: string }>();
   private readonly knownFiles = new WeakSet<object>();
-  private characters = 0;
+  private charactersLeft: number;
 
   /** @param world returns the simulation, which is created after its listeners */
-  constructor(world: () => World) {
+  constructor(world: () => World, limit: number) {
+    this.charactersLeft = limit;
     this.world = world;
   }
 
@@ -40,6 +44,7 @@ export class MutationWatch implements Listener {
   }
 
   onSend(from: NodeId, _to: NodeId, message: Message): void {
+    if (this.charactersLeft < 0) return;
     this.noteInitialValues(from);
     const earlier = this.sent.get(message);
     if (earlier !== undefined && earlier.inFlight > 0) this.checkMessage(from, message);
@@ -49,6 +54,7 @@ export class MutationWatch implements Listener {
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message): void {
+    if (this.charactersLeft < 0) return;
     this.noteInitialValues(to);
     this.checkMessage(from, message);
     this.onDrop(from, to, message);
@@ -60,7 +66,7 @@ export class MutationWatch implements Listener {
   }
 
   onTimeout(node: NodeId): void {
-    this.noteInitialValues(node);
+    if (this.charactersLeft >= 0) this.noteInitialValues(node);
   }
 
   onCell(node: NodeId, name: string, value: unknown): void {
@@ -76,7 +82,9 @@ export class MutationWatch implements Listener {
   }
 
   onEnd(): void {
+    if (this.stored.size === 0) return;
     for (const place of this.stored.keys()) this.checkStored(place);
+    this.stored.clear();
   }
 
   /** A cell's initial value is never written, so no callback reports it. */
@@ -90,6 +98,11 @@ export class MutationWatch implements Listener {
   }
 
   private store(node: NodeId, file: string, key: string | number, value: unknown): void {
+    if (this.charactersLeft < 0) {
+      // Later writes are not tracked, so the remaining snapshots would become stale.
+      this.onEnd();
+      return;
+    }
     const place = `${node} ${file} ${key}`;
     this.checkStored(place);
     const snapshot = this.snapshotOf(value);
@@ -118,9 +131,9 @@ export class MutationWatch implements Listener {
   }
 
   private snapshotOf(value: unknown): Snapshot | null {
-    if (typeof value !== 'object' || value === null || this.characters > CHARACTERS_AT_MOST) return null;
+    if (typeof value !== 'object' || value === null) return null;
     const json = jsonOf(value);
-    this.characters += json.length;
+    this.charactersLeft -= json.length;
     return { value, json };
   }
 }

@@ -12,16 +12,16 @@ const warningsOf = new WeakMap<World, string[]>();
  * Runs a seed of a user's protocol, and also reports errors in its code that would otherwise give a wrong verdict
  * silently. The trace hash is the same as without these checks.
  *
- * @param checksMutations whether to look for modified messages and stored values, which slows the run down
+ * @param watchLimit one of `WATCH_LIMITS` to look for modified messages and stored values, or 0 not to
  */
 export function* runUserCode(
   scenario: Scenario,
   seed: number,
   options: RunOptions,
-  checksMutations: boolean,
+  watchLimit: number,
 ): InTurns<SeedRun> {
   // In strict mode, a modification throws an exception.
-  const watch = checksMutations && !options.strict ? new MutationWatch(() => run.simulation) : null;
+  const watch = watchLimit > 0 && !options.strict ? new MutationWatch(() => run.simulation, watchLimit) : null;
   const run: Run = new Run(
     withWatchedProperties(scenario),
     seed,

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { PropertyDefinition } from '../../src/checkers/property.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
+import { WATCH_LIMITS } from '../../src/runner/mutation-watch.js';
 import { runUserCode } from '../../src/runner/user-code.js';
 import { defaultRegistry } from '../../src/scenario/index.js';
 import type { NodeId } from '../../src/sim/message.js';
@@ -13,7 +14,7 @@ function run(node: typeof Beating, create?: (context: never) => object) {
   const text =
     'run: { for: 1s, settle: 0s }\nfaults: [{ at: 450ms, crash: n1, for: 100ms }]\nexpect: { always: all }\n';
   const scenario = scenarioOf(text, beatingWith(node, create === undefined ? [] : [property]));
-  const { result } = withoutPause(runUserCode(scenario, 1, {}, true));
+  const { result } = withoutPause(runUserCode(scenario, 1, {}, WATCH_LIMITS.sweep));
   expect(result.hash).toBe(runSeed(scenario, 1).result.hash);
   return result;
 }
@@ -136,6 +137,6 @@ it.each(defaultRegistry().protocols.map(({ name }) => name))('the checks of user
   const [scenario] = scenariosOf(
     `scenario: test\nprotocol: ${name}\nrun: { for: 300ms, settle: 0s }\nexpect: { eventually: [] }`,
   );
-  const { result } = withoutPause(runUserCode(scenario!, 1, {}, true));
+  const { result } = withoutPause(runUserCode(scenario!, 1, {}, WATCH_LIMITS.sweep));
   expect(result).toEqual(runSeed(scenario!, 1).result);
 });

@@ -2,6 +2,7 @@ import { type Divergence, findDivergenceInTurns } from '../../runner/determinism
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../../runner/run.js';
 import type { InTurns } from '../../runner/turns.js';
+import { WATCH_LIMITS } from '../../runner/mutation-watch.js';
 import { runUserCode } from '../../runner/user-code.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
@@ -32,7 +33,7 @@ export function* runOne(
   const options = { strict, hashPayloads: strict, record };
   const { result: ran, record: recorded } = yield* userCode === undefined
     ? runSeedInTurns(scenario, seed, options)
-    : runUserCode(scenario, seed, options, userCode.checksMutations);
+    : runUserCode(scenario, seed, options, userCode.checksMutations ? WATCH_LIMITS.sweep : 0);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
   // A run in real time is not expected to repeat, so it is compared only on request.
