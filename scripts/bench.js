@@ -14,6 +14,9 @@ const all = readdirSync(join(root, 'bench'))
 const usage = `npm run bench -- [${all.join(' | ')}] [--json] (default: all benchmarks), or
 npm run bench -- --against COMMIT [row filters]. See bench/README.md.`;
 
+/** The commits of versions 0.1.0 and 0.2.0. */
+const RELEASES = ['c4f7044', 'ecdfa0e'];
+
 /** Returns the benchmark modules to run, with their arguments. */
 function asked() {
   const options = { against: { type: 'string' }, json: { type: 'boolean' }, help: { type: 'boolean' } };
@@ -28,7 +31,12 @@ function asked() {
   }
   const unknown = positionals.filter((name) => !all.includes(name));
   if (unknown.length > 0) throw new Error(`There is no benchmark ${unknown.join(', ')}.`);
-  return (positionals.length > 0 ? positionals : all).map((name) => [name, ...(values.json ? ['--json'] : [])]);
+  const builds = (name) => (name === 'targets' ? RELEASES.map((commit) => buildOf(commit)) : []);
+  return (positionals.length > 0 ? positionals : all).map((name) => [
+    name,
+    ...builds(name),
+    ...(values.json ? ['--json'] : []),
+  ]);
 }
 
 let chosen;

@@ -41,7 +41,9 @@ for (const file of given.length > 0 ? given : Object.keys(budget.scenarios)) {
   const [characters, called] = [executed / events, calls / events].map((count) => count.toFixed(1));
   console.log(`${file}: ${characters} characters of code and ${called} calls per event`);
   if (given.length === 0 && executed / events > budget.scenarios[file]) {
-    console.error(`  This exceeds the budget of ${budget.scenarios[file]}. Reduce the cost, or raise the budget in bench/budget.json`);
+    console.error(
+      `  This exceeds the budget of ${budget.scenarios[file]}. Reduce the cost, or raise the budget in bench/budget.json`,
+    );
     console.error('  in a separate commit that gives the reason.');
     process.exitCode = 1;
   }

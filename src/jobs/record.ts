@@ -1,6 +1,6 @@
+import { WATCH_LIMITS } from '../runner/mutation-watch.js';
 import type { RunViolation } from '../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../runner/run.js';
-import { WATCH_LIMITS } from '../runner/mutation-watch.js';
 import { runUserCode } from '../runner/user-code.js';
 import { presentable } from '../sim/plain-data.js';
 import type { Job } from './job.js';
@@ -12,7 +12,9 @@ export const recordJob: Job<{ readonly seed: number; readonly strict: boolean },
 ) {
   const options = { strict, hashPayloads: strict, record: true };
   return withPlainStates(
-    yield* isUserCode ? runUserCode(scenario, seed, options, WATCH_LIMITS.replay) : runSeedInTurns(scenario, seed, options),
+    yield* isUserCode
+      ? runUserCode(scenario, seed, options, WATCH_LIMITS.replay)
+      : runSeedInTurns(scenario, seed, options),
   );
 };
 

@@ -4,12 +4,18 @@ import budget from '../../bench/budget.json' with { type: 'json' };
 import { root } from '../cli/binary.js';
 
 // V8 versions divide code into blocks differently, so the counts compare only within one major version of Node.
-it.skipIf(Number.parseInt(process.versions.node, 10) !== budget.node)('the code executed per event is within its budget', () => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/executed.js'], { cwd: root, encoding: 'utf8' });
-  expect(status, stdout + stderr).toBe(0);
-  const counts = [...stdout.matchAll(/^(\S+): ([\d.]+) characters/gm)];
-  expect(counts.map(([, file]) => file)).toEqual(Object.keys(budget.scenarios));
-  for (const [index, [file, limit]] of Object.entries(budget.scenarios).entries()) {
-    expect(limit, `${file} has become cheaper; lower its budget`).toBeLessThan(Number(counts[index]![2]) * 1.1);
-  }
-});
+it.skipIf(Number.parseInt(process.versions.node, 10) !== budget.node)(
+  'the code executed per event is within its budget',
+  () => {
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/executed.js'], {
+      cwd: root,
+      encoding: 'utf8',
+    });
+    expect(status, stdout + stderr).toBe(0);
+    const counts = [...stdout.matchAll(/^(\S+): ([\d.]+) characters/gm)];
+    expect(counts.map(([, file]) => file)).toEqual(Object.keys(budget.scenarios));
+    for (const [index, [file, limit]] of Object.entries(budget.scenarios).entries()) {
+      expect(limit, `${file} has become cheaper; lower its budget`).toBeLessThan(Number(counts[index]![2]) * 1.1);
+    }
+  },
+);

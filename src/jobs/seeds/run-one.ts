@@ -1,8 +1,8 @@
 import { type Divergence, findDivergenceInTurns } from '../../runner/determinism.js';
+import { WATCH_LIMITS } from '../../runner/mutation-watch.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../../runner/run.js';
 import type { InTurns } from '../../runner/turns.js';
-import { WATCH_LIMITS } from '../../runner/mutation-watch.js';
 import { runUserCode } from '../../runner/user-code.js';
 import type { Scenario } from '../../scenario/scenario.js';
 

@@ -60,7 +60,10 @@ export const orSet: ObjectType<Items> = {
 };
 
 /** Sorts by tag. If both lists contain a tag, the element of `other` is kept. */
-function unionByTag<Tagged extends { readonly tag: string }>(one: readonly Tagged[], other: readonly Tagged[]): Tagged[] {
+function unionByTag<Tagged extends { readonly tag: string }>(
+  one: readonly Tagged[],
+  other: readonly Tagged[],
+): Tagged[] {
   const [left, right] = [sortedByTag(one), sortedByTag(other)];
   const union: Tagged[] = [];
   let at = 0;
