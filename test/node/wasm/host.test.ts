@@ -58,7 +58,7 @@ describe.skipIf(!hasGo)('a Go program', () => {
     const runs = await runsOf(file, { pool, strict: true });
     expect(violated(runs)).toEqual([]);
     const hashes = runs.map(({ hash, payloadHash }) => hash + payloadHash);
-    expect(runs[0]!.metrics['syncs-per-operation']![0]).toBeGreaterThan(0);
+    expect(runs[0]!.metrics['syncs-per-operation']![0]!.value).toBeGreaterThan(0);
     expect(new Set(hashes).size).toBe(6);
     const later = await runsOf(file, { jobs: 2, seeds: '5..6', strict: true });
     expect(later.map(({ hash, payloadHash }) => hash + payloadHash)).toEqual(hashes.slice(4));
