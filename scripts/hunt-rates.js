@@ -1,8 +1,10 @@
 // Measures how quickly a hunt finds each planted bug:
-//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--cap SECONDS] [--none SECONDS]
-// The result is the median of three hunts, each limited to `--cap` CPU seconds (default: 10). `--none 600` instead
-// fuzzes the correct protocols for 600 seconds, which should find nothing.
+//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--hunts 1|3] [--generator 1|2]
+// Only end-to-end properties are checked, unless `--all-properties` is given. The result is the median of three hunts,
+// each limited to `--cap` CPU seconds (default: 10). `--none 600` instead fuzzes the correct protocols with all
+// properties for 600 CPU seconds each, which should find nothing.
 import { parseArgs } from 'node:util';
+import { endToEndProperties, invisibleBugs } from './end-to-end.js';
 import { withLibrary } from './library.js';
 import { chosenProtocols } from './run-report.js';
 
@@ -13,13 +15,22 @@ const { values, positionals } = parseArgs({
     none: { type: 'string' },
     bug: { type: 'string', multiple: true, default: [] },
     name: { type: 'string', default: 'hunt' },
+    hunts: { type: 'string', default: '3' },
+    generator: { type: 'string', default: '2' },
+    'all-properties': { type: 'boolean', default: false },
   },
 });
+const isEndToEnd = !values['all-properties'] && values.none === undefined;
 
 const source = `
   export { protocols } from './src/protocols/registry.js';
+  export { BaseScenario } from './src/jobs/hunt/base-scenario.js';
+  export { runGenerated } from './src/jobs/hunt/hunt-job.js';
+  export { probe } from './src/jobs/hunt/probe.js';
+  export { SEEDS_PER_SCENARIO } from './src/jobs/hunt/result.js';
   export { ScenarioGenerator } from './src/jobs/hunt/scenario-generator.js';
-  export { runSeed } from './src/runner/run.js';
+  export { isVacuous } from './src/jobs/hunt/tally.js';
+  export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/scenario/index.js';
 `;
 
@@ -28,78 +39,101 @@ const cpuSeconds = () => {
   return (user + system) / 1e6;
 };
 
-/** Yields runs until the CPU time limit is reached. */
-function* runs({ ScenarioGenerator, runSeed, defaultRegistry }, protocol, bug, name, cap) {
-  const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
-  const worlds = new ScenarioGenerator({ fixed, file: 'hunt.yaml', registry: defaultRegistry(), name });
+/** Removes the properties that inspect the state of servers. */
+function checked(scenario) {
+  if (!isEndToEnd || scenario === undefined) return scenario;
+  const visible = endToEndProperties(scenario.protocol);
+  const only = (expectations) => expectations.filter(({ property }) => visible.includes(property));
+  const { expect } = scenario;
+  return { ...scenario, expect: { ...expect, always: only(expect.always), eventually: only(expect.eventually) } };
+}
+
+/** Yields runs until the CPU time limit is reached. The time includes the probe. */
+function* runs(library, protocol, bug, name, cap) {
+  const { BaseScenario, ScenarioGenerator, SEEDS_PER_SCENARIO, probe, runGenerated, withoutPause } = library;
   const start = cpuSeconds();
+  const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
+  const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry());
+  const profile = values.generator === '1' ? null : withoutPause(probe(base));
+  const generator = new ScenarioGenerator(base, { name, profile });
   for (let seed = 1, seconds = 0; seconds <= cap; seed += 1) {
-    const { scenario, document } = worlds.of(seed);
-    const [violation] = runSeed(scenario, seed, { stopAtViolation: true }).result.violations;
+    const generated = generator.of(seed);
+    const reduced = {
+      screening: checked(generated.screening),
+      get scenario() {
+        return checked(generated.scenario);
+      },
+    };
+    const { result } = withoutPause(runGenerated(reduced, seed, { strict: false, checkDeterminism: false }));
     seconds = cpuSeconds() - start;
-    yield { seconds, seeds: seed, violation, document };
+    if (library.isVacuous(result)) continue;
+    yield { seconds, seed, result, generated };
+    // As in a real hunt, an inconclusive seed ends its scenario.
+    if (result.verdict === 'inconclusive') seed = Math.ceil(seed / SEEDS_PER_SCENARIO) * SEEDS_PER_SCENARIO;
   }
 }
 
-/** Returns the first run with a violation, or else the last run. */
+/** Returns the first run with a violation, or undefined. */
 function hunt(library, protocol, bug, name, cap) {
-  let last;
-  for (last of runs(library, protocol, bug, name, cap)) if (last.violation !== undefined) break;
-  return last;
+  for (const run of runs(library, protocol, bug, name, cap)) if (run.result.verdict === 'fail') return run;
 }
 
-/**
- * Continues after a failure, so that one long hunt reports all of them. Each printed document is a valid scenario file.
- */
+/** Continues after a failure, so that one long hunt reports all of them. Each printed document is a valid scenario. */
 function huntCorrect(library, protocol, cap) {
-  let [last, finds] = [undefined, 0];
-  for (last of runs(library, protocol, null, values.name, cap)) {
-    const { seeds, violation, document } = last;
-    if (violation === undefined) continue;
-    finds += 1;
+  const counts = { pass: 0, fail: 0, inconclusive: 0 };
+  for (const { seed, result, generated } of runs(library, protocol, null, values.name, cap)) {
+    counts[result.verdict] += 1;
+    if (result.verdict === 'pass') continue;
     process.exitCode = 1;
-    console.log(`${protocol.name}, seed ${seeds}: ${violation.property}: ${violation.message}`);
-    console.log(JSON.stringify(document));
+    const [{ property, message, why }] = [...result.violations, ...result.inconclusive];
+    const { kind, document } = generated;
+    console.log(`${protocol.name}, seed ${seed} (${kind}), ${result.verdict}: ${property}: ${message ?? why}`);
+    console.log(JSON.stringify({ ...document, run: { ...document.run, seeds: [seed] } }));
   }
-  console.log(`${protocol.name}: ${finds} of ${last.seeds} seeds failed in ${last.seconds.toFixed(0)} CPU seconds`);
+  const { pass, fail, inconclusive } = counts;
+  console.log(`${protocol.name}: ${pass} passed, ${fail} failed, ${inconclusive} inconclusive in ${cap} CPU seconds`);
 }
 
 /** Returns the median of three hunts. The third runs only while it can still affect the median. */
 function measure(library, protocol, { name }, cap) {
-  const properties = new Set();
-  const took = (time, most) => {
-    const { seconds, violation } = hunt(library, protocol, name, `${values.name} ${time}`, most);
-    if (violation === undefined) return Number.POSITIVE_INFINITY;
-    properties.add(violation.property);
-    return seconds;
+  const finds = new Set();
+  const took = (number, limit) => {
+    const run = hunt(library, protocol, name, `${values.name} ${number}`, limit);
+    if (run === undefined) return Number.POSITIVE_INFINITY;
+    finds.add(`${run.result.violations[0].property} (${run.generated.kind})`);
+    return run.seconds;
   };
+  if (values.hunts === '1') return { seconds: took(1, cap), finds };
   const [sooner, later] = [took(1, cap), took(2, cap)].sort((a, b) => a - b);
-  const median = sooner > cap ? sooner : Math.max(sooner, Math.min(later, took(3, Math.min(cap, later))));
-  const isFound = median <= cap;
-  return {
-    cells: [`\`${name}\``, isFound ? median.toFixed(2) : `> ${cap}`, [...properties].join(', ') || '–'],
-    isFound,
-  };
+  return { seconds: sooner > cap ? sooner : Math.max(sooner, Math.min(later, took(3, Math.min(cap, later)))), finds };
 }
 
 await withLibrary(source, (library) => {
-  let [found, all] = [0, 0];
+  const cap = Number(values.cap);
+  const counts = { found: 0, measured: 0, invisible: 0 };
   for (const protocol of chosenProtocols(library.protocols, positionals)) {
-    // Warm up first, so that JIT compilation is not charged to the first bug.
-    hunt(library, protocol, null, 'warm', 0.5);
     if (values.none !== undefined) {
       huntCorrect(library, protocol, Number(values.none));
       continue;
     }
     const bugs = protocol.bugs.filter(({ name }) => values.bug.length === 0 || values.bug.includes(name));
     if (bugs.length === 0) continue;
-    console.log(`\n### ${protocol.name}\n\n| bug | CPU seconds | violated |\n|---|---|---|`);
+    console.log(`\n### ${protocol.name}\n\n| bug | CPU seconds | violated (kind of scenario) |\n|---|---|---|`);
     for (const bug of bugs) {
-      const { cells, isFound } = measure(library, protocol, bug, Number(values.cap));
-      all += 1;
-      if (isFound) found += 1;
-      console.log(`| ${cells.join(' | ')} |`);
+      const reason =
+        isEndToEnd && !values.bug.includes(bug.name) ? invisibleBugs[protocol.name]?.[bug.name] : undefined;
+      if (reason !== undefined) {
+        counts.invisible += 1;
+        console.log(`| \`${bug.name}\` | not measured | ${reason} |`);
+        continue;
+      }
+      const { seconds, finds } = measure(library, protocol, bug, cap);
+      counts.measured += 1;
+      if (seconds <= cap) counts.found += 1;
+      const time = seconds <= cap ? seconds.toFixed(2) : `> ${cap}`;
+      console.log(`| \`${bug.name}\` | ${time} | ${[...finds].join(', ') || '–'} |`);
     }
   }
-  if (all > 0) console.log(`\nFound ${found} of ${all} within ${values.cap} CPU seconds each.`);
+  if (counts.measured > 0) console.log(`\nFound ${counts.found} of ${counts.measured} within ${cap} CPU seconds each.`);
+  if (counts.invisible > 0) console.log(`${counts.invisible} more cannot give a client a wrong result or stall it.`);
 });

@@ -30,7 +30,7 @@ class Isolation implements Listener {
     for (let index = 0; index < events.length; index += 1) log.append(events.at(index)!, index);
     const result = checkTransactions(log);
     const { verdict, detail } = checkLevel(result, this.level);
-    if (verdict === 'inconclusive') this.context.inconclusive(detail);
+    if (verdict === 'inconclusive') this.context.inconclusive(detail, true);
     if (verdict !== 'fail') return;
     const worst = result.anomalies.find((anomaly) => refutes(anomaly, this.level));
     const ends = worst!.transactions.map(({ process, calledUs, endedUs }) => {

@@ -1,5 +1,5 @@
 import { DEFAULT_PROFILE } from '../jobs/hunt/profile.js';
-import { type HuntResult, SEEDS_PER_SCENARIO } from '../jobs/hunt/result.js';
+import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../jobs/hunt/result.js';
 import type { GeneratorSettings } from '../jobs/hunt/scenario-generator.js';
 import { huntSeeds } from '../jobs/hunt/shards.js';
 import { type Failure, HuntTally } from '../jobs/hunt/tally.js';
@@ -172,7 +172,7 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
         verdict,
         isUnreliable,
         seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
-        generatedScenarios: Math.ceil(tried / SEEDS_PER_SCENARIO),
+        generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
         failures: countByProperty(failures),
         findings,
         regressions: kept.results.map(({ scenario: { file, bug }, verdict: each }, index) => {

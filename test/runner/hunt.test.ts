@@ -5,7 +5,10 @@ import { runGenerated } from '../../src/jobs/hunt/hunt-job.js';
 import { probe } from '../../src/jobs/hunt/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/jobs/hunt/result.js';
 import { ScenarioGenerator } from '../../src/jobs/hunt/scenario-generator.js';
+import { HuntTally } from '../../src/jobs/hunt/tally.js';
+import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { protocols } from '../../src/protocols/registry.js';
+import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { type Document, defaultRegistry } from '../../src/scenario/index.js';
 
@@ -102,7 +105,7 @@ describe('generated scenarios', () => {
 
   it('check convergence, and progress during faults that never heal', () => {
     const generator = generatorOf(RAFT);
-    const scenarios = firstSeeds(20).map((seed) => generator.of(seed).scenario);
+    const scenarios = firstSeeds(28).map((seed) => generator.of(seed).scenario);
     const checked = scenarios.flatMap(({ faults, expect: { eventually } }) => {
       const isPersistent = faults.some(({ lasts }) => lasts === 'forever');
       return eventually.map(({ property, after }) => `${property} ${isPersistent ? 'persistent' : after.kind}`);
@@ -123,6 +126,66 @@ describe('generated scenarios', () => {
     const generator = generatorOf({ protocol: { use: 'raft', electionTimeout: '10..20s', heartbeat: '3s' } });
     expect(firstSeeds(20).flatMap((seed) => violationsOf(generator, seed))).toEqual([]);
   });
+});
+
+describe('a protocol without `survives`', () => {
+  const { survives: _survives, ...undeclared } = protocols.find(({ name }) => name === 'raft')!;
+  const custom = defineProtocol({ ...undeclared, name: 'mine', cooperates: [] } as never);
+  const base = (fields: Document) =>
+    new BaseScenario({ scenario: 'test', protocol: { use: './mine.js' }, ...fields }, 'test.yaml', {
+      ...registry,
+      custom,
+    });
+
+  it('gets process and network faults in a hunt', () => {
+    const generator = new ScenarioGenerator(base({}), { name: 'test', profile: profileOf(RAFT) });
+    const verbs = firstSeeds(10).flatMap((seed) => {
+      const { faults, nemesis } = generator.of(seed).scenario;
+      return [...faults, ...(nemesis?.entries ?? [])].map(({ verb }) => verb);
+    });
+    expect(verbs).toEqual(expect.arrayContaining(['crash', 'isolate', 'link', 'message']));
+  });
+
+  it('keeps the runs that it had with a named nemesis', () => {
+    expect(base({ nemesis: 'default' }).scenario.nemesis?.entries).toEqual([]);
+  });
+});
+
+describe('`after: anytime`', () => {
+  const stalls = (outage: string) => {
+    const { scenario } = baseOf({
+      ...RAFT,
+      nodes: 3,
+      run: { for: '6s', settle: '1s' },
+      faults: [{ at: '2s', crash: 'all', for: outage }],
+    });
+    const eventually = [
+      { property: 'progress', withinUs: 1_200_000, after: { kind: 'anytime' }, position: null },
+    ] as const;
+    return runSeed({ ...scenario, expect: { ...scenario.expect, eventually } }, 1).result.violations.map(
+      ({ message }) => message,
+    );
+  };
+
+  it('reports a stall that ends before the settle phase, once', () => {
+    expect(stalls('3s')).toEqual([expect.stringMatching(/^not within 1.200 s after 2.400 s: no response/)]);
+    expect(stalls('100ms')).toEqual([]);
+  });
+});
+
+it('counts seeds without a successful operation as passed only if most seeds had one', () => {
+  const { scenario } = baseOf({ ...RAFT, run: { for: '10ms', settle: '0s' } });
+  const { result } = runSeed(scenario, 1);
+  const tally = new HuntTally(scenario);
+  tally.add({
+    ...result,
+    verdict: 'inconclusive',
+    inconclusive: [{ property: 'history', why: 'none', isVacuous: true }],
+  });
+  tally.add(result);
+  expect(tally.seeds).toMatchObject({ passed: 1, inconclusive: 1 });
+  tally.add(result);
+  expect(tally.seeds).toMatchObject({ passed: 3, inconclusive: 0 });
 });
 
 describe('generator 1', () => {

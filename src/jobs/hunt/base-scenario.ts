@@ -15,7 +15,7 @@ export class BaseScenario {
   readonly scenario: Scenario;
   /** The warnings that the fixed fields cause. */
   readonly warnings: ReadonlySet<string>;
-  private readonly servers = new Map<string, readonly string[]>();
+  private readonly clusters = new Map<string, Scenario['nodes']>();
 
   constructor(document: Document, file: string, registry: Registry) {
     this.fixed = fixedIn(document);
@@ -74,14 +74,23 @@ export class BaseScenario {
   }
 
   /** The names of the servers in a cluster of the document's size. */
-  serversOf({ nodes }: Document): readonly string[] {
+  serversOf(document: Document): readonly string[] {
+    return this.clusterOf(document).map(({ name }) => name);
+  }
+
+  /** Like `serversOf`, but without secondary roles such as a coordinator. */
+  replicasOf(document: Document): readonly string[] {
+    const { countedRole } = this.scenario.protocol;
+    return this.clusterOf(document)
+      .filter(({ role, joins }) => !joins && (role === null || role === (countedRole ?? role)))
+      .map(({ name }) => name);
+  }
+
+  private clusterOf({ nodes }: Document): Scenario['nodes'] {
     const key = JSON.stringify(nodes);
-    const known = this.servers.get(key);
-    if (known !== undefined) return known;
-    const [scenario] = this.load({ ...this.fixed, nodes }).scenarios;
-    const names = (scenario ?? this.scenario).nodes.map(({ name }) => name);
-    this.servers.set(key, names);
-    return names;
+    const cluster = this.clusters.get(key) ?? (this.load({ ...this.fixed, nodes }).scenarios[0] ?? this.scenario).nodes;
+    this.clusters.set(key, cluster);
+    return cluster;
   }
 }
 

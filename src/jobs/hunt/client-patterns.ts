@@ -5,14 +5,14 @@ import { findWorkload } from '../../scenario/registry.js';
 import type { Draws } from '../../sim/random/draws.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import type { BaseScenario } from './base-scenario.js';
-import type { Profile } from './profile.js';
 import type { Timing } from './timing.js';
 
 export interface ClientContext {
   readonly draws: Draws;
   readonly time: Timing;
   readonly base: BaseScenario;
-  readonly profile: Profile;
+  /** The expected response time of a healthy cluster, in timeouts. */
+  readonly response: number;
 }
 
 /** Returns the section `clients`. */
@@ -27,10 +27,10 @@ export const slowClients: ClientPattern = (context) => {
   const workload = randomWorkload(context, ({ model }) => (model.growth === undefined ? 1 : 10));
   return {
     ...common(context, workload, 0.3, 1.2),
-    ...(workload.model.growth === undefined && withMoreReads(context, workload)),
+    ...(workload.model.growth === undefined && withMoreReads(context, workload, [1, 1, 2])),
     count: draws.pick([2, 3, 3, 5]),
     rate: time.rate(0.4, 4),
-    keys: 1,
+    keys: keysOf(draws, workload, 1),
     ask: draws.pick(['sticky', 'any']),
   };
 };
@@ -43,12 +43,12 @@ export const readingClients: ClientPattern = (context) => {
   const mayGiveUp =
     workload.model.perKey && workload.model.growth === undefined && !isProgram(context.base.scenario.protocol);
   return {
-    ...common(context, workload, 0.2, 0.8),
-    ...withMoreReads(context, workload),
+    ...common(context, workload, 0.3, 1),
+    ...withMoreReads(context, workload, [2, 4]),
     ...(mayGiveUp && draws.chance(0.5) && { retry: { attempts: 1 } }),
-    count: draws.pick([4, 6]),
-    rate: time.rate(2, 6),
-    keys: 1,
+    count: draws.pick([4, 6, 6]),
+    rate: time.rate(3, 6),
+    keys: keysOf(draws, workload, 1),
     ask: draws.pick(['any', 'any', 'nearest']),
   };
 };
@@ -56,11 +56,12 @@ export const readingClients: ClientPattern = (context) => {
 /** Enough operations to fill batches and pipelines, and to trigger snapshots. */
 export const busyClients: ClientPattern = (context) => {
   const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
   return {
-    ...common(context, randomWorkload(context, preferringFirst(context)), 0.15, 1),
+    ...common(context, workload, 0.15, 1),
     count: draws.pick([2, 3, 5]),
     rate: time.rate(3, 15),
-    keys: draws.pick([1, 2, 4]),
+    keys: keysOf(draws, workload, draws.pick([1, 2, 4])),
     ask: draws.pick(['sticky', 'any']),
   };
 };
@@ -68,18 +69,25 @@ export const busyClients: ClientPattern = (context) => {
 /** Clients that try many servers within a liveness bound, and do not overload a healthy cluster. */
 export const persistentClients: ClientPattern = (context) => {
   const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
   return {
-    ...common(context, randomWorkload(context, preferringFirst(context)), 0.4, 0.6),
+    ...common(context, workload, 0.4, 0.6),
     count: draws.pick([1, 2, 3]),
-    rate: time.rate(isProgram(context.base.scenario.protocol) ? 3 : 1, 8),
-    keys: draws.pick([1, 2, 4]),
+    rate: time.rate(isProgram(context.base.scenario.protocol) ? 3 : 1, 12),
+    keys: keysOf(draws, workload, draws.pick([1, 2, 4])),
     ask: isProgram(context.base.scenario.protocol) ? 'sticky' : draws.pick(['sticky', 'any']),
   };
 };
 
 /** The timeout is between `low` and `high`, but long enough for a healthy cluster to respond. */
-function common({ time, profile }: ClientContext, workload: WorkloadDefinition, low: number, high: number): Document {
-  const least = (4 * profile.responseUs) / time.timeoutUs;
+function common(
+  { time, base, response }: ClientContext,
+  workload: WorkloadDefinition,
+  low: number,
+  high: number,
+): Document {
+  // A client that does not retry loses the outcome of every operation that times out.
+  const least = (isProgram(base.scenario.protocol) ? 3 : 1.5) * response;
   return {
     workload: workload.name,
     timeout: time.random(Math.max(low, least), Math.max(high, least)),
@@ -87,12 +95,22 @@ function common({ time, profile }: ClientContext, workload: WorkloadDefinition, 
   };
 }
 
-function withMoreReads({ base, draws }: ClientContext, { mix, model }: WorkloadDefinition): Document {
+/** Transactions need several keys. With one key, they involve one node, and most of them conflict. */
+function keysOf(draws: Draws, { model }: WorkloadDefinition, usual: number): number {
+  return model.perKey ? usual : draws.pick([3, 4, 6]);
+}
+
+/** @param weights the ratios of reads to other operations to choose from */
+function withMoreReads(
+  { base, draws }: ClientContext,
+  { mix, model }: WorkloadDefinition,
+  weights: readonly number[],
+): Document {
   const { unsupportedOperations = [] } = base.scenario.protocol;
   const operations = Object.keys(mix).filter((name) => !unsupportedOperations.includes(name));
   const reads = operations.filter((name) => model.operations[name]?.readOnly);
   if (reads.length === 0) return {};
-  const weight = draws.pick([1, 2, 4]) * (operations.length - reads.length || 1);
+  const weight = draws.pick(weights) * (operations.length - reads.length || 1);
   return { mix: Object.fromEntries(operations.map((name) => [name, reads.includes(name) ? weight : 1])) };
 }
 

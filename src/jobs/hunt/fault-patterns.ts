@@ -75,6 +75,10 @@ export const lateVotes: Pattern = (context) => {
   return someVotes(context).map((send) => ({ when: { send }, chance: percent(draws, 50, 100), message: { delay } }));
 };
 
+/** Duplicates votes. This matters only if a quorum needs more than one vote from other nodes. */
+export const duplicatedVotes: Pattern = (context) =>
+  someVotes(context).map((send) => ({ when: { send }, chance: percent(context.draws, 50, 100), message: 'duplicate' }));
+
 /** Restarts nodes faster than their peers notice, so that a node acts on what it has forgotten. */
 export const quickRestarts: Pattern = (context) => [
   { ...quickRestart(context, anyServer(context)), every: context.time.random(0.4, 4) },
@@ -137,9 +141,10 @@ export const bridges: Pattern = ({ draws, time }) => [
   { partition: 'bridge', every: time.exactly(0.1), for: time.range(1.5, draws.between(2, 5)), max: 1 },
 ];
 
-export const partitions: Pattern = ({ draws, time }) => {
-  const partition = draws.pick(['bridge', 'bridge', 'majority-minority', 'random']);
-  return [{ partition, every: time.random(0.5, 3), for: time.range(1, draws.logBetween(2, 8)), max: 1 }];
+export const partitions: Pattern = ({ draws, time, replicas }) => {
+  const ring = replicas.length >= 5 ? ['majorities-ring'] : [];
+  const partition = draws.pick(['bridge', 'majority-minority', 'halves', 'random', ...ring]);
+  return [{ partition, every: time.random(0.2, 2), for: time.range(1, draws.logBetween(2, 8)), max: 1 }];
 };
 
 /** Makes links slow and lets them duplicate messages, so that copies arrive long after the original. */
@@ -189,14 +194,15 @@ export const lateMessages: Pattern = ({ draws, time, leader, replicas, from, unt
   return faults;
 };
 
-/** Cuts off or pauses the leader for so long that its clients and its successor's clients are served at the same time. */
+/** Pauses the leader, or cuts it off from some or all nodes, so that it overlaps with its successor. */
 export const deposedLeader: Pattern = ({ draws, time, leader }) => {
   const target = leader ?? 'any';
   const fault = draws.weighted<Document>([
     [{ isolate: target }, 3],
-    [{ pause: target }, 1],
+    [{ pause: target }, 2],
+    [{ partition: [[target], ['any']] }, 2],
   ]);
-  return [{ ...fault, every: time.random(1, 2), for: time.range(1.5, draws.between(3, 6)), max: 1 }];
+  return [{ ...fault, every: time.random(0.5, 2), for: time.range(1.2, draws.between(2, 5)), max: 1 }];
 };
 
 /** Lets a node fall so far behind that it needs a state transfer. */
@@ -207,7 +213,7 @@ export const laggingNode: Pattern = (context) => {
 
 export const clockJumps: Pattern = ({ draws, time, leader }) => {
   const most = time.random(0.5, 8);
-  return [{ clock: draws.pick(['any', leader ?? 'any']), jump: `-${most}..${most}`, every: time.random(0.5, 3) }];
+  return [{ clock: draws.pick(['any', leader ?? 'any']), jump: `-${most}..${most}`, every: time.random(0.3, 2) }];
 };
 
 export const stalledDisks: Pattern = (context) => {
@@ -241,25 +247,42 @@ export const oneTransfer: Pattern = ({ draws, time, leader, replicas, from, unti
     : [{ at: time.exactly(draws.between(from, until - 0.1)), reconfigure: { transfer: draws.pick(replicas) } }];
 
 /** Adds and removes members in quick succession, so that changes overlap with each other and with leader changes. */
-export const membershipChanges: Pattern = ({ draws, time, replicas, from, until }) => {
+export const membershipChanges: Pattern = (context) => {
+  const { draws, time, from, until } = context;
+  let at = draws.between(from, (from + until) / 2);
+  return randomChanges(context, draws.pick([2, 3, 4, 6]), 2).flatMap((change) => {
+    at += draws.logBetween(0.01, 4);
+    return at < until ? [{ at: time.exactly(at), ...change }] : [];
+  });
+};
+
+/** Sends membership changes to a leader that has just lost its majority, so that a successor may never see them. */
+export const changesInMinority: Pattern = (context) => {
+  const { draws, time, leader, replicas, from } = context;
+  if (leader === null) return [];
+  const at = from + draws.between(1, 3);
+  const minority = replicas.length >= 4 && draws.chance(0.6) ? [leader, 'any'] : [leader];
+  const changes = randomChanges(context, draws.pick([1, 2, 2, 3]), 1);
+  return [
+    { at: time.exactly(at), partition: [minority, ['all']], for: time.random(1, 5) },
+    ...changes.map((change) => ({ at: time.exactly(at + draws.logBetween(0.02, 0.3)), ...change })),
+  ];
+};
+
+/** Returns a sequence of changes that leaves at least `fewest` members. */
+function randomChanges({ draws, replicas }: PatternContext, count: number, fewest: number): readonly Document[] {
   const prefix = replicas[0]!.replace(/\d+$/, '');
   const members = [...replicas];
   let added = 0;
-  let at = draws.between(from, (from + until) / 2);
-  const faults: Document[] = [];
-  for (let left = draws.pick([2, 3, 4, 6]); left > 0 && at < until; left -= 1) {
-    if (members.length <= 2 || (added < 3 && draws.chance(0.5))) {
-      added += 1;
-      members.push(`${prefix}${replicas.length + added}`);
-      faults.push({ at: time.exactly(at), reconfigure: { add: members.at(-1) } });
-    } else {
-      const [remove] = members.splice(members.indexOf(draws.pick(members)), 1);
-      faults.push({ at: time.exactly(at), reconfigure: { remove } });
+  return Array.from({ length: count }, () => {
+    if (members.length > fewest && draws.chance(0.6)) {
+      return { reconfigure: { remove: members.splice(members.indexOf(draws.pick(members)), 1)[0] } };
     }
-    at += draws.logBetween(0.01, 4);
-  }
-  return faults;
-};
+    added += 1;
+    members.push(`${prefix}${replicas.length + added}`);
+    return { reconfigure: { add: members.at(-1) } };
+  });
+}
 
 /** Makes a node unavailable for about as long as a failover takes. */
 function outage(context: PatternContext, target: string): Document {

@@ -5,6 +5,7 @@ import type { SeedsInput } from '../seeds/seeds-job.js';
 import type { Subject } from '../subject.js';
 import { BaseScenario } from './base-scenario.js';
 import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.js';
+import { isVacuous } from './tally.js';
 
 const latest = new WeakMap<Subject, { readonly key: string; readonly generator: ScenarioGenerator }>();
 
@@ -37,7 +38,7 @@ export const huntJob: Job<SeedsInput & { readonly settings: GeneratorSettings },
       continue;
     }
     const outcome: SeedOutcome = yield* runGenerated(generated, seed, input, seed === input.sample);
-    if (outcome.result.verdict === 'inconclusive') undecided = { generated, outcome };
+    if (outcome.result.verdict === 'inconclusive' && !isVacuous(outcome.result)) undecided = { generated, outcome };
     yield outcome;
   }
 };
@@ -51,7 +52,7 @@ export function* runGenerated(
 ): InTurns<SeedOutcome> {
   if (generated.screening !== undefined) {
     const outcome = yield* runOne(generated.screening, seed, options, isSample);
-    if (outcome.result.verdict === 'pass') return outcome;
+    if (outcome.result.verdict === 'pass' || isVacuous(outcome.result)) return outcome;
     yield 'events';
   }
   return yield* runOne(generated.scenario, seed, options, isSample);

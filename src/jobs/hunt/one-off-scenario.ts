@@ -31,8 +31,7 @@ const CLUSTER_SIZES = [
 export function oneOffScenario(draws: Draws, base: BaseScenario, protocol: ProtocolDefinition): Document {
   const { fixed, scenario } = base;
   const checksLiveness = draws.chance(WITH_LIVENESS);
-  // A protocol without clients reaches its decision quickly.
-  const isQuick = protocol.workloads.length === 0 && protocol.ballots !== undefined;
+  const isQuick = decidesOnce(protocol);
   const forUs = isQuick ? draws.logBetween(200_000, 1_500_000) : draws.logBetween(800_000, 3_000_000);
   // Randomly chosen options would override the options of a preset.
   const options = scenario.preset === undefined ? randomOptions(draws, protocol, checksLiveness) : {};
@@ -67,6 +66,11 @@ export function oneOffScenario(draws: Draws, base: BaseScenario, protocol: Proto
     ...nemesis,
     faults: [...base.fixedFaults, ...(isDegraded ? [degradedNetwork(draws)] : []), ...faults],
   };
+}
+
+/** Whether the protocol makes a single decision, without clients. Its runs can then be short. */
+export function decidesOnce({ workloads, ballots }: ProtocolDefinition): boolean {
+  return workloads.length === 0 && ballots !== undefined;
 }
 
 function randomClients(

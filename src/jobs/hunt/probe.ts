@@ -10,7 +10,7 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
 import type { Job } from '../job.js';
 import { BaseScenario } from './base-scenario.js';
-import { DEFAULT_PROFILE, type Profile } from './profile.js';
+import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 
 /** Limits for one wait. They bound the cost of probing a protocol that never reacts. */
 const LONGEST_WAIT_US = 120_000_000;
@@ -32,7 +32,7 @@ export function* probe(base: BaseScenario): InTurns<Profile> {
   if (protocol.keepsRealTime?.(options)) return DEFAULT_PROFILE;
   const { faults: _faults, nemesis: _nemesis, expect: _expect, ...fixed } = base.fixed;
   const [scenario] = base.load({
-    nodes: protocol.tolerates === undefined ? 3 : protocol.nodes,
+    nodes: probedNodes(protocol),
     ...fixed,
     ...(clients.count > 0 && { clients: { ...CLIENTS, ...(fixed.clients as Document) } }),
     run: { for: '30m', settle: '0s', seeds: 1 },
@@ -72,6 +72,7 @@ class Probe {
   private readonly writes = new Map<string, boolean>();
   /** The messages between servers since the latest fault or election. */
   private recent: { readonly from: NodeId; readonly to: NodeId; readonly type: string }[] = [];
+  private readonly appenders = new Set<NodeId>();
   private readonly votes = new Set<string>();
   /** The longest delay of each timer. */
   private readonly timerDelays = new Map<string, Microseconds>();
@@ -108,6 +109,7 @@ class Probe {
       messages: occurrences(this.messages),
       votes: [...this.votes].filter((type) => this.messages.get(type) === false),
       writes: occurrences(this.writes),
+      replicatesToAll: replicasOf(this.scenario, this.simulation).every((node) => this.appenders.has(node)),
       progressDespite: recovers ? ['minority-down', ...cuts] : [],
     };
   }
@@ -258,7 +260,10 @@ class Probe {
         this.recent.push({ from, to, type });
       },
       onCell: onWrite,
-      onAppend: onWrite,
+      onAppend: (node, name) => {
+        onWrite(node, name);
+        if (this.isHealthy && name === this.scenario.protocol.replicatedLog) this.appenders.add(node);
+      },
       // An external program stores all its keys in one map. Keys that contain a number are too specific for a trigger.
       onMap: (node, name, key) =>
         onWrite(node, this.scenario.protocol.runsPrograms && !/\d/.test(String(key)) ? String(key) : name),

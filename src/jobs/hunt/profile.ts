@@ -1,4 +1,4 @@
-import type { PersistentFault } from '../../protocols/kit/definition.js';
+import type { PersistentFault, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
 
 /** The observed behaviour of a protocol, from which the timing and the triggers of generated faults are derived. */
@@ -17,6 +17,8 @@ export interface Profile {
   readonly votes: readonly string[];
   /** The names of the cells, logs and maps that servers wrote. */
   readonly writes: Occurrences;
+  /** Whether every replica appended to the replicated log while the cluster was healthy. */
+  readonly replicatesToAll: boolean;
   /** The faults during which clients continued to get responses. */
   readonly progressDespite: readonly PersistentFault[];
 }
@@ -37,5 +39,11 @@ export const DEFAULT_PROFILE: Profile = {
   messages: { frequent: [], rare: [] },
   votes: [],
   writes: { frequent: [], rare: [] },
+  replicatesToAll: false,
   progressDespite: [],
 };
+
+/** The smallest cluster size that tolerates a failure. */
+export function probedNodes({ tolerates, nodes }: ProtocolDefinition): number {
+  return tolerates === undefined ? 3 : nodes;
+}

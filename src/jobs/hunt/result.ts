@@ -3,6 +3,14 @@ import type { Diagnostic, Verdict } from '../../runner/result.js';
 /** Several seeds share one generated scenario, because loading a scenario takes a third as long as a short run. */
 export const SEEDS_PER_SCENARIO = 4;
 
+/** External programs run so slowly that loading is negligible. Generator 2 gives each of their seeds its own scenario. */
+export function seedsPerScenario(
+  { runsPrograms }: { readonly runsPrograms?: boolean },
+  { profile }: { readonly profile: object | null },
+): number {
+  return runsPrograms && profile !== null ? 1 : SEEDS_PER_SCENARIO;
+}
+
 /** One way in which a protocol fails, with a scenario that reproduces it. */
 export interface Finding {
   /** The violated property, `never MARK` for a forbidden mark, or `lost-seed` if the seed crashed or hung its worker. */

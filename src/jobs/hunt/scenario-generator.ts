@@ -7,11 +7,12 @@ import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
 import { isProgram } from './client-patterns.js';
+import { withLiveness } from './liveness.js';
 import { oneOffScenario } from './one-off-scenario.js';
 import type { Profile } from './profile.js';
 import { inUs } from './random-options.js';
-import { recurringScenario, withLiveness } from './recurring-scenario.js';
-import { SEEDS_PER_SCENARIO } from './result.js';
+import { recurringScenario } from './recurring-scenario.js';
+import { seedsPerScenario } from './result.js';
 import * as strategies from './strategies.js';
 
 /**
@@ -24,13 +25,27 @@ const ROTATION = [
   [strategies.rivals, null, strategies.restarts, strategies.recovery],
   [strategies.handover, null, strategies.reordering, strategies.degraded],
   [strategies.rivals, null, strategies.restarts, strategies.operations],
+  [strategies.splits, null, strategies.rivals, strategies.reconfiguration],
+  [strategies.staleLeader, null, strategies.recovery, strategies.reordering],
 ].flat();
+/** Programs declare no messages or files for one-off faults to aim at, so these kinds take most of those turns. */
+const FOR_PROGRAMS = [
+  strategies.lateMessages,
+  strategies.restarts,
+  null,
+  strategies.lateMessages,
+  strategies.handover,
+  strategies.lateMessages,
+  null,
+];
 /** The timing of scenarios with one-off faults is fixed, and suits protocols whose timeout is at most this long. */
 const ONE_OFF_TIMEOUT_US = 700_000;
 /** The length of the settle phase, in timeouts, for a seed that has not passed with a short one. */
 const LONG_SETTLE = 20;
 /** The probability of accepting a set of options that gives up some of the protocol's guarantees but adds others. */
 const OTHER_PROMISES = 0.3;
+/** The probability of accepting options that only give up guarantees, in a scenario with recurring faults. */
+const WEAKER_PROMISES = 0.2;
 /** The generator gives up on a kind of scenario after this many consecutive rejections. */
 const MOST_ATTEMPTS = { oneOff: 500, recurring: 50 } as const;
 
@@ -64,7 +79,7 @@ export class ScenarioGenerator {
 
   /** The scenario in which a seed runs. */
   of(seed: number): GeneratedScenario {
-    const index = Math.floor((seed - 1) / SEEDS_PER_SCENARIO);
+    const index = Math.floor((seed - 1) / seedsPerScenario(this.base.scenario.protocol, this.settings));
     if (this.latest?.index !== index) this.latest = { index, generated: this.generate(index) };
     return this.latest.generated;
   }
@@ -74,22 +89,34 @@ export class ScenarioGenerator {
     const draws = new Draws(randomStream(name, `world ${index}`));
     if (profile === null) return this.oneOff(draws, null);
     const isSlow = Math.max(profile.timeoutUs, profile.startupUs / 2) > ONE_OFF_TIMEOUT_US;
-    const strategy =
-      ROTATION[index % ROTATION.length] ?? (isSlow ? draws.pick(ROTATION.filter((each) => each !== null)) : null);
-    return (strategy && this.recurring(draws, strategy, profile)) ?? this.oneOff(draws, profile);
+    const turn = index % ROTATION.length;
+    const { runsPrograms } = this.base.scenario.protocol;
+    const strategy = ROTATION[turn] ?? (runsPrograms ? FOR_PROGRAMS[Math.floor(turn / 4)] : null) ?? null;
+    return (
+      (strategy && this.recurring(draws, strategy, profile)) ??
+      (isSlow ? this.recurring(draws, draws.pick([strategies.churn, strategies.restarts]), profile) : null) ??
+      this.oneOff(draws, profile)
+    );
   }
 
   private recurring(draws: Draws, strategy: strategies.Strategy, profile: Profile): GeneratedScenario | null {
     const { base } = this;
     const { protocol } = base.scenario;
+    const supports = {
+      clients: protocol.workloads.length > 0,
+      operator: protocol.cooperates.some((verb) => protocol.survives.includes(verb)),
+    };
+    if (strategy.needs !== undefined && !supports[strategy.needs]) return null;
     const plan = { base, protocol: without(protocol, protocol.notFuzzed), profile, strategy };
     for (let attempt = 0; attempt < MOST_ATTEMPTS.recurring; attempt += 1) {
       const document = recurringScenario(draws, plan);
       const scenario = this.validated(document);
-      if (scenario === null || !this.promisesEnough(scenario, draws) || this.checksTooMuch(scenario)) continue;
+      if (scenario === null || this.checksTooMuch(scenario)) continue;
+      const hasProperties = scenario.expect.always.length > 0;
+      if (!this.promisesEnough(scenario, draws) && !(hasProperties && draws.chance(WEAKER_PROMISES))) continue;
       if (strategy.liveness === 'none')
         return this.withLongSettle({ kind: strategy.name, document, scenario }, profile);
-      const { short, long } = withLiveness(document, scenario, plan);
+      const { short, long } = withLiveness({ document, scenario }, base, profile, strategy.liveness === 'throughout');
       const first = this.validated(short ?? long);
       if (first === null) continue;
       const generated = { kind: strategy.name, document: long, scenario: first };
@@ -98,7 +125,7 @@ export class ScenarioGenerator {
     return null;
   }
 
-  /** A seed may need more time after the faults have healed, to complete an operation or to spread its last writes. */
+  /** A seed may need more time after the faults have healed, for example to spread its last writes before the final reads. */
   private withLongSettle(generated: GeneratedScenario, { timeoutUs }: Profile): GeneratedScenario {
     const { document, scenario } = generated;
     if (this.base.fixedRun.settleUs !== null || scenario.clients.count === 0) return generated;

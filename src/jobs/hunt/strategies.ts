@@ -8,6 +8,12 @@ export interface Strategy {
   readonly faults: readonly (readonly [pattern: patterns.Pattern, probability: number])[];
   /** The client patterns, each with its weight. */
   readonly clients: readonly (readonly [pattern: ClientPattern, weight: number])[];
+  /** The cluster sizes to choose from. By default, most clusters have three nodes. */
+  readonly sizes?: readonly number[];
+  /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
+  readonly prefersFastHardware?: true;
+  /** What a protocol must support. If it does not, the scenario has one-off faults instead. */
+  readonly needs?: 'clients' | 'operator';
   /**
    * When progress is required: never, once the faults have healed, while some faults persist, or throughout a run that
    * has only faults that the protocol should mask.
@@ -103,9 +109,11 @@ export const restarts: Strategy = {
 /** Aims at stale reads: a deposed leader keeps its clients. */
 export const staleLeader: Strategy = {
   name: 'stale-leader',
+  prefersFastHardware: true,
+  needs: 'clients',
   faults: [
     [patterns.deposedLeader, 1],
-    [patterns.clockJumps, 0.3],
+    [patterns.clockJumps, 0.5],
     [patterns.cutLinks, 0.3],
     [patterns.messageFaults, 0.3],
     [patterns.quickRestarts, 0.2],
@@ -121,6 +129,8 @@ export const staleLeader: Strategy = {
 /** Aims at messages that outlive the term in which they were sent. */
 export const lateMessages: Strategy = {
   name: 'late-messages',
+  prefersFastHardware: true,
+  needs: 'clients',
   faults: [
     [patterns.lateMessages, 1],
     [patterns.slowLinks, 0.1],
@@ -152,6 +162,38 @@ export const reordering: Strategy = {
     [readingClients, 1],
     [busyClients, 2],
   ],
+  liveness: 'none',
+};
+
+/** Aims at quorum arithmetic, which has more ways to go wrong with more than three nodes. */
+export const splits: Strategy = {
+  name: 'splits',
+  faults: [
+    [patterns.partitions, 1],
+    [patterns.duplicatedVotes, 0.7],
+    [patterns.lateVotes, 0.3],
+    [patterns.shortLeadership, 0.3],
+    [patterns.outageAfterResponse, 0.3],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: mostlySlow,
+  sizes: [4, 5, 5],
+  liveness: 'none',
+};
+
+/** Aims at membership changes that only some nodes have seen. */
+export const reconfiguration: Strategy = {
+  name: 'reconfiguration',
+  faults: [
+    [patterns.changesInMinority, 0.8],
+    [patterns.membershipChanges, 0.3],
+    [patterns.partitions, 0.7],
+    [patterns.leaderChurn, 0.3],
+    [patterns.leadershipTransfers, 0.3],
+  ],
+  clients: mostlySlow,
+  sizes: [3, 4, 4, 5],
+  needs: 'operator',
   liveness: 'none',
 };
 
@@ -191,6 +233,7 @@ export const degraded: Strategy = {
 /** Aims at stalls during routine operations. */
 export const operations: Strategy = {
   name: 'operations',
+  needs: 'clients',
   faults: [
     [patterns.leadershipTransfers, 0.9],
     [patterns.membershipChanges, 0.3],

@@ -12,18 +12,40 @@ export interface Failure extends Pick<Finding, 'property' | 'message' | 'seed'> 
   readonly run: RunResult | null;
 }
 
+/** Whether a run is inconclusive only because too few operations succeeded. */
+export function isVacuous({ verdict, inconclusive }: RunResult): boolean {
+  return verdict === 'inconclusive' && inconclusive.every((each) => each.isVacuous);
+}
+
 /** Counts the runs of a hunt. The runs come from different scenarios, so only per-run expectations are checked. */
 export class HuntTally {
-  readonly seeds = { run: 0, passed: 0, failed: 0, inconclusive: 0 };
+  private readonly counts = { run: 0, passed: 0, failed: 0, inconclusive: 0, vacuous: 0 };
   readonly failures: Failure[] = [];
   readonly marks = new Set<string>();
   private readonly scenario: Scenario;
   private readonly operations = { all: 0, ok: 0 };
   private warnings: readonly string[] | undefined = undefined;
   private firstUndecided: RunResult | null = null;
+  private firstVacuous: RunResult | null = null;
 
   constructor(scenario: Scenario) {
     this.scenario = scenario;
+  }
+
+  /**
+   * Some generated scenarios are so hostile that hardly any operation succeeds. Their histories violate nothing, so they
+   * count as passed, but only while most seeds show that the protocol does serve its clients.
+   */
+  get seeds(): {
+    readonly run: number;
+    readonly passed: number;
+    readonly failed: number;
+    readonly inconclusive: number;
+  } {
+    const { vacuous, ...seeds } = this.counts;
+    return seeds.passed > vacuous
+      ? { ...seeds, passed: seeds.passed + vacuous }
+      : { ...seeds, inconclusive: seeds.inconclusive + vacuous };
   }
 
   add(run: RunResult): void {
@@ -32,22 +54,25 @@ export class HuntTally {
     this.operations.ok += run.operations.ok;
     this.warnings ??= run.warnings;
     const failure = this.failureIn(run);
-    this.seeds.run += 1;
+    this.counts.run += 1;
     if (failure !== null) {
-      this.seeds.failed += 1;
+      this.counts.failed += 1;
       this.failures.push(failure);
+    } else if (isVacuous(run)) {
+      this.counts.vacuous += 1;
+      this.firstVacuous ??= run;
     } else if (run.verdict === 'inconclusive') {
-      this.seeds.inconclusive += 1;
+      this.counts.inconclusive += 1;
       this.firstUndecided ??= run;
-    } else this.seeds.passed += 1;
+    } else this.counts.passed += 1;
   }
 
   /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
   get diagnostics(): readonly Diagnostic[] {
     const facts = { scenario: this.scenario, seeds: this.seeds, evidence: { operations: this.operations } };
     const diagnostics = [...noSuccessfulOperation(facts, { seedsArePartial: false })];
-    if (this.firstUndecided !== null) {
-      const { seed, inconclusive } = this.firstUndecided;
+    if (this.seeds.inconclusive > 0) {
+      const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;
       const { property, why } = inconclusive[0]!;
       const count = this.seeds.inconclusive === 1 ? '1 seed is' : `${this.seeds.inconclusive} seeds are`;
       const message = `${count} undecided. First seed ${seed}, ${property}: ${why}`;

@@ -1,0 +1,50 @@
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { Document } from '../../scenario/index.js';
+import type { Draws } from '../../sim/random/draws.js';
+import { decidesOnce, randomClocks, randomPercentage, survives } from './one-off-scenario.js';
+import type { Timing } from './timing.js';
+
+export interface Hardware {
+  /** The sections `network`, `disk` and `clocks`. */
+  readonly sections: Document;
+  /** An estimate of how much longer an operation takes than in the probe, in timeouts. */
+  readonly delay: number;
+}
+
+/** Chooses latencies in proportion to the protocol's timeout. The slower they are, the more steps overlap. */
+export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDefinition): Hardware {
+  const isUnreliable = survives(protocol, 'network');
+  // On a fast network, a single decision is made before most faults begin.
+  const prefersSlow = isUnreliable && decidesOnce(protocol);
+  // A protocol that does not tolerate link faults needs a latency well below its timeout.
+  const [latency, meanLatency] = draws.weighted<readonly [unknown, number]>([
+    [[time.range(0.004, 0.02), 0.012], prefersSlow ? 0.4 : 4],
+    [[time.range(0.004, 0.08), 0.04], prefersSlow ? 0.3 : 3],
+    [[time.range(0.004, 0.3), 0.15], isUnreliable ? 1.5 : 0],
+    [[{ lognormal: { median: time.exactly(0.02), p99: time.exactly(1.2) } }, 0.06], isUnreliable ? 1 : 0],
+  ]);
+  const longestSync = draws.weighted([
+    [0.004, 3],
+    [0.04, 3],
+    [0.12, 2],
+  ]);
+  const network = {
+    latency,
+    ...(isUnreliable && draws.chance(prefersSlow ? 0.8 : 0.25) && { loss: randomPercentage(draws) }),
+    ...(isUnreliable && draws.chance(0.3) && { duplicate: randomPercentage(draws) }),
+  };
+  const sections = {
+    network,
+    disk: { sync: time.range(longestSync / 8, longestSync) },
+    ...randomClocks(draws, protocol),
+  };
+  return { sections, delay: 4 * meanLatency + 2 * longestSync };
+}
+
+/** The hardware of the probe, or constant delays, with which only the protocol's own randomness can break a tie. */
+export function reliableHardware(draws: Draws): Hardware {
+  const sections = draws.chance(0.15)
+    ? { network: { latency: '3ms' }, disk: { sync: '0s' } }
+    : { network: { latency: '1..5ms' } };
+  return { sections, delay: 0 };
+}
