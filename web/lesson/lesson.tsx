@@ -4,6 +4,7 @@ import { type Exercise, type Option, solved } from '../../src/lessons/lesson.js'
 import { arrive } from '../player/playback.js';
 import { examine } from '../player/simulator.js';
 import * as state from '../player/state.js';
+import { Preformatted } from '../preformatted.js';
 import { answer, answers, at, lesson, revealed, show, showSeed, solve, step } from './course.js';
 import { Prose, wordsOf } from './prose.js';
 import { PuzzleTask } from './puzzle.js';
@@ -54,7 +55,7 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
       {change !== null && (
         <div class="change">
           The same run, with
-          <pre>{change}</pre>
+          <Preformatted>{change}</Preformatted>
         </div>
       )}
       <Prose blocks={before} />
@@ -75,7 +76,7 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
       {run !== null && exercise === null && isOpen && (
         <details>
           <summary>The scenario</summary>
-          <pre>{runs[run]!.text}</pre>
+          <Preformatted>{runs[run]!.text}</Preformatted>
         </details>
       )}
     </article>
@@ -170,13 +171,13 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
           </p>
         )}
       </div>
-      <pre>
+      <Preformatted>
         {text.split('\n').map((line, index) => (
           <div key={index} class={index === exercise.open ? 'open' : ''}>
             {line}
           </div>
         ))}
-      </pre>
+      </Preformatted>
     </form>
   );
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { Block, Part } from '../../src/lessons/blocks.js';
 import * as state from '../player/state.js';
+import { Preformatted } from '../preformatted.js';
 import { lesson, timeOf } from './course.js';
 
 /** Renders Markdown blocks as elements. No string is ever parsed as HTML. */
@@ -44,7 +45,7 @@ function elementOf(block: Block): JSX.Element {
       );
     }
     case 'listing':
-      return <pre class="listing">{block.text}</pre>;
+      return <Preformatted class="listing">{block.text}</Preformatted>;
     case 'rule':
       return <hr />;
   }
