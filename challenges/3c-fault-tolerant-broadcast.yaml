@@ -16,4 +16,7 @@ expect:
   metrics:
     ok-fraction.min: {}
     msgs-per-op: {}
-    stable-latency: {}
+    stable-latency.p50: {}
+    stable-latency.p95: {}
+    stable-latency.p99: {}
+    stable-latency.max: {}

@@ -30,6 +30,11 @@ const FINAL_POLLS_MS = 10_000;
 /** Maelstrom initializes all nodes before the first partition. This delay lets their first messages arrive. */
 const FIRST_PARTITION = '100ms';
 
+/** The quantiles that Maelstrom reports. */
+const STABLE_LATENCIES = Object.fromEntries(
+  ['p50', 'p95', 'p99', 'max'].map((statistic) => [`${metrics.stableLatency}.${statistic}`, {}]),
+);
+
 /**
  * Returns the scenario that is equivalent to `maelstrom test` with these flags. The scenario names no program.
  *
@@ -80,7 +85,7 @@ export function translate(flags: TestFlags): ScenarioFields {
           flags.availability ?? (workload === 'echo' ? 'total' : undefined),
         ),
         [metrics.messages]: {},
-        ...((workload === 'broadcast' || workload === 'g-set') && { [metrics.stableLatency]: {} }),
+        ...((workload === 'broadcast' || workload === 'g-set') && STABLE_LATENCIES),
       },
     },
   };
