@@ -169,6 +169,9 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   private withStderr(wait: () => readonly string[]): readonly string[] {
     try {
       return wait();
+    } catch (error) {
+      const hint = error instanceof ProgramError ? this.requests.hintAfterCrash() : null;
+      throw hint === null ? error : new ProgramError(`${(error as Error).message}\n${hint}`);
     } finally {
       this.host.stderr?.(() => this.child!.stderr?.() ?? []);
     }

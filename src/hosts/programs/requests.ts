@@ -19,6 +19,9 @@ const DEFINITE: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 const KEY_DOES_NOT_EXIST = 20;
 const PRECONDITION_FAILED = 22;
 
+/** A program in real time may receive several requests before its failure is noticed. */
+const FIRST_REQUESTS = 3;
+
 /**
  * Translates between client operations and Maelstrom messages. The message ID identifies the operation, so any node can
  * reply to it, even after a crash.
@@ -26,6 +29,7 @@ const PRECONDITION_FAILED = 22;
 export class Requests {
   private readonly language: Language;
   private readonly hasMaelstromClients: boolean;
+  private requests = 0;
 
   /** @param model the model of the workload, or null if there are no clients */
   constructor(model: Model | null, { keys, hasMaelstromClients }: Conventions = {}) {
@@ -34,6 +38,7 @@ export class Requests {
   }
 
   bodyOf({ session, sequence, operation }: Request): Body {
+    this.requests += 1;
     const kind = this.language.operations.indexOf(operation.f);
     return { ...this.language.requestFor(operation), msg_id: (session * SEQUENCES + sequence) * KINDS + kind };
   }
@@ -60,6 +65,12 @@ export class Requests {
     const result = body.type === 'error' ? this.resultOf(f, body['code']) : { outcome: 'ok' as const, value };
     if (result === null) return null;
     return { type: 'Reply', session: Math.floor(operation / SEQUENCES), sequence: operation % SEQUENCES, result };
+  }
+
+  /** Names a likely cause if a program fails on one of its first requests, or returns null. */
+  hintAfterCrash(): string | null {
+    if (!this.language.hasStringKeys || this.requests === 0 || this.requests > FIRST_REQUESTS) return null;
+    return `Keys are strings such as "x1". If the program expects Maelstrom's integer keys, set 'keys: integers' in 'protocol'.`;
   }
 
   private resultOf(f: string, code: unknown): Result | null {

@@ -72,6 +72,11 @@ export class Language {
     this.namesKeys = model?.perKey === true;
   }
 
+  /** Whether transactions have string keys, although Maelstrom's manual lets programs assume integers. */
+  get hasStringKeys(): boolean {
+    return !this.hasIntegerKeys && this.operations.includes('txn');
+  }
+
   requestFor(operation: Operation): Body {
     const { f } = operation;
     const key = this.hasIntegerKeys ? integerOf(operation.key) : operation.key;
