@@ -38,6 +38,16 @@ describe.skipIf(!hasPipes)('a program that', () => {
     expect(program.exchange('2')).toEqual(['2', '{"idle": 7}']);
   });
 
+  it('runs in real time can be sent more than its pipes hold before its output is read', () => {
+    const program = new ProgramProcess('n1', ['cat'], { cwd: '/', time: 'real' }, room);
+    started.push(program);
+    const sent = ['ä', 'b', 'c'].map((character) => character.repeat(200_000));
+    for (const line of sent) program.say(line);
+    const heard: string[] = [];
+    while (heard.length < sent.length) heard.push(...program.heard(null));
+    expect(heard).toEqual(sent);
+  });
+
   it('uses no client library gets a hint about them', () => {
     expect(() => start('read -r line', hasty).exchange(null)).toThrow(
       /within 1 s after it was started[\s\S]*docs\/any-language/,

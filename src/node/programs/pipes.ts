@@ -24,14 +24,17 @@ export class Pipes {
     this.directory = directory;
   }
 
-  /** @param waits whether reads block until data is available */
-  open(waits = true): Pipe {
+  /**
+   * @param waits whether reads block until data is available
+   * @param writesWait whether writes block while the pipe is full
+   */
+  open(waits = true, writesWait = true): Pipe {
     if (this.names.length === 0) this.makeNames();
     const name = this.names.pop()!;
     // Opening one end of a FIFO blocks until the other end is open. Opening a non-blocking reader first keeps the next
     // two calls from blocking.
     const first = openSync(name, constants.O_RDONLY | constants.O_NONBLOCK);
-    const write = openSync(name, constants.O_WRONLY);
+    const write = openSync(name, constants.O_WRONLY | (writesWait ? 0 : constants.O_NONBLOCK));
     const read = waits ? openSync(name, constants.O_RDONLY) : first;
     if (waits) closeSync(first);
     unlinkSync(name);

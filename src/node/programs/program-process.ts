@@ -5,6 +5,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { type Child, isIdle, ProgramError, type Time } from '../../hosts/programs/child.js';
 import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../hosts/programs/stderr.js';
 import type { Guard } from './guard.js';
+import { InputQueue } from './input-queue.js';
 import type { Pipes } from './pipes.js';
 import { endingOf } from './process-status.js';
 import type { Watchdog } from './watchdog.js';
@@ -17,6 +18,8 @@ const MOST_LOGGED_IN_REAL_TIME = 2 ** 30;
 const LINES_SHOWN = 8;
 const CHARACTERS_SHOWN = 200;
 const BYTES_SHOWN = 4096;
+/** The maximum size of the input that waits for a program in real time, in bytes. */
+const MOST_UNREAD = 64 * 2 ** 20;
 
 /** The resources that all programs started by this process share. */
 export interface Room {
@@ -67,6 +70,7 @@ export class ProgramProcess implements Child {
   private readonly pid: number;
   /** The file descriptor of the program's input pipe, or null after the pipe is closed. */
   private input: number | null;
+  private readonly queue: InputQueue;
   private readonly output: number;
   private readonly log: number;
   /** A multibyte character may be split across two reads. */
@@ -84,7 +88,7 @@ export class ProgramProcess implements Child {
   constructor(name: string, command: readonly string[], place: Place, room: Room) {
     const [file = '', ...args] = command;
     const { cwd, time, blocks = time === 'virtual' } = place;
-    const input = room.pipes.open();
+    const input = room.pipes.open(true, blocks);
     const output = room.pipes.open(blocks);
     const log = join(room.directory, `log-${input.write}`);
     this.log = openSync(log, 'w+');
@@ -100,6 +104,7 @@ export class ProgramProcess implements Child {
     this.place = place;
     this.room = room;
     this.input = input.write;
+    this.queue = new InputQueue(input.write);
     this.output = output.read;
     this.pid = child.pid ?? 0;
     if (child.pid === undefined) {
@@ -138,15 +143,16 @@ export class ProgramProcess implements Child {
 
   say(line: string): void {
     this.unanswered?.push(line);
-    this.room.watchdog.begin(this.pid, this.log);
-    this.write(`${line}\n`);
-    this.room.watchdog.end();
+    this.queue.push(`${line}\n`);
+    if (this.queue.bytes > MOST_UNREAD)
+      this.fail(`left more than ${MOST_UNREAD / 2 ** 20} MB of input unread`, null, []);
   }
 
   heard(atUs: number | null): readonly string[] {
     if (atUs !== null) this.waitUntil(atUs / 1000);
     const untilMs = performance.now() + this.room.watchdog.patienceMs;
     for (;;) {
+      this.queue.flush();
       const lines = this.printed();
       if (lines.length > 0) this.unanswered = null;
       if (atUs !== null || lines.length > 0) return lines;
