@@ -39,10 +39,11 @@ export const groupShapes = {
   },
   jepsen: {
     about:
-      "one of Jepsen's four partitions, chosen at random: one node, less than a third of the nodes, `halves` or `majorities-ring`. In a small cluster, some of them cut nothing",
+      "one of Jepsen's four partitions, chosen at random: one node, less than a third of the nodes, `halves` or `majorities-ring`. Those that would cut nothing in a small cluster are left out",
     cut: (cast, shuffled) => {
       const { length } = shuffled;
-      const size = [1, Math.floor((length - 1) / 3), Math.floor(length / 2)][drawIndex(cast.random, 4)];
+      const sizes = [1, Math.floor((length - 1) / 3), Math.floor(length / 2)].filter((each) => each > 0);
+      const size = sizes[drawIndex(cast.random, sizes.length + (length > 2 ? 1 : 0))];
       if (size !== undefined) return split(cast, shuffled, size);
       // In Jepsen's ring of three, each node loses the messages of its successor.
       return length === 3 ? shuffled.map((node, index) => [shuffled[(index + 1) % 3]!, node]) : ring(shuffled);

@@ -53,6 +53,11 @@ describe('broadcast', () => {
     }
   });
 
+  it.each([2, 3])('partitions a cluster of %i nodes in every seed', (nodes) => {
+    const flags = `-w broadcast --time-limit 1 --rate 0 --nemesis partition --node-count ${nodes}`;
+    for (let seed = 1; seed <= 12; seed += 1) expect(runTest(flooding, flags, seed).faults).not.toEqual([]);
+  });
+
   it('reads every node at the end, even with one client', () => {
     expect(runTest(flooding, '-w broadcast --time-limit 2 --concurrency 1').verdict).toBe('pass');
   });
