@@ -1,9 +1,10 @@
 import { CommandError, HandsOnSession } from '../explorer/hands-on.js';
 import type { Position } from '../explorer/position.js';
 import { contentOf } from '../report/counterexample/message-fields.js';
+import { notationOf } from '../report/counterexample/notation.js';
 import { hitInWords } from '../report/faults-in-words.js';
-import { tableLines } from '../report/terminal/table.js';
-import { cut } from '../report/terminal/text.js';
+import { inNotation } from '../report/hands-on.js';
+import { hang, left, widest, wrap } from '../report/terminal/text.js';
 import type { RunViolation } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Puzzle } from './lesson.js';
@@ -34,55 +35,56 @@ export function attemptOf(scenario: Scenario, { violate, setup }: Puzzle, comman
       break;
     }
   }
-  const position = session.position();
+  const notation = notationOf(scenario);
+  const position = inNotation(session.position(), notation);
   session.player.finish();
   const { result, record } = session.player.played();
   const { violations } = result;
-  const events = linesOf(scenario, { violations: [] }, record!).map(({ text }) => text);
+  const events = linesOf(scenario, { violations: [] }, record!, notation).map(({ text }) => text);
   return { isSolved: violations.some(({ property }) => property === violate), refusal, violations, position, events };
 }
 
-/** Formats the nodes, the messages in flight and the timers for a terminal. */
+/** Formats the nodes, the messages in flight and the other choices for a terminal. */
 export function positionLines(
   { nodes, messages, events, faults, requests }: Position,
   columns: number,
 ): readonly string[] {
   const fields = (message: unknown) => contentOf({ message }) ?? '';
-  const rows = [
-    ...nodes
-      .filter(({ isServer }) => isServer)
-      .map(({ name, isDown, status }) => [name, isDown ? 'down' : fields(status)]),
-  ];
-  const timers = nodes.flatMap(({ name }) => {
-    const own = events.filter(({ node }) => node === name).map(({ command }) => command);
-    return own.length === 0 ? [] : [own.join(', ')];
-  });
-  const [client] = requests.clients;
-  const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : [title, ...lines.map((line) => cut(`  ${line}`, columns))];
+  const section = (title: string, rows: readonly (readonly [head: string, text: string])[]) => {
+    const width = widest(rows.map(([head]) => head));
+    const lines = rows.flatMap(([head, text]) =>
+      hang(`  ${left(head, width)}  `, wrap(text || '-', Math.max(20, columns - width - 4))),
+    );
+    return rows.length === 0 ? [] : [title, ...lines];
+  };
+  const byNode = nodes.map(
+    ({ name }) => [name, events.flatMap(({ node, command }) => (node === name ? [command] : [])).join(', ')] as const,
+  );
   return [
-    ...section('Nodes', tableLines(rows, { gap: 2 })),
+    ...section(
+      'Servers',
+      nodes.flatMap(({ name, isServer, isDown, status }) =>
+        isServer ? [[name, isDown ? 'down' : fields(status)]] : [],
+      ),
+    ),
     ...section(
       'Messages in flight (deliver, drop or duplicate NUMBER)',
-      messages.length === 0
-        ? []
-        : tableLines(
-            messages.map(({ id, content }, index) => [String(index + 1), id, fields(content)]),
-            { gap: 2 },
-          ),
+      messages.map(({ id, content }, index) => [String(index + 1), `${id}: ${fields(content)}`]),
     ),
-    ...section('Timers', timers),
+    ...section(
+      'Timers',
+      byNode.filter(([, commands]) => commands !== ''),
+    ),
     ...section(
       'Faults',
-      faults.map(({ id, verb, nodes: names, cut: links }) => `end ${id}: ${hitInWords(verb, names, links)}`),
+      faults.map(({ id, verb, nodes: names, cut }) => [`end ${id}`, hitInWords(verb, names, cut)]),
     ),
     ...section(
       'Clients',
-      client === undefined
-        ? []
-        : [
-            `request ${requests.clients.map(({ name }) => name).join('|')} ${client.servers.join('|')} ${requests.operations.join('|')}`,
-          ],
+      requests.clients.map(({ name, servers }) => [
+        name,
+        `request ${name} ${servers.join('|')} ${requests.operations.join('|')}`,
+      ]),
     ),
   ];
 }

@@ -1,4 +1,5 @@
 import { describeTrace } from '../report/counterexample/counterexample.js';
+import type { Notation } from '../report/counterexample/notation.js';
 import type { RunRecord, RunResult, ScenarioResult } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
 import { resultOfSeed } from '../runner/sweep.js';
@@ -47,8 +48,9 @@ export function linesOf(
   { protocol }: Scenario,
   { violations }: Pick<RunResult, 'violations'>,
   { trace }: Pick<RunRecord, 'trace'>,
+  notation?: Notation,
 ): readonly Line[] {
-  const rows = describeTrace(trace, protocol.leaderRole ?? null).filter(
+  const rows = describeTrace(trace, protocol.leaderRole ?? null, undefined, notation).filter(
     ({ weight, row }) => weight !== 'detail' || SAID.has(row.kind),
   );
   const lines = rows.map(({ timeUs, node, text, note }) => ({ timeUs, text: [node, text, note].join(' ').trim() }));

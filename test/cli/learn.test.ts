@@ -43,6 +43,25 @@ describe('splitbrain learn', () => {
     expect(take('1\n2\n').stdout).toMatch(/\n {2}You stopped at step 3 of 3\.\n$/);
   });
 
+  it('plays a puzzle from typed commands', () => {
+    const phase1 = [
+      'fire n1 Propose',
+      'deliver 2',
+      'deliver n3 n1 Promise',
+      'fire n2 Propose',
+      'deliver n2 n3 Prepare',
+    ];
+    const rest = ['deliver n3 n2 Promise', 'restart n3', 'deliver n1 n3 Accept', 'deliver n2 n3 Accept', 'q'];
+    const input = ['crash n9', 'crash n3', 'undo', 'hint', ...phase1, ...rest].join('\n');
+    const { stdout } = spawnSync(process.execPath, [binary, 'learn', 'break-it'], {
+      cwd: root,
+      input,
+      encoding: 'utf8',
+    });
+    expect(stdout).toMatch(/Unknown node 'n9'[\s\S]*Hold back[\s\S]*ballot \(1, n1\)[\s\S]*✔ Solved in 9 commands/);
+    expect(stdout).not.toMatch(/.{81}/);
+  });
+
   it("checks a user's lesson, and exits with 1 if a claim is false", () => {
     const directory = temporaryDirectory();
     writeFileSync(join(directory, 'mine.md'), '# Mine\n\n## One\n\nText.\n');

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { FIGURE_8, FIGURE_8_COMMANDS } from '../explorer/figure-8.js';
 import { accessibilityProblems } from './audit.js';
 import { missing, visit } from './browser.js';
@@ -89,6 +89,15 @@ describe.skipIf(missing !== null)('the hands-on mode', () => {
     await page.click('text=Back to the run');
     expect(await page.textContent('output')).toBe('0.6000 s');
     expect(troubles).toEqual([]);
+  });
+
+  it('explains why a recorded trace cannot be taken over', async () => {
+    const file = join(temporaryDirectory(), 'trace.html');
+    splitbrain(['view', join(root, 'test/released/0.1.0/files/trace.ndjson'), '-o', file]);
+    const { page } = await visit(file, '#at=0s&events=0&do=next');
+    await page.getByRole('button', { name: 'Take over' }).click();
+    expect(await page.textContent('.take-over-obstacle')).toContain('This run is a recording');
+    expect(await page.locator('.board').count()).toBe(0);
   });
 
   it('marks a puzzle as solved once its property is violated', async () => {

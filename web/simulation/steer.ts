@@ -2,7 +2,9 @@ import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/han
 import { artifactOf } from '../../src/node/files/artifact-document.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';
+import { notationOf } from '../../src/report/counterexample/notation.js';
 import { hitInWords } from '../../src/report/faults-in-words.js';
+import { inNotation } from '../../src/report/hands-on.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Film } from '../film.js';
 import type { Steered, SteerRequest } from '../hands-on/steered.js';
@@ -39,7 +41,8 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
     }
     [played, firstRow] = [played + 1, before];
   }
-  const position = session.position();
+  const plain = session.position();
+  const position = inNotation(plain, notationOf(scenario));
   player.finish();
   const result = player.run.result();
   const { film, kept } = recorder.develop({ endUs: player.now, isWhole: false, tookMs: 0 });
@@ -54,8 +57,8 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
     refusal,
     film: { ...stillOf(film), verdict: result.verdict },
     position,
-    labels: position.messages.map(({ content }) => ({
-      ...recorder.cluster.painter.message(content as PicturedMessage),
+    labels: position.messages.map(({ content }, index) => ({
+      ...recorder.cluster.painter.message(plain.messages[index]!.content as PicturedMessage),
       fields: contentOf({ message: content }) ?? '',
     })),
     faults: position.faults.map(({ verb, nodes, cut }) => hitInWords(verb, nodes, cut)),

@@ -1,0 +1,14 @@
+import type { Position } from '../explorer/position.js';
+import type { Status } from '../sim/world.js';
+import type { Notation } from './counterexample/notation.js';
+
+/** Writes the nodes' states and the messages of a hands-on session in the protocol's notation, as its picture does. */
+export function inNotation(position: Position, { value }: Notation): Position {
+  const fields = (record: unknown) =>
+    Object.fromEntries(Object.entries(record as object).map(([name, field]) => [name, value(field)]));
+  return {
+    ...position,
+    nodes: position.nodes.map((node) => ({ ...node, status: node.status && (fields(node.status) as Status) })),
+    messages: position.messages.map((message) => ({ ...message, content: fields(message.content) })),
+  };
+}
