@@ -1,6 +1,7 @@
 import { keepsDown } from '../faults/traits.js';
 import { link } from '../faults/verbs/link.js';
 import { NodeNames } from '../runner/node-names.js';
+import { checkedProperties } from '../runner/observers.js';
 import { Run } from '../runner/run.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { describeEvent } from '../sim/events/describe-event.js';
@@ -156,10 +157,12 @@ export class HandsOnSession {
       this.take(this.player.stepFor(event));
     },
     wait: ([duration]) => {
-      const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(duration!) ?? [];
+      const [, amount, unit] = /^(\d{1,6}(?:\.\d+)?)(ms|s)$/.exec(duration!) ?? [];
       if (amount === undefined) throw new CommandError(`Invalid duration '${duration}'. For example: wait 50ms`);
-      const untilUs = this.player.now + Number(amount) * (unit === 's' ? 1e6 : 1e3);
-      this.takeWhile((event) => dueUsOf(event) <= untilUs);
+      const untilUs = this.player.now + Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
+      const isDue = (event: SimulationEvent) => dueUsOf(event) <= untilUs;
+      this.takeWhile(isDue);
+      if (!this.player.pending().some(isDue)) this.take({ until: untilUs });
     },
     disks: ([mode]) => {
       if (mode !== 'manual' && mode !== 'auto') throw usage('disks');
@@ -325,10 +328,12 @@ function commandOf(step: ScheduledStep): string {
   return 'sync' in step ? `sync ${step.sync}` : '';
 }
 
-function caveatsOf({ protocol, options, network }: Scenario): readonly string[] {
+function caveatsOf(scenario: Scenario): readonly string[] {
+  const { protocol, options, network } = scenario;
   const isRandom = [network, ...network.links].some(({ loss, duplicate, corrupt }) => loss || duplicate || corrupt);
   const timing = protocol.needsTime?.(options) ?? null;
   return [
+    ...(checkedProperties(scenario).length === 0 ? ['This scenario has no safety property to check.'] : []),
     ...(isRandom ? ["The scenario's network still loses or duplicates messages at random."] : []),
     ...(timing === null
       ? []

@@ -211,6 +211,11 @@ export class Player {
 
   private execute(step: ScheduledStep, index: number): boolean {
     const { run, queue } = this;
+    if ('until' in step) {
+      if (!Number.isSafeInteger(step.until)) this.refuse(step, index);
+      queue.time = Math.max(queue.time, step.until);
+      return run.intervene(queue.time, () => {});
+    }
     if (isIntervention(step)) {
       queue.time += STEP_US;
       return run.intervene(queue.time, this.interventionOf(step) ?? this.refuse(step, index));

@@ -25,6 +25,8 @@ export type ScheduledStep = (
   | { readonly handle: string; readonly on: string }
   /** Cuts the links between one node and each of the others, in both directions. */
   | { readonly cut: string; readonly others: readonly string[] }
+  /** Advances virtual time to this time, in microseconds, without an event. */
+  | { readonly until: Microseconds }
   /** Ends the fault with this ID. */
   | { readonly end: number }
   /** A client invokes an operation and sends it to a server. */

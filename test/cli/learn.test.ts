@@ -67,6 +67,6 @@ describe('splitbrain learn', () => {
     writeFileSync(join(directory, 'mine.md'), '# Mine\n\n## One\n\nText.\n');
     const { code, stdout } = splitbrain(['learn', 'check', 'mine.md'], { directory });
     expect(code).toBe(1);
-    expect(stdout).toContain('✖ mine.md:3  One: a step must have a question or an exercise');
+    expect(stdout).toContain('✖ mine.md:3  One: a step must have a question, an exercise or a puzzle');
   });
 });

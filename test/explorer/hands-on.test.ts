@@ -102,6 +102,13 @@ describe('a hands-on session', () => {
     expect(inFlight).toEqual(['n1 n5 RequestVote', 'n3 n1 RequestVoteReply', 'n3 n1 RequestVoteReply 2']);
   });
 
+  it('lets time pass even if no event is due', () => {
+    const session = sessionOf(scenarioOf('{ use: raft, electionTimeout: 250ms }', 'clients: 0'), 0, ['wait 200ms']);
+    expect(session.position()).toMatchObject({ nowUs: 200_000, inFlight: 0 });
+    session.execute('wait 50ms');
+    expect(session.position().inFlight).toBeGreaterThan(0);
+  });
+
   it('loses the writes of a node that crashes before a manual sync', () => {
     const termAfter = (...commands: string[]) => {
       const all = ['disks manual', 'fire n1 Election', ...commands, 'restart n1'];

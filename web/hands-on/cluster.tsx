@@ -10,6 +10,9 @@ import type { Steered } from './steered.js';
 /** The estimated width of one character of a chip's label, and the space around the label. */
 const [CHARACTER, PADDING] = [6.9, 20];
 
+/** If more links than this have messages, labels would hide the arrows, so each chip shows only a count. */
+const MAX_LABELS = 12;
+
 /** The player's picture of the cluster, with a button on each node and on each link that has messages in flight. */
 export function Cluster({ steered }: { readonly steered: Steered }) {
   const element = useRef<HTMLElement>(null);
@@ -35,13 +38,14 @@ export function Cluster({ steered }: { readonly steered: Steered }) {
   const servers = seats.filter((_, index) => film.actors[index]!.isServer);
   const mean = (axis: 'x' | 'y') => servers.reduce((sum, seat) => sum + seat[axis], 0) / servers.length;
   if (servers.length > 0) taken.push({ x: mean('x'), y: mean('y'), width: 150, height: 44 });
-  const links = [...Map.groupBy(position.messages, ({ from, to }) => `${from} ${to}`)].flatMap(([key, messages]) => {
+  const byLink = Map.groupBy(position.messages, ({ from, to }) => `${from} ${to}`);
+  const links = [...byLink].flatMap(([key, messages]) => {
     const first = messages[0]!;
     const [from, to] = [seatOf(first.from), seatOf(first.to)];
     if (from === undefined || to === undefined) return [];
     const text = messages.length === 1 ? first.type : `${first.type} +${messages.length - 1}`;
     const arrow = arrowOf(from, to);
-    const box = chipOn(arrow, text.length * CHARACTER + PADDING, taken);
+    const box = chipOn(arrow, byLink.size > MAX_LABELS ? 0 : text.length * CHARACTER + PADDING, taken);
     taken.push(box);
     const colour = colourOf(labels[position.messages.indexOf(first)]!.colour, theme());
     return [{ key, first, text, arrow, box, colour, count: messages.length }];

@@ -42,7 +42,10 @@ export function chipOn([start, end]: readonly [Point, Point], labelWidth: number
       width,
       height: CHIP_HEIGHT,
     }));
-  const candidates = [...[0, 0.8, -0.8].flatMap((aside) => along(labelWidth, aside)), ...along(CHIP_HEIGHT, 0)];
+  const candidates = [
+    ...[0, 0.8, -0.8].flatMap((aside) => along(Math.max(labelWidth, CHIP_HEIGHT), aside)),
+    ...along(CHIP_HEIGHT, 0),
+  ];
   const covered = (box: Box) => taken.reduce((sum, other) => sum + overlap(box, other), 0);
   return candidates.reduce((best, box) => (covered(box) < covered(best) ? box : best));
 }
