@@ -135,6 +135,16 @@ describe('the picture of Paxos', () => {
     },
   );
 
+  it('shows that two values are chosen if a proposer ignores the votes that it hears of', () => {
+    const text = `scenario: two
+protocol: { use: paxos, proposers: 3, start: 0..60ms, learnTimeout: 1s }
+faults: [{ when: { send: Accepted, nth: 3 }, crash: receiver, for: forever }]
+run: { for: 500ms, settle: 0 }
+expect: { always: [agreement], eventually: [] }`;
+    const scenario = scenarioOf(text, null, 'own-value-always');
+    expect([1, 2, 3].map((seed) => checkAgainstVotes(scenario, seed))).toContain('2 values are chosen');
+  });
+
   it('writes ballots in one notation', () => {
     const { film } = recorded(scenarioOf(bundled('paxos/happy-path')));
     const [first] = film.actors;

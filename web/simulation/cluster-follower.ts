@@ -32,8 +32,10 @@ export class ClusterFollower {
       scenario.protocol.picture ?? (isDetector ? { cluster: () => new SuspicionPainter() } : {});
     const options = { model: scenario.clients.workload?.model ?? null, ...scenario.options };
     const context = { servers: simulation.servers.map((id) => simulation.nameOf(id)), options };
-    // The compiler has checked the results of the bundled pictures.
-    const isBundled = protocols.some((protocol) => protocol.picture === picture);
+    // The compiler has checked the results of the bundled pictures, but only for the bundled nodes.
+    const isBundled = protocols.some(
+      (protocol) => protocol.picture === picture && protocol.node === scenario.protocol.node,
+    );
     const logName = picture.log === null ? null : (picture.log?.name ?? replicatedLog);
     const names = new NodeNames(simulation, nodeFields);
     const ids = [...simulation.servers, ...simulation.clients];
