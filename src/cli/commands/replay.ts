@@ -1,28 +1,37 @@
+import { resolve } from 'node:path';
 import { parseDuration, parseMoment } from '../../node/duration.js';
 import type { Artifact } from '../../node/files/artifact.js';
-import { readText } from '../../node/files/text-file.js';
+import { isTraceFile, readTrace, settingOfTrace } from '../../node/files/trace-file.js';
+import { traceFormat } from '../../node/files/trace-formats.js';
 import { type ReplayOptions, recordRun } from '../../node/replay.js';
 import { UsageError } from '../../options/usage-error.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { playedReport } from '../../report/explored.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
-import type { Painter } from '../../report/painter.js';
-import type { RunResult, TraceRow } from '../../runner/result.js';
+import { formatSummary } from '../../report/narration/summary.js';
+import type { TracePart } from '../../report/traces/trace-format.js';
+import type { TraceSetting } from '../../report/traces/trace-setting.js';
+import type { RunResult, RunViolation, TraceRow } from '../../runner/result.js';
 import { resultOfSeed } from '../../runner/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { version } from '../../version.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
 import { codeOf, type ExitCode, exitCode } from '../exit-code.js';
+import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
 import { elapsed, whileShown } from '../sweep/progress.js';
 import { createPainter } from '../terminal/painter.js';
 import { columnsOf, print, warn } from '../terminal/terminal.js';
 
 interface ReplayFlags extends ReplayOptions, GlobalFlags {
+  readonly from?: string;
   readonly until?: string;
   readonly around?: string;
   readonly node?: readonly string[];
   readonly grep?: string;
   readonly verbose?: true;
+  readonly summary?: true;
+  readonly trace?: string;
+  readonly traceFormat?: string;
 }
 
 /** The time window that `--around` shows. The window is long enough to include an election and its outcome. */
@@ -34,7 +43,18 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const untilUs = options.until === undefined ? undefined : parseDuration(options.until, '--until');
   const around = options.around === undefined ? null : parseMoment(options.around, '--around');
   const painter = await createPainter(options.color);
-  if (/\.ndjson$/i.test(file)) return replayTrace(file, options, painter);
+  const fromUs = options.from === undefined ? undefined : parseDuration(options.from, '--from');
+  if ((fromUs ?? 0) > (untilUs ?? Number.POSITIVE_INFINITY)) throw new UsageError('--from is later than --until.');
+  checkFlags(file, options);
+  const partOf = (violations: readonly RunViolation[]): TracePart => {
+    const near = around === null ? {} : spanAround(around, violations, untilUs);
+    return { untilUs, ...near, ...(fromUs !== undefined && { fromUs }), nodes: options.node, violations };
+  };
+  if (isTraceFile(file)) {
+    const trace = readTrace(file);
+    await present(trace, settingOfTrace(trace, file), partOf([]), options);
+    return exitCode.pass;
+  }
   const work = recordRun(file, await commonOptions(options), ({ subject }) => {
     for (const name of options.node ?? []) refuseUnknownNode(name, subject.scenario);
   });
@@ -47,25 +67,11 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   }
   const { result, record } = ran;
   const columns = columnsOf(process.stdout);
-  const { node: nodes, grep, verbose = false } = options;
-  const { violations } = result;
   const { leaderRole } = scenario.protocol;
-  const span = { untilUs, ...(around === null ? {} : spanAround(around, result, untilUs)) };
-  const shown = {
-    painter,
-    columns,
-    leaderRole,
-    notation: notationOf(scenario),
-    verbose,
-    nodes,
-    grep,
-    ...span,
-    violations,
-  };
-  const timeline = formatTimeline(record?.trace ?? [], shown);
-  print(
-    timeline === '' ? 'Nothing to show: no line of this run matches --until, --around, --node and --grep.' : timeline,
-  );
+  await present(record?.trace ?? [], scenario, partOf(result.violations), options);
+  // Standard output holds the exported file.
+  if (options.trace === STANDARD_OUTPUT)
+    return codeOf(artifact?.schedule ? result.verdict : resultOfSeed(scenario, result).verdict);
   const schedule = artifact?.schedule;
   if (schedule !== undefined) {
     print(`\n${playedReport({ scenario, schedule, result }, painter, columns)}`);
@@ -82,37 +88,43 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   return codeOf(checked.verdict);
 }
 
-/** Prints a file written by `--trace`. A run in real time cannot be repeated from its seed. */
-function replayTrace(file: string, { until, node: nodes, grep, verbose: all }: ReplayFlags, painter: Painter) {
-  const untilUs = until === undefined ? undefined : parseDuration(until, '--until');
-  const trace = rowsOf(file);
-  const [leaderRole, verbose] = [null, all ?? false];
-  print(
-    formatTimeline(trace, { painter, columns: columnsOf(process.stdout), leaderRole, verbose, nodes, grep, untilUs }),
-  );
-  return exitCode.pass;
+/** Prints the selected part of a run, or exports it if `--trace` is given. */
+async function present(trace: readonly TraceRow[], setting: TraceSetting, part: TracePart, flags: ReplayFlags) {
+  if (flags.trace !== undefined) {
+    await writeOutput(flags.trace, traceFormat(flags.traceFormat, flags.trace).write(trace, setting, part));
+    if (flags.trace !== STANDARD_OUTPUT) print(`Wrote ${flags.trace}.`);
+    return;
+  }
+  const layout = { painter: await createPainter(flags.color), columns: columnsOf(process.stdout) };
+  const options = { ...part, ...layout, grep: flags.grep, verbose: flags.verbose ?? false };
+  const { leaderRole } = setting.protocol;
+  const text = flags.summary
+    ? formatSummary(trace, setting, options)
+    : formatTimeline(trace, { ...options, leaderRole, notation: notationOf(setting) });
+  print(text || 'Nothing to show: no line of this run matches --until, --around, --node and --grep.');
 }
 
-function rowsOf(file: string): readonly TraceRow[] {
-  const lines = readText(file)
-    .split('\n')
-    .filter((line) => line.trim() !== '');
-  return lines.map((line, index) => {
-    try {
-      const row: unknown = JSON.parse(line);
-      if (typeof (row as TraceRow | null)?.timeUs === 'number') return row as TraceRow;
-    } catch {
-      // The error is reported below.
-    }
-    throw new UsageError(
-      `${file}, line ${index + 1}, is not a trace event.`,
-      'Such files are written by run --trace FILE.',
-    );
-  });
+function checkFlags(file: string, { trace, traceFormat: format, summary, verbose, grep }: ReplayFlags): void {
+  if (summary && verbose) throw new UsageError('--summary and --verbose are mutually exclusive.');
+  if (trace === undefined) {
+    if (format !== undefined) throw new UsageError('--trace-format needs --trace FILE.');
+    return;
+  }
+  if (summary || verbose || grep !== undefined) {
+    throw new UsageError('--summary, --verbose and --grep do not apply to --trace.', 'Use --from, --until or --node.');
+  }
+  if (resolve(trace) === resolve(file))
+    throw new UsageError(`${file} would be overwritten.`, 'Choose a different file.');
+  traceFormat(format, trace);
+  checkWritable([trace]);
 }
 
 /** Returns the time window to show for `--around`. */
-function spanAround(around: 'violation' | number, { violations }: RunResult, untilUs = Number.POSITIVE_INFINITY) {
+function spanAround(
+  around: 'violation' | number,
+  violations: readonly RunViolation[],
+  untilUs = Number.POSITIVE_INFINITY,
+) {
   const [first] = violations;
   if (around === 'violation' && first === undefined) {
     warn('The run has no violation, so all of it is shown.');

@@ -40,7 +40,7 @@ export function captionsOf(
     for (const read of readers) {
       const draft = read(row);
       if (draft === undefined) continue;
-      const about = row.node === null ? (row.nodes as readonly string[]) : [row.node];
+      const about = row.node === null ? ((row.nodes ?? []) as readonly string[]) : [row.node];
       captions.push({ note: null, kind: 'other', ...draft, timeUs: row.timeUs, row: index + 1, nodes: about });
     }
     context.follow(row);
