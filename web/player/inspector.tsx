@@ -39,7 +39,7 @@ export function Inspector() {
               </button>
             ),
         )}
-        {!isDown && (
+        {!isDown && order.value?.recording === undefined && (
           <button type="button" class="crash" onClick={() => crashNow(index)}>
             ✖ crash {actor.name} now
           </button>
