@@ -4,6 +4,7 @@ import { blank, directoryOf, type Finding, lineAt, type Source } from './source.
 /** The files that describe observations of nodes. */
 const observations = [
   ...['src/sim/', 'src/report/counterexample/', 'src/report/diagnosis/'],
+  ...['src/report/narration/', 'src/report/traces/sequence.ts'],
   ...['src/runner/trace-recorder.ts', 'src/scenario/sections/trigger.ts', 'src/jobs/hunt/one-off-faults.ts'],
 ];
 

@@ -64,9 +64,10 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
 }
 
 function namesIn({ kind, node, from, to, nodes, cut }: TraceRow): readonly string[] {
-  if (kind === 'fault') return [nodes, cut].flat(2) as readonly string[];
-  if (kind === 'send' || kind === 'deliver' || kind === 'drop') return [String(from), String(to)];
-  return node === null ? [] : [node];
+  const own = node === null ? [] : [node];
+  if (kind === 'fault') return [own, nodes, cut].flat(2) as readonly string[];
+  if (kind === 'send' || kind === 'deliver' || kind === 'drop') return [...own, String(from), String(to)];
+  return own;
 }
 
 function tracedNodes(rows: readonly TraceRow[], names: readonly string[]): ReadonlyMap<string, TracedNode> {

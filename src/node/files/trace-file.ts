@@ -70,7 +70,15 @@ const required: ReadonlyMap<unknown, Checks> = new Map([
   ['deliver', message],
   ['drop', message],
   ['append', { index: isIndex }],
-  ['fault', { verb: isName, nodes: isNames, cut: (cut) => Array.isArray(cut) && cut.every(isNames), intercepted: (value) => value === undefined || isObject((value as TraceRow | null)?.message) }],
+  [
+    'fault',
+    {
+      verb: isName,
+      nodes: isNames,
+      cut: (cut) => Array.isArray(cut) && cut.every(isNames),
+      intercepted: (value) => value === undefined || isObject((value as TraceRow | null)?.message),
+    },
+  ],
 ]);
 
 function problemOf(value: unknown, previous: TraceRow | undefined): string | null {
