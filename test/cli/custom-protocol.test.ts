@@ -124,13 +124,15 @@ describe('a custom protocol', () => {
     expect(stderr).not.toMatch(/^\s+at /m);
   });
 
-  it('may be TypeScript if Node supports it, and otherwise explains the requirements', () => {
-    const directory = directoryWith('ring.ts', ring.replace('take() {', 'take(): void {'));
-    const { code, stderr } = splitbrain(['run', 'ring.yaml'], { directory });
-    if ((process.features as { readonly typescript?: unknown }).typescript) expect(code).toBe(0);
-    else {
-      expect(code).toBe(2);
-      expect(stderr).toContain('use Node 22.18 or newer, or install tsx');
-    }
+  it('may be TypeScript, including syntax that Node cannot strip', () => {
+    const typed = `enum Unused { A }\n${ring.replace('take() {', 'take(): void {')}`;
+    expect(splitbrain(['run', 'ring.yaml'], { directory: directoryWith('ring.ts', typed) }).code).toBe(0);
+  });
+
+  it.each([
+    ['interface A {}\n\nconst a: = 1;', '(ring.ts:3:10)'],
+    ['interface A {}\n\nexport default (null as any).x;', '(line 3:'],
+  ])('gives the line of an error in TypeScript', (text, place) => {
+    expect(splitbrain(['run', 'ring.yaml'], { directory: directoryWith('ring.ts', text) }).stderr).toContain(place);
   });
 });

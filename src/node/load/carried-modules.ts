@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import module from 'node:module';
-import { dirname, extname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import { UsageError } from '../../options/usage-error.js';
 import type { CarriedModules } from '../../report/page/opening.js';
+import { loadEsbuild } from '../async/tools.js';
 import { sourceOf } from './imports.js';
 
 /** @throws UsageError if a file imports a package or a Node module, which a page cannot provide */
@@ -62,35 +62,6 @@ class Carrier {
 
 function scriptOf(file: string): string {
   const text = readFileSync(file, 'utf8');
-  return /\.[cm]?tsx?$/.test(file) ? withoutTypes(text, file) : text;
-}
-
-/**
- * Strips types with Node (22.13 or later) or with tsx's compiler. One of the two must be available, because the file
- * has already been loaded.
- */
-function withoutTypes(text: string, file: string): string {
-  const { stripTypeScriptTypes } = module as typeof module & { stripTypeScriptTypes?: (code: string) => string };
-  if (stripTypeScriptTypes !== undefined) return withoutWarnings(() => stripTypeScriptTypes(text));
-  for (const from of [dirname(file), process.cwd()]) {
-    try {
-      const tsx = module.createRequire(join(from, 'any.js')).resolve('tsx/package.json');
-      const { transformSync } = module.createRequire(tsx)('esbuild');
-      return transformSync(text, { loader: extname(file).slice(-2) === 'sx' ? 'tsx' : 'ts' }).code;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
-    }
-  }
-  throw new UsageError(`${file} is TypeScript, which this version of Node cannot load.`, 'Use Node 22.18 or newer.');
-}
-
-/** Suppresses Node's warning that the function is experimental, which users cannot act on. */
-function withoutWarnings<T>(action: () => T): T {
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    return action();
-  } finally {
-    process.emitWarning = emitWarning;
-  }
+  if (!/\.[cm]?tsx?$/.test(file)) return text;
+  return loadEsbuild().transformSync(text, { loader: file.endsWith('x') ? 'tsx' : 'ts' }).code;
 }

@@ -1,11 +1,12 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import module from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { entryModule } from '../files/package-root.js';
 import { problemsOfDefinition } from './custom-definition.js';
+import { enableTypeScript, loadsTypeScript } from './typescript.js';
 import { userCode } from './user-code.js';
 
 /** An error in a user's protocol file. The caller adds the position in the scenario that names the file. */
@@ -41,7 +42,7 @@ export async function loadCustomProtocol(path: string, scenarioFile: string): Pr
  * @throws CustomProtocolError if it cannot be loaded
  */
 export async function importUserFile(path: string, file: string): Promise<{ readonly default?: unknown }> {
-  if (/\.[cm]?tsx?$/.test(file)) await prepareForTypeScript(path, dirname(file));
+  if (/\.[cm]?tsx?$/.test(file)) await enableTypeScript(dirname(file));
   userCode.beforeLoad?.(path);
   await prepareReload(file);
   const query = userCode.revision === 0 ? '' : `${revisionMark}${userCode.revision}`;
@@ -157,11 +158,6 @@ function formatOf(url: string): string | undefined {
   return /\.ts(\?|$)/.test(url) && loadsTypeScript() ? 'module-typescript' : undefined;
 }
 
-/** Whether Node strips types itself (22.18 or later). Our Node type declarations predate this feature. */
-export function loadsTypeScript(): boolean {
-  return Boolean((process.features as { readonly typescript?: unknown }).typescript);
-}
-
 interface Resolved {
   readonly url: string;
   readonly format?: string | null | undefined;
@@ -169,34 +165,6 @@ interface Resolved {
 }
 type Next = (specifier: string, context: unknown) => Resolved;
 type ResolveHook = (specifier: string, context: { readonly parentURL?: string }, next: Next) => Resolved;
-
-/** Enables loading TypeScript: natively from Node 22.18 on, otherwise through the user's `tsx`. */
-async function prepareForTypeScript(path: string, directory: string): Promise<void> {
-  if (loadsTypeScript()) return;
-  for (const from of [directory, process.cwd()]) {
-    const api = tsxFrom(from);
-    if (api === null) continue;
-    const { register }: { register: () => unknown } = await import(pathToFileURL(api).href);
-    register();
-    return;
-  }
-  throw new CustomProtocolError(
-    path,
-    `${path} is TypeScript, which Node ${process.versions.node} does not load by itself: ` +
-      'use Node 22.18 or newer, or install tsx next to the scenario (npm install tsx), or compile the file to JavaScript',
-  );
-}
-
-/** The ES module of tsx's API. `require.resolve` would give the CommonJS build, which cannot register hooks. */
-export function tsxFrom(directory: string): string | null {
-  try {
-    const manifest = module.createRequire(join(directory, 'any.js')).resolve('tsx/package.json');
-    const { exports } = JSON.parse(readFileSync(manifest, 'utf8'));
-    return join(dirname(manifest), exports['./esm/api'].import.default);
-  } catch {
-    return null;
-  }
-}
 
 /** Describes the error that loading the module threw. */
 function describeFailure(error: unknown, path: string, place: string | null): string {

@@ -1,0 +1,83 @@
+import { existsSync, readFileSync } from 'node:fs';
+import module from 'node:module';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as Esbuild from 'esbuild';
+import { packageRoot } from '../files/package-root.js';
+
+// TypeScript is compiled with esbuild on every version of Node, because Node's own type stripping rejects enums and
+// parameter properties. A file that loads on one machine then loads on all.
+
+/** Whether Node strips types itself (22.18 or later). Our Node type declarations predate this feature. */
+export function loadsTypeScript(): boolean {
+  return Boolean((process.features as { readonly typescript?: unknown }).typescript);
+}
+
+let isEnabled = false;
+
+/** Enables importing TypeScript. Before Node 22.18, the user's `tsx` is preferred, because it reads tsconfig.json. */
+export async function enableTypeScript(directory: string): Promise<void> {
+  const tsx = loadsTypeScript() ? null : (tsxFrom(directory) ?? tsxFrom(process.cwd()));
+  if (tsx !== null) {
+    const { register }: { register: () => unknown } = await import(pathToFileURL(tsx).href);
+    register();
+    return;
+  }
+  if (isEnabled) return;
+  isEnabled = true;
+  // Stack traces must give the lines of the user's file.
+  process.setSourceMapsEnabled(true);
+  const manifest = join(packageRoot(), 'package.json');
+  const { registerHooks } = module as typeof module & { registerHooks?: (hooks: object) => void };
+  if (registerHooks !== undefined) {
+    registerHooks(createHooks({ existsSync, readFileSync }, module.createRequire(manifest), loadsTypeScript()));
+    return;
+  }
+  const hooks = `const fs = await import('node:fs'), module = await import('node:module');
+    export const { resolve, load } = (${createHooks})(fs, module.createRequire(${JSON.stringify(manifest)}), false);`;
+  module.register(`data:text/javascript,${encodeURIComponent(hooks)}`);
+}
+
+type Files = { readonly existsSync: typeof existsSync; readonly readFileSync: typeof readFileSync };
+type Next<Result> = (name: string, context: object) => Result;
+
+/** This function must be self-contained, because before Node 22.15 its source is sent to the hooks thread. */
+function createHooks(files: Files, loadPackage: (name: string) => unknown, hasNativeSupport: boolean) {
+  const typeScript = /^file:(?!.*\/node_modules\/)[^?]*\.m?ts(\?|$)/;
+  return {
+    /** A TypeScript file may be imported by the name of its compiled JavaScript, or without an extension. */
+    resolve(specifier: string, context: { readonly parentURL?: string }, next: Next<unknown>) {
+      const { parentURL = '' } = context;
+      if (!typeScript.test(parentURL) || !/^\.\.?\//.test(specifier)) return next(specifier, context);
+      const names = [specifier, specifier.replace(/js$/, 'ts'), `${specifier}.ts`];
+      return next(names.find((name) => files.existsSync(new URL(name, parentURL))) ?? specifier, context);
+    },
+    load(url: string, context: object, next: Next<{ readonly format?: string }>) {
+      if (!typeScript.test(url)) return next(url, context);
+      const file = new URL(url);
+      const text = files.readFileSync(file, 'utf8');
+      if (hasNativeSupport && !/^\s*(import|export)\b/m.test(text)) return next(url, context); // CommonJS
+      const sourcefile = file.pathname.replace(/.*\//, '');
+      try {
+        const { transformSync } = loadPackage('esbuild') as typeof Esbuild;
+        const { code } = transformSync(text, { loader: 'ts', sourcefile, sourcemap: 'inline' });
+        return { format: 'module', source: code, shortCircuit: true };
+      } catch (error) {
+        const first = (error as Esbuild.TransformFailure).errors?.[0];
+        if (first?.location == null) throw error;
+        throw new SyntaxError(`${first.text} (${sourcefile}:${first.location.line}:${first.location.column + 1})`);
+      }
+    },
+  };
+}
+
+/** The ES module of tsx's API. `require.resolve` would give the CommonJS build, which cannot register hooks. */
+function tsxFrom(directory: string): string | null {
+  try {
+    const manifest = module.createRequire(join(directory, 'any.js')).resolve('tsx/package.json');
+    const { exports } = JSON.parse(readFileSync(manifest, 'utf8'));
+    return join(manifest, '..', exports['./esm/api'].import.default);
+  } catch {
+    return null;
+  }
+}
