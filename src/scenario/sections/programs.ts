@@ -1,3 +1,4 @@
+import { boundedStorage } from '../../checkers/bounded-storage.js';
 import type { Programs } from '../registry.js';
 import { asList, listed, readSection, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
@@ -7,6 +8,14 @@ import type { ProtocolChoice, Reading } from './cast.js';
 const LANGUAGES = ['maelstrom'];
 /** The fields of `protocol` that are read here and are not options of the nodes. */
 const OWN_FIELDS = ['run', 'speaks', 'survives'];
+const LIMITS = {
+  maxStoredBytes: {
+    kind: 'count',
+    about: 'the most JSON that a node may hold in its store at the end of a run, checked as bounded-storage',
+    default: null,
+    atLeast: 1,
+  },
+} as const;
 const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
 
 /** Returns true if the nodes are external programs: `{ run: [./my-raft], speaks: maelstrom }`. */
@@ -41,10 +50,19 @@ export function readProgram(run: Tree | null, parent: MapTree, { problems, regis
 function choiceOf(tree: MapTree, command: readonly string[], programs: Programs, reading: Reading): ProtocolChoice {
   const protocol = programs.protocolFor?.(command) ?? programs.protocol;
   const given = { ...tree, entries: tree.entries.filter(({ key }) => !OWN_FIELDS.includes(key)) };
-  const options = readSection(given, protocol.options, 'protocol', reading.problems);
+  const { maxStoredBytes, ...options } = readSection(
+    given,
+    { ...protocol.options, ...LIMITS },
+    'protocol',
+    reading.problems,
+  );
+  const properties = [...protocol.properties, ...(maxStoredBytes === null ? [] : [boundedStorage(maxStoredBytes)])];
   const survives = readSurvives(valueAt(tree, 'survives'), reading);
   const faultModel = survives === null ? {} : { survives, nemesisFaults: survives };
-  return { protocol: { ...protocol, ...faultModel, name: nameOf(command) }, options: { ...options, run: command } };
+  return {
+    protocol: { ...protocol, ...faultModel, properties, name: nameOf(command) },
+    options: { ...options, run: command },
+  };
 }
 
 /** Reads the fault types that a program is designed to tolerate. Returns null if the scenario does not list them. */
