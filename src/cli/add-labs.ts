@@ -26,7 +26,7 @@ export function addGrade(program: Command, answer: (code: ExitCode) => void): vo
     .option('--seeds <range>', 'seeds to run in every scenario: A..B, N, or N@TEXT for N seeds derived from a string')
     .option(
       '--timeout <duration>',
-      "wall-clock limit for loading a submission and for each seed (default: the lab's limit, or 30s)",
+      "CPU time limit for loading a submission and for each seed (default: the lab's limit, or 30s)",
     )
     .option('--jobs <n>', 'number of submissions to grade in parallel (default: the number of cores)')
     .option('--reporter <name[=file]>', 'default, csv, gradescope, json or junit (repeatable)', collect)

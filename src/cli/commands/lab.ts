@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { type CreateLabOptions, createLab } from '../../node/labs/create-lab.js';
+import { quoted } from '../../report/reproduce.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { warn } from '../terminal/terminal.js';
 
@@ -7,5 +8,6 @@ import { warn } from '../terminal/terminal.js';
 export function labCommand(name: string, flags: CreateLabOptions): ExitCode {
   const { directory, submit } = createLab(name, flags);
   warn(`Wrote ${directory}. Read ${join(directory, 'README.md')}, then edit ${submit.join(' and ')}.`);
+  warn(`To see your points, run: npx splitbrain grade ${quoted(directory)}`);
   return exitCode.pass;
 }

@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
-import module from 'node:module';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { selectSeeds } from '../../jobs/seeds/seeds.js';
@@ -9,14 +8,13 @@ import { pageOf } from '../../report/page/opening.js';
 import { parseDuration } from '../duration.js';
 import { makeDirectory, writeFileAtomically } from '../files/sink.js';
 import { OutputError } from '../files/write-all.js';
-import { loadsTypeScript, tsxFrom } from '../load/custom-protocol.js';
 import { playerPage } from '../load/player.js';
 import { type CommonOptions, jobsOf } from '../options.js';
 import { isInPath } from '../programs/programs.js';
 import { bundledLabs, type Lab, MANIFEST, openLab, readManifest, scenarioFiles, stagesOf } from './lab.js';
 import type { ScenarioOutcome } from './messages.js';
 import { runGrader } from './run-grader.js';
-import { build, fillWorkspace, languageOf, SubmissionError } from './workspace.js';
+import { build, environmentFor, fillWorkspace, languageOf, SubmissionError } from './workspace.js';
 
 /** Options of `grade`. */
 export interface GradeOptions extends Pick<CommonOptions, 'signal' | 'onWarning'> {
@@ -26,7 +24,7 @@ export interface GradeOptions extends Pick<CommonOptions, 'signal' | 'onWarning'
   readonly stage?: string | undefined;
   /** Replaces the seeds of every scenario. `'50@TEXT'` derives 50 seeds from a string. */
   readonly seeds?: number | string | undefined;
-  /** The wall-clock limit for loading a submission and for each seed. Default: set by the lab, or `'30s'`. */
+  /** The CPU time limit for loading a submission and for each seed. Default: set by the lab, or `'30s'`. */
   readonly timeout?: string | undefined;
   /** How many submissions may run in parallel. Default: the number of cores. */
   readonly jobs?: number | string | undefined;
@@ -106,12 +104,6 @@ function requireSupport(lab: Lab, folder: string): void {
   const tool = language === 'python' ? 'python3' : lab.languages[language]!.build?.[0];
   if (tool !== undefined && !tool.includes('/') && !isInPath(tool))
     throw new UsageError(`Cannot grade ${folder}: there is no program '${tool}' in the PATH.`);
-  if (language !== 'typescript' || loadsTypeScript()) return;
-  if ([process.cwd(), resolve(folder)].some((from) => tsxFrom(from) !== null)) return;
-  throw new UsageError(
-    `${folder} is in TypeScript, which Node ${process.versions.node} does not load by itself.`,
-    'Use Node 22.18 or newer, or run npm install tsx.',
-  );
 }
 
 /** Returns null if grading was interrupted. */
@@ -148,19 +140,17 @@ async function runSubmission(folder: string, language: string | null, plan: Plan
     throw new SubmissionError(`The folder has no solution: expected ${expected.join(' or ')}.`);
   }
   const timeout = plan.timeout ?? definition.languages[language]!.timeout ?? '30s';
-  const timeoutMs = Math.min(parseDuration(timeout, '--timeout') / 1000, 2 ** 31 - 1);
+  const timeoutMs = parseDuration(timeout, '--timeout') / 1000;
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-grade-'));
   try {
     fillWorkspace(workspace, definition, language, folder);
     const command = definition.languages[language]!.build;
     if (command !== undefined) await build(workspace, command, plan.signal);
-    const modulePaths = [process.cwd(), resolve(folder)]
-      .flatMap((from) => module.createRequire(join(from, 'any.js')).resolve.paths('tsx') ?? [])
-      .filter((path) => existsSync(path));
+    const env = environmentFor(language);
     const files = scenarioFiles(definition, language);
     const { signal, onScenario } = plan;
     const seeds = plan.seeds?.toString();
-    return await runGrader({ workspace, files, seeds, modulePaths, timeoutMs, signal, onScenario });
+    return await runGrader({ workspace, files, seeds, env, timeoutMs, signal, onScenario });
   } finally {
     rmSync(workspace, { recursive: true, force: true });
   }

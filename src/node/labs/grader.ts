@@ -18,12 +18,15 @@ import { parseChanges } from '../load/changes.js';
 import { pageOrder } from '../load/page-order.js';
 import { InvalidScenarioError, onlySubject, selectScenarios } from '../load/select.js';
 import { runInThread } from '../pool/run-job.js';
+import { resetResponseTimeout } from '../programs/launcher.js';
 import { nowhere } from '../run-spool.js';
+import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
 
 const COLUMNS = 100;
 const request: GraderRequest = JSON.parse(process.argv[2]!);
 
+startCpuMeter();
 process.on('disconnect', () => process.exit());
 void gradeAll().then(() => process.exit());
 
@@ -38,6 +41,7 @@ async function gradeAll(): Promise<void> {
   }
   await send({ kind: 'loaded' });
   for (const subject of subjects) {
+    resetResponseTimeout();
     const result = await sweep(subject);
     const outcome = await outcomeOf(subject, result);
     await send({ kind: 'outcome', outcome });
@@ -53,11 +57,14 @@ async function sweep(subject: Subject): Promise<ScenarioResult> {
   const seeds = selectSeeds(scenario.run.seeds, { seed: undefined, seeds: request.seeds }, null);
   const plan = { maxFailures: 1, denyWarnings: false, createStore: () => nowhere, fewerWillDo: () => false };
   const collector = new Collector([{ scenario, seeds }], plan);
+  // A sweep repeats the first of a program's own seeds to check determinism. Private seeds are not repeated, and the
+  // default seeds must be graded in the same way.
+  const unrepeated = { ...subject, scenario: { ...scenario, run: { ...scenario.run, seeds: [] } } };
   for (const { first, last } of seeds.ranges) {
     for (let seed = first; seed <= last && !collector.isDone; seed += 1) {
       await send({ kind: 'seed', seed });
       const input = { seeds: [seed], strict: false, checkDeterminism: false, record: false, sample: null };
-      const end = await runInThread('seeds', subject, input, { onUpdate: (each) => collector.take(0, each) });
+      const end = await runInThread('seeds', unrepeated, input, { onUpdate: (each) => collector.take(0, each) });
       if (end.kind !== 'done') throw new Error('out of memory');
     }
   }
@@ -87,7 +94,13 @@ async function outcomeOf(subject: Subject, result: ScenarioResult): Promise<Scen
 async function explain(subject: Subject, result: ScenarioResult): Promise<string> {
   const explanations: Explanation[] = [];
   const input = { ...failureOf(result), strict: false };
-  await runInThread('explain', subject, input, { onUpdate: (each) => explanations.push(each) });
+  const controller = new AbortController();
+  const onUpdate = (explanation: Explanation) => {
+    explanations.push(explanation);
+    // The search for the decisive fault reruns the seed many times, which is too slow with external programs.
+    if (subject.scenario.protocol.runsPrograms) controller.abort();
+  };
+  await runInThread('explain', subject, input, { onUpdate, signal: controller.signal });
   const last = explanations.at(-1);
   return stack(failureBlocks(result, last === undefined ? null : { ...last, artifact: null }, plainPainter, COLUMNS));
 }

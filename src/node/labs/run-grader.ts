@@ -1,17 +1,21 @@
 import { fork } from 'node:child_process';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { packageRoot } from '../files/package-root.js';
+import { CPU_FD } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
 import { SubmissionError } from './workspace.js';
 
 const HEAP_MB = 1024;
+/** A submission that sleeps uses no CPU time, so it is stopped after this multiple of its limit in wall-clock time. */
+const WALL_CLOCK_FACTOR = 10;
 
 export interface GraderPlan extends GraderRequest {
   readonly workspace: string;
-  /** The time limit for loading the submission and for running each seed. */
+  /** The CPU time limit for loading the submission and for running each seed. */
   readonly timeoutMs: number;
-  /** Directories in which to look for `tsx`. */
-  readonly modulePaths: readonly string[];
+  readonly env: NodeJS.ProcessEnv;
   readonly signal: AbortSignal | undefined;
   readonly onScenario: () => void;
 }
@@ -30,13 +34,13 @@ export async function runGrader(plan: GraderPlan): Promise<readonly ScenarioOutc
 }
 
 function runProcess(plan: GraderPlan): Promise<readonly ScenarioOutcome[]> {
-  const { files, seeds, workspace, timeoutMs, signal } = plan;
+  const { files, seeds, workspace, timeoutMs, env, signal } = plan;
   // Output is discarded, because a submission may print without limit.
   const child = fork(join(packageRoot(), 'dist/grader.js'), [JSON.stringify({ files, seeds })], {
     cwd: workspace,
-    env: { ...process.env, NODE_PATH: plan.modulePaths.join(delimiter) },
+    env,
     execArgv: [`--max-old-space-size=${HEAP_MB}`],
-    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
   });
   const outcomes: ScenarioOutcome[] = [];
   let current: ScenarioOutcome | null = null;
@@ -44,10 +48,18 @@ function runProcess(plan: GraderPlan): Promise<readonly ScenarioOutcome[]> {
   let isLoaded = false;
   let problem: string | null = null;
   const kill = () => child.kill('SIGKILL');
-  const timer = setTimeout(() => {
-    problem = `no result after ${timeoutMs / 1000} s; is there an infinite loop?`;
+  const giveUp = (why: string) => {
+    problem ??= `no result after ${why}`;
     kill();
-  }, timeoutMs);
+  };
+  const wallMs = Math.min(WALL_CLOCK_FACTOR * timeoutMs, 2 ** 31 - 1);
+  const timer = setTimeout(() => giveUp(`${wallMs / 1000} s; does the code sleep or wait for input?`), wallMs);
+  /** The first CPU time that was reported after the latest message. */
+  let cpuSinceMs: number | null = null;
+  createInterface(child.stdio[CPU_FD] as Readable).on('line', (line) => {
+    cpuSinceMs ??= Number(line);
+    if (Number(line) - cpuSinceMs > timeoutMs) giveUp(`${timeoutMs / 1000} s of CPU time; is there an infinite loop?`);
+  });
   signal?.addEventListener('abort', kill);
   const finishScenario = (outcome: ScenarioOutcome) => {
     outcomes.push(outcome);
@@ -57,6 +69,7 @@ function runProcess(plan: GraderPlan): Promise<readonly ScenarioOutcome[]> {
   };
   child.on('message', (message: GraderMessage | null) => {
     timer.refresh();
+    cpuSinceMs = null;
     if (message?.kind === 'loaded') isLoaded = true;
     else if (message?.kind === 'invalid') problem = message.problem;
     else if (message?.kind === 'seed') seed = message.seed;

@@ -1,6 +1,6 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { filesIn, type Lab, labFiles } from './lab.js';
 
 /** The submission cannot run, and scores no points. */
@@ -44,4 +44,17 @@ export function build(workspace: string, [program, ...args]: readonly string[], 
       else reject(new SubmissionError(error.message.trim().slice(0, 4000)));
     });
   });
+}
+
+/**
+ * Returns the environment of a grader process. Version managers such as pyenv replace `python3` with a script that takes
+ * several times longer to start than Python itself, so the real interpreter comes first in the PATH.
+ */
+export function environmentFor(language: string): NodeJS.ProcessEnv {
+  if (language !== 'python') return process.env;
+  const { status, stdout } = spawnSync('python3', ['-I', '-c', 'import sys; print(sys.executable)'], {
+    encoding: 'utf8',
+  });
+  if (status !== 0 || stdout.trim() === '') return process.env;
+  return { ...process.env, PATH: `${dirname(stdout.trim())}${delimiter}${process.env.PATH}` };
 }

@@ -23,6 +23,11 @@ export function openRoom(patienceMs?: number): Room {
   return { directory, pipes, guard, watchdog: new Watchdog(patienceMs), buffer: Buffer.allocUnsafe(2 ** 16) };
 }
 
+/** Gives programs their full response timeout again, so that a hang in one scenario cannot fail the next. */
+export function resetResponseTimeout(): void {
+  room?.watchdog.reset();
+}
+
 /** Starts programs in their scenario's directory, to which their paths are relative. */
 export function launcher(directory: string): Launch {
   return (node, command, time) => {

@@ -57,6 +57,12 @@ export class Watchdog {
     Atomics.store(this.shared, PID, NO_PID);
   }
 
+  /** Restores the default response timeout, which is shortened once a program has been killed. */
+  reset(): void {
+    Atomics.store(this.shared, KILLED, NO_PID);
+    this.patienceMs = PATIENCE_MS;
+  }
+
   hasKilled(pid: number): boolean {
     return Atomics.load(this.shared, KILLED) === pid;
   }
