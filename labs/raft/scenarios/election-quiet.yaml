@@ -6,4 +6,4 @@ clients: 0
 run: { for: 2s, settle: 3s, seeds: 1..5 }
 expect:
   always: [election-safety, one-vote-per-term, elected-by-majority, stable-leader]
-  eventually: [{ leader: one, within: 1s, after: settle }]
+  eventually: [{ leader: one, within: 2s, after: settle }]

@@ -5,7 +5,7 @@ import { gradeFormats } from '../../../src/report/grades/formats.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { root, temporaryDirectory } from '../../cli/binary.js';
 import { library } from '../built.js';
-import { skeleton, solution } from './submissions.js';
+import { isLong, skeleton, solution } from './submissions.js';
 
 const { createLab, grade } = library;
 const quick = { stage: 'election', seeds: 1 };
@@ -77,7 +77,23 @@ describe('grade', () => {
     const folder = solution('raft', [['onStart() {', 'onStart() { for (;;);']]);
     const report = await grade(folder, { lab: teachersLab(), timeout: '2s' });
     expect(report.submissions[0]!.points).toBe(0);
-    expect(JSON.stringify(report)).toContain('no result after 2 s');
+    expect(JSON.stringify(report)).toMatch(/no result after (2 s of CPU time|20 s)/);
+  });
+
+  it.runIf(isLong)('does not count time in which a submission gets no CPU', async () => {
+    const sleep = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 11_000);';
+    const folder = solution('raft', [['export default', `${sleep}\nexport default`]]);
+    const report = await grade(folder, { lab: teachersLab(), seeds: 1, timeout: '10s' });
+    expect(report.submissions).toMatchObject([{ points: 7, error: null }]);
+  });
+
+  it('grades TypeScript in several modules, and writes its pages', async () => {
+    const folder = skeleton('raft', 'typescript');
+    const source = readFileSync(join(solution('raft', [['this.votes.length < this.majority', 'false']]), 'raft.mjs'));
+    writeFileSync(join(folder, 'roles.mts'), 'export enum Role { Leader }');
+    writeFileSync(join(folder, 'raft.mts'), `import { Role } from './roles.mjs';\n${source}\nvoid (Role as unknown);`);
+    const [submission] = (await grade(folder, { ...quick, outputDir: temporaryDirectory() })).submissions;
+    expect(submission!.stages[0]!.scenarios).toMatchObject([{ points: 5 }, {}, { page: expect.any(String) }]);
   });
 
   it('gives no grade to a submission that was interrupted', async () => {

@@ -88,7 +88,19 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
   ],
 };
 
-/** Python and Go share their scenarios, and Go runs them faster. */
-export const goBugs: readonly StudentBug[] = [
-  bug('persistence', 'does not persist its log', ['node.Store(fmt.Sprint(len(log)), e)', '']),
-];
+/** Bugs in the Raft lab for external programs, by language. */
+export const programBugs: Readonly<Record<string, readonly StudentBug[]>> = {
+  python: [
+    bug('election', 'uses a fixed election timeout', ['node.random.uniform(0.15, 0.3)', '0.2']),
+    bug('replication', 'votes for a stale log', [' and up_to_date', '']),
+    bug('persistence', 'does not reload its log', ['while str(self.last + 1) in node.disk: self.last += 1', '']),
+    bug('snapshots', 'never deletes entries', ['node.store(str(index + 1), None)', 'pass']),
+    bug('snapshots', 'restarts with an empty state', ["dict(self.snapshot['data'])", '{}']),
+  ],
+  go: [
+    bug('election', 'votes twice in a term', [' && (vote == "" || vote == src)', '']),
+    bug('replication', 'ignores prevLogTerm', [' || termAt(m.Index) != m.LogTerm', '']),
+    bug('persistence', 'does not persist its log', ['node.Store(fmt.Sprint(lastIndex()), e)', '']),
+    bug('snapshots', 'ignores InstallSnapshot', ['on("install_snapshot", installSnapshot)', '']),
+  ],
+};

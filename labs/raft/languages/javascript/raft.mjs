@@ -4,7 +4,7 @@ import { Node, ReplicatedMachine } from 'splitbrain';
 export default class Raft extends Node {
   // Persistent state. All other fields are reset by a crash.
   currentTerm = this.disk.cell('currentTerm', 0);
-  log = this.disk.log('log');
+  log = this.disk.log('entries');
 
   machine = new ReplicatedMachine(this.host);
 
@@ -36,6 +36,8 @@ export default class Raft extends Node {
   // Stage 4: snapshots
 
   onInstallSnapshot(_from, _message) {}
+
+  onInstallSnapshotReply(_from, _message) {}
 
   /** Failure reports show this for each server. */
   status() {

@@ -1,7 +1,10 @@
 """One Raft server. See README.md."""
+import sys
+
 from node import Node
 
 node = Node()
+SNAPSHOT_AFTER = int(sys.argv[1]) if len(sys.argv) > 1 else 0  # 0 before stage 4
 
 
 @node.on('init')
@@ -17,6 +20,11 @@ def request_vote(src, body):
 
 @node.on('append_entries')
 def append_entries(src, body):
+    pass
+
+
+@node.on('install_snapshot')
+def install_snapshot(src, body):
     pass
 
 

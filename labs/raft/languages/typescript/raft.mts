@@ -12,13 +12,20 @@ type RequestVoteReply = { type: 'RequestVoteReply'; term: number; voteGranted: b
 type AppendEntries = { type: 'AppendEntries'; term: number };
 type AppendEntriesReply = { type: 'AppendEntriesReply'; term: number };
 type InstallSnapshot = { type: 'InstallSnapshot'; term: number };
-type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply | InstallSnapshot;
+type InstallSnapshotReply = { type: 'InstallSnapshotReply'; term: number };
+type Message =
+  | RequestVote
+  | RequestVoteReply
+  | AppendEntries
+  | AppendEntriesReply
+  | InstallSnapshot
+  | InstallSnapshotReply;
 
 /** One Raft server. See README.md. */
 export default class Raft extends Node<Message, { snapshotAfter: number }> {
   // Persistent state. All other fields are reset by a crash.
   currentTerm = this.disk.cell('currentTerm', 0);
-  log = this.disk.log<Entry>('log');
+  log = this.disk.log<Entry>('entries');
 
   machine = new ReplicatedMachine(this.host);
 
@@ -50,6 +57,8 @@ export default class Raft extends Node<Message, { snapshotAfter: number }> {
   // Stage 4: snapshots
 
   onInstallSnapshot(_from: NodeId, _message: InstallSnapshot) {}
+
+  onInstallSnapshotReply(_from: NodeId, _message: InstallSnapshotReply) {}
 
   /** Failure reports show this for each server. */
   override status() {

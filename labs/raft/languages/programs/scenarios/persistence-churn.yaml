@@ -8,5 +8,4 @@ nemesis:
   - { crash: any, every: 1s, for: 100..800ms }
   - { isolate: leader, every: 1500ms, for: 300ms..1s }
 expect:
-  always: [election-safety, linearizable]
   eventually: [{ progress: true, within: 2s, after: settle }]

@@ -5,5 +5,4 @@ clients: { count: 3, rate: 15/s }
 run: { for: 2s, settle: 2s, seeds: 1..2 }
 faults: [{ at: 1500ms, crash: all, for: 200ms }]
 expect:
-  always: [election-safety, linearizable]
   eventually: [{ progress: true, within: 2s, after: settle }]

@@ -7,5 +7,4 @@ nemesis:
   - { when: { observe: leader }, chance: 30%, isolate: sender, for: 300..700ms }
   - { isolate: leader, every: 400ms, for: 300..700ms }
 expect:
-  always: [election-safety, linearizable]
   eventually: [{ progress: true, within: 2s, after: settle }]

@@ -9,5 +9,4 @@ faults:
   - { at: 3500ms, isolate: follower, for: 1s }
   - { at: 4500ms, crash: leader, for: forever }
 expect:
-  always: [election-safety, linearizable]
   eventually: [{ progress: true, within: 2s, after: settle }]

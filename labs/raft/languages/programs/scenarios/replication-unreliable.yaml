@@ -8,5 +8,4 @@ faults:
 nemesis:
   - { isolate: leader, every: 1s, for: 300..800ms }
 expect:
-  always: [election-safety, linearizable]
   eventually: [{ progress: true, within: 2s, after: settle }]

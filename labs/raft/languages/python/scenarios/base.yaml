@@ -1,1 +1,2 @@
-protocol: { run: [python3, ../raft.py], speaks: maelstrom }
+# -S shortens the startup of Python, and hides installed packages.
+protocol: { run: [python3, -S, ../raft.py], speaks: maelstrom }

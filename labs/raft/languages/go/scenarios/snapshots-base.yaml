@@ -1,0 +1,1 @@
+protocol: { run: [../program, '10'], speaks: maelstrom, maxStoredBytes: 8000 }
