@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { boundedStorage } from '../../src/checkers/bounded-storage.js';
 import type { PropertyContext } from '../../src/checkers/property.js';
 import type { Listener } from '../../src/sim/listening/listener.js';
+import type { NodeId } from '../../src/sim/message.js';
 
 function violationsOf(maxBytes: number, writes: readonly (readonly [node: number, key: string, value: unknown])[]) {
   const messages: string[] = [];
   const world = { servers: [0, 1], nameOf: (node: number) => `n${node + 1}` };
   const context = { world, violate: (_: unknown, message: string) => messages.push(message) };
   const listener = boundedStorage(maxBytes).create(context as unknown as PropertyContext) as Required<Listener>;
-  for (const [node, key, value] of writes) listener.onMap(node, 'store', key, value);
+  for (const [node, key, value] of writes) listener.onMap(node as NodeId, 'store', key, value);
   listener.onEnd();
   return messages;
 }
