@@ -75,7 +75,7 @@ export function sidesOf(cut: readonly (readonly string[])[]): readonly (readonly
 }
 
 /** Sorts `n2` before `n10`. */
-function byName(a: string, b: string): number {
+export function byName(a: string, b: string): number {
   return a.length - b.length || (a < b ? -1 : 1);
 }
 

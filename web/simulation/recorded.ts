@@ -1,5 +1,6 @@
 import { faultNamed } from '../../src/faults/traits.js';
 import { startsStep } from '../../src/report/diagnosis/step.js';
+import { byName } from '../../src/report/faults-in-words.js';
 import type { RecordedRun } from '../../src/report/page/recorded-run.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { FaultBand } from '../film.js';
@@ -23,7 +24,7 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
   const { setting, violations } = run;
   const servers = setting.nodes.map(({ name }) => name);
   const others = [...new Set(rows.flatMap(namesIn))].filter((name) => !servers.includes(name));
-  const names = [...servers, ...others.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))];
+  const names = [...servers, ...others.sort(byName)];
   const numberOf = new Map(names.map((name, index) => [name, index]));
   const endUs = Math.max(1, run.endUs);
   const nodes = tracedNodes(rows, names);

@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
+import { byName } from '../../report/faults-in-words.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { TraceRow } from '../../runner/result.js';
 import { readText } from './text-file.js';
@@ -103,9 +104,7 @@ export function settingOfTrace(trace: readonly TraceRow[], file: string): TraceS
       required.get(row.kind) === message ? [String(row.from), String(row.to)] : (row.node ?? []),
     ),
   );
-  const servers = [...names]
-    .filter((name) => !/^c\d+$/.test(name))
-    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const servers = [...names].filter((name) => !/^c\d+$/.test(name)).sort(byName);
   return {
     name: basename(file).replace(/\.[^.]*$/, ''),
     protocol: {

@@ -5,6 +5,7 @@ import { contentOf } from '../counterexample/message-fields.js';
 import { fateOf } from '../counterexample/narrate.js';
 import { type Notation, notationOf } from '../counterexample/notation.js';
 import type { Tone } from '../counterexample/timeline.js';
+import { byName } from '../faults-in-words.js';
 import { isWithin, type TracePart } from './trace-format.js';
 import type { TraceSetting } from './trace-setting.js';
 
@@ -101,9 +102,7 @@ export function sequenceOf(
   const involved = new Set(
     items.flatMap((item) => (item.kind === 'note' ? (item.node ?? []) : [item.arrow.from, item.arrow.to])),
   );
-  const others = [...involved]
-    .filter((name) => !servers.includes(name))
-    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const others = [...involved].filter((name) => !servers.includes(name)).sort(byName);
   const shown = servers.filter(
     (name) => involved.has(name) || (part.nodes?.includes(name) ?? servers.length <= MOST_IDLE),
   );
