@@ -29,14 +29,17 @@ export function exploredScenario(scenario: Scenario, { commands, changes = [] }:
 
 /**
  * Adapts a scenario for a takeover. The run stays the same, but only safety properties are checked, and a violation
- * fails the run even if the scenario expects it.
+ * fails the run even if the scenario expects it. `expect.never` is dropped, because it assumes the scenario's own faults.
  */
 export function takenOverScenario(scenario: Scenario): Scenario {
   const { expect } = scenario;
   const violated = expect.violated
     .filter(({ property }) => !expect.eventually.some((liveness) => liveness.property === property))
     .map((expectation) => ({ ...expectation, isJudged: true }));
-  return withSafetyOnly({ ...scenario, expect: { ...expect, always: [...expect.always, ...violated], violated: [] } });
+  return withSafetyOnly({
+    ...scenario,
+    expect: { ...expect, always: [...expect.always, ...violated], violated: [], never: [] },
+  });
 }
 
 function withSafetyOnly(scenario: Scenario): Scenario {

@@ -102,6 +102,12 @@ describe('a hands-on session', () => {
     expect(inFlight).toEqual(['n1 n5 RequestVote', 'n3 n1 RequestVoteReply', 'n3 n1 RequestVoteReply 2']);
   });
 
+  it('does not treat a mark under `expect.never` as a safety property', () => {
+    const scenario = scenarioOf('{ use: raft, preVote: false }', 'expect: { never: [split-vote] }');
+    const { result } = finished(sessionOf(scenario, 0, ['fire n1 Election', 'fire n1 Election']));
+    expect(result).toMatchObject({ verdict: 'pass', marks: expect.arrayContaining(['split-vote']) });
+  });
+
   it('lets time pass even if no event is due', () => {
     const session = sessionOf(scenarioOf('{ use: raft, electionTimeout: 250ms }', 'clients: 0'), 0, ['wait 200ms']);
     expect(session.position()).toMatchObject({ nowUs: 200_000, inFlight: 0 });

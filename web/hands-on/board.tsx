@@ -11,9 +11,9 @@ const undo = () => rewindTo(session.value!.commands.length - 1);
 const redo = () => rewindTo(session.value!.commands.length + 1);
 
 function onKey(event: KeyboardEvent): void {
-  // The player's shortcuts listen on the window, and would move away from the current state.
-  event.stopPropagation();
   const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event;
+  // The player's shortcuts listen on the window, and would move away from the current state.
+  if (!ctrlKey && !metaKey) event.stopPropagation();
   if (key === 'Escape') closeMenu();
   if (altKey || (target as Element).closest('select, input[type=text], [contenteditable=true]') !== null) return;
   const keys: Readonly<Record<string, () => void>> =
