@@ -183,9 +183,12 @@ it('counts seeds without a successful operation as passed only if most seeds had
     inconclusive: [{ property: 'history', why: 'none', isVacuous: true }],
   });
   tally.add(result);
+  const notes = () => tally.diagnostics.filter(({ severity }) => severity === 'note').map(({ message }) => message);
   expect(tally.seeds).toMatchObject({ passed: 1, inconclusive: 1 });
+  expect(notes()).toEqual([]);
   tally.add(result);
   expect(tally.seeds).toMatchObject({ passed: 3, inconclusive: 0 });
+  expect(notes()).toEqual([expect.stringMatching(/^1 of the 3 seeds .* First seed 1: none$/)]);
 });
 
 describe('generator 1', () => {

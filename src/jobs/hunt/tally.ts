@@ -78,6 +78,14 @@ export class HuntTally {
       const message = `${count} undecided. First seed ${seed}, ${property}: ${why}`;
       diagnostics.push({ code: 'undecided', severity: 'inconclusive', message, line: null });
     }
+    const { vacuous, passed } = this.counts;
+    if (vacuous > 0 && passed > vacuous) {
+      const { seed, inconclusive } = this.firstVacuous!;
+      const message =
+        `${vacuous} of the ${passed + vacuous} seeds without a failure had too few successful ` +
+        `operations to show anything. First seed ${seed}: ${inconclusive[0]!.why}`;
+      diagnostics.push({ code: 'nothing-checked', severity: 'note', message, line: null });
+    }
     const ignored = (['eventually', 'sometimes', 'violated', 'metrics'] as const).filter((kind) =>
       this.scenario.expect[kind].some(({ position }) => position !== null),
     );
