@@ -7,11 +7,20 @@ import "program/node"
 func isPrimary() bool { return node.ID == node.IDs[0] }
 
 func handle(client string, body node.Body) {
-	if isPrimary() {
-		node.Reply(client, body, execute(body))
-	} else {
+	if !isPrimary() {
 		node.Send(node.IDs[0], node.Body{"type": "forward", "client": client, "request": body})
+	} else if body["type"] == "read" || isNew(client, body["msg_id"].(float64)) {
+		node.Reply(client, body, execute(body))
 	}
+}
+
+// The network may duplicate a request, and an update must not take effect twice. A client's IDs only increase.
+func isNew(client string, id float64) bool {
+	if last, isKnown := node.Disk["last-"+client].(float64); isKnown && id <= last {
+		return false
+	}
+	node.Store("last-"+client, id)
+	return true
 }
 
 func execute(body node.Body) node.Body {

@@ -23,8 +23,18 @@ final class Main {
     private static Map<String, Object> request(Map<String, Object> body) { return (Map<String, Object>) body.get("request"); }
 
     private static void handle(String client, Map<String, Object> body) {
-        if (isPrimary()) node.reply(client, body, execute((String) body.get("type"), (String) body.get("key"), body));
-        else node.send(node.ids.get(0), Map.of("type", "forward", "client", client, "request", body));
+        String type = (String) body.get("type");
+        if (!isPrimary()) node.send(node.ids.get(0), Map.of("type", "forward", "client", client, "request", body));
+        else if (type.equals("read") || isNew(client, (Number) body.get("msg_id")))
+            node.reply(client, body, execute(type, (String) body.get("key"), body));
+    }
+
+    /** The network may duplicate a request, and an update must not take effect twice. A client's IDs only increase. */
+    private static boolean isNew(String client, Number id) {
+        Number last = (Number) node.disk.get("last-" + client);
+        if (last != null && id.longValue() <= last.longValue()) return false;
+        node.store("last-" + client, id);
+        return true;
     }
 
     private static Map<String, Object> execute(String type, String key, Map<String, Object> body) {

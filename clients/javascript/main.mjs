@@ -9,12 +9,19 @@ node.on('init', () => {
 });
 
 function handle(client, body) {
-  if (isPrimary()) node.reply(client, body, execute(body));
-  else node.send(node.ids[0], { type: 'forward', client, request: body });
+  if (!isPrimary()) node.send(node.ids[0], { type: 'forward', client, request: body });
+  else if (body.type === 'read' || isNew(client, body.msg_id)) node.reply(client, body, execute(body));
 }
 
 for (const type of ['read', 'write', 'cas']) node.on(type, handle);
 node.on('forward', (_src, { client, request }) => handle(client, request));
+
+// The network may duplicate a request, and an update must not take effect twice. A client's IDs only increase.
+function isNew(client, id) {
+  if (id <= (node.disk[`last-${client}`] ?? -1)) return false;
+  node.store(`last-${client}`, id);
+  return true;
+}
 
 function execute({ type, key, value, from, to }) {
   const known = node.disk[key];

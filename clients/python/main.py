@@ -21,13 +21,20 @@ def init(src, body):
 @node.on('write')
 @node.on('cas')
 def handle(client, body):
-    if is_primary(): node.reply(client, body, execute(body))
-    else: node.send(node.ids[0], {'type': 'forward', 'client': client, 'request': body})
+    if not is_primary(): node.send(node.ids[0], {'type': 'forward', 'client': client, 'request': body})
+    elif body['type'] == 'read' or is_new(client, body['msg_id']): node.reply(client, body, execute(body))
 
 
 @node.on('forward')
 def forwarded(src, body):
     handle(body['client'], body['request'])
+
+
+def is_new(client, msg_id):
+    """The network may duplicate a request, and an update must not take effect twice. A client's IDs only increase."""
+    if msg_id <= node.disk.get('last-' + client, -1): return False
+    node.store('last-' + client, msg_id)
+    return True
 
 
 def execute(body):

@@ -34,7 +34,9 @@ describe.each(Object.keys(languages))('the library for %s', (language) => {
       expect(spawnSync(formatter, { shell: true, cwd: place.directory, encoding: 'utf8' }).stdout).toBe('');
     if (compile !== null) expect(spawnSync(compile, { shell: true, cwd: place.directory }).status).toBe(0);
     // The first seed is rerun twice for comparison.
-    const run = splitbrain(['run', 'store.yaml', '--quiet', '--seed', '1', '--set', 'run.for=3s'], place);
+    // `hunt` duplicates messages, so the starter must tolerate duplicates.
+    const overrides = ['run.for=3s', 'network.duplicate=50%', 'clients.keys=1'].flatMap((each) => ['--set', each]);
+    const run = splitbrain(['run', 'store.yaml', '--quiet', '--seed', '1', ...overrides], place);
     expect(run).toMatchObject({ code: 0, stdout: '✔ PASS  store  1 of 1 seed\n' });
   });
 });

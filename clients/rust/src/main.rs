@@ -15,14 +15,26 @@ fn handle(node: &mut Node, src: &str, body: &Value) {
             &body["request"],
         ),
         request if is_primary => {
-            let response = execute(node, request, body);
-            node.reply(src, body, response);
+            if request == "read" || is_new(node, src, &body["msg_id"]) {
+                let response = execute(node, request, body);
+                node.reply(src, body, response);
+            }
         }
         _ => {
             let passed = json!({"type": "forward", "client": src, "request": body});
             node.send(&node.ids[0], passed);
         }
     }
+}
+
+/// The network may duplicate a request, and an update must not take effect twice. A client's IDs only increase.
+fn is_new(node: &mut Node, client: &str, id: &Value) -> bool {
+    let key = format!("last-{client}");
+    if id.as_u64() <= node.disk.get(&key).and_then(Value::as_u64) {
+        return false;
+    }
+    node.store(&key, id.clone());
+    true
 }
 
 fn execute(node: &mut Node, request: &str, body: &Value) -> Value {
