@@ -41,9 +41,13 @@ export function carryOut(
     objects: new Map(before === undefined ? [] : [[key, before.value]]),
     sessions: new Map(before?.sessions),
   };
-  if (model.operations[f]?.readOnly === true) return { entry: before, result: readOnlyResult(model, state, request) };
+  // A response must not rest on a version from an earlier epoch. An unacknowledged write of an epoch in between may
+  // survive on one replica, and would replace that version at the next handover.
+  const unchanged = before === undefined || before.epoch >= epoch ? before : { ...before, epoch, number: 1 };
+  if (model.operations[f]?.readOnly === true)
+    return { entry: unchanged, result: readOnlyResult(model, state, request) };
   const earlier = earlierResult(state, request);
-  if (earlier !== undefined) return { entry: before, result: earlier };
+  if (earlier !== undefined) return { entry: unchanged, result: earlier };
   const result = applyCommand(model, state, request);
   const value = state.objects.has(key) ? state.objects.get(key)! : model.initial;
   const number = before?.epoch === epoch ? before.number + 1 : 1;
