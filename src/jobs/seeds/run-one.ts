@@ -50,9 +50,10 @@ const MAY_PASS_ALONE = 'Seeds may fail here that pass when they are run alone.';
 
 /**
  * External programs may depend on the wall clock, threads or hash order. Running the first seed twice detects most of
- * this nondeterminism.
+ * this nondeterminism. Confined programs have no such sources.
  */
 function isFirstOfPrograms({ protocol, options, run }: Scenario, seed: number): boolean {
+  if (protocol.confinesPrograms?.()) return false;
   return protocol.runsPrograms === true && !protocol.keepsRealTime?.(options) && run.seeds[0]?.first === seed;
 }
 

@@ -1,5 +1,5 @@
 import { accessSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { type Launch, ProgramError } from '../../hosts/programs/child.js';
 import { programs } from '../../hosts/programs/index.js';
 import { wasmPrograms } from '../../hosts/wasm/index.js';
@@ -17,7 +17,11 @@ export function programsOf(directory: string): Programs {
     if (!modules.has(command[0]!)) return launch(node, command, time);
     throw new ProgramError(`${node} can run ${command[0]} only if protocol.run is a WebAssembly program too.`);
   };
-  const wasm = wasmPrograms((file) => modules.get(file)?.pool ?? null, launch);
+  let hasNative = false;
+  const wasm = {
+    ...wasmPrograms((file) => modules.get(file)?.pool ?? null, launch),
+    confinesPrograms: () => !hasNative,
+  };
   registerBinaries(wasm, () => Object.fromEntries([...modules].map(([file, { digest }]) => [file, digest])));
   return {
     protocol: programs(launchNative),
@@ -25,7 +29,10 @@ export function programsOf(directory: string): Programs {
     problemWith: ([file = '']) => {
       const path = resolve(directory, file);
       const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
-      if (!isPath || !runsAsWebAssembly(path)) return problemWith(file, directory);
+      if (!isPath || !runsAsWebAssembly(path)) {
+        hasNative = true;
+        return problemWith(file, directory);
+      }
       const module = loadModule(path);
       if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
       modules.set(file, module);
@@ -57,6 +64,7 @@ function problemWith(file: string, directory: string): string | null {
       ? `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3, or write [python3, ${file}]`
       : null;
   } catch {
+    if (file.endsWith('.go')) return `${file} is a Go source file: name the directory of its package, ${dirname(file)}`;
     return `${file} is not executable: run chmod +x ${file}, or name its interpreter, as in [python3, ${file}]`;
   }
 }

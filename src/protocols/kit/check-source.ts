@@ -72,6 +72,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   singleLeader: rules.optional(rules.flag),
   isDetector: rules.optional(rules.flag),
   runsPrograms: rules.optional(rules.flag),
+  confinesPrograms: rules.optional(rules.callable),
   blocksInSyncs: rules.optional(rules.flag),
   asyncPrograms: rules.optional(rules.record),
   keepsRealTime: rules.optional(rules.callable),

@@ -234,6 +234,8 @@ export interface ProtocolDefinition {
    * message type or coverage mark, do not report suspected failures, and need not be deterministic.
    */
   readonly runsPrograms?: boolean;
+  /** Returns true if every program gets its clock, randomness and scheduling from the simulator, as WebAssembly does. */
+  readonly confinesPrograms?: () => boolean;
   /** True if nodes block in their disk syncs, instead of leaving it to the kernel to hold back their messages. */
   readonly blocksInSyncs?: boolean;
   /** Set by `defineAsync`. Async programs may use any message type, and do not report suspected failures. */
