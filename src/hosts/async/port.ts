@@ -91,3 +91,9 @@ export type AwaitSite = readonly [line: number, column: number];
 
 /** The script name of a bundled program in stack traces. */
 export const PROGRAM_SCRIPT = 'splitbrain-program';
+
+/** The comment that precedes the last character of every compiled async function. */
+export const ASYNC_MARKER = '/*async*/';
+
+/** The prefix of the variables that hold the bodies of async functions. The engine names stack frames after them. */
+export const SHARED_GENERATOR = '__generator';

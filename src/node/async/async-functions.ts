@@ -1,5 +1,6 @@
 // The compiler turns `async (a) => { await x }` into `(a) => __async(this, null, function* () { yield x })`.
 import type { AnyNode, BlockStatement, CallExpression, FunctionExpression, Pattern, YieldExpression } from 'acorn';
+import { ASYNC_MARKER, SHARED_GENERATOR } from '../../hosts/async/port.js';
 import { type Edit, insertion } from './edits.js';
 
 /** The compiler's helper that runs the body of an async function. */
@@ -21,6 +22,26 @@ export function locateAwait({ start, end, loc }: YieldExpression, ancestors: rea
 }
 
 /**
+ * Returns the `null` receivers that must be `this` for a use of `this` to work. The compiler passes `null` if an async
+ * arrow function does not mention `this`, although it compiles `super.method()` to code that does.
+ */
+export function missingReceivers(ancestors: readonly AnyNode[]): readonly AnyNode[] {
+  const at = ancestors.findLastIndex(({ type }) => /^(Function|ClassBody)/.test(type));
+  const call = ancestors[at - 1];
+  if (!isAsyncCall(call)) return [];
+  const receivers = call.arguments.slice(0, 1).filter(({ type }) => type === 'Literal');
+  return [...receivers, ...missingReceivers(ancestors.slice(0, at))];
+}
+
+/** Ends the source text of a compiled async function with the marker by which the runtime recognizes it. */
+export function markAsync(ancestors: readonly AnyNode[]): readonly Edit[] {
+  const { start, end, type } = ancestors.findLast((node) => node.type.includes('Function'))!;
+  const marker = insertion(end - 1, ASYNC_MARKER);
+  // Without parentheses, the text of `a => async b => c` would end with the marker too.
+  return type === 'ArrowFunctionExpression' ? [insertion(start, '('), marker, insertion(end, ')')] : [marker];
+}
+
+/**
  * Makes all calls of an async function share one generator function, because the first call of a generator function is
  * about ten times as slow as later calls. The generator then receives the arguments instead of capturing them.
  */
@@ -33,7 +54,7 @@ export function reuseGenerator(call: CallExpression, ancestors: readonly AnyNode
   if (!isWholeBody || block?.type !== 'BlockStatement') return [];
   const passing = passArguments(owner, call);
   if (passing === null) return [];
-  const variable = `__generator${call.start}`;
+  const variable = `${SHARED_GENERATOR}${call.start}`;
   return [
     insertion(afterDirectives(block), `let ${variable};`),
     insertion(call.arguments[2]!.start, `${variable} ??= `),

@@ -22,9 +22,9 @@ const ENTRY = '<entry>';
 const VIRTUAL = 'virtual';
 /**
  * `await` is compiled to generators that use the runtime's own promises, so that the simulation controls when promise
- * jobs run.
+ * jobs run. Optional chains are compiled too, because `super.method?.()` would otherwise be left inside a generator.
  */
-const LOWERED = { 'async-await': false, 'async-generator': false, 'for-await': false };
+const LOWERED = { 'async-await': false, 'async-generator': false, 'for-await': false, 'optional-chain': false };
 /** The fixed file location that programs see, so that a run does not depend on the project's real location. */
 const META = { url: 'file:///app/main.js', filename: '/app/main.js', dirname: '/app' };
 

@@ -1,5 +1,12 @@
 import type { CallExpression, Node, Statement } from 'acorn';
-import { ASYNC_HELPER, isAsyncCall, locateAwait, reuseGenerator } from './async-functions.js';
+import {
+  ASYNC_HELPER,
+  isAsyncCall,
+  locateAwait,
+  markAsync,
+  missingReceivers,
+  reuseGenerator,
+} from './async-functions.js';
 import { applyEdits, type Edit, insertion } from './edits.js';
 import { loadParser, loadWalker } from './tools.js';
 
@@ -14,6 +21,7 @@ export function instrument(code: string): string {
     if (body.type === 'BlockStatement') edits.push(insertion(body.start + 1, '__loop();'));
     else edits.push(insertion(body.start, '{__loop();'), insertion(body.end, '}'));
   };
+  const receivers = new Set<Node>();
   loadWalker().ancestor(loadParser().parse(code, { ecmaVersion: 'latest', locations: true }), {
     WhileStatement: count,
     DoWhileStatement: count,
@@ -22,10 +30,15 @@ export function instrument(code: string): string {
     YieldExpression(node, _, ancestors) {
       edits.push(...locateAwait(node, ancestors));
     },
+    ThisExpression(_node, _, ancestors) {
+      for (const receiver of missingReceivers(ancestors)) receivers.add(receiver);
+    },
     CallExpression(node, _, ancestors) {
-      edits.push(...withoutNaming(node, code), ...(isAsyncCall(node) ? reuseGenerator(node, ancestors) : []));
+      edits.push(...withoutNaming(node, code));
+      if (isAsyncCall(node)) edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
     },
   });
+  for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
   return applyEdits(code, edits);
 }
 

@@ -123,6 +123,17 @@ it('gives each call of an async function its own parameters and closure, as Node
       for (let i = 0; i < 2; i++) { const each = new Derived(); made.push(each.field, each.method.bind(each)); }
     }
     for (const f of made) await twice(f);
+    class Store { id = 7; get(a) { return [this.id, a]; } }
+    class Cached extends Store {
+      field = async (a) => super.get(a);
+      nested(a) { return (async () => (async () => super.get(a))())(); }
+      async optional(a) { return [await super.get?.(a), super.absent?.(), super.get?.name]; }
+    }
+    for (const name of ['field', 'nested', 'optional']) await twice((a) => new Cached()[name](a));
+    const curried = (a) => async (b) => a + b;
+    async function declared() {}
+    for (const f of [curried, curried(1), declared, declared.bind(1), curried.bind(1), Cached, Cached.prototype.nested, Cached.prototype.optional, async ({ a }) => a])
+      results.push([f[Symbol.toStringTag], f.constructor.name, f instanceof declared.constructor].join());
     function* plain() { yield 1; }
     async function* stream(a) { yield await a; yield* plain(); }
     await twice(async (a) => { const all = []; for await (const each of stream(a)) all.push(await (0, each)); return all; });

@@ -97,6 +97,16 @@ describe('an error fails the seed, with the source line', () => {
     expect(result.verdict).toBe('fail');
     expect(result.violations[0]!.message).toContain(message);
     expect(result.violations[0]!.message).toMatch(/\n {4}at .*main\.ts:4:\d+/);
+    expect(result.violations[0]!.message).not.toContain('__generator');
+  });
+
+  it.each([
+    ['process.exitCode = 3; await sleep(1);', ['process.exitCode 3']],
+    ['process.exitCode = 3; process.exit();', ['process.exit(3)']],
+    ['process.exitCode = 3; await sleep(1); process.exitCode = 0;', []],
+  ])('or the exit code after %s', async (body, messages) => {
+    const { violations } = (await simulateBody(body)).result;
+    expect(violations.map(({ message }) => message)).toEqual(messages.map((each) => expect.stringContaining(each)));
   });
 
   it.each([

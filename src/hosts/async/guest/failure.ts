@@ -1,5 +1,5 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { type AwaitSite, type Failure, PROGRAM_SCRIPT, type ProgramInfo } from '../port.js';
+import { type AwaitSite, type Failure, PROGRAM_SCRIPT, type ProgramInfo, SHARED_GENERATOR } from '../port.js';
 import { inspect } from './console.js';
 import { current, UnsupportedError } from './state.js';
 
@@ -54,7 +54,8 @@ function framesOf(error: unknown, program: ProgramInfo): readonly Frame[] {
     .split('\n')
     .flatMap((text) => {
       const [, name, line, column] = FRAME.exec(text) ?? [];
-      return line === undefined ? [] : frameAt([Number(line), Number(column) - 1], program, name);
+      const shown = name?.includes(SHARED_GENERATOR) ? undefined : name;
+      return line === undefined ? [] : frameAt([Number(line), Number(column) - 1], program, shown);
     });
   const awaiting = awaitFrames(current.awaitSites.get(error as object) ?? [], program);
   // A function that throws before its first `await` has its caller on the stack already.

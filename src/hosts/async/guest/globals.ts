@@ -1,3 +1,4 @@
+import { identifyAsyncFunctions } from './async-function.js';
 import { borrowedGlobals } from './borrowed.js';
 import { Buffer, bytesOf, TextEncoder } from './buffer.js';
 import { fixClockAndLocale, performance, VirtualDate } from './clock.js';
@@ -50,6 +51,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   const realRandom = Math.random;
   Math.random = () => (current === null ? realRandom() : current.port.random());
   fixClockAndLocale();
+  identifyAsyncFunctions();
   return {
     ...Object.fromEntries(MISSING.map((name) => [name, missing(name, null)])),
     ...timers,

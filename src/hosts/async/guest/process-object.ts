@@ -27,7 +27,11 @@ function outputStream(fd: number): object {
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
-export function createProcessObject(): { readonly process: object; shutDown(): void; handlesSignal(): boolean } {
+export function createProcessObject(): {
+  readonly process: { readonly exitCode?: unknown };
+  shutDown(): void;
+  handlesSignal(): boolean;
+} {
   let entries: readonly { readonly event: string; readonly listener: Listener; readonly once: boolean }[] = [];
   let isStopping = false;
   const listeners = (event: string) => entries.filter((each) => each.event === event).map((each) => each.listener);
@@ -44,14 +48,14 @@ export function createProcessObject(): { readonly process: object; shutDown(): v
     for (const listener of called) listener(...args);
     return called.length > 0;
   };
-  const exit = (code = 0): never => {
+  const exit = (code = Number(process.exitCode ?? 0)): never => {
     if (code !== 0 && !isStopping) fatal(`the program called process.exit(${code})`);
     if (!isStopping) unsupported('process.exit() without a stop fault');
     current.port.exit();
     current.fatal ??= { error: EXITED };
     throw EXITED;
   };
-  const process: object = {
+  const process: Record<PropertyKey, unknown> = {
     [Symbol.toStringTag]: 'process',
     env: {},
     argv: ['node', '/app/main.js'],

@@ -75,15 +75,19 @@ export function createProcess(
     queue.length = 0;
   }
 
-  /** Whether the main function waits although no event can reach the program. Node exits with code 13 in this state. */
-  function isDeadlocked(): boolean {
-    if (state.timers.size > 0 || main === null || promises.outcomeOf(main) !== null) return false;
-    return !endpoint.expectsEvents() && !transport.expectsEvents() && !handlesSignal();
+  /** Node exits when no event can reach the program: with code 13 if the main function still waits, or with `exitCode`. */
+  function failureAtExit(): Failure | null {
+    if (state.timers.size > 0 || main === null) return null;
+    const isWaiting = promises.outcomeOf(main) === null;
+    if (!isWaiting && !Number(process.exitCode)) return null;
+    if (endpoint.expectsEvents() || transport.expectsEvents() || handlesSignal()) return null;
+    if (isWaiting) return deadlockAt(sitesBlocking(main), program);
+    return { kind: 'error', text: `the program ended with process.exitCode ${process.exitCode}` };
   }
 
   function outcome(): Failure | null {
     if (state.fatal !== null) return state.fatal.error === EXITED ? null : failureOf(state.fatal.error, program);
-    if (state.unhandled.size === 0) return isDeadlocked() ? deadlockAt(sitesBlocking(main!), program) : null;
+    if (state.unhandled.size === 0) return failureAtExit();
     const [error] = state.unhandled.values();
     return failureOf(error, program, 'Unhandled rejection: ');
   }

@@ -30,6 +30,10 @@ export default (node: TestNode) =>
     },
     util: async () => [format('%s=%d', 'a', 1), await promisify(setTimeout)(1, 'value'), path.join('a', '../b')],
     url: () => [url.parse('mqtt://user@n1:1883/a?b=c', true), url.resolve('http://n1/a/b', '../c')],
+    fileURLToPath: async () => [
+      url.fileURLToPath('file:///a%20b/c'),
+      await errorOf(() => url.fileURLToPath('http://a/')),
+    ],
     'values from URL and text APIs': () => {
       const { searchParams } = new URL('http://n1/?a=1&a=2');
       assert.deepEqual(searchParams.getAll('a'), ['1', '2']);

@@ -1,0 +1,43 @@
+import { ASYNC_MARKER } from '../port.js';
+import { unsupported } from './state.js';
+
+const { toString: sourceOf, bind: nativeBind } = Function.prototype;
+/** Bound async functions, which have no source text. */
+const bound = new WeakSet<object>();
+
+function isAsync(value: unknown): boolean {
+  if (typeof value !== 'function') return false;
+  const source = sourceOf.call(value);
+  return source.endsWith(ASYNC_MARKER, source.length - 1) || bound.has(value);
+}
+
+function AsyncFunction(): never {
+  unsupported('The AsyncFunction constructor');
+}
+Object.defineProperties(AsyncFunction, { name: { value: 'AsyncFunction' }, [Symbol.hasInstance]: { value: isAsync } });
+
+/**
+ * Async functions are compiled to plain functions. Packages such as `async` inspect a function to decide whether to await
+ * it or to pass it a callback, and would wait forever for that callback.
+ */
+export function identifyAsyncFunctions(): void {
+  inherit(Symbol.toStringTag, 'AsyncFunction', undefined);
+  inherit('constructor', AsyncFunction, Function);
+  Function.prototype.bind = function bind(this: () => unknown, receiver: unknown, ...args: unknown[]) {
+    const result = nativeBind.call(this, receiver, ...args);
+    if (isAsync(this)) bound.add(result);
+    return result;
+  };
+}
+
+function inherit(key: PropertyKey, ifAsync: unknown, otherwise: unknown): void {
+  Object.defineProperty(Function.prototype, key, {
+    configurable: true,
+    get() {
+      return isAsync(this) ? ifAsync : otherwise;
+    },
+    set(value) {
+      Object.defineProperty(this, key, { value, writable: true, enumerable: true, configurable: true });
+    },
+  });
+}
