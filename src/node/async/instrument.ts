@@ -39,7 +39,17 @@ export function instrument(code: string): string {
     },
   });
   for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
-  return applyEdits(code, edits);
+  return applyEdits(code, [...edits, ...finishCleanup(code)]);
+}
+
+/**
+ * While an async generator is being closed, the compiler's helper resumes every `await` with `return`, which skips the
+ * rest of a `finally` block. Only `yield*`, for which `v[1]` is set, needs that.
+ */
+function finishCleanup(code: string): readonly Edit[] {
+  const condition = 'isAwait ? resume(k === "return"';
+  const at = code.lastIndexOf(condition, programStart(code));
+  return at < 0 ? [] : [insertion(at + condition.length, ' && v[1]')];
 }
 
 /** Where the program's function starts in the compiler's output. Helper declarations precede it. */

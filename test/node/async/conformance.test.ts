@@ -134,6 +134,10 @@ it('gives each call of an async function its own parameters and closure, as Node
     async function declared() {}
     for (const f of [curried, curried(1), declared, declared.bind(1), curried.bind(1), Cached, Cached.prototype.nested, Cached.prototype.optional, async ({ a }) => a])
       results.push([f[Symbol.toStringTag], f.constructor.name, f instanceof declared.constructor].join());
+    async function* guarded(name, inner) {
+      try { yield* inner; } finally { results.push(await name); await null; results.push('released'); }
+    }
+    for await (const each of guarded('outer', guarded('inner', [1, 2]))) break;
     function* plain() { yield 1; }
     async function* stream(a) { yield await a; yield* plain(); }
     await twice(async (a) => { const all = []; for await (const each of stream(a)) all.push(await (0, each)); return all; });
