@@ -241,6 +241,20 @@ expect: { always: [] }`);
     },
   );
 
+  it('does not label a replica as a backup of a view that excludes it', () => {
+    const { film, rows } = recorded(scenarioOf(bundled('primary-backup/double-failure')), 2);
+    const labelAt = (timeUs: number) =>
+      valueAt(
+        film.actors[1]!.label!,
+        rows.findIndex((row) => row.timeUs > timeUs),
+      )!.text;
+    expect([900_000, 2_120_000, 5_000_000].map(labelAt)).toEqual([
+      'backup · view 2',
+      'not in view 3',
+      'backup · view 4',
+    ]);
+  });
+
   it('shows no write at risk with synchronous replication, once the backups have joined', () => {
     const { film } = recorded(scenarioIn('synchronous'));
     const steps = [...film.steps].filter((row) => film.time[row - 1]! > 100_000 && film.time[row - 1]! < 500_000);

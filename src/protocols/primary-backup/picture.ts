@@ -18,6 +18,7 @@ type State = {
   readonly committed?: number;
   readonly number?: number;
   readonly suspected?: readonly string[];
+  readonly primary?: string | null;
   readonly backups: readonly string[];
 };
 type Replica = PicturedNode<State>;
@@ -131,8 +132,11 @@ function lagOf(replica: Replica, primary: Replica): PictureText {
 export const primaryBackupPicture: PictureDefinition<State> = {
   layout: 'circle',
   epochName: 'view',
-  node({ role, status }) {
-    const { view, number = 0, suspected = [] } = status!;
+  node({ name, role, status }) {
+    const { view, number = 0, suspected = [], primary = null, backups } = status!;
+    // A replica keeps the role `backup` outside the view, but it cannot be promoted until it has rejoined.
+    const isOutside = view !== undefined && primary !== null && primary !== name && !backups.includes(name);
+    if (isOutside) return { text: `not in view ${view}`, colour: 'plain' };
     if (view !== undefined) return { text: view === 0 ? role : `${role} · view ${view}`, colour: view };
     const details = [`view ${number}`, ...(suspected.length === 0 ? [] : [`suspects ${listed(suspected)}`])];
     return { text: 'view service', details, colour: number };
