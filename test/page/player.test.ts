@@ -49,6 +49,11 @@ describe.skipIf(missing !== null)('a page of `view`', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('shows the planted bug that the scenario itself sets', async () => {
+    const { page } = await visit(pageFor(`${passing}bug: commits-earlier-terms\n`).file, '#at=0.1s');
+    expect(await page.getByLabel('planted bug').inputValue()).toBe('commits-earlier-terms');
+  });
+
   it('forks the run when a node is crashed, and shows the matching command', async () => {
     const { directory, file } = pageFor(passing);
     const { page, troubles, ready } = await visit(file, '#at=0.9s');

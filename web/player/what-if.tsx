@@ -51,6 +51,8 @@ export function WhatIf() {
       </footer>
     );
   }
+  // Choosing "none" would not remove a bug that the scenario itself sets.
+  const hasOwnBug = asked.bug === null && shown.bug !== null;
   return (
     <footer>
       <label>
@@ -71,7 +73,12 @@ export function WhatIf() {
       {shown.bugs.length > 0 && (
         <label>
           planted bug
-          <select value={asked.bug ?? ''} onChange={(event) => change({ bug: event.currentTarget.value || null })}>
+          <select
+            value={asked.bug ?? shown.bug ?? ''}
+            disabled={hasOwnBug}
+            title={hasOwnBug ? 'The scenario sets this bug' : undefined}
+            onChange={(event) => change({ bug: event.currentTarget.value || null })}
+          >
             <option value="">none (correct protocol)</option>
             {shown.bugs.map(({ name, about }) => (
               <option key={name} value={name} title={about}>
@@ -112,7 +119,7 @@ export function WhatIf() {
 
 /** The ways to take the run elsewhere: a link, a diagram or a command. */
 function Sharing() {
-  const { command, verdict, hash, events, simulatedInMs } = film.value!;
+  const { command, verdict, hash, events } = film.value!;
   const asked = order.value!;
   return (
     <>
@@ -125,7 +132,7 @@ function Sharing() {
             trace <code>{hash}</code> ·{' '}
           </>
         )}
-        {events.toLocaleString('en')} events{asked.recording === undefined && ` in ${Math.round(simulatedInMs)} ms`}
+        {events.toLocaleString('en')} events
       </span>
     </>
   );

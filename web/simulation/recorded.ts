@@ -58,7 +58,6 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
     steps: Uint32Array.from(steps),
     faults: faultBands(rows, numberOf),
     nextFault: 0,
-    simulatedInMs: 0,
     moments: [],
   };
   return { film, kept };

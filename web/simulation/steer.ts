@@ -45,7 +45,7 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
   const position = inNotation(plain, notationOf(scenario));
   player.finish();
   const result = player.run.result();
-  const { film, kept } = recorder.develop({ endUs: player.now, isWhole: false, tookMs: 0 });
+  const { film, kept } = recorder.develop({ endUs: player.now, isWhole: false });
   const artifact = {
     ...artifactOf(scenario, { file, text }, result, strict),
     kind: 'schedule',
