@@ -86,7 +86,9 @@ class NothingLost implements Listener {
   private checkMembers(read: Read, members: readonly Json[]): void {
     const held = new Set(members.map(canonicalText));
     const lost = this.writes.filter(({ value, answeredUs }) => answeredUs !== null && !held.has(canonicalText(value)));
-    if (lost.length > 0) {
+    if (lost.length > 0 && lost.every(({ answeredUs }) => answeredUs! > read.atUs)) {
+      this.tooEarly(read);
+    } else if (lost.length > 0) {
       const named = lost.slice(0, MOST_NAMED).map(({ value }) => JSON.stringify(value));
       const more = lost.length > named.length ? ` and ${lost.length - named.length} more` : '';
       const done = this.writes.filter(({ answeredUs }) => answeredUs !== null).length;
@@ -106,14 +108,27 @@ class NothingLost implements Listener {
 
   /** A write with an unknown outcome may or may not be included in the sum. */
   private checkSum(read: Read, sum: number): void {
+    const [least, most] = this.boundsAt(Number.POSITIVE_INFINITY);
+    if (sum >= least && sum <= most) return;
+    const [leastThen, mostThen] = this.boundsAt(read.atUs);
+    if (sum >= leastThen && sum <= mostThen) this.tooEarly(read);
+    else this.report(read, `returned ${sum}, but it must be ${least === most ? least : `from ${least} to ${most}`}`, []);
+  }
+
+  private boundsAt(atUs: number): readonly [least: number, most: number] {
     const steps = this.writes.map(({ value, answeredUs }) => ({
       step: Number(value ?? 1),
-      isDone: answeredUs !== null,
+      isDone: answeredUs !== null && answeredUs <= atUs,
     }));
     const least = steps.reduce((all, { step, isDone }) => all + (isDone ? step : Math.min(0, step)), 0);
     const most = steps.reduce((all, { step, isDone }) => all + (isDone ? step : Math.max(0, step)), 0);
-    if (sum >= least && sum <= most) return;
-    this.report(read, `returned ${sum}, but it must be ${least === most ? least : `from ${least} to ${most}`}`, []);
+    return [least, most];
+  }
+
+  /** A read may omit a write that had not been acknowledged yet, so it does not show whether that write was lost. */
+  private tooEarly({ node }: Read): void {
+    const { world, inconclusive } = this.context;
+    inconclusive(`${world.nameOf(node)} was last read before a write was acknowledged; increase run.settle`);
   }
 
   private report(read: Read, what: string, lost: readonly Write[]): void {

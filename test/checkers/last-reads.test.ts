@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nothingLost } from '../../src/checkers/nothing-lost.js';
 import type { Reply, Request } from '../../src/models/client.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -96,5 +97,33 @@ describe('properties that check the final reads', () => {
     ['unique-ids', 'repeats', /^unique-ids: c\d and c\d both received the ID 1, /],
   ])('fail for a %s that %s', (workload, mistake, told) => {
     expect(violations(workload, mistake)).toEqual([expect.stringMatching(told)]);
+  });
+});
+
+describe.each([
+  ['a set', [], [], [1]],
+  ['a counter', 0, 0, 1],
+])('nothing-lost on %s', (_, initial, without, withWrite) => {
+  function outcome(readUs: number, value: unknown): string {
+    let [nowUs, found] = [0, 'pass'];
+    const check = nothingLost.create({
+      model: { initial, operations: { read: { readOnly: true } } },
+      world: { servers: [0], now: () => nowUs, nameOf: String },
+      violate: () => (found = 'fail'),
+      inconclusive: () => (found = 'inconclusive'),
+    } as never) as Record<string, (...args: unknown[]) => void>;
+    check.onInvoke!(1, { process: 1, f: 'add', value: 1 });
+    check.onInvoke!(2, { process: 2, f: 'read' });
+    check.onDeliver!(0);
+    nowUs = readUs;
+    check.onOk!(2, { process: 2, value });
+    nowUs = 10;
+    check.onOk!(1, { process: 1 });
+    check.onEnd!();
+    return found;
+  }
+
+  it('is inconclusive if the last read omits a write that was acknowledged later', () => {
+    expect([outcome(5, without), outcome(5, withWrite), outcome(15, without)]).toEqual(['inconclusive', 'pass', 'fail']);
   });
 });
