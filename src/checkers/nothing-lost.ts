@@ -112,7 +112,8 @@ class NothingLost implements Listener {
     if (sum >= least && sum <= most) return;
     const [leastThen, mostThen] = this.boundsAt(read.atUs);
     if (sum >= leastThen && sum <= mostThen) this.tooEarly(read);
-    else this.report(read, `returned ${sum}, but it must be ${least === most ? least : `from ${least} to ${most}`}`, []);
+    else
+      this.report(read, `returned ${sum}, but it must be ${least === most ? least : `from ${least} to ${most}`}`, []);
   }
 
   private boundsAt(atUs: number): readonly [least: number, most: number] {

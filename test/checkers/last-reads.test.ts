@@ -124,6 +124,10 @@ describe.each([
   }
 
   it('is inconclusive if the last read omits a write that was acknowledged later', () => {
-    expect([outcome(5, without), outcome(5, withWrite), outcome(15, without)]).toEqual(['inconclusive', 'pass', 'fail']);
+    expect([outcome(5, without), outcome(5, withWrite), outcome(15, without)]).toEqual([
+      'inconclusive',
+      'pass',
+      'fail',
+    ]);
   });
 });
