@@ -41,13 +41,21 @@ export class StrayWork {
 
   async drain(): Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
-    for (let waited = 0; waited < DRAIN_MS && count() > this.known; waited += 1) {
+    for (let waited = 0; waited < DRAIN_MS && this.hasNewWork(); waited += 1) {
       await new Promise((resolve) => setTimeout(resolve, 1));
     }
     this.known = count();
   }
+
+  private hasNewWork(): boolean {
+    const { timers, others } = count();
+    return timers > this.known.timers || others > this.known.others;
+  }
 }
 
-function count(): number {
-  return process.getActiveResourcesInfo().length;
+/** Timers are counted separately, because a request of the worker that ends meanwhile would hide a new timer. */
+function count(): { readonly timers: number; readonly others: number } {
+  const resources = process.getActiveResourcesInfo();
+  const timers = resources.filter((type) => type === 'Timeout').length;
+  return { timers, others: resources.length - timers };
 }
