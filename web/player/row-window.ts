@@ -30,7 +30,9 @@ export function useRowWindow(rows: readonly unknown[], at: number) {
     fromEnd.current = null;
   });
   const onScroll = () => {
-    const { scrollTop, scrollHeight, clientHeight } = ref.current!;
+    // A scroll event can arrive after the list has been removed.
+    if (ref.current === null) return;
+    const { scrollTop, scrollHeight, clientHeight } = ref.current;
     if (first > 0 && scrollTop < NEAR) {
       fromEnd.current = scrollHeight - scrollTop;
       setGrown({ rows, at, before: before + STEP, after });
