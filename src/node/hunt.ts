@@ -3,6 +3,7 @@ import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../jobs/h
 import type { GeneratorSettings } from '../jobs/hunt/scenario-generator.js';
 import { huntSeeds } from '../jobs/hunt/shards.js';
 import { type Failure, HuntTally } from '../jobs/hunt/tally.js';
+import { lostSeedsDiagnostic } from '../jobs/seeds/collector.js';
 import { atLeastOne, type Shard } from '../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../jobs/subject.js';
 import { UsageError } from '../options/usage-error.js';
@@ -273,12 +274,17 @@ async function search(
         stopIfDue();
       },
     });
-    const lost = outcome.lost.flatMap(({ seeds: each, reason }) =>
+    // If the hunt was stopped while the probe hung, no seed has run that could report the cause.
+    const lostInProbe =
+      probed?.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
+        ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]
+        : [];
+    const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
       each.map((seed): Failure => ({ property: 'lost-seed', message: reason, seed, run: null })),
     );
     // Only the diagnostics are used. The rest of this result is meaningless, because it checks runs of generated
     // scenarios against the expectations of the fixed scenario.
-    const reported = (outcome.results[0]?.diagnostics ?? []).filter(
+    const reported = [...(outcome.results[0]?.diagnostics ?? []), ...lostInProbe.map(lostSeedsDiagnostic)].filter(
       ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
     );
     for (const text of [outcome.divergence, outcome.doubt]) if (text !== null) onWarning?.(text);

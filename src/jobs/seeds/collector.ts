@@ -150,7 +150,7 @@ export class Collector {
   }
 }
 
-function lostSeedsDiagnostic({ seeds, reason }: LostSeeds): Diagnostic {
+export function lostSeedsDiagnostic({ seeds, reason }: LostSeeds): Diagnostic {
   const which = seeds.length === 1 ? `seed ${seeds[0]} has` : `${seeds.length} seeds, first seed ${seeds[0]}, have`;
   const message = `${which} no result: ${reason.split('\n')[0]}`;
   return { code: 'lost-seeds', severity: 'inconclusive', message, line: null };
