@@ -1,8 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { standaloneUrl } from '../../src/node/load/standalone-module.js';
 import { directoryWith } from '../cli/binary.js';
+
+// Vitest starts its workers with `--require`, which counts as another loader.
+beforeEach(() => {
+  const flags = process.execArgv.splice(0);
+  return () => process.execArgv.push(...flags);
+});
 
 const urlOf = (code: string) => standaloneUrl(join(directoryWith({ 'a b.js': code }), 'a b.js'), 'node:path', '');
 
