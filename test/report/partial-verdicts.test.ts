@@ -32,7 +32,7 @@ describe('a pattern that matches no file', () => {
   it.each<[string, Reporter, RegExp]>([
     ['json', json, /^ {2}"verdict": "inconclusive",\n {2}"unmatched": \[\s*"gone"/m],
     ['ndjson', ndjson, /"type":"unmatched","argument":"gone"/],
-    ['junit', junit, /<error message="no scenario file matches"/],
+    ['junit', junit, /<error type="inconclusive" message="no scenario file matches"/],
     ['markdown', markdown, /◌ inconclusive\n\n.*no scenario file in gone/],
     ['github', github, /::warning .*no scenario file matches/],
   ])('is reported by %s although every scenario passed', (_, reporter, expected) => {
