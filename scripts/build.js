@@ -86,6 +86,7 @@ async function bundle() {
     cwd: root,
     input: {
       index: 'src/api/index.ts',
+      core: 'src/api/core.ts',
       cli: 'src/cli/main.ts',
       worker: 'src/node/pool/worker.ts',
       grader: 'src/node/labs/grader.ts',

@@ -12,7 +12,7 @@ const { directory, load, loaded, scriptOf, storedAs } = precompiled;
 const dist = fileURLToPath(new URL('../dist', import.meta.url));
 
 /** The entry points that Node loads directly: the library, for protocol files, and the worker. */
-const ENTRIES = ['index.js', 'worker.js'];
+const ENTRIES = ['index.js', 'core.js', 'worker.js'];
 
 const REHEARSED = [
   ['validate', 'scenarios/raft/leader-crash.yaml'],
@@ -52,7 +52,9 @@ function asCall(type, text) {
 function entryOf(file, module) {
   const names = parse(module)[1].map(({ name }) => name);
   const taken = names.length === 0 ? '' : `export const { ${names.join(', ')} } = `;
-  return `import precompiled from '../../precompiled.cjs';\n${taken}precompiled.load('${file}');\n`;
+  // An `import` would make Node load a parser to find the exports of the CommonJS file.
+  const require = "process.getBuiltinModule('node:module').createRequire(import.meta.url)";
+  return `${taken}${require}('../../precompiled.cjs').load('${file}');\n`;
 }
 
 const written = new Set();

@@ -122,9 +122,6 @@ export const customProtocolPath = checked('customProtocolPath', scenarios.custom
   overrides: optional(list),
 });
 
-/** Returns the registry of all built-in definitions, plus an optional custom protocol. */
-export const defaultRegistry = checked('defaultRegistry', scenarios.defaultRegistry, { custom: kinds.recordOrNone });
-
 /** Formats a scenario validation problem with its location and the surrounding source lines. */
 export const formatProblem = checked('formatProblem', scenarios.formatProblem, {
   problem,

@@ -3,79 +3,11 @@
  *
  *     import { defineProtocol, Node } from 'splitbrain';
  */
+import * as scenarios from '../scenario/index.js';
+import { checked, kinds } from './checked.js';
 
-export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/liveness/monitor.js';
-export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';
-export type { Moment, PropertyContext, PropertyDefinition, Violation } from '../checkers/property.js';
-export { TransactionLog } from '../checkers/transactions/index.js';
-export { type AsyncSource, defineAsync } from '../hosts/async/define.js';
-export type { AsyncNode, AsyncResult, CallOptions } from '../hosts/async/guest/api.js';
-export type { BallotsDefinition } from '../metrics/ballots.js';
-export type { ElectionsDefinition } from '../metrics/elections.js';
-export type { Losses } from '../metrics/lost-writes.js';
-export type { MeasuredEpisode } from '../metrics/measured-episode.js';
-export type {
-  MeasuredProtocol,
-  MeasuredRun,
-  Meter,
-  MetricDefinition,
-  MetricsContext,
-  MetricsDefinition,
-  Sample,
-  Samples,
-} from '../metrics/metric.js';
-export type { Outages } from '../metrics/outages.js';
-export type { Service } from '../metrics/service.js';
-export type { Statistics, Unit } from '../metrics/statistics/statistics.js';
-export type { TransactionsDefinition } from '../metrics/transactions.js';
-export type { Operation, Reply, Request, Result } from '../models/client.js';
-export type { Effect, FirstInFirstOut, Growth, Json, Model, OperationDefinition } from '../models/model.js';
-export { models } from '../models/registry.js';
-export type { Field, Fields, ValuesOf } from '../options/fields.js';
-export { AccrualDetector, type AccrualOptions } from '../protocols/detectors/accrual-detector.js';
-export { Suspicions } from '../protocols/detectors/suspicions.js';
-export { ProtocolSourceError } from '../protocols/kit/check-source.js';
-export { defineProtocol } from '../protocols/kit/define.js';
-export type {
-  AsyncPrograms,
-  BugDefinition,
-  MonitorDefinition,
-  NodeClass,
-  PersistentFault,
-  ProtocolDefinition,
-  ProtocolSource,
-  Surroundings,
-} from '../protocols/kit/definition.js';
-export type * from '../protocols/kit/picture.js';
-export { ReplicatedMachine } from '../protocols/kit/replicated-machine.js';
-export { type Numbered, Retransmitter, Unanswered } from '../protocols/kit/retransmitter.js';
-export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../protocols/kit/state-machine.js';
 export { protocols } from '../protocols/registry.js';
-export { type Painter, plainPainter, type ReportOptions } from '../report/index.js';
-export type * from '../runner/result.js';
-export { Sweep } from '../runner/sweep.js';
-export type * from '../scenario/scenario.js';
-export type { Problem } from '../scenario/text/problem.js';
-export type { DiskDamage } from '../sim/disk/disk-health.js';
-export type { Cell, Disk, DiskMap, Log } from '../sim/disk/disk-types.js';
-export type { Liar, Lie } from '../sim/lies.js';
-export type { CustomFeed, DropReason, FaultEffect, Feeds, Hears, Listener } from '../sim/listening/listener.js';
-export type {
-  CustomObservation,
-  Observation,
-  Observations,
-  StandardObservation,
-} from '../sim/listening/observation.js';
-export type { MembershipChange, Reconfigure } from '../sim/membership.js';
-export type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../sim/message.js';
-export { type Host, Node, type Process } from '../sim/node.js';
-export type { Distribution } from '../sim/random/distribution.js';
-export type { ReplicatedLogs } from '../sim/replicated-logs.js';
-export type { Signed } from '../sim/signatures.js';
-export { Tally } from '../sim/tally.js';
-export type { Capacity } from '../sim/work.js';
-export type { Status, World } from '../sim/world.js';
-export { version } from '../version.js';
-export type { History, HistoryEvent } from '../workloads/history.js';
-export type { DrawSource, WorkloadDefinition } from '../workloads/workload.js';
-export * from './functions.js';
+export * from './core.js';
+
+/** Returns the registry of all built-in definitions, plus an optional custom protocol. */
+export const defaultRegistry = checked('defaultRegistry', scenarios.defaultRegistry, { custom: kinds.recordOrNone });

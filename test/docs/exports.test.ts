@@ -25,9 +25,9 @@ function handedOn(file: string): readonly Export[] {
       .map((name) => ({ name, file: target(specifier!) })),
   );
   const whole = [...text.matchAll(/^export (?:type )?\* from '([^']+)'/gm)].flatMap(([, specifier]) =>
-    declaredIn(target(specifier!)),
+    handedOn(target(specifier!)),
   );
-  return [...named, ...whole];
+  return [...named, ...whole, ...declaredIn(file)];
 }
 
 function declaredIn(file: string): readonly Export[] {

@@ -16,7 +16,7 @@ export function packageRoot(): string {
  * Returns the URL of the library or worker entry point. If this process runs precompiled code, the URL points to the
  * precompiled version.
  */
-export function entryModule(name: 'index.js' | 'worker.js'): URL {
+export function entryModule(name: 'index.js' | 'core.js' | 'worker.js'): URL {
   const { entries = join(packageRoot(), 'dist') } = import.meta as { readonly entries?: string };
   return pathToFileURL(join(entries, name));
 }

@@ -66,7 +66,8 @@ async function importStandalone(file: string, query: string): Promise<{ readonly
   const key = file + query;
   if (!standaloneUrls.has(key)) {
     const { standaloneUrl } = await import('./standalone-module.js');
-    standaloneUrls.set(key, await standaloneUrl(file, entryModule('index.js').href, query));
+    const library = { whole: entryModule('index.js').href, core: entryModule('core.js').href };
+    standaloneUrls.set(key, await standaloneUrl(file, library, query));
   }
   const url = standaloneUrls.get(key);
   if (url == null) return null;
