@@ -58,6 +58,8 @@ export const NO_ROOM =
 
 /** If a sweep has at least this many seeds, workers start immediately. */
 const MANY_SEEDS = 100;
+/** From about this many seeds per worker, a long-running worker's speed makes up for its slower start. */
+const LONG_RUNNING_SEEDS = 150;
 /**
  * The time that a new worker spends on JIT compilation. A small sweep moves to workers only if they would save more
  * time than this.
@@ -100,10 +102,12 @@ class SweepRun {
     const { hunt, pool, jobs } = this.plan;
     const isUserCode = this.sweeps.some(({ subject }) => subject.isUserCode);
     const mayRunHere = hunt === undefined && !isUserCode && !this.plan.onWorkersOnly;
-    if (mayRunHere && this.queue.left < MANY_SEEDS) await this.runHere();
+    const startsHere = mayRunHere && this.queue.left < MANY_SEEDS;
+    if (startsHere) await this.runHere();
     if (!this.isOver && (this.queue.left > 0 || this.handedOver !== null)) {
       await withPool(pool, { size: jobs }, (workers) => {
-        workers.isLongRunning ||= !isUserCode || this.queue.left >= MANY_SEEDS;
+        // A sweep that started in this thread moves to workers only if its seeds are slow.
+        workers.isLongRunning ||= startsHere || this.queue.left >= LONG_RUNNING_SEEDS * jobs;
         return this.runOnWorkers(workers);
       });
     }
