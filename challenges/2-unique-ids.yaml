@@ -7,7 +7,7 @@ nodes: 3
 clients: { count: 3, workload: unique-ids, timeout: 5s, maelstrom: { rate: 1000/s } }
 network: { latency: 50us..200us, fifo: true }
 nemesis:
-  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, 30s ] }
+  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, end ] }
 run: { for: 30s, settle: 5s, seeds: 1 }
 expect:
   always:

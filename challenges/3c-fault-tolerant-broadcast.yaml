@@ -7,7 +7,7 @@ nodes: 5
 clients: { count: 5, workload: broadcast, timeout: 5s, maelstrom: { rate: 10/s } }
 network: { latency: 50us..200us, fifo: true }
 nemesis:
-  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, 20s ] }
+  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, end ] }
 run: { for: 20s, settle: 15s, seeds: 1 }
 expect:
   always:

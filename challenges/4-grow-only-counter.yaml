@@ -7,7 +7,7 @@ nodes: 3
 clients: { count: 3, workload: g-counter, timeout: 5s, maelstrom: { rate: 100/s } }
 network: { latency: 50us..200us, fifo: true }
 nemesis:
-  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, 20s ] }
+  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, end ] }
 run: { for: 20s, settle: 15s, seeds: 1 }
 expect:
   always:

@@ -7,7 +7,7 @@ nodes: 2
 clients: { count: 4, workload: txn-rw-register, timeout: 5s, maelstrom: { rate: 1000/s, keyCount: 10, maxWritesPerKey: 16, maxTxnLength: 4 } }
 network: { latency: 50us..200us, fifo: true }
 nemesis:
-  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, 20s ] }
+  - { partition: jepsen, for: 0s..20s, gap: 0s..20s, between: [ 100ms, end ] }
 run: { for: 20s, settle: 5s, seeds: 1 }
 expect:
   always:

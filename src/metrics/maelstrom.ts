@@ -30,6 +30,7 @@ export const maelstromMetrics = defineMetrics(
       unit: 'share',
       about: "Maelstrom's availability: the fraction of a run's invoked operations that succeeded.",
       moreIsBetter: true,
+      operations: (f) => f !== PART_OF_POLL,
     },
   },
   (context) => new MaelstromMeter(context),

@@ -29,7 +29,8 @@ function whyIdle(property: string, { protocol, clients }: Scenario, observed: Re
     case 'state-machine-safety': {
       // In a scenario without clients, there may be no commands to apply, even if the protocol guarantees this
       // property.
-      const isGuaranteed = !protocol.runsPrograms && protocol.properties.some(({ name }) => name === property);
+      const isGuaranteed =
+        protocol.properties.some(({ name }) => name === property) && !protocol.checkedIfReported?.includes(property);
       const isExcused = clients.count === 0 && isGuaranteed;
       return observed.has('apply') || isExcused ? null : 'no server reported that it applied a command';
     }

@@ -6,6 +6,7 @@ import type { Reconfigure } from '../../sim/membership.js';
 import type { Launch } from './child.js';
 import { conventionOptions } from './conventions.js';
 import { ProgramNode } from './program-node.js';
+import { Requests } from './requests.js';
 import { services } from './services/services.js';
 
 /**
@@ -25,6 +26,10 @@ export function programs(launch: Launch): ProtocolDefinition {
     leaderRole: 'leader',
     runsPrograms: true,
     keepsRealTime: ({ time }) => time === 'real',
+    clientBodies: (options, model) => {
+      const requests = new Requests(model, options);
+      return (message) => requests.originalOf(message);
+    },
     options: {
       time: {
         kind: 'choice',
@@ -44,6 +49,7 @@ export function programs(launch: Launch): ProtocolDefinition {
     survivesToo: () => ['reconfigure'],
     cooperates: ['reconfigure'],
     properties: ['election-safety', 'state-machine-safety'],
+    checkedIfReported: ['state-machine-safety'],
     liveness: [progress],
     workloads: [
       'lin-kv',

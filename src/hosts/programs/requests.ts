@@ -1,5 +1,6 @@
 import type { Reply, Request, Result } from '../../models/client.js';
 import type { Model } from '../../models/model.js';
+import type { Message } from '../../sim/message.js';
 import { ProgramError } from './child.js';
 import type { Conventions } from './conventions.js';
 import { type Body, Language } from './words.js';
@@ -22,6 +23,9 @@ const PRECONDITION_FAILED = 22;
 /** A program in real time may receive several requests before its failure is noticed. */
 const FIRST_REQUESTS = 3;
 
+/** The response that each reply was converted from. It is not a field of the reply, because replies are hashed. */
+const responses = new WeakMap<Message, Body>();
+
 /**
  * Translates between client operations and Maelstrom messages. The message ID identifies the operation, so any node can
  * reply to it, even after a crash.
@@ -35,6 +39,11 @@ export class Requests {
   constructor(model: Model | null, { keys, hasMaelstromClients }: Conventions = {}) {
     this.hasMaelstromClients = hasMaelstromClients === true;
     this.language = new Language(model, keys);
+  }
+
+  /** Returns the body of a client's request or of the response to it, or undefined for any other message. */
+  originalOf(message: Message): Body | undefined {
+    return message.type === 'Request' && !('body' in message) ? this.bodyOf(message as Request) : responses.get(message);
   }
 
   bodyOf({ session, sequence, operation }: Request): Body {
@@ -64,7 +73,10 @@ export class Requests {
     const value = body.type === 'error' ? null : this.language.valueOf(f, body);
     const result = body.type === 'error' ? this.resultOf(f, body['code']) : { outcome: 'ok' as const, value };
     if (result === null) return null;
-    return { type: 'Reply', session: Math.floor(operation / SEQUENCES), sequence: operation % SEQUENCES, result };
+    const session = Math.floor(operation / SEQUENCES);
+    const reply: Reply = { type: 'Reply', session, sequence: operation % SEQUENCES, result };
+    responses.set(reply, body);
+    return reply;
   }
 
   /** Names a likely cause if a program fails on one of its first requests, or returns null. */

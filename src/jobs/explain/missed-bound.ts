@@ -60,7 +60,8 @@ function explanationOf(
   const metric = metricNamed(meaning, metricsOf(scenario.protocol));
   return (
     explainSample(trace, again.result, metric, boundsOf(scenario, name), leaderRole) ??
-    explainOutage(trace, again.result, metric, scenario)
+    explainOutage(trace, again.result, metric, scenario) ??
+    explainUnsuccessful(trace, seed, metric, leaderRole)
   );
 }
 
@@ -76,10 +77,41 @@ function explainMark(
 ): Explanation | null {
   const reached = trace.find((row) => row.kind === 'mark' && row.name === name);
   if (reached === undefined) return null;
-  const { timeUs: atUs, node } = reached;
-  const common = { property: name, kind: 'safety', expected: false, status: {} } as const;
+  return { timeline: causesOf(reached, trace, leaderRole), example: markSentence(seed, name, reached) };
+}
+
+/** Returns the steps that led to a row of the trace. */
+function causesOf({ timeUs: atUs, node }: TraceRow, trace: readonly TraceRow[], leaderRole: string | null) {
+  const common = { property: '', kind: 'safety', expected: false, status: {} } as const;
   const moment: RunViolation = { ...common, atUs, nodes: node === null ? [] : [node], message: '' };
-  return { ...diagnose(trace, moment, [], leaderRole), example: markSentence(seed, name, reached) };
+  return diagnose(trace, moment, [], leaderRole).timeline;
+}
+
+/** Explains a low success rate with the first operation that did not succeed. */
+function explainUnsuccessful(
+  trace: readonly TraceRow[],
+  seed: number,
+  { operations: isCounted }: Metric,
+  leaderRole: string | null,
+): Explanation | null {
+  if (isCounted === undefined) return null;
+  const open = new Map<unknown, TraceRow>();
+  const unsuccessful: TraceRow[] = [];
+  let invoked = 0;
+  for (const row of trace) {
+    if (row.kind === 'invoke' && isCounted(String(row.f))) {
+      invoked += 1;
+      open.set(row.process, row);
+    } else if (['ok', 'fail', 'info'].includes(row.kind) && open.delete(row.process) && row.kind !== 'ok') {
+      unsuccessful.push(row);
+    }
+  }
+  unsuccessful.push(...open.values());
+  if (unsuccessful[0] === undefined) return null;
+  return {
+    timeline: causesOf(unsuccessful[0], trace, leaderRole),
+    example: `seed ${seed}: ${unsuccessful.length} of ${invoked} operations did not succeed. This is the first:`,
+  };
 }
 
 /**

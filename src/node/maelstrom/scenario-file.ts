@@ -7,7 +7,9 @@ import { writeDocument } from '../../scenario/text/document.js';
 import { forwardSlashes } from '../files/files.js';
 import { packageRoot } from '../files/package-root.js';
 import { makeDirectory, writeFileAtomically } from '../files/sink.js';
+import { InvalidScenarioError } from '../load/select.js';
 import { runsAsWebAssembly } from '../wasm/modules.js';
+import { checkBinary, errorInFlags } from './flag-errors.js';
 import type { ScenarioFields } from './translate.js';
 
 /** The program under test, as `--bin` and the remaining arguments give it. */
@@ -46,7 +48,7 @@ export function scenarioText(fields: ScenarioFields, { path, args }: Binary, dir
  * Stores a scenario in the directory for failures and calls `run` with its path. The file is kept unless the run
  * passes, because the report's commands refer to it.
  *
- * @throws UsageError if the program does not exist
+ * @throws UsageError if the program cannot run, or if a flag has a value that scenarios do not accept
  */
 export async function withScenarioFile<Result>(
   fields: ScenarioFields,
@@ -54,12 +56,7 @@ export async function withScenarioFile<Result>(
   directory: string,
   run: (file: string) => Promise<{ readonly result: Result; readonly hasPassed: boolean }>,
 ): Promise<Result> {
-  if (!existsSync(binary.path)) {
-    throw new UsageError(
-      `--bin names ${resolve(binary.path)}, which does not exist.`,
-      'Give the path of an executable, a .wasm file or a Go package directory.',
-    );
-  }
+  checkBinary(binary.path);
   const text = scenarioText(fields, binary, directory);
   // The digest keeps different tests that run at the same time from overwriting each other's file.
   const file = join(
@@ -69,8 +66,17 @@ export async function withScenarioFile<Result>(
   const [hadDirectory, hadFile] = [existsSync(directory), existsSync(file)];
   makeDirectory(directory);
   await writeFileAtomically(file, [text]);
-  const { result, hasPassed } = await run(forwardSlashes(file));
-  if (hasPassed && !hadFile) rmSync(file, { force: true });
-  if (!hadDirectory && readdirSync(directory).length === 0) rmdirSync(directory);
-  return result;
+  const discard = () => {
+    if (!hadFile) rmSync(file, { force: true });
+    if (!hadDirectory && readdirSync(directory).length === 0) rmdirSync(directory);
+  };
+  try {
+    const { result, hasPassed } = await run(forwardSlashes(file));
+    if (hasPassed) discard();
+    return result;
+  } catch (error) {
+    const flagError = error instanceof InvalidScenarioError ? await errorInFlags({ file, text }) : null;
+    if (flagError !== null) discard();
+    throw flagError ?? error;
+  }
 }

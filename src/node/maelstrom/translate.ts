@@ -74,7 +74,7 @@ export function translate(flags: TestFlags): ScenarioFields {
       },
     },
     network: networkOf(latencyMs, choice('--latency-dist', flags.latencyDist, ['constant', 'uniform', 'exponential'])),
-    ...nemesisOf(flags, nodes, seconds),
+    ...nemesisOf(flags, nodes),
     run: { for: `${seconds}s`, settle: duration(settleMs), seeds: integer('--test-count', flags.testCount, 1) },
     expect: {
       always: always ?? workloads.find(({ name }) => name === workload)!.properties,
@@ -126,7 +126,7 @@ function networkOf(meanMs: number, distribution: string): object {
   return { latency, links };
 }
 
-function nemesisOf({ nemesis, nemesisInterval }: TestFlags, nodes: number, seconds: number): object {
+function nemesisOf({ nemesis, nemesisInterval }: TestFlags, nodes: number): object {
   const intervalMs = Math.round(1000 * decimal('--nemesis-interval', nemesisInterval));
   if (intervalMs === 0) throw invalid('--nemesis-interval', nemesisInterval, 'a number of seconds from 0.001');
   if (nemesis === undefined) return {};
@@ -134,7 +134,7 @@ function nemesisOf({ nemesis, nemesisInterval }: TestFlags, nodes: number, secon
   // A single node cannot be partitioned.
   if (nodes === 1) return {};
   const pause = `0s..${duration(2 * intervalMs)}`;
-  return { nemesis: [{ partition: 'jepsen', for: pause, gap: pause, between: [FIRST_PARTITION, `${seconds}s`] }] };
+  return { nemesis: [{ partition: 'jepsen', for: pause, gap: pause, between: [FIRST_PARTITION, 'end'] }] };
 }
 
 function modelsOf(models: string): readonly string[] {

@@ -31,7 +31,7 @@ export function programsOf(directory: string): Programs {
       const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
       if (!isPath || !runsAsWebAssembly(path)) {
         hasNative = true;
-        return problemWith(file, directory);
+        return problemWithPlatform() ?? problemWith(file, directory);
       }
       const module = loadModule(path);
       if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
@@ -41,14 +41,23 @@ export function programsOf(directory: string): Programs {
   };
 }
 
+/** Returns the reason why a file or directory that was named on the command line cannot run as a node, or null. */
+export function problemWithPath(path: string): string | null {
+  if (!runsAsWebAssembly(resolve(path))) return problemWithPlatform() ?? problemWithFile(path, resolve(path), false);
+  const module = loadModule(resolve(path));
+  return typeof module === 'string' ? `${path} ${module}` : null;
+}
+
 export function isInPath(program: string): boolean {
   return (process.env.PATH ?? '').split(delimiter).some((each) => existsSync(join(each, program)));
 }
 
+function problemWithPlatform(): string | null {
+  if (process.platform !== 'win32') return null;
+  return 'external programs need POSIX named pipes, which Windows lacks: run splitbrain in WSL (https://learn.microsoft.com/windows/wsl)';
+}
+
 function problemWith(file: string, directory: string): string | null {
-  if (process.platform === 'win32') {
-    return 'external programs need POSIX named pipes, which Windows lacks: run splitbrain in WSL (https://learn.microsoft.com/windows/wsl)';
-  }
   if (!file.includes('/')) {
     const beside = existsSync(resolve(directory, file))
       ? `, but there is one next to the scenario: write ./${file}`
@@ -57,15 +66,21 @@ function problemWith(file: string, directory: string): string | null {
   }
   const path = resolve(directory, file);
   if (!existsSync(path)) return `there is no program ${file} next to the scenario. Has it been compiled?`;
+  return problemWithFile(file, path, true);
+}
+
+/** @param isInScenario whether the user can put an interpreter before the file */
+function problemWithFile(file: string, path: string, isInScenario: boolean): string | null {
+  const alternative = isInScenario ? `, or name its interpreter, as in [python3, ${file}]` : '';
   if (statSync(path).isDirectory()) return `${file} is a directory, but not a Go package: it has no .go files`;
   try {
     accessSync(path, constants.X_OK);
     return isNamelessScript(path)
-      ? `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3, or write [python3, ${file}]`
+      ? `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3${alternative}`
       : null;
   } catch {
     if (file.endsWith('.go')) return `${file} is a Go source file: name the directory of its package, ${dirname(file)}`;
-    return `${file} is not executable: run chmod +x ${file}, or name its interpreter, as in [python3, ${file}]`;
+    return `${file} is not executable: run chmod +x ${file}${alternative}`;
   }
 }
 

@@ -6,6 +6,7 @@ import type { ElectionsDefinition } from '../../metrics/elections.js';
 import type { Losses } from '../../metrics/lost-writes.js';
 import type { MetricsDefinition } from '../../metrics/metric.js';
 import type { TransactionsDefinition } from '../../metrics/transactions.js';
+import type { Model } from '../../models/model.js';
 import type { Fields } from '../../options/fields.js';
 import type { AddedMembers } from '../../sim/added-members.js';
 import type { Lie } from '../../sim/lies.js';
@@ -160,6 +161,11 @@ export interface ProtocolDefinition {
    */
   readonly promises?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /**
+   * The names of the safety properties that depend on reports that nodes need not make. `always: all` checks them, but
+   * does not make a sweep without such reports inconclusive. A scenario that names one of them requires the reports.
+   */
+  readonly checkedIfReported?: readonly string[];
+  /**
    * The names of the liveness properties that must hold after the settle phase begins, unless the scenario overrides
    * them.
    */
@@ -236,6 +242,14 @@ export interface ProtocolDefinition {
   readonly runsPrograms?: boolean;
   /** Returns true if every program gets its clock, randomness and scheduling from the simulator, as WebAssembly does. */
   readonly confinesPrograms?: () => boolean;
+  /**
+   * Returns a function that gives the body in which a program receives a client's request, or sent a reply. The
+   * function returns undefined for other messages. Traces and counterexamples show these bodies.
+   */
+  readonly clientBodies?: (
+    options: Readonly<Record<string, unknown>>,
+    model: Model | null,
+  ) => (message: Message) => object | undefined;
   /** True if nodes block in their disk syncs, instead of leaving it to the kernel to hold back their messages. */
   readonly blocksInSyncs?: boolean;
   /** Set by `defineAsync`. Async programs may use any message type, and do not report suspected failures. */

@@ -10,10 +10,28 @@ const DEPTH = 3;
 /** In a message with more fields than this, empty fields are listed last, because reports cut long lines. */
 const MANY_FIELDS = 12;
 
+/** For a client's request to an external program or the reply, returns the body that the program received or sent. */
+function clientBodyOf(message: Fields): Fields | null {
+  const { body } = message;
+  return clientTypeOf(message) !== null && 'session' in message && isRecord(body) && 'type' in body ? body : null;
+}
+
+/** Returns `Request` or `Reply` for the messages of clients, whatever type reports show for them, and otherwise null. */
+export function clientTypeOf(message: unknown): 'Request' | 'Reply' | null {
+  const type = isRecord(message) ? message.type : null;
+  return type === 'Request' || type === 'Reply' ? type : null;
+}
+
+/** Returns the type that reports show for a message, or null if it has none. */
+export function typeOf(message: unknown): string | null {
+  const type = isRecord(message) ? (clientBodyOf(message)?.type ?? message.type) : null;
+  return typeof type === 'string' ? type : null;
+}
+
 /** Returns the fields that the protocol put into a message, other than its type. */
 function fieldsOf(message: unknown): readonly Field[] {
   if (!isRecord(message)) return [];
-  const { type, ...outer } = message;
+  const { type, ...outer } = clientBodyOf(message) ?? message;
   // An external program's message is an envelope whose body repeats the type.
   const { body, ...envelope } = outer;
   const isEnvelope = isRecord(body) && body.type === type;

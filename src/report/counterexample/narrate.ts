@@ -2,7 +2,7 @@ import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
 import { fileRecordInWords } from './file-records.js';
-import { alterationOf, contentOf } from './message-fields.js';
+import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
 import { fieldsInWords, valueInWords } from './states.js';
 import type { Tone } from './timeline.js';
@@ -58,11 +58,11 @@ export function fateOf({ reason }: TraceRow): string {
 const narrators: Readonly<Record<string, Narrator>> = {
   send: (row) =>
     row.original === undefined
-      ? say('→', 'dim', `sends ${typeOf(row)} to ${word(row.to)}`, contentOf(row))
-      : say('→', 'warn', `sends altered ${typeOf(row)} to ${word(row.to)}`, alterationOf(row)),
-  deliver: (row) => say('←', 'dim', `receives ${typeOf(row)} from ${word(row.from)}`, contentOf(row)),
+      ? say('→', 'dim', `sends ${messageInWords(row)} to ${word(row.to)}`, contentOf(row))
+      : say('→', 'warn', `sends altered ${messageInWords(row)} to ${word(row.to)}`, alterationOf(row)),
+  deliver: (row) => say('←', 'dim', `receives ${messageInWords(row)} from ${word(row.from)}`, contentOf(row)),
   drop: (row) => {
-    return say('↛', 'warn', `${typeOf(row)} from ${word(row.from)} to ${word(row.to)} ${fateOf(row)}`);
+    return say('↛', 'warn', `${messageInWords(row)} from ${word(row.from)} to ${word(row.to)} ${fateOf(row)}`);
   },
   timeout: (row) => say('◷', 'dim', `${word(row.timer)} timer expires`),
   cell: (row) => say('·', 'dim', `writes ${word(row.name)} = ${word(row.value)}`),
@@ -178,9 +178,8 @@ export function operationInWords({ f, key, value }: { readonly [field: string]: 
   return `${word(f)}${object}${f === 'write' || f === 'put' ? ' =' : ''} ${word(value)}`;
 }
 
-function typeOf({ message }: TraceRow): string {
-  const type = isRecord(message) ? message.type : undefined;
-  return typeof type === 'string' ? word(type) : 'a message';
+function messageInWords({ message }: TraceRow): string {
+  return word(typeOf(message) ?? 'a message');
 }
 
 function entryOf({ entry }: TraceRow): string | null {

@@ -1,6 +1,7 @@
 import type { TraceRow } from '../../runner/result.js';
 import type { Senders } from './senders.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { clientTypeOf } from '../counterexample/message-fields.js';
+import { type Step, triggerOf } from './step.js';
 
 /** A step that another step depends on. `distance` is 1 for a direct cause, and greater for less relevant causes. */
 export interface Cause {
@@ -178,7 +179,7 @@ function isUndoneBy({ step, row }: Noted, cut: Noted): boolean {
 }
 
 function answersClient({ rows }: Step): boolean {
-  return rows.some(({ row }) => row.kind === 'send' && messageTypeOf(row) === 'Reply');
+  return rows.some(({ row }) => row.kind === 'send' && clientTypeOf(row.message) === 'Reply');
 }
 
 function because(cause: Step | Noted, distance = DIRECT): Cause {

@@ -1,7 +1,8 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import { clientTypeOf, typeOf } from '../counterexample/message-fields.js';
 import { Senders } from './senders.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { type Step, triggerOf } from './step.js';
 
 /** The messages that a node has sent to a peer since it last heard from that peer. */
 export interface Unanswered {
@@ -15,6 +16,8 @@ export interface Unanswered {
 export interface Heard {
   readonly from: string;
   readonly type: string;
+  /** True for a client's requests. */
+  readonly isRequest: boolean;
   readonly count: number;
   readonly sinceUs: number;
 }
@@ -100,7 +103,7 @@ export class Links {
     const { timeUs, node, to, message } = row;
     this.inFlight.add(`${node} ${to}`);
     if (this.isAnswer(row)) return;
-    const type = typeOf(message);
+    const type = labelOf(message);
     const waits = this.unanswered.get(node!) ?? new Map<string, Unanswered>();
     const known = waits.get(String(to));
     const next =
@@ -115,7 +118,7 @@ export class Links {
    * a reply does not wait for a response.
    */
   private isAnswer(send: TraceRow): boolean {
-    if (messageTypeOf(send) === 'Reply') return true;
+    if (clientTypeOf(send.message) === 'Reply') return true;
     const step = this.senders.of(send);
     const trigger = step === null ? null : triggerOf(step);
     return trigger?.kind === 'deliver' && trigger.from === send.to;
@@ -125,11 +128,13 @@ export class Links {
     const sender = String(from);
     this.inFlight.delete(`${sender} ${node}`);
     this.unanswered.get(node!)?.delete(sender);
-    const type = typeOf(message);
+    const type = labelOf(message);
     const heard = this.heard.get(node!) ?? new Map<string, Heard>();
     const known = heard.get(sender);
     const next =
-      known?.type === type ? { ...known, count: known.count + 1 } : { from: sender, type, count: 1, sinceUs: timeUs };
+      known?.type === type
+        ? { ...known, count: known.count + 1 }
+        : { from: sender, type, isRequest: clientTypeOf(message) === 'Request', count: 1, sinceUs: timeUs };
     this.heard.set(node!, heard.set(sender, next));
   }
 
@@ -146,7 +151,7 @@ const IN_FLIGHT_US = 50_000;
 const REDIRECT = ' (redirect)';
 
 /** Returns a message's type, with a suffix if it is a redirect. */
-function typeOf(message: unknown): string {
-  const { type, result } = message as { readonly type?: unknown; readonly result?: { readonly outcome?: unknown } };
-  return result?.outcome === 'redirect' ? `${String(type)}${REDIRECT}` : String(type);
+function labelOf(message: unknown): string {
+  const { result } = message as { readonly result?: { readonly outcome?: unknown } };
+  return `${typeOf(message) ?? 'a message'}${result?.outcome === 'redirect' ? REDIRECT : ''}`;
 }

@@ -1,5 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
-import { leavesOf } from '../counterexample/message-fields.js';
+import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
 import { fateOf } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { Painter } from '../painter.js';
@@ -24,7 +24,7 @@ const NAMES_AT_MOST = 6;
 const SAMPLES = 250;
 const FIELD_WIDTH = 50;
 /** The fields of client requests and replies that differ per operation and do not help to explain a stall. */
-const CLIENT_FIELDS = /^(session|sequence|operation|result\.hint)\b/;
+const CLIENT_FIELDS = /^(session|sequence|operation|msg_id|in_reply_to|result\.hint)\b/;
 
 /** Describes the actions of a cycle. */
 export function cycleLines(cycle: readonly Repeated[]): readonly CycleLine[] {
@@ -90,7 +90,7 @@ function frequencyOf(rows: readonly TraceRow[]): string {
 }
 
 function fieldsOf(sends: readonly TraceRow[]): readonly string[] {
-  const isClientMessage = ['Request', 'Reply'].includes(messageTypeOf(sends[0]!) ?? '');
+  const isClientMessage = clientTypeOf(sends[0]!.message) !== null;
   const values = new Map<string, unknown[]>();
   for (const [name, value] of sends.flatMap(({ message }) => leavesOf(message))) {
     if (isClientMessage && CLIENT_FIELDS.test(name)) continue;

@@ -1,5 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
+import { typeOf } from '../counterexample/message-fields.js';
 import { printable } from '../terminal/text.js';
 
 /**
@@ -59,6 +60,6 @@ export function triggerOf({ rows }: Step): TraceRow {
 
 /** Returns the type of the message in a trace row, or null if the row has no message. */
 export function messageTypeOf({ message }: TraceRow): string | null {
-  const type = (message as { readonly type?: unknown } | undefined)?.type;
-  return typeof type === 'string' ? printable(type) : null;
+  const type = typeOf(message);
+  return type === null ? null : printable(type);
 }

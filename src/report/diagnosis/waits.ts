@@ -54,7 +54,7 @@ function waitOf(node: string, links: Links): Wait {
  */
 function lastReceived(node: string, links: Links): string {
   const heard = links.heardBy(node);
-  const most = heard.find(({ type }) => type !== 'Request') ?? heard[0];
+  const most = heard.find(({ isRequest }) => !isRequest) ?? heard[0];
   if (most === undefined) return 'has received no messages';
   const { from, type, count, sinceUs } = most;
   return `is not waiting: last received ${type} from ${from}, ${plural(count, 'time')} since ${moment(sinceUs)}`;

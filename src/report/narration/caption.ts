@@ -1,4 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
+import { typeOf } from '../counterexample/message-fields.js';
 import type { Words } from '../counterexample/narrate.js';
 import type { Tone } from '../counterexample/timeline.js';
 import type { TraceContext } from '../counterexample/trace-context.js';
@@ -50,5 +51,5 @@ export function causeOf(row: TraceRow, context: TraceContext): string | null {
   const trigger = context.triggerOf(row);
   if (trigger === undefined) return null;
   if (trigger.kind === 'timeout') return `its ${trigger.timer} timer expired`;
-  return `it received ${(trigger.message as { readonly type?: unknown } | null)?.type ?? 'a message'} from ${trigger.from}`;
+  return `it received ${typeOf(trigger.message) ?? 'a message'} from ${trigger.from}`;
 }

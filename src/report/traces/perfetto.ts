@@ -1,3 +1,4 @@
+import { typeOf } from '../counterexample/message-fields.js';
 import type { TraceRow } from '../../runner/result.js';
 import { jsonText } from '../../text/display.js';
 import { wordsOf } from '../counterexample/counterexample.js';
@@ -134,7 +135,7 @@ function* actionsOf(
       );
       yield { ph: 'X', cat: 'event', name: sentences[0]!.text, pid, tid, ts, dur: 1, args };
       for (const { kind, id, message } of rows) {
-        const arrow = { cat: 'message', name: String((message as { type?: unknown })?.type), pid, tid, ts };
+        const arrow = { cat: 'message', name: typeOf(message) ?? 'message', pid, tid, ts };
         if (kind === 'send' && arrived.has(id)) yield { ph: 's', ...arrow, id: Number(id) };
         if (kind === 'deliver') yield { ph: 'f', bp: 'e', ...arrow, id: Number(id) };
       }

@@ -1,7 +1,7 @@
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../../text/display.js';
 import { describeEvents } from '../counterexample/counterexample.js';
-import { contentOf } from '../counterexample/message-fields.js';
+import { contentOf, typeOf } from '../counterexample/message-fields.js';
 import { fateOf } from '../counterexample/narrate.js';
 import { type Notation, notationOf } from '../counterexample/notation.js';
 import type { Tone } from '../counterexample/timeline.js';
@@ -124,11 +124,10 @@ export function cutNote(timeUs: number): Item {
 }
 
 function arrowOf(sent: TraceRow, notation: Notation): Arrow {
-  const type = (sent.message as { readonly type?: unknown } | null)?.type;
   return {
     from: String(sent.from),
     to: String(sent.to),
-    label: printable(notation.message(sent.message) ?? String(type ?? 'message')),
+    label: printable(notation.message(sent.message) ?? typeOf(sent.message) ?? 'message'),
     content: contentOf({ ...sent, message: notation.value(sent.message) }),
     sentUs: sent.timeUs,
     endUs: null,

@@ -28,7 +28,7 @@ const SPECIALS: SpecialSchemas = {
   node: { type: 'string' },
   addresses: { type: 'object', additionalProperties: { type: 'string' } },
   'for-or-forever': { anyOf: [spreadSchema(DURATION), { const: 'forever' }] },
-  between: { type: 'array', items: quantitySchema(DURATION), minItems: 2, maxItems: 2 },
+  between: { type: 'array', items: { anyOf: [quantitySchema(DURATION), { const: 'end' }] }, minItems: 2, maxItems: 2 },
 };
 
 /** Returns the shared definitions that the fault schemas refer to. */

@@ -82,7 +82,7 @@ export const NEMESIS_FIELDS = {
   between: {
     kind: 'special',
     special: 'between',
-    about: 'the interval in which faults may start',
+    about: 'the interval in which faults may start; the second time may be `end`, which stands for `run.for`',
     default: 'the whole run',
   },
   keep: {

@@ -6,7 +6,7 @@ import type { ValuesOfShapes } from '../fields/shape.js';
 import { findFault } from '../registry.js';
 import type { NemesisEntry, NemesisPlan } from '../scenario.js';
 import { asList, asMap, checkKeys, readGiven, readSection } from '../text/section.js';
-import { described, entryOf, isNone, type MapEntry, type MapTree, sourceOf, type Tree, valueAt } from '../text/tree.js';
+import { described, entryOf, isNone, type MapEntry, type MapTree, sourceOf, type Tree, textOf, valueAt } from '../text/tree.js';
 import { parseYaml } from '../text/yaml.js';
 import { type EntryContext, readLasts, readVerb, type VerbPart } from './fault-entry.js';
 import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';
@@ -165,11 +165,14 @@ function readBetween(tree: Tree | null, { problems, forUs }: EntryContext): Neme
     });
     return whole;
   }
-  const [first, last] = tree.items.map((item) => readQuantity(item, DURATION, problems));
+  const [first, last] = tree.items.map((item, index) =>
+    index === 1 && textOf(item) === 'end' ? forUs : readQuantity(item, DURATION, problems),
+  );
   if (first == null || last == null) return whole;
-  if (first > last) problems.error(tree.span, 'this is a reversed range', { expected: '[START, END]' });
-  else if (last > forUs) {
-    problems.error(tree.items[1]!.span, `this is after the run's fault phase, which ends at ${forUs / 1_000_000}s`);
-  }
+  const tooLate = `this is after the run's fault phase, which ends at ${forUs / 1_000_000}s`;
+  if (first > forUs) problems.error(tree.items[0]!.span, tooLate, { suggestion: "Start earlier, or raise 'run.for'." });
+  else if (first > last) problems.error(tree.span, 'this is a reversed range', { expected: '[START, END]' });
+  else if (last > forUs)
+    problems.error(tree.items[1]!.span, tooLate, { suggestion: "Write 'end' for the end of that phase." });
   return { firstUs: first, lastUs: last };
 }

@@ -47,6 +47,11 @@ it.for(challenges)('the bundled scenario %s is the translation of its command li
   ]);
   await expect(text).toMatchFileSnapshot(`../../../challenges/${name}.yaml`);
   expect(loadWith(() => () => {}, text).warnings ?? []).toEqual([]);
+  for (const seconds of [1, 40]) {
+    const { nemesis } = loadWith(() => () => {}, text, [{ path: 'run.for', value: `${seconds}s` }]);
+    const ends = (nemesis?.entries ?? []).map(({ between }) => between.lastUs);
+    expect(ends).toEqual(flags.includes('--nemesis') ? [seconds * 1e6] : []);
+  }
 });
 
 it('runs a challenge with the given program, in real time unless it is WebAssembly', () => {

@@ -12,8 +12,12 @@ export function fieldsOf(line: string): ScenarioFields {
   return translate(test!.opts());
 }
 
+/** Loads the scenario of `maelstrom test` for a fake program. */
+export function loadTest(program: FakeProgram, line: string) {
+  return loadWith(program, scenarioText(fieldsOf(line), { path: 'node.wasm', args: [] }));
+}
+
 /** Runs `maelstrom test` in virtual time on a fake program. */
 export function runTest(program: FakeProgram, line: string, seed = 1) {
-  const text = scenarioText(fieldsOf(line), { path: 'node.wasm', args: [] });
-  return runSeed(loadWith(program, text), seed).result;
+  return runSeed(loadTest(program, line), seed).result;
 }

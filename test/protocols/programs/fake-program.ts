@@ -2,7 +2,7 @@ import type { Child, Launch } from '../../../src/hosts/programs/child.js';
 import { programs } from '../../../src/hosts/programs/index.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { defaultRegistry } from '../../../src/scenario/default-registry.js';
-import { loadScenarios } from '../../../src/scenario/load.js';
+import { loadScenarios, type Override } from '../../../src/scenario/load.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 
 /** What a fake program can do. */
@@ -53,10 +53,10 @@ function childOf(name: string, program: FakeProgram): Child {
 }
 
 /** Loads a scenario whose nodes run a fake program, whatever its `run` field says. */
-export function loadWith(program: FakeProgram, text: string): Scenario {
+export function loadWith(program: FakeProgram, text: string, overrides: readonly Override[] = []): Scenario {
   const launch: Launch = (name) => childOf(name, program);
   const registry = defaultRegistry(undefined, { protocol: programs(launch), problemWith: () => null });
-  const { scenarios, problems } = loadScenarios({ file: 'test.yaml', text, registry });
+  const { scenarios, problems } = loadScenarios({ file: 'test.yaml', text, registry, overrides });
   if (problems.length > 0) throw new Error(problems.map(({ message }) => message).join('\n'));
   return scenarios[0]!;
 }

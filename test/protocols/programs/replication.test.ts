@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../src/runner/run.js';
+import { Sweep } from '../../../src/runner/sweep.js';
 import { type Input, loadWith, type Program } from './in-process.js';
 
 const run = (program: Program, scenario: object = {}) => runSeed(loadWith(program, scenario).scenarios[0]!, 1).result;
@@ -34,6 +35,24 @@ describe('the entries that programs apply', () => {
     expect(messagesOf(printing({ n1: long('X'), n2: long('Y') }))[0]).toMatch(
       /applied …a{60}X", but n2 applied …a{60}Y"/,
     );
+  });
+
+  it.each([
+    [undefined, 'not-judged'],
+    ['all', 'not-judged'],
+    [['all'], 'not-judged'],
+    [['all', 'state-machine-safety'], 'inconclusive'],
+    [['state-machine-safety'], 'inconclusive'],
+  ])('are required only if the scenario names the property: always: %j', (always, withoutReports) => {
+    const verdictOf = (program: Program) => {
+      const scenario = loadWith(program, { run: { for: '1s', seeds: 1 }, expect: { always } }).scenarios[0]!;
+      const sweep = new Sweep(scenario, { seedsArePartial: false });
+      sweep.add(runSeed(scenario, 1).result);
+      const { expectations } = sweep.finish();
+      return expectations.find(({ name }) => name === 'state-machine-safety')?.verdict;
+    };
+    expect(verdictOf(printing({}))).toBe(withoutReports);
+    expect(verdictOf(printing({ n1: [{ apply: 1, command: 'a' }], n2: [{ apply: 1 }] }))).toBe('fail');
   });
 
   it('are not checked if no program reports any', () => {
