@@ -63,6 +63,16 @@ export class Termination {
     if (machine.shutdown?.barrier === null) this.schedule(EXIT, machine, this.core.time);
   }
 
+  /** Called when a process ends on its own. The node stays down until the next call to `Lifecycle.restart`. */
+  quit(machine: Machine): void {
+    if (machine.shutdown === null) {
+      machine.hasQuit = true;
+      machine.downHolds += 1;
+      machine.shutdown = { deadline: Number.POSITIVE_INFINITY, barrier: null };
+    }
+    this.exit(machine);
+  }
+
   /** Sends a connection reset to every other node after the process has ended. */
   closeConnections(machine: Machine): void {
     for (const peer of this.core.machines) this.sendReset(machine, peer.id);
@@ -105,7 +115,7 @@ export class Termination {
     }
     core.count(event, 0);
     machine.refusesConnections = true;
-    this.executor.kill(machine);
+    this.executor.kill(machine, machine.hasQuit);
   }
 
   private reset(event: SimulationEvent, machine: Machine): void {

@@ -50,6 +50,8 @@ export interface Port {
   observe(observation: object): void;
   /** Completes a graceful stop. */
   exit(): void;
+  /** Ends a process that no fault is stopping. The process has no further effects. */
+  quit(): void;
 }
 
 /** Why a process cannot continue. */

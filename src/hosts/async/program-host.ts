@@ -67,7 +67,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
 
   private createPort(): Port {
     const { host, store } = this;
-    return {
+    const port: Port = {
       id: this.id,
       names: this.nodes.map((node) => host.nodeName!(node)),
       ...this.programOptions(),
@@ -89,7 +89,14 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
       becomes: (role, epoch) => host.becomes(role, epoch),
       observe: (observation) => host.observe(encode(observation) as Observation),
       exit: () => host.exit?.(),
+      quit() {
+        host.quit?.();
+        // `process.exit` unwinds the stack with an exception, which runs the program's `catch` and `finally` blocks.
+        const ignore = () => {};
+        Object.assign(port, { send: ignore, write: () => 0, becomes: ignore, observe: ignore });
+      },
     };
+    return port;
   }
 
   /** Converts durations to milliseconds, the unit of JavaScript's timers. */

@@ -22,6 +22,7 @@ export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
         return;
       case 'crash': {
         crashedUs.set(node, timeUs);
+        if (row.exited === true) return { weight: 2, tone: 'plain', text: `${subject(node)} exits` };
         const lost = Number(row.lostWrites ?? 0);
         const verb = context.isTargeted(node, ({ isGraceful }) => isGraceful === true) ? 'stops' : 'crashes';
         const note = noteOf(lost > 0 && `it loses ${plural(lost, 'write')} that had not reached its disk`);

@@ -60,8 +60,11 @@ export interface Observations {
   mark: { readonly name: string };
   /** A node recorded a value for a metric that its protocol defines. */
   measure: { readonly name: string; readonly value: number };
-  /** The process crashed and lost its volatile state, along with `lostWrites` unsynced writes. */
-  crash: { readonly lostWrites: number };
+  /**
+   * The process crashed and lost its volatile state, along with `lostWrites` unsynced writes. `exited` is set if the
+   * process ended on its own.
+   */
+  crash: { readonly lostWrites: number; readonly exited?: true };
   /** A disk record failed its checksum. The node stays down unless it implements `onCorruption`. */
   corruption: { readonly file: string; readonly index: number | null };
   /** A write or sync failed, which terminates the process. */

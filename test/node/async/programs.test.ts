@@ -56,6 +56,33 @@ describe('a process', () => {
     expect(output).toEqual(['exits', 'ECONNRESET']);
   });
 
+  it('ends at process.exit(0), and stays down until a fault restarts it', async () => {
+    const { output, result, trace } = await simulateBody(
+      `const net = await import('node:net');
+      if (node.name === 'n2') return sleep(20).then(() => net.connect(80, 'n1').on('error', ({ code }) => console.log(code)));
+      console.log('start', Math.round(Date.now() % 10_000 / 100), node.disk.keys());
+      net.createServer().listen(80);
+      process.on('exit', (code) => console.log('exit', code));
+      setTimeout(() => console.log('timer'), 205);
+      await sleep(200);
+      node.disk.set('last', 1);
+      try { process.exit(0); } catch { console.log('caught'); node.disk.set('late', 1); process.exit(1); }`,
+      {
+        nodes: 2,
+        disk: { sync: '10ms' },
+        faults: [
+          { at: '500ms', pause: 'n1', for: '100ms' },
+          { at: '1s', restart: 'n1' },
+          { at: '1500ms', crash: 'n1', for: '100ms' },
+        ],
+      },
+    );
+    const later = ["start 10 [ 'last' ]", 'exit 0', "start 16 [ 'last' ]", 'exit 0'];
+    expect(output).toEqual(['start 0 []', 'exit 0', 'ECONNRESET', ...later]);
+    expect([result.violations, result.inconclusive]).toEqual([[], []]);
+    expect(trace.filter(({ kind }) => kind === 'crash').map(({ exited }) => exited)).toEqual([true, true, true]);
+  });
+
   it('gets a timeout from a call during a partition, while fetch waits for it to heal', async () => {
     const { output } = await simulateBody(
       `node.handle('Add', (value, from) => \`\${from}: \${value + 1}\`);
@@ -103,6 +130,8 @@ describe('an error fails the seed, with the source line', () => {
   it.each([
     ['process.exitCode = 3; await sleep(1);', ['process.exitCode 3']],
     ['process.exitCode = 3; process.exit();', ['process.exit(3)']],
+    ['process.exitCode = 3; process.exit(0);', []],
+    ["process.on('exit', () => { process.exitCode = 4; }); process.exit(0);", ['process.exit(4)']],
     ['process.exitCode = 3; await sleep(1); process.exitCode = 0;', []],
   ])('or the exit code after %s', async (body, messages) => {
     const { violations } = (await simulateBody(body)).result;

@@ -2,12 +2,12 @@ import { Buffer } from './buffer.js';
 import { uptimeUs } from './clock.js';
 import { print } from './console.js';
 import { complete } from './missing.js';
-import { current, fatal, unsupported } from './state.js';
+import { current, fatal } from './state.js';
 import { nextTick } from './timers.js';
 
 type Listener = (...args: unknown[]) => void;
 
-/** Unwinds the stack after `process.exit()` in a graceful stop. */
+/** Unwinds the stack after `process.exit()`. */
 export const EXITED = new Error('the process has exited');
 
 const MISSING = ['memoryUsage', 'cpuUsage', 'resourceUsage', 'kill', 'abort', 'chdir', 'binding', 'dlopen', 'stdin'];
@@ -34,6 +34,7 @@ export function createProcessObject(): {
 } {
   let entries: readonly { readonly event: string; readonly listener: Listener; readonly once: boolean }[] = [];
   let isStopping = false;
+  let isExiting = false;
   const listeners = (event: string) => entries.filter((each) => each.event === event).map((each) => each.listener);
   const update = (next: typeof entries) => {
     entries = next;
@@ -48,10 +49,18 @@ export function createProcessObject(): {
     for (const listener of called) listener(...args);
     return called.length > 0;
   };
-  const exit = (code = Number(process.exitCode ?? 0)): never => {
-    if (code !== 0 && !isStopping) fatal(`the program called process.exit(${code})`);
-    if (!isStopping) unsupported('process.exit() without a stop fault');
-    current.port.exit();
+  const exitOnItsOwn = (code: unknown) => {
+    process.exitCode = code ?? process.exitCode;
+    if (!isExiting) {
+      isExiting = true;
+      emit('exit', Number(process.exitCode ?? 0));
+    }
+    if (Number(process.exitCode ?? 0) !== 0) fatal(`the program called process.exit(${process.exitCode})`);
+    current.port.quit();
+  };
+  const exit = (code?: unknown): never => {
+    if (isStopping) current.port.exit();
+    else exitOnItsOwn(code);
     current.fatal ??= { error: EXITED };
     throw EXITED;
   };
