@@ -3,7 +3,7 @@ import type { StoredHandle } from '../sim/disk/journal.js';
 import { Fifo } from '../sim/events/fifo.js';
 import { HeldMessage, type Machine } from '../sim/machine.js';
 import type { NodeId } from '../sim/message.js';
-import { Timer } from '../sim/timers.js';
+import { Timer, timerKey } from '../sim/timers.js';
 import type { Action } from './action.js';
 import type { LocalState } from './local-state.js';
 import { EPOCH, LONG_TIME, type ObjectStates, type Saved } from './object-states.js';
@@ -155,6 +155,6 @@ function setTimer(machine: Machine, name: string, about: string | number | undef
     machine.timers.push(timer);
   } else {
     machine.timersAbout ??= new Map();
-    machine.timersAbout.set(`${name} ${JSON.stringify(about)}`, timer);
+    machine.timersAbout.set(timerKey(name, about), timer);
   }
 }

@@ -4,7 +4,7 @@ import { SimulationEvent, TIMEOUT } from './events/event.js';
 import { type Executor, handlerOf } from './executor.js';
 import type { Machine } from './machine.js';
 import type { Microseconds } from './message.js';
-import { Timer } from './timers.js';
+import { Timer, timerKey } from './timers.js';
 
 /** Sets and fires timers according to each node's local clock. */
 export class TimerService {
@@ -33,11 +33,11 @@ export class TimerService {
     const timer = this.find(machine, name, about);
     if (timer === undefined) return;
     timer.active = false;
-    if (about !== undefined) machine.timersAbout!.delete(keyOf(name, about));
+    if (about !== undefined) machine.timersAbout!.delete(timerKey(name, about));
   }
 
   private find(machine: Machine, name: string, about: string | number | undefined): Timer | undefined {
-    return about === undefined ? named(machine.timers, name) : machine.timersAbout?.get(keyOf(name, about));
+    return about === undefined ? named(machine.timers, name) : machine.timersAbout?.get(timerKey(name, about));
   }
 
   private add(machine: Machine, name: string, about: string | number | undefined): Timer {
@@ -46,7 +46,7 @@ export class TimerService {
       machine.timers.push(timer);
     } else {
       machine.timersAbout ??= new Map();
-      machine.timersAbout.set(keyOf(name, about), timer);
+      machine.timersAbout.set(timerKey(name, about), timer);
     }
     return timer;
   }
@@ -100,7 +100,7 @@ export class TimerService {
     core.feeds.onTimeout(machine.id, timer.name);
     timer.handler ??= handlerOf(machine, timer.method);
     // Delete expired keyed timers, because there may be one for each of thousands of requests.
-    if (timer.about !== undefined) machine.timersAbout!.delete(keyOf(timer.name, timer.about));
+    if (timer.about !== undefined) machine.timersAbout!.delete(timerKey(timer.name, timer.about));
     this.executor.run(machine, timer.handler, timer.method, timer.about);
   }
 
@@ -125,11 +125,6 @@ export class TimerService {
       if (timer.active) this.set(machine, timer.name, Math.max(0, timer.localDeadline - local), timer.about);
     }
   }
-}
-
-/** Builds a timer's map key. A string and a number are different keys even if they print the same. */
-function keyOf(name: string, about: string | number): string {
-  return `${name} ${typeof about === 'number' ? about : JSON.stringify(about)}`;
 }
 
 function setting(by: string, timer: string, delayUs: Microseconds, about: string | number | undefined): object {

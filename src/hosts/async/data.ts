@@ -2,6 +2,7 @@
 // that loaded this module. The kernel's realm encodes, and the program's realm decodes.
 
 const CHUNK = 4096;
+const { hasOwnProperty } = Object.prototype;
 
 /** Copies JSON data. A Uint8Array becomes `{ $bytes }`, with one character per byte. */
 export function encode(value: unknown): unknown {
@@ -54,11 +55,13 @@ function copyList(list: readonly unknown[], copy: (item: unknown) => unknown): u
 
 function copyFields(record: object, copy: (item: unknown) => unknown): object {
   const result: Record<string, unknown> = {};
-  for (const field of Object.keys(record)) {
+  // Unlike `Object.keys`, `for…in` allocates nothing and reads each value without a lookup.
+  for (const field in record) {
+    if (!hasOwnProperty.call(record, field)) continue;
     const value = (record as Record<string, unknown>)[field];
     if (value === undefined) continue;
     if (field === '$bytes') refuse('An object with the reserved field $bytes');
-    if (field !== '__proto__') result[field] = copy(value);
+    if (field !== '__proto__') result[field] = typeof value === 'string' || typeof value === 'number' ? value : copy(value);
     else Object.defineProperty(result, field, { value: copy(value), enumerable: true, writable: true });
   }
   return result;

@@ -41,6 +41,9 @@ export interface Port {
   wallClock(): Microseconds;
   random(): number;
   send(to: number, message: Envelope): void;
+  /** Faster forms of `send` for `{ type, $call, body }` and `{ type, $replyTo, body }`, the most frequent messages. */
+  call(to: number, type: string, id: number, body: unknown): void;
+  respond(to: number, type: string, id: unknown, body: unknown): void;
   setTimer(name: TimerName, id: number, delayUs: Microseconds): void;
   cancelTimer(name: TimerName, id: number): void;
   /** Submits a disk write, and returns its 1-based sequence number. */

@@ -67,6 +67,9 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
 
   private createPort(): Port {
     const { host, store } = this;
+    // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
+    // `await` must be detectable.
+    const send = (to: number, message: Envelope) => host.sendUnforced(to as NodeId, message);
     const port: Port = {
       id: this.id,
       names: this.nodes.map((node) => host.nodeName!(node)),
@@ -76,9 +79,11 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
       now: () => host.now(),
       wallClock: () => host.wallClock(),
       random: () => host.random(),
-      // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
-      // `await` must be detectable.
-      send: (to, message) => host.sendUnforced(to as NodeId, encode(message) as Message),
+      send: (to, message) => send(to, encode(message) as Envelope),
+      call: (to, type, $call, body) =>
+        send(to, body === undefined ? { type, $call } : { type, $call, body: encode(body) }),
+      respond: (to, type, $replyTo, body) =>
+        send(to, body === undefined ? { type, $replyTo } : { type, $replyTo, body: encode(body) }),
       setTimer: (name, id, delayUs) => host.setTimer(name, delayUs, id),
       cancelTimer: (name, id) => host.cancelTimer(name, id),
       write(write) {
@@ -93,7 +98,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
         host.quit?.();
         // `process.exit` unwinds the stack with an exception, which runs the program's `catch` and `finally` blocks.
         const ignore = () => {};
-        Object.assign(port, { send: ignore, write: () => 0, becomes: ignore, observe: ignore });
+        Object.assign(port, { send: ignore, call: ignore, respond: ignore, write: () => 0, becomes: ignore, observe: ignore });
       },
     };
     return port;

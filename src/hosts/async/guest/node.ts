@@ -17,9 +17,15 @@ export interface NodeEndpoint {
   expectsEvents(): boolean;
 }
 
+interface Handler {
+  readonly handle: (body: unknown, from: string) => unknown;
+  /** Computed once, because the kernel would have to hash a new string for every response. */
+  readonly replyType: string;
+}
+
 export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
   const names = [...port.names];
-  const handlers = new Map<string, (body: unknown, from: string) => unknown>();
+  const handlers = new Map<string, Handler>();
   const calls = new Map<unknown, (body: unknown) => void>();
   let serve: Parameters<AsyncNode['serve']>[0] | null = null;
   // Call IDs start at a random value, so that a late response to an earlier incarnation does not match a new call.
@@ -38,7 +44,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
       const timeout = options?.timeout ?? DEFAULT_TIMEOUT_MS;
       signal?.throwIfAborted();
       const id = ++lastCall;
-      port.send(idOf(to), { type, $call: id, body });
+      port.call(idOf(to), type, id, body);
       const end = (settle: (value: unknown) => void, value: unknown) => {
         calls.delete(id);
         stopTimer('Call', timer);
@@ -77,9 +83,10 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     else {
       const handler = handlers.get(type);
       if (handler === undefined) return;
-      const result = handler(decode(body), names[from]!);
+      const { handle, replyType } = handler;
+      const result = handle(decode(body), names[from]!);
       if ($call === undefined) return;
-      Promise.resolve(result).then((body) => port.send(from, { type: `${type}Reply`, $replyTo: $call, body }));
+      Promise.resolve(result).then((body) => port.respond(from, replyType, $call, body));
     }
   }
 
@@ -89,7 +96,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     peers: names.filter((_, id) => id !== port.id),
     options: { ...(decode(port.options) as object), ...port.draws },
     nodesOf: (role) => [...port.nodesOf(role)].map((id) => names[id]!),
-    handle: (type, handler) => void handlers.set(type, handler),
+    handle: (type, handle) => void handlers.set(type, { handle, replyType: `${type}Reply` }),
     send: (to, type, body) => port.send(idOf(to), { type, body }),
     call,
     serve(handler) {

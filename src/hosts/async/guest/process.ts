@@ -69,12 +69,6 @@ export function createProcess(
     }
   }
 
-  function drain(queue: (() => void)[]): void {
-    if (queue.length === 0) return;
-    for (let at = 0; at < queue.length && state.fatal === null; at += 1) queue[at]!();
-    queue.length = 0;
-  }
-
   /** Node exits when no event can reach the program: with code 13 if the main function still waits, or with `exitCode`. */
   function failureAtExit(): Failure | null {
     if (state.timers.size > 0 || main === null) return null;
@@ -100,8 +94,8 @@ export function createProcess(
     try {
       handle(event);
       do {
-        drain(state.ticks);
-        drain(state.jobs);
+        state.ticks.drain(state);
+        state.jobs.drain(state);
       } while (state.ticks.length > 0);
       return outcome();
     } catch (error) {

@@ -25,12 +25,32 @@ export class UnsupportedError extends Error {
   }
 }
 
+/** A queue of callbacks. It keeps its storage, because emptying and regrowing an array on every event is slow. */
+class TaskQueue {
+  readonly #tasks: ((() => void) | null)[] = [];
+  length = 0;
+
+  push(task: () => void): void {
+    this.#tasks[this.length++] = task;
+  }
+
+  /** Runs the callbacks, including those that they add, until none is left or the process has ended. */
+  drain(state: ProcessState): void {
+    for (let at = 0; at < this.length && state.fatal === null; at += 1) {
+      const task = this.#tasks[at]!;
+      this.#tasks[at] = null;
+      task();
+    }
+    this.length = 0;
+  }
+}
+
 /** The event loop of one process. */
 export class ProcessState {
   readonly port: Port;
   readonly startUs: number;
-  readonly ticks: (() => void)[] = [];
-  readonly jobs: (() => void)[] = [];
+  readonly ticks = new TaskQueue();
+  readonly jobs = new TaskQueue();
   /** Rejected promises that have no handler yet, with their reasons. */
   readonly unhandled = new Map<object, unknown>();
   /** The `await` expressions through which each error has propagated, innermost first. Stack traces lack them. */
