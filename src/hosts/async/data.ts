@@ -2,7 +2,7 @@
 // that loaded this module. The kernel's realm encodes, and the program's realm decodes.
 
 const CHUNK = 4096;
-const { hasOwnProperty } = Object.prototype;
+const hasOwn = Object.prototype.hasOwnProperty;
 
 /** Copies JSON data. A Uint8Array becomes `{ $bytes }`, with one character per byte. */
 export function encode(value: unknown): unknown {
@@ -57,11 +57,12 @@ function copyFields(record: object, copy: (item: unknown) => unknown): object {
   const result: Record<string, unknown> = {};
   // Unlike `Object.keys`, `for…in` allocates nothing and reads each value without a lookup.
   for (const field in record) {
-    if (!hasOwnProperty.call(record, field)) continue;
+    if (!hasOwn.call(record, field)) continue;
     const value = (record as Record<string, unknown>)[field];
     if (value === undefined) continue;
     if (field === '$bytes') refuse('An object with the reserved field $bytes');
-    if (field !== '__proto__') result[field] = typeof value === 'string' || typeof value === 'number' ? value : copy(value);
+    if (field !== '__proto__')
+      result[field] = typeof value === 'string' || typeof value === 'number' ? value : copy(value);
     else Object.defineProperty(result, field, { value: copy(value), enumerable: true, writable: true });
   }
   return result;

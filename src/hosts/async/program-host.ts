@@ -98,7 +98,14 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
         host.quit?.();
         // `process.exit` unwinds the stack with an exception, which runs the program's `catch` and `finally` blocks.
         const ignore = () => {};
-        Object.assign(port, { send: ignore, call: ignore, respond: ignore, write: () => 0, becomes: ignore, observe: ignore });
+        Object.assign(port, {
+          send: ignore,
+          call: ignore,
+          respond: ignore,
+          write: () => 0,
+          becomes: ignore,
+          observe: ignore,
+        });
       },
     };
     return port;

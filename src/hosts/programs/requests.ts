@@ -43,7 +43,9 @@ export class Requests {
 
   /** Returns the body of a client's request or of the response to it, or undefined for any other message. */
   originalOf(message: Message): Body | undefined {
-    return message.type === 'Request' && !('body' in message) ? this.bodyOf(message as Request) : responses.get(message);
+    return message.type === 'Request' && !('body' in message)
+      ? this.bodyOf(message as Request)
+      : responses.get(message);
   }
 
   bodyOf({ session, sequence, operation }: Request): Body {

@@ -22,7 +22,10 @@ export class Snapshot {
     const iterator = Object.getPrototypeOf(new global.Array().values());
     const unnamed = [Object.getPrototypeOf(global.Uint8Array), iterator, Object.getPrototypeOf(iterator)];
     const members = Object.getOwnPropertyNames(global).map((name) => Reflect.get(global, name));
-    const all = [global, ...members, ...unnamed].flatMap((member) => [member, typeof member === 'function' ? member.prototype : null]);
+    const all = [global, ...members, ...unnamed].flatMap((member) => [
+      member,
+      typeof member === 'function' ? member.prototype : null,
+    ]);
     this.#objects = [...new Set(all)].filter((each) => Object(each) === each).map(save);
   }
 

@@ -1,6 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
-import type { Senders } from './senders.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
+import type { Senders } from './senders.js';
 import { type Step, triggerOf } from './step.js';
 
 /** A step that another step depends on. `distance` is 1 for a direct cause, and greater for less relevant causes. */

@@ -1,7 +1,7 @@
-import { typeOf } from '../counterexample/message-fields.js';
 import type { TraceRow } from '../../runner/result.js';
 import { jsonText } from '../../text/display.js';
 import { wordsOf } from '../counterexample/counterexample.js';
+import { typeOf } from '../counterexample/message-fields.js';
 import { narrate, operationInWords, type Words } from '../counterexample/narrate.js';
 import { notationOf } from '../counterexample/notation.js';
 import { hitInWords } from '../faults-in-words.js';

@@ -6,7 +6,17 @@ import type { ValuesOfShapes } from '../fields/shape.js';
 import { findFault } from '../registry.js';
 import type { NemesisEntry, NemesisPlan } from '../scenario.js';
 import { asList, asMap, checkKeys, readGiven, readSection } from '../text/section.js';
-import { described, entryOf, isNone, type MapEntry, type MapTree, sourceOf, type Tree, textOf, valueAt } from '../text/tree.js';
+import {
+  described,
+  entryOf,
+  isNone,
+  type MapEntry,
+  type MapTree,
+  sourceOf,
+  type Tree,
+  textOf,
+  valueAt,
+} from '../text/tree.js';
 import { parseYaml } from '../text/yaml.js';
 import { type EntryContext, readLasts, readVerb, type VerbPart } from './fault-entry.js';
 import { NEMESIS_FIELDS, NEMESIS_NETWORK_FIELDS } from './fault-table.js';

@@ -77,7 +77,10 @@ describe.skipIf(process.platform === 'win32')('an error in the generated scenari
   async function errorOf(line: string, name: string, text: string, mode: number): Promise<string> {
     const path = relative('.', join(directory, name));
     writeFileSync(path, text, { mode });
-    const run = async (file: string) => ({ result: await selectScenarios([file], { overrides: [], bug: null, variant: null }, {}), hasPassed: true });
+    const run = async (file: string) => ({
+      result: await selectScenarios([file], { overrides: [], bug: null, variant: null }, {}),
+      hasPassed: true,
+    });
     const error = await withScenarioFile(fieldsOf(line), { path, args: [] }, failures, run).catch((thrown) => thrown);
     expect(existsSync(failures)).toBe(false);
     return String(error.text).replaceAll(path, 'PATH');

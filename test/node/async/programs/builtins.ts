@@ -28,15 +28,41 @@ function values(): readonly unknown[] {
     [new Error('a'), new Error('b'), new NamedError('a'), new Error('a', { cause: 1 }), new Error('a', { cause: 2 })],
     [new AggregateError([1]), new AggregateError([2]), Float32Array.of(0), Float32Array.of(-0), Uint8Array.of(1)],
     [Buffer.of(1), Buffer.of(2), bytes(1), bytes(2), new DataView(bytes(1)), new DataView(bytes(2, 1), 1)],
-    [[1, 2], [2, 1], [1, '2'], [[1], [1]], [[1], [2]], [[2], [1]]].map((items) => new Set<unknown>(items)),
-    [[[1, undefined]], [[2, undefined]], [[1, [2]]], [[{}, 1], [{}, 2]], [[{}, 2], [{}, 1]], [[{}, 1], [{}, 1]]].map((entries) => new Map(entries as [unknown, unknown][])),
+    [
+      [1, 2],
+      [2, 1],
+      [1, '2'],
+      [[1], [1]],
+      [[1], [2]],
+      [[2], [1]],
+    ].map((items) => new Set<unknown>(items)),
+    [
+      [[1, undefined]],
+      [[2, undefined]],
+      [[1, [2]]],
+      [
+        [{}, 1],
+        [{}, 2],
+      ],
+      [
+        [{}, 2],
+        [{}, 1],
+      ],
+      [
+        [{}, 1],
+        [{}, 1],
+      ],
+    ].map((entries) => new Map(entries as [unknown, unknown][])),
   ].flat();
 }
 
 /** Reads from `events.on` while `act` emits, and returns what was read, how it ended, and the listeners left. */
 async function readEvents(act: (emitter: EventEmitter, controller: AbortController) => void, isLate: boolean) {
   const seen: unknown[] = [];
-  const emitter = Object.assign(new EventEmitter(), { pause: () => seen.push('pause'), resume: () => seen.push('resume') });
+  const emitter = Object.assign(new EventEmitter(), {
+    pause: () => seen.push('pause'),
+    resume: () => seen.push('resume'),
+  });
   const controller = new AbortController();
   const options = { signal: controller.signal, close: ['end'], highWaterMark: 2 };
   const events = on(emitter, 'data', options);
@@ -103,7 +129,12 @@ export default (node: TestNode) =>
       ];
       const results: unknown[] = [await errorOf(() => on(new EventEmitter(), 'a', { signal: AbortSignal.abort() }))];
       for (const end of endings) {
-        for (const [count, isLate] of [[0, true], [1, false], [4, false], [4, true]] as const) {
+        for (const [count, isLate] of [
+          [0, true],
+          [1, false],
+          [4, false],
+          [4, true],
+        ] as const) {
           const act: typeof end = (emitter, controller) => {
             for (let index = 0; index < count; index += 1) emitter.emit('data', index, 'more');
             end(emitter, controller);

@@ -51,7 +51,9 @@ function haveEqualContents(a: object, b: object, equal: Equal): boolean {
 }
 
 function bytesOf(data: ArrayBuffer | DataView): Uint8Array {
-  return data instanceof DataView ? new Uint8Array(data.buffer, data.byteOffset, data.byteLength) : new Uint8Array(data);
+  return data instanceof DataView
+    ? new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
+    : new Uint8Array(data);
 }
 
 /** Matches each entry with a different entry of the other collection, in any order. */

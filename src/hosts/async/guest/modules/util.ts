@@ -8,4 +8,9 @@ const custom = Symbol.for('nodejs.util.promisify.custom');
 const wrap = util.promisify;
 const promisify = (original: { readonly [custom]?: unknown }) => original?.[custom] ?? wrap(original);
 
-export default Object.assign(util, { TextEncoder, TextDecoder, isDeepStrictEqual, promisify: Object.assign(promisify, { custom }) });
+export default Object.assign(util, {
+  TextEncoder,
+  TextDecoder,
+  isDeepStrictEqual,
+  promisify: Object.assign(promisify, { custom }),
+});
