@@ -20,14 +20,15 @@ export function faultInWords(entry: Pick<FaultEntry, 'verb' | 'subject'>): strin
  */
 export function hitInWords(verb: string, nodes: readonly string[], cut: readonly (readonly string[])[]): string {
   const noun = faultNoun(verb);
-  if (faultNamed(verb)?.subject === 'groups' && cut.length > 0) {
+  const subject = faultNamed(verb)?.subject;
+  if (subject === 'link' && cut.length > 0) return printable(`${noun} from ${unique(cut, 0)} to ${unique(cut, 1)}`);
+  if (subject === 'groups' && cut.length > 0) {
     const sides = sidesOf(cut);
     if (sides !== null) return printable(`${noun} ${sides.map((side) => side.join(' ')).join(' | ')}`);
     const links = cut.filter(([from = '', to = '']) => byName(from, to) < 0).map((link) => link.join('–'));
     return printable(`${noun} of the links ${links.sort(byName).join(' ')}`);
   }
-  if (nodes.length > 0) return printable(`${noun} of ${nodes.join(' ')}`);
-  return cut.length === 0 ? noun : printable(`${noun} from ${unique(cut, 0)} to ${unique(cut, 1)}`);
+  return nodes.length === 0 ? noun : printable(`${noun} of ${nodes.join(' ')}`);
 }
 
 /** Formats a sentence such as `Without the crash of n2 at 3.100 s the run passes.` */
@@ -43,9 +44,13 @@ export function interceptedInWords({ action, delayUs, message, from, to }: Inter
 }
 
 /** Describes an out-of-bounds sample, such as `seed 17: 612 ms after the crash of n2 at 3.100 s`. */
-export function sampleSentence(seed: number, { verb, nodes, startUs }: FaultEpisode, valueUs: number | null): string {
+export function sampleSentence(
+  seed: number,
+  { verb, nodes, cut, startUs }: FaultEpisode & Pick<Decisive, 'cut'>,
+  valueUs: number | null,
+): string {
   const took = valueUs === null ? 'not reached' : figure(valueUs / 1_000, 'ms');
-  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, [])} at ${moment(startUs)}`;
+  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut)} at ${moment(startUs)}`;
 }
 
 /** Describes where a run reached a forbidden coverage mark, as in `seed 17: n2 reaches split-vote at 3.100 s`. */
@@ -80,7 +85,7 @@ export function byName(a: string, b: string): number {
 }
 
 function unique(cut: readonly (readonly string[])[], end: 0 | 1): string {
-  return [...new Set(cut.map((pair) => pair[end]!))].join(' ');
+  return [...new Set(cut.map((pair) => pair[end]!))].sort(byName).join(' ');
 }
 
 /**

@@ -130,9 +130,10 @@ function explainSample(
   const fault = faults.find(({ id }) => id === worst?.fault);
   if (worst === undefined || fault === undefined || unit !== 'ms') return null;
   const untilUs = Math.min(virtualTimeUs, fault.startUs + lengthOf(worst));
+  const cut = (trace.find((row) => row.kind === 'fault' && row.fault === fault.id)?.cut ?? []) as readonly string[][];
   return {
     timeline: courseBetween(trace, fault.startUs, untilUs, leaderRole),
-    example: sampleSentence(seed, fault, worst.value),
+    example: sampleSentence(seed, { ...fault, cut }, worst.value),
   };
 }
 

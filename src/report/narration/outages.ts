@@ -4,34 +4,52 @@ import { span, type Topic } from './caption.js';
 /** An outage lasts at least this long, and at least `SLOWDOWN` times the median wait for the next completion. */
 const SHORTEST_OUTAGE_US = 100_000;
 const SLOWDOWN = 5;
-/** Service has recovered only if it lasts this long, and completes this fraction of the invoked operations. */
+/** Service has recovered only if it lasts this long, and responds to this fraction of the invoked operations. */
 const RECOVERED_FOR_US = 500_000;
 const RECOVERED_FRACTION = 0.8;
 
-/** The end of an outage. A few responses between two outages are not a recovery. */
+/**
+ * The first successful operation after an outage. A few responses between two outages are not a recovery, and neither
+ * are refusals, such as aborted transactions.
+ */
 export const outages: Topic = ({ trace }) => {
   const completions = completionsOf(trace);
   const waits = completions.map(({ waitUs }) => waitUs).sort((a, b) => a - b);
   const outageUs = Math.max(SHORTEST_OUTAGE_US, SLOWDOWN * (waits[waits.length >> 1] ?? 0));
   const recoveries = new Map<TraceRow, number>();
-  completions.forEach((first, index) => {
-    if (index === 0 || first.waitUs <= outageUs) return;
-    for (let next = index + 1; next < completions.length && completions[next]!.waitUs <= outageUs; next += 1) {
-      const { row, invoked } = completions[next]!;
-      if (row.timeUs - first.row.timeUs < RECOVERED_FOR_US) continue;
-      const silenceUs = first.row.timeUs - completions[index - 1]!.row.timeUs;
-      if (next - index >= RECOVERED_FRACTION * (invoked - first.invoked)) recoveries.set(first.row, silenceUs);
-      return;
+  let lastSuccess: TraceRow | undefined;
+  let isOutage = false;
+  completions.forEach(({ row, waitUs }, index) => {
+    isOutage ||= waitUs > outageUs;
+    if (row.kind !== 'ok') return;
+    if (isOutage && lastSuccess !== undefined && staysAvailable(completions, index, outageUs)) {
+      recoveries.set(row, row.timeUs - lastSuccess.timeUs);
     }
+    lastSuccess = row;
+    isOutage = false;
   });
   return (row) => {
-    const silenceUs = row.kind === 'ok' || row.kind === 'fail' ? recoveries.get(row) : undefined;
+    const silenceUs = row.kind === 'ok' ? recoveries.get(row) : undefined;
     if (silenceUs === undefined) return;
-    const note = `none had completed for ${span(silenceUs)}`;
+    const note = `none had succeeded for ${span(silenceUs)}`;
     return { weight: 2, tone: 'good', kind: 'commit', text: 'Operations complete again', note };
   };
 };
 
+/** Some refusals are normal, such as a compare-and-set that finds a different value, so only a majority must succeed. */
+function staysAvailable(completions: readonly Completion[], index: number, outageUs: number): boolean {
+  const first = completions[index]!;
+  let succeeded = 1;
+  for (let next = index + 1; next < completions.length && completions[next]!.waitUs <= outageUs; next += 1) {
+    const { row, invoked } = completions[next]!;
+    if (row.kind === 'ok') succeeded += 1;
+    if (row.timeUs - first.row.timeUs < RECOVERED_FOR_US) continue;
+    return next - index >= RECOVERED_FRACTION * (invoked - first.invoked) && 2 * succeeded > next - index + 1;
+  }
+  return false;
+}
+
+/** An operation that succeeded or was refused. */
 interface Completion {
   readonly row: TraceRow;
   /** How long clients had waited for any operation to complete. Time without an open operation does not count. */

@@ -127,6 +127,7 @@ export function namesFault(phrase: string, row: TraceRow): boolean {
     );
   const [, from, to] = / from (.*) to (.*)$/.exec(phrase) ?? [];
   if (from && to) return same(pairs(from.split(' '), to.split(' ')), linksOf(row));
+  if (row.verb === 'block' || row.verb === 'link') return false;
   const nodes = phrase.endsWith(' of all faults') ? [] : (/ of (.*)$/.exec(phrase)?.[1]?.split(' ') ?? []);
   return same(nodes, targetsOf(row)) && (nodes.length > 0 || linksOf(row).length === 0);
 }

@@ -86,16 +86,18 @@ const headlines: readonly Claim[] = [
         .completions()
         .slice(before.length - 1)
         .map(({ timeUs }) => timeUs);
-      const outageUs = row.timeUs - before.at(-2)!.timeUs;
+      const outageUs = row.timeUs - facts.last(at - 1, 'ok')!.timeUs;
       const end = times.findIndex((timeUs) => timeUs >= row.timeUs + 500_000);
       const invoked = facts
         .upTo(facts.trace.length, 'invoke')
         .filter(({ timeUs }) => timeUs > row.timeUs && timeUs < times[end]!);
       const isBusy = (fromUs: number, untilUs: number) =>
         invoked.some(({ timeUs }) => timeUs <= untilUs - outageUs && timeUs >= fromUs);
+      const responses = facts.completions().slice(before.length - 1, before.length + end);
       return (
-        before.at(-1) === row &&
+        row.kind === 'ok' &&
         end > 0 &&
+        responses.filter(({ kind }) => kind === 'ok').length > responses.length / 2 &&
         end >= 0.75 * invoked.length &&
         times.slice(1, end + 1).every((timeUs, index) => !isBusy(times[index]!, timeUs))
       );
@@ -200,8 +202,8 @@ const notes: readonly Claim[] = [
     },
   ],
   [
-    /^none had completed for (.+)$/,
-    ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.completions(at).at(-2)!.timeUs),
+    /^none had succeeded for (.+)$/,
+    ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.last(at - 1, 'ok')!.timeUs),
   ],
   [
     /^(\S+) had committed the entry that it replaces$/,

@@ -70,6 +70,23 @@ describe('captions', () => {
     expect(narrated(bundled('raft/leader-crash')[0]!, 1)).toContain('Operations complete again');
   });
 
+  it('do not take a refused read or an aborted transaction for a recovery', () => {
+    const captions = narrated(bundled('two-phase-commit/participant-crash-after-yes')[0]!, 2);
+    expect(captions).not.toContain('0.850 Operations');
+    expect(captions).toContain('Operations complete again: none had succeeded');
+  });
+
+  it.each([
+    ['block: { from: n1, to: all }', 'Block from n1 to n2 n3:'],
+    ['block: { from: all, to: n1 }', 'The block from n2 n3 to n1 ends'],
+    ['link: { from: n3, to: n2 }, loss: 50%', 'Degraded link from n3 to n2:'],
+  ])('give the direction of { %s }', (fault, caption) => {
+    const [scenario] = load(
+      `{ scenario: a, protocol: heartbeat, nodes: 3, run: { for: 1s, settle: 1s }, faults: [{ at: 300ms, ${fault}, for: 300ms }] }`,
+    );
+    expect(narrated(scenario!, 1)).toContain(caption);
+  });
+
   it('report a committed entry that is overwritten', () => {
     const [figure8] = bundled('raft/figure-8-overwritten', { bug: 'commits-earlier-terms' });
     expect(narrated(figure8!, 90)).toContain('n5 overwrites committed entry 2: n3 had committed');
