@@ -2,6 +2,7 @@ import type { PropertyContext, PropertyDefinition } from '../checkers/property.j
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
 import type { NodeId } from '../sim/message.js';
 import { constant } from '../sim/random/distributions.js';
+import type { Schedule } from './schedule.js';
 
 /** The time between two steps of a replayed schedule, in microseconds. */
 export const STEP_US = 1000;
@@ -40,6 +41,11 @@ export function takenOverScenario(scenario: Scenario): Scenario {
     ...scenario,
     expect: { ...expect, always: [...expect.always, ...violated], violated: [], never: [] },
   });
+}
+
+/** Adapts a scenario for a saved schedule, which either `explore` or the hands-on mode wrote. */
+export function scheduledScenario(scenario: Scenario, { takeover }: Schedule): Scenario {
+  return takeover === undefined ? exploredScenario(scenario, scenario.explore!) : takenOverScenario(scenario);
 }
 
 function withSafetyOnly(scenario: Scenario): Scenario {

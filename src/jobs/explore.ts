@@ -1,5 +1,5 @@
 import { type Coverage, Exploration, type FoundRun, type Question } from '../explorer/exploration.js';
-import { exploredScenario, takenOverScenario } from '../explorer/explored-scenario.js';
+import { scheduledScenario } from '../explorer/explored-scenario.js';
 import { playSchedule, ScheduleMismatch } from '../explorer/play.js';
 import type { Schedule } from '../explorer/schedule.js';
 import { Unexplorable } from '../explorer/unexplorable.js';
@@ -65,8 +65,7 @@ export const playJob: Job<Schedule, never, SeedRun> = function* ({ scenario }, s
   yield 'events';
   const isByHand = schedule.takeover !== undefined;
   try {
-    const adapted = isByHand ? takenOverScenario(scenario) : exploredScenario(scenario, scenario.explore!);
-    const { result, record } = playSchedule(adapted, schedule);
+    const { result, record } = playSchedule(scheduledScenario(scenario, schedule), schedule);
     return withPlainStates({ result, record });
   } catch (error) {
     if (!(error instanceof ScheduleMismatch)) throw error;

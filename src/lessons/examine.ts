@@ -3,7 +3,7 @@ import { diagnosticText } from '../report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
 import { Sweep } from '../runner/sweep.js';
-import { commandVerdict } from '../runner/verdict.js';
+import { commandVerdict, isVacuousPass } from '../runner/verdict.js';
 import { countSeeds } from '../scenario/sections/seeds.js';
 import { scenariosOf } from './witness.js';
 
@@ -11,6 +11,8 @@ import { scenariosOf } from './witness.js';
 export interface Mark {
   readonly verdict: Verdict;
   readonly isSolved: boolean;
+  /** True if a variant passes only because it checks nothing. */
+  readonly isVacuous: boolean;
   /** The total number of runs across all variants. */
   readonly seeds: number;
   /** The reasons why the scenario did not pass, with one sentence for each. */
@@ -51,6 +53,7 @@ export function examine(text: string, onProgress: (fraction: number) => void = (
   return {
     verdict,
     isSolved: verdict === 'pass',
+    isVacuous: results.some(isVacuousPass),
     seeds,
     reasons: worst === undefined ? [] : whyNotPassed(worst),
     warnings: [...new Set(warnings.map(diagnosticText))],

@@ -1,9 +1,10 @@
 import { gzipSync } from 'node:zlib';
+import { scheduledScenario } from '../explorer/explored-scenario.js';
 import { UsageError } from '../options/usage-error.js';
-import type { Order } from '../report/page/opening.js';
+import type { Order, ScheduleFile } from '../report/page/opening.js';
+import { outcomeOfSchedule, outcomeOfSeed } from '../report/page/outcome.js';
 import { MOST_RECORDED_ROWS, type RecordedRun } from '../report/page/recorded-run.js';
-import { reproduceCommand } from '../report/reproduce.js';
-import { reasonsOf } from '../report/terminal/expectations.js';
+import { replayFileCommand, reproduceCommand } from '../report/reproduce.js';
 import type { TraceRow } from '../runner/result.js';
 import type { SeedRun } from '../runner/run.js';
 import { resultOfSeed } from '../runner/sweep.js';
@@ -20,7 +21,13 @@ const ROWS_PER_CHUNK = 10_000;
  *
  * @throws UsageError if the run is too long for a page
  */
-export function recordingOf(scenario: Scenario, { result, record }: SeedRun, strict: boolean): string {
+export function recordingOf(
+  written: Scenario,
+  { result, record }: SeedRun,
+  strict: boolean,
+  schedule?: ScheduleFile,
+): string {
+  const scenario = schedule ? scheduledScenario(written, schedule) : written;
   const { name, leaderRole, isDetector, replicatedLog, marks, runsPrograms } = scenario.protocol;
   const checked = resultOfSeed(scenario, result);
   const run: RecordedRun = {
@@ -30,11 +37,12 @@ export function recordingOf(scenario: Scenario, { result, record }: SeedRun, str
       nodes: scenario.nodes.map(({ name: node, role }) => ({ name: node, role })),
     },
     about: scenario.about ?? '',
-    verdict: checked.verdict,
-    reasons: reasonsOf(checked),
+    ...(schedule ? outcomeOfSchedule(result, checked) : outcomeOfSeed(checked)),
     violations: result.violations,
     hash: result.hash,
-    command: reproduceCommand({ scenario, evidence: { isStrict: strict, firstFailure: null } as never }, result.seed),
+    command: schedule
+      ? replayFileCommand(schedule.file)
+      : reproduceCommand({ scenario, evidence: { isStrict: strict, firstFailure: null } as never }, result.seed),
     bug: scenario.bug && { name: scenario.bug.name, about: scenario.bug.about },
     regions: scenario.regions ?? {},
     endUs: result.virtualTimeUs,

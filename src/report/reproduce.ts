@@ -52,6 +52,11 @@ export function replayCommand(
   return parts.join(' ');
 }
 
+/** Returns the shell command that replays a saved seed or schedule. */
+export function replayFileCommand(file: string): string {
+  return `npx splitbrain replay ${quoted(file)}`;
+}
+
 /**
  * Quotes one word for the shell. Double quotes are preferred, because POSIX shells, PowerShell and cmd treat them
  * alike. Single quotes are used if a POSIX shell would expand the contents. Control characters are written as

@@ -30,6 +30,14 @@ export function scenarioVerdict({
 }
 
 /**
+ * Returns true if a scenario passes although none of its expectations was decided. The exit code is then still 0, but a
+ * page must not claim that anything holds.
+ */
+export function isVacuousPass({ verdict, expectations }: Pick<ScenarioResult, 'verdict' | 'expectations'>): boolean {
+  return verdict === 'pass' && !expectations.some((expectation) => expectation.verdict === 'pass');
+}
+
+/**
  * Returns true if a seed or an expectation failed. A scenario that fails only because of `--deny-warnings` has no
  * counterexample.
  */

@@ -101,8 +101,8 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
 }
 
 /** Shows the result of the property checks, and what the last command did. */
-function Outcome({ steered: { film, effects, unchecked, position, takeover } }: { readonly steered: Steered }) {
-  const { violations, verdict } = film;
+function Outcome({ steered: { film, effects, position, takeover } }: { readonly steered: Steered }) {
+  const { violations, verdict, reasons } = film;
   const last = session.value!.commands.at(-1);
   const said = effects
     .map(({ node, text, note }) => [node, text, note && `(${note})`].filter(Boolean).join(' '))
@@ -121,7 +121,7 @@ function Outcome({ steered: { film, effects, unchecked, position, takeover } }: 
       ))}
       <p>
         {verdict === 'pass' && <strong>✔ No safety property is violated. </strong>}
-        {verdict === 'inconclusive' && <strong>◌ Not checked: {unchecked.join('; ')}. </strong>}
+        {verdict === 'inconclusive' && <strong>◌ Not checked: {reasons.join('; ')}. </strong>}
         {last === undefined ? 'Select a node or a message to act on it.' : <code>{last}</code>}{' '}
         {last !== undefined && said}
       </p>

@@ -29,8 +29,6 @@ export interface Steered {
   readonly faults: readonly string[];
   /** The notable events that the last command caused. */
   readonly effects: readonly TimelineRow[];
-  /** The properties that could not be checked, with the reasons. */
-  readonly unchecked: readonly string[];
   /** The JSON text of the artifact that `replay` plays. */
   readonly artifact: string;
 }

@@ -1,3 +1,4 @@
+import { isEditable } from '../../src/report/page/opening.js';
 import { changedAt, valueAt } from '../film.js';
 import { inWords, span } from '../words.js';
 import { run } from './simulator.js';
@@ -39,7 +40,7 @@ export function Inspector() {
               </button>
             ),
         )}
-        {!isDown && order.value?.recording === undefined && (
+        {!isDown && order.value !== null && isEditable(order.value) && (
           <button type="button" class="crash" onClick={() => crashNow(index)}>
             ✖ crash {actor.name} now
           </button>

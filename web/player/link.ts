@@ -1,4 +1,4 @@
-import type { Order } from '../../src/report/page/opening.js';
+import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { source } from './state.js';
 
 /**
@@ -15,7 +15,7 @@ export function linkedMoment(): number | null {
 
 /** Applies the URL's parameters. An absent parameter keeps the request's value, and an empty one clears it. */
 export function withLink(order: Order): Order {
-  if (order.recording !== undefined) return order;
+  if (!isEditable(order)) return order;
   const asked = link();
   const seed = asked.get('seed');
   const named = (name: 'bug' | 'variant') => (asked.has(name) ? asked.get(name) || null : order[name]);
@@ -36,7 +36,8 @@ export function withLink(order: Order): Order {
 }
 
 /** Returns a URL for this page that shows a run at a given time. It states everything that the user can change. */
-export function linkTo({ key, seed, bug, variant, overrides, recording }: Order, timeUs: number): string {
+export function linkTo(order: Order, timeUs: number): string {
+  const { key, seed, bug, variant, overrides } = order;
   const at = `${(Math.floor(timeUs) / 1e6).toFixed(6).replace(/\.?0+$/, '')}s`;
   const fragment = new URLSearchParams({
     ...source.value,
@@ -44,7 +45,7 @@ export function linkTo({ key, seed, bug, variant, overrides, recording }: Order,
     at,
     seed: String(seed),
   });
-  if (recording === undefined) {
+  if (isEditable(order)) {
     fragment.set('bug', bug ?? '');
     if (variant !== null) fragment.set('variant', variant);
     for (const { path, value } of overrides) fragment.append('set', `${path}=${value}`);

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { Order } from '../../src/report/page/opening.js';
+import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { Export } from './export.js';
 import { linkTo } from './link.js';
 import { Picture } from './pictures/canvas.js';
@@ -40,12 +40,14 @@ export function WhatIf() {
   const shown = film.value!;
   const asked = order.value!;
   const change = (part: Partial<Order>) => run({ ...asked, ...part });
-  if (asked.recording !== undefined) {
+  if (!isEditable(asked)) {
+    const seed = shown.hash === '' ? '' : `, seed ${shown.seed}`;
     return (
       <footer>
         <span>
-          Recorded run{shown.hash !== '' && `, seed ${shown.seed}`}. Its nodes do not run in this page, so it cannot be
-          changed here.
+          {asked.schedule === undefined
+            ? `Recorded run${seed}. Its nodes do not run in this page, so it cannot be changed here.`
+            : 'Saved schedule. Its order of events is fixed, so it cannot be changed here.'}
         </span>
         <Sharing />
       </footer>

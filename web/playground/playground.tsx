@@ -181,14 +181,17 @@ function VariantPicker() {
 function Verdict() {
   const mark = state.mark.value;
   if (mark === null) return null;
-  const { verdict, seed, variant, warnings } = mark;
+  const { seed, variant, warnings } = mark;
+  const verdict = mark.verdict === 'pass' && mark.isVacuous ? 'inconclusive' : mark.verdict;
   const passed = mark.seeds === 1 ? 'its seed passes' : `all ${mark.seeds} seeds pass`;
   const show = (shown: number) =>
     open({ order: { ...orderOf(text.value, shown), variant }, around: 'violation' }, false);
   return (
     <>
       <p class={verdict} role="status">
-        {verdict === 'pass' ? `✔ ${passed}` : `${verdict === 'fail' ? '✖' : '◌ inconclusive:'} ${mark.reasons[0]} `}
+        {verdict === 'pass'
+          ? `✔ ${passed}`
+          : `${verdict === 'fail' ? '✖' : '◌ inconclusive:'} ${mark.reasons[0] ?? 'no expectation is checked'} `}
         {seed !== null && (
           <button type="button" onClick={() => show(seed)}>
             Show seed {seed}

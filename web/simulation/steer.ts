@@ -5,6 +5,8 @@ import { contentOf } from '../../src/report/counterexample/message-fields.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
 import { hitInWords } from '../../src/report/faults-in-words.js';
 import { inNotation } from '../../src/report/hands-on.js';
+import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
+import { resultOfSeed } from '../../src/runner/sweep.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Film } from '../film.js';
 import type { Steered, SteerRequest } from '../hands-on/steered.js';
@@ -55,7 +57,7 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
     takeover,
     played,
     refusal,
-    film: { ...stillOf(film), verdict: result.verdict },
+    film: { ...stillOf(film), ...outcomeOfSchedule(result, resultOfSeed(session.scenario, result)) },
     position,
     labels: position.messages.map(({ content }, index) => ({
       ...recorder.cluster.painter.message(plain.messages[index]!.content as PicturedMessage),
@@ -63,7 +65,6 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
     })),
     faults: position.faults.map(({ verb, nodes, cut }) => hitInWords(verb, nodes, cut)),
     effects: effectsOf(kept, firstRow),
-    unchecked: result.inconclusive.map(({ property, why }) => `${property} (${why})`),
     artifact: `${JSON.stringify(artifact, null, 2)}\n`,
   };
 }

@@ -8,7 +8,7 @@ import { chooseRun, type OneRun, type SeedChoice } from '../../node/load/failing
 import { pageOrder } from '../../node/load/page-order.js';
 import { playerPage } from '../../node/load/player.js';
 import { UsageError } from '../../options/usage-error.js';
-import { type Order, pageOf } from '../../report/page/opening.js';
+import { isEditable, type Order, pageOf } from '../../report/page/opening.js';
 import type { SeedRun } from '../../runner/run.js';
 import { loadScenarios } from '../../scenario/load.js';
 import { registryWith } from '../../scenario/registry-with.js';
@@ -26,7 +26,7 @@ interface ViewOptions extends SeedChoice, GlobalFlags {
   readonly open?: true;
 }
 
-/** `splitbrain view`: writes an HTML page that plays one seed or a saved trace. */
+/** `splitbrain view`: writes an HTML page that plays one seed, a schedule or a saved trace. */
 export async function viewCommand(file: string, options: ViewOptions): Promise<ExitCode> {
   const around = options.around === undefined ? null : parseMoment(options.around, '--around');
   if (options.open && options.output === STANDARD_OUTPUT) {
@@ -35,15 +35,17 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   const common = { ...options, painter: await createPainter(options.color), onWarning: warn };
   const chosen = isTraceFile(file) ? null : await chooseRun(file, common, 'view');
   if (chosen === null) refuseChangingTrace(options);
-  const output =
-    options.output ?? `${chosen ? `${chosen.subject.scenario.name}-${chosen.seed}` : parse(file).name}.html`;
+  const schedule = chosen?.artifact?.schedule && { ...chosen.artifact.schedule, file };
+  const name = chosen && !schedule ? `${chosen.subject.scenario.name}-${chosen.seed}` : parse(file).name;
+  const output = options.output ?? `${name}.html`;
   checkWritable([output]);
   if (resolve(output) === resolve(file)) throw new UsageError(`${file} would be overwritten.`, 'Pass -o FILE.');
+  // A schedule that is no longer possible is reported here instead of in the page.
+  const played = schedule && (await record(chosen, options));
   const order = chosen
-    ? await pageOrder(chosen.subject, chosen, () => record(chosen, options))
+    ? await pageOrder(chosen.subject, { ...chosen, schedule }, async () => played ?? record(chosen, options))
     : (await import('../../node/recording.js')).orderOfTrace(file);
-  const demonstration =
-    chosen && order.recording === undefined ? demonstrationOf(chosen.subject.scenario, order) : null;
+  const demonstration = chosen && isEditable(order) ? demonstrationOf(chosen.subject.scenario, order) : null;
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
   if (options.open) await (await import('../open-file.js')).openFile(output);

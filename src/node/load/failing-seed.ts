@@ -55,7 +55,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     );
   }
   const artifact = (await import('../files/read-artifact.js')).readArtifact(file);
-  if (artifact.schedule !== undefined && command !== 'replay') {
+  if (artifact.schedule !== undefined && command !== 'replay' && command !== 'view') {
     throw new UsageError(
       `${file} contains a schedule instead of a seed, so ${command} cannot use it.`,
       `To see its trace: splitbrain replay ${file}`,

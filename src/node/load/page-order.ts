@@ -5,7 +5,7 @@ import type { SeedRun } from '../../runner/run.js';
 import { carriedProtocol } from './player.js';
 
 /**
- * Returns the request with which a page plays one seed. The page simulates the seed if it can. It cannot start programs
+ * Returns the request with which a page plays one seed or schedule. The page simulates the run if it can. It cannot start programs
  * or import packages, so such a run is recorded here and embedded.
  *
  * @param record runs the seed and keeps its trace
@@ -13,15 +13,15 @@ import { carriedProtocol } from './player.js';
  */
 export async function pageOrder(
   { scenario, source, changes }: Subject,
-  { seed, strict }: Pick<Order, 'seed' | 'strict'>,
+  { seed, strict, schedule }: Pick<Order, 'seed' | 'strict' | 'schedule'>,
   record: () => Promise<SeedRun>,
 ): Promise<Order> {
   const order = { ...source, ...changes, seed, strict };
   try {
-    return { ...order, protocol: await carriedProtocol(source, changes) };
+    return { ...order, schedule, protocol: await carriedProtocol(source, changes) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
   }
   const { recordingOf } = await import('../recording.js');
-  return { ...order, protocol: null, recording: recordingOf(scenario, await record(), strict) };
+  return { ...order, protocol: null, recording: recordingOf(scenario, await record(), strict, schedule) };
 }

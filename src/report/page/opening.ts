@@ -1,3 +1,4 @@
+import type { Schedule } from '../../explorer/schedule.js';
 import type { Lesson } from '../../lessons/lesson.js';
 import type { ComparisonPage } from '../comparison/page.js';
 import type { CheckVerdict } from '../histories/checked-history.js';
@@ -54,8 +55,18 @@ export interface Order {
   readonly protocol: CarriedModules | null;
   /** A packed `RecordedRun` and its trace. If set, the page plays it instead of simulating, and nothing can be changed. */
   readonly recording?: string | undefined;
+  /** If set, the page executes these steps instead of the seed's own order of events, and nothing can be changed. */
+  readonly schedule?: ScheduleFile | undefined;
   /** Identifies the run's scenario in links, on a page that has several. */
   readonly key?: string;
+}
+
+/** A saved schedule, with the path of its file. */
+export type ScheduleFile = Schedule & { readonly file: string };
+
+/** Returns true if the page can run the scenario again with a different seed, bug or override. */
+export function isEditable({ recording, schedule }: Order): boolean {
+  return recording === undefined && schedule === undefined;
 }
 
 /**

@@ -1,0 +1,25 @@
+import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
+import { isVacuousPass } from '../../runner/verdict.js';
+import { reasonsOf } from '../terminal/expectations.js';
+
+/** The verdict that a page shows for one run, and its reasons in decreasing order of severity. */
+export interface Outcome {
+  readonly verdict: Verdict;
+  readonly reasons: readonly string[];
+}
+
+export function outcomeOfSeed(checked: ScenarioResult): Outcome {
+  const reasons = reasonsOf(checked);
+  if (!isVacuousPass(checked)) return { verdict: checked.verdict, reasons };
+  // A scenario without any expectations already has a warning that says so.
+  const undecided = checked.expectations.length === 0 ? [] : ['nothing is checked: this run decides no expectation'];
+  return { verdict: 'inconclusive', reasons: [...undecided, ...reasons] };
+}
+
+/** As in `replay`, only the safety properties decide the verdict of a schedule. */
+export function outcomeOfSchedule({ verdict, inconclusive }: RunResult, { expectations }: ScenarioResult): Outcome {
+  if (isVacuousPass({ verdict, expectations })) {
+    return { verdict: 'inconclusive', reasons: ['no safety property applies to this run'] };
+  }
+  return { verdict, reasons: inconclusive.map(({ property, why }) => `${property} (${why})`) };
+}

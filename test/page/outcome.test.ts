@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { examine } from '../../src/lessons/examine.js';
+import { recordingOf } from '../../src/node/recording.js';
+import { runSeed } from '../../src/runner/run.js';
+import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { orderOf } from '../../web/player/order.js';
+import { record } from '../../web/simulation/record.js';
+import { unpackRecording } from '../../web/simulation/recorded.js';
+import { steer } from '../../web/simulation/steer.js';
+
+const textOf = (rest: string) => `{ scenario: a, nodes: 3, run: { for: 500ms, settle: 500ms, seed: 1 }, ${rest} }`;
+
+function load(text: string) {
+  const { scenarios, problems } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry() });
+  expect(problems).toEqual([]);
+  return scenarios[0]!;
+}
+
+describe('the verdict that a page shows', () => {
+  it.each([
+    ['no expectations', 'inconclusive', 'protocol: raft, expect: { always: [], eventually: [] }'],
+    [
+      'a metric without a bound',
+      'inconclusive',
+      'protocol: raft, expect: { always: [], eventually: [], metrics: { availability: {} } }',
+    ],
+    ['a property', 'pass', 'protocol: raft, expect: { always: [election-safety], eventually: [] }'],
+  ])('for %s is %s', async (_, verdict, rest) => {
+    const text = textOf(rest);
+    const scenario = load(text);
+    const { film } = record(scenario, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
+    const { run } = await unpackRecording(recordingOf(scenario, runSeed(scenario, 1, { record: true }), false));
+    const byHand = steer(scenario, { order: orderOf(text, 1), from: { atUs: 0, events: 0 }, setup: [], commands: [] });
+    expect([film.verdict, run.verdict, byHand.film.verdict]).toEqual([verdict, verdict, verdict]);
+    expect(/nothing is checked/.test(`${film.reasons[0]}`)).toBe(verdict !== 'pass');
+    expect(examine(text).isVacuous).toBe(verdict !== 'pass');
+  });
+});

@@ -1,0 +1,54 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { chooseRun } from '../../src/node/load/failing-seed.js';
+import { pageOrder } from '../../src/node/load/page-order.js';
+import { recordingOf } from '../../src/node/recording.js';
+import { recordChosen } from '../../src/node/replay.js';
+import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { orderOf } from '../../web/player/order.js';
+import { playRecording, unpackRecording } from '../../web/simulation/recorded.js';
+import { recordSchedule } from '../../web/simulation/scheduled.js';
+import { steer } from '../../web/simulation/steer.js';
+import { root, temporaryDirectory } from '../cli/binary.js';
+import { FIGURE_8, FIGURE_8_COMMANDS } from '../explorer/figure-8.js';
+
+function savedByHand(bug: string | null): string {
+  const order = { ...orderOf(FIGURE_8, 1), bug };
+  const [scenario] = loadScenarios({ ...order, registry: defaultRegistry() }).scenarios;
+  const { artifact } = steer(scenario!, {
+    order,
+    from: { atUs: 0, events: 0 },
+    setup: [],
+    commands: FIGURE_8_COMMANDS,
+  });
+  const file = join(temporaryDirectory(), 'by hand.json');
+  writeFileSync(file, artifact);
+  return file;
+}
+
+/** Returns what the page shows if it executes the schedule, and if it plays a recording of it. */
+async function viewed(file: string) {
+  const chosen = await chooseRun(file, {}, 'view');
+  const { scenario } = chosen.subject;
+  const ran = (await recordChosen(chosen, {})).ran!;
+  const schedule = { ...chosen.artifact!.schedule!, file };
+  const order = JSON.parse(JSON.stringify(await pageOrder(chosen.subject, { ...chosen, schedule }, async () => ran)));
+  const { run, rows } = await unpackRecording(recordingOf(scenario, ran, chosen.strict, schedule));
+  const [loaded] = loadScenarios({ ...order, registry: defaultRegistry() }).scenarios;
+  return [recordSchedule(loaded!, order.schedule).film, playRecording(run, rows, chosen.seed).film];
+}
+
+describe('the page of a schedule', () => {
+  it.each([
+    ['a hands-on session', 'pass', () => savedByHand(null)],
+    ['a hands-on session with a bug', 'fail', () => savedByHand('commits-earlier-terms')],
+    ['an exploration', 'fail', () => join(root, 'EXPLORED')],
+  ])('plays %s with the saved hash', async (_, verdict, save) => {
+    const file = save();
+    const { hash } = JSON.parse(readFileSync(file, 'utf8'));
+    for (const film of await viewed(file)) {
+      expect(film).toMatchObject({ hash, verdict, command: expect.stringMatching(/replay .*\.json["']?$/) });
+    }
+  });
+});

@@ -1,0 +1,35 @@
+import { scheduledScenario } from '../../src/explorer/explored-scenario.js';
+import { Player } from '../../src/explorer/play.js';
+import type { ScheduleFile } from '../../src/report/page/opening.js';
+import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
+import { replayFileCommand } from '../../src/report/reproduce.js';
+import { resultOfSeed } from '../../src/runner/sweep.js';
+import type { Scenario } from '../../src/scenario/scenario.js';
+import { type Recorded, Recorder } from './record.js';
+
+/** Executes a saved schedule, and records it for the player. */
+export function recordSchedule(written: Scenario, schedule: ScheduleFile): Recorded {
+  const scenario = scheduledScenario(written, schedule);
+  const player = new Player(scenario, schedule, { steps: schedule.steps.length, record: true });
+  const { seed = 0, strict = true } = schedule.takeover ?? {};
+  const recorder = new Recorder(scenario, seed, strict, [], player.run);
+  player.onEvent = () => recorder.follow();
+  player.start();
+  for (const step of schedule.steps) player.take(step);
+  player.finish();
+  recorder.follow();
+  const result = player.run.result();
+  const { film, kept } = recorder.develop({ endUs: player.now, isWhole: false });
+  return {
+    film: {
+      ...film,
+      ...outcomeOfSchedule(result, resultOfSeed(scenario, result)),
+      command: replayFileCommand(schedule.file),
+      untilUs: film.endUs,
+      // A schedule has no settle phase, and its faults cannot be moved.
+      settleUs: film.endUs,
+      faults: film.faults.map((fault) => ({ ...fault, entry: null })),
+    },
+    kept,
+  };
+}
