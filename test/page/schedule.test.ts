@@ -51,4 +51,13 @@ describe('the page of a schedule', () => {
       expect(film).toMatchObject({ hash, verdict, command: expect.stringMatching(/replay .*\.json["']?$/) });
     }
   });
+
+  it('gets the log index of a violation as data', async () => {
+    for (const { violations, chapters } of await viewed(savedByHand('commits-earlier-terms'))) {
+      // In Figure 8 of the Raft paper, the entry at index 2 is committed and then overwritten.
+      const indexes = Object.fromEntries(violations.map(({ property, logIndex }) => [property, logIndex]));
+      expect(indexes).toMatchObject({ 'state-machine-safety': 2, 'committed-is-durable': 2 });
+      expect(chapters.find(({ text }) => text.includes('overwrites'))?.logIndex).toBe(2);
+    }
+  });
 });

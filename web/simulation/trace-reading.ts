@@ -28,7 +28,12 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { vi
       ...caption,
       nodes: caption.nodes.map((name) => numberOf.get(name) ?? -1),
     })),
-    violations: violations.map(({ property, message, atUs }) => ({ property, message, timeUs: atUs })),
+    violations: violations.map(({ property, message, atUs, logIndex }) => ({
+      property,
+      message,
+      timeUs: atUs,
+      logIndex,
+    })),
     operations: operationsOf(rows, violations, numberOf),
     answers: answersOf(rows, endUs),
     kept: { rows, setting, words, violations },

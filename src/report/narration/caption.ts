@@ -18,10 +18,12 @@ export interface Caption {
   readonly kind: 'election' | 'fault' | 'violation' | 'commit' | 'other';
   /** The nodes that the caption is about. */
   readonly nodes: readonly string[];
+  /** The index of the replicated log entry that the caption reports as lost. */
+  readonly logIndex?: number;
 }
 
 /** A caption without its position. The note defaults to none, and the kind to `other`. */
-export type Draft = Pick<Caption, 'text' | 'tone' | 'weight'> & Partial<Pick<Caption, 'note' | 'kind'>>;
+export type Draft = Pick<Caption, 'text' | 'tone' | 'weight'> & Partial<Pick<Caption, 'note' | 'kind' | 'logIndex'>>;
 
 /** The run that is being captioned. */
 export interface Narration extends TraceSetting {

@@ -44,7 +44,8 @@ export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => 
     // One caption covers all entries that the truncation removed.
     log.truncated = [];
     const note = `${first.node} had committed the entry that it replaces`;
-    return { weight: 3, tone: 'bad', kind: 'violation', text: `${node} overwrites committed entry ${index}`, note };
+    const text = `${node} overwrites committed entry ${index}`;
+    return { weight: 3, tone: 'bad', kind: 'violation', text, note, logIndex: index };
   };
 };
 

@@ -44,6 +44,9 @@ class HeldByAll extends Chains {
     this.context.violate(
       [node, ...lacking],
       `${world.nameOf(node)} committed update ${index} in the chain ${this.namesOf(own.chain)}, but the update is not durable on ${this.namesOf(lacking)}.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 

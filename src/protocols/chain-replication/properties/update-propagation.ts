@@ -17,6 +17,9 @@ class UpdatePropagation extends Chains {
     this.context.violate(
       [predecessor, node],
       `${world.nameOf(node)} appended update ${index} in the chain ${this.namesOf(own.chain)}, but its predecessor ${world.nameOf(predecessor)} ${why}.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 }

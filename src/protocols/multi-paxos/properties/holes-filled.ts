@@ -37,6 +37,9 @@ class HolesFilled implements Listener {
       this.context.violate(
         [from],
         `${name} proposed slot ${first} but skipped undecided slot ${asked.next}, so later commands can never be executed.`,
+        this.context.world.now(),
+        undefined,
+        asked.next,
       );
     }
     asked.next = Math.max(asked.next, first + commands.length);

@@ -56,6 +56,7 @@ class NoHolesApplied implements Listener {
       `${world.nameOf(node)} applied slot ${index} directly after slot ${before}, skipping slot ${before + 1}.`,
       world.now(),
       () => times.map((atUs) => ({ node, atUs })),
+      before + 1,
     );
   }
 
@@ -66,6 +67,7 @@ class NoHolesApplied implements Listener {
       `in slot ${index}, ${world.nameOf(first.node)} applied ${commandName(first)}, but ${world.nameOf(other.node)} applied ${commandName(other)}.`,
       other.atUs,
       () => [first, other],
+      index,
     );
   }
 }

@@ -25,6 +25,7 @@ class Agreement implements ChoiceWatcher {
         `${ballotName(world, first.ballot)}, and another for ${nameOfValue(vote.value)} in ${ballotName(world, vote.ballot)}.`,
       world.now(),
       () => [...this.votes.proposerOf(later), ...[first, vote].flatMap((each) => this.quorumOf(each)).map(momentOf)],
+      vote.slot,
     );
   }
 

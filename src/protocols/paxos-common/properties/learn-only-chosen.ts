@@ -35,6 +35,7 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
       `${world.nameOf(node)} learned ${nameOfValue(value)} in instance ${slot}, but ${why}.`,
       world.now(),
       () => [...this.votes.votesFor(slot, value).map(momentOf), { node, atUs: world.now() }],
+      slot,
     );
   }
 

@@ -33,6 +33,9 @@ class CommittedIsPrepared implements Listener {
     this.context.violate(
       [node, ...holders.filter((holder) => holder !== node)],
       `${world.nameOf(node)} committed sequence number ${index}, which requires ${needed} honest replicas to have prepared it, but it is durably prepared on ${names}.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 }

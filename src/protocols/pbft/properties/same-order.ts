@@ -30,6 +30,7 @@ class SameOrder implements Listener {
         `${world.nameOf(node)} executed ${nameOf(here)} at sequence number ${index}, but ${world.nameOf(first.node)} executed ${nameOf(first)}.`,
         here.atUs,
         () => [first, here],
+        index,
       );
     }
   }

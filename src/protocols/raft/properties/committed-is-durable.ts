@@ -25,6 +25,9 @@ class CommittedIsDurable implements Listener {
       [node],
       `${world.nameOf(node)} committed up to index ${index} in term ${epoch}, but only ${this.committed.length} ` +
         'entries are committed, because a quorum did not persist any later entry during the term in which it was created.',
+      world.now(),
+      undefined,
+      index,
     );
   }
 }

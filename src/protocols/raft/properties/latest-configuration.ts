@@ -45,6 +45,9 @@ class LatestConfiguration implements Listener {
     this.context.violate(
       [from],
       `${world.nameOf(from)} uses the configuration ${names}, but entry ${index} of its log sets the members to ${named}.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 }

@@ -15,6 +15,9 @@ class LeaderAppendOnly implements Listener {
     this.context.violate(
       [node],
       `${world.nameOf(node)}, leader of term ${world.epochOf(node)}, truncated its own log to ${length} entries.`,
+      world.now(),
+      undefined,
+      length + 1,
     );
   }
 }

@@ -32,6 +32,9 @@ class LeaderCompleteness implements Listener {
       [node],
       `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} without entry ${index} of term ${term}, ` +
         `which was committed in term ${committedIn}: its log ${found}.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 }

@@ -35,6 +35,9 @@ class OneChangeAtATime implements Listener {
     this.context.violate(
       [node],
       `${world.nameOf(node)}, leader of term ${term}, appended a configuration at index ${index} ${wrong}.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 

@@ -16,6 +16,9 @@ class Agreement extends Deliveries {
       this.context.violate(
         [known.by, node],
         `${one} delivered ${describeTransaction(known)}, but ${other} delivered ${describeTransaction(transaction)}.`,
+        this.context.world.now(),
+        undefined,
+        index,
       );
     }
   }

@@ -31,6 +31,9 @@ class CommittedIsDurable implements Listener {
     this.context.violate(
       [node],
       `${world.nameOf(node)} committed up to index ${index} in epoch ${epoch}, but ${who} had persisted it in the history of that epoch.`,
+      world.now(),
+      undefined,
+      index,
     );
   }
 

@@ -43,6 +43,9 @@ class HistoryOfEpoch implements Listener {
     this.context.violate(
       [node],
       `${world.nameOf(node)} compacted its history up to index ${firstKept - 1}, but its snapshot only covers up to index ${snapshot}.`,
+      world.now(),
+      undefined,
+      firstKept - 1,
     );
   }
 

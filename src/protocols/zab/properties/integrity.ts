@@ -19,6 +19,9 @@ class Integrity extends Deliveries {
     this.context.violate(
       [node],
       `${this.nameOf(node)} delivered ${describeTransaction(transaction)}, which no primary had broadcast.`,
+      this.context.world.now(),
+      undefined,
+      transaction.index,
     );
   }
 }

@@ -24,7 +24,13 @@ class PrimaryOrder extends Deliveries {
   }
 
   private report(node: NodeId, transaction: Placed, how: string): void {
-    this.context.violate([node], `${this.nameOf(node)} delivered ${describeTransaction(transaction)} ${how}.`);
+    this.context.violate(
+      [node],
+      `${this.nameOf(node)} delivered ${describeTransaction(transaction)} ${how}.`,
+      this.context.world.now(),
+      undefined,
+      transaction.index,
+    );
   }
 }
 

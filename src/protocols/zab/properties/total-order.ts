@@ -13,6 +13,9 @@ class TotalOrder extends Deliveries {
     this.context.violate(
       [node],
       `${this.nameOf(node)} delivered ${describeTransaction(transaction)} right after ${before === 0 ? 'its start' : `index ${before}`}.`,
+      this.context.world.now(),
+      undefined,
+      transaction.index,
     );
   }
 }
