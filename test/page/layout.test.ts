@@ -91,13 +91,13 @@ describe.skipIf(missing !== null)('the player', () => {
     expect(labels.filter((text) => text === 'in doubt' || text.startsWith('locks '))).toHaveLength(6);
     expect(labels).toContain('coordinator1 is down');
 
-    const row = (await page.locator('.story [aria-current]').boundingBox())!;
-    const list = (await page.locator('.story').boundingBox())!;
+    const row = (await page.locator('.timeline [aria-current]').boundingBox())!;
+    const list = (await page.locator('.timeline').boundingBox())!;
     expect(row.y).toBeGreaterThanOrEqual(list.y);
     expect(row.y + row.height).toBeLessThanOrEqual(list.y + list.height);
-    const rendered = await page.locator('.story li').count();
-    await page.locator('.story li').last().scrollIntoViewIfNeeded();
-    await page.locator('.story li').nth(rendered).waitFor();
+    const rendered = await page.locator('.timeline li').count();
+    await page.locator('.timeline li').last().scrollIntoViewIfNeeded();
+    await page.locator('.timeline li').nth(rendered).waitFor();
   });
 });
 

@@ -71,7 +71,7 @@ describe('the site', () => {
     'keeps a draft, shows every panel beside the editor, and leaves Enter to links',
     async () => {
       const { page, ready } = await visit(join(site, 'playground.html'), '#scenario=paxos/happy-path');
-      const panels = { Protocol: '.facts table', Timeline: '.story', State: '.inspector' };
+      const panels = { Protocol: '.facts table', Timeline: '.timeline', State: '.inspector' };
       for (const [name, panel] of Object.entries(panels)) {
         await page.getByRole('button', { name, exact: true }).click();
         expect(await page.locator(panel).isVisible()).toBe(true);

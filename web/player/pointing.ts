@@ -1,4 +1,5 @@
-import { faultNear, stepNear, timeAt } from './pictures/lanes.js';
+import { stepNear } from './pictures/lanes.js';
+import { faultNear, timeAt } from './pictures/overview.js';
 import { places } from './pictures/stage.js';
 import { askDetails, run } from './simulator.js';
 import * as state from './state.js';

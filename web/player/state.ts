@@ -52,7 +52,7 @@ export const picked = signal<number | null>(null);
 /** The fault that is being dragged, and its new time. */
 export const dragged = signal<{ readonly fault: number; readonly atUs: number } | null>(null);
 export const details = signal<readonly TimelineRow[]>([]);
-export const story = signal<readonly TimelineRow[]>([]);
+export const timeline = signal<readonly TimelineRow[]>([]);
 export const dark = signal(false);
 const landmarks = computed<readonly Chapter[]>(() => {
   const isLesson = lessonTimesUs.value !== null;

@@ -10,7 +10,9 @@ export function Timeline() {
   const sought = useSignal('');
   const rows = useComputed(() => {
     const wanted = sought.value.toLowerCase();
-    return state.story.value.filter(({ node, text, note }) => `${node} ${text} ${note}`.toLowerCase().includes(wanted));
+    return state.timeline.value.filter(({ node, text, note }) =>
+      `${node} ${text} ${note}`.toLowerCase().includes(wanted),
+    );
   });
   const times = useComputed(() => rows.value.map(({ timeUs }) => timeUs));
   const at = useComputed(() => countUpTo(times.value, moment.value.timeUs));
@@ -27,7 +29,7 @@ export function Timeline() {
           sought.value = event.currentTarget.value;
         }}
       />
-      <ol class="story" aria-label="Timeline" ref={ref} onScroll={onScroll}>
+      <ol class="timeline" aria-label="Timeline" ref={ref} onScroll={onScroll}>
         {rows.value.slice(first, end).map((row, offset) => {
           const index = first + offset;
           const when = index === at.value - 1 ? 'now' : index >= at.value ? 'later' : '';

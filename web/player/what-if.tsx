@@ -3,7 +3,7 @@ import { isEditable, type Order } from '../../src/report/page/opening.js';
 import { Export } from './export.js';
 import { linkTo } from './link.js';
 import { Picture } from './pictures/canvas.js';
-import { drawBefore } from './pictures/lanes.js';
+import { drawBefore } from './pictures/overview.js';
 import { run } from './simulator.js';
 import * as state from './state.js';
 

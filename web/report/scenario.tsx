@@ -14,7 +14,7 @@ const glyphs = { pass: '✔', fail: '✖', inconclusive: '◌', 'not-judged': '�
 
 /** Shows one scenario as a summary line that expands to the full results. */
 export function Scenario({ scenario, sweep, isOnly }: Props) {
-  const { label, about, verdict, seeds, toWatch, story, expectations, diagnostics, metrics } = scenario;
+  const { label, about, verdict, seeds, toWatch, counterexample, expectations, diagnostics, metrics } = scenario;
   const runOf = (seed: number) => reportedRun(sweep, sweep.scenarios.indexOf(scenario), seed);
   const playable = toWatch.filter(({ seed }) => runOf(seed) !== null);
   return (
@@ -43,7 +43,7 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
           {seeds.failed > playable.length && <small>and {seeds.failed - playable.length} more</small>}
         </p>
       )}
-      {story !== '' && <Preformatted>{story}</Preformatted>}
+      {counterexample !== '' && <Preformatted>{counterexample}</Preformatted>}
       <div class="findings">
         <ul>
           {diagnostics.map(({ severity, text }) => (

@@ -55,7 +55,7 @@ export interface ScenarioPage {
     readonly recording?: string | undefined;
   }[];
   /** The terminal report of the first failure, or an empty string if there was no failure. */
-  readonly story: string;
+  readonly counterexample: string;
   readonly source: number;
   readonly choice: Choice;
 }
@@ -93,7 +93,7 @@ export function sweepPage(
       diagnostics: result.diagnostics.map((each) => ({ severity: each.severity, text: diagnosticText(each) })),
       metrics: metricsOf(result),
       toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),
-      story: verdict === 'fail' ? stack(failureBlocks(result, failureOf(result), plainPainter, COLUMNS)) : '',
+      counterexample: verdict === 'fail' ? stack(failureBlocks(result, failureOf(result), plainPainter, COLUMNS)) : '',
       source: sources.indexOf(source),
       choice,
     };

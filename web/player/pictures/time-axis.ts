@@ -1,0 +1,38 @@
+import { horizonUs } from '../state.js';
+import { sans, type Theme } from './theme.js';
+
+/** The width of the column of node names, left of the time axis. */
+export const gutter = 52;
+
+/** Writes the name of a lane in the gutter. */
+export function label(pen: CanvasRenderingContext2D, text: string, y: number, colour: string, bold = false) {
+  pen.fillStyle = colour;
+  pen.font = `${bold ? 700 : 500} 10.5px ${sans}`;
+  pen.textAlign = 'right';
+  pen.fillText(text, gutter - 6, y);
+  pen.textAlign = 'left';
+}
+
+/** Returns the distance between ticks: 1, 2 or 5 times a power of ten. */
+export function niceStep(least: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, least)));
+  return [1, 2, 5, 10].map((factor) => factor * power).find((step) => step >= least)!;
+}
+
+/** Hides the rest of the run while a student predicts what happens next. */
+export function drawCurtain(
+  pen: CanvasRenderingContext2D,
+  from: number,
+  width: number,
+  height: number,
+  colours: Theme,
+) {
+  if (horizonUs.value === Number.POSITIVE_INFINITY || from >= width) return;
+  const x = Math.max(gutter, from);
+  pen.fillStyle = colours.raised;
+  pen.fillRect(x, 0, width - x, height);
+  pen.fillStyle = colours.soft;
+  pen.font = `700 ${width - x > 60 ? 22 : 14}px ${sans}`;
+  pen.textAlign = 'center';
+  if (width - x > 20) pen.fillText('?', x + (width - x) / 2, height / 2 + 7);
+}
