@@ -91,6 +91,20 @@ describe.skipIf(missing !== null)('the hands-on mode', () => {
     expect(troubles).toEqual([]);
   });
 
+  it('shows all columns of the transaction table on a small screen', async () => {
+    const clients = '{ count: 2, workload: bank, rate: 20/s, mix: { transfer: 1 } }';
+    const scenario = `{ scenario: a, protocol: two-phase-commit, nodes: 3, clients: ${clients}, run: { for: 600ms, settle: 0, seed: 1 } }`;
+    const { page } = await visit(pageOf(scenario), '#at=0.5s');
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.getByRole('button', { name: 'Take over' }).click();
+    await settled(page);
+    const [table, panel] = await Promise.all(
+      ['.facts table', '.facts'].map((part) => page.locator(part).boundingBox()),
+    );
+    expect(await page.textContent('.facts table')).toContain('yes · commit');
+    expect(table!.width).toBeLessThanOrEqual(panel!.width);
+  });
+
   it('explains why a recorded trace cannot be taken over', async () => {
     const file = join(temporaryDirectory(), 'trace.html');
     splitbrain(['view', join(root, 'test/released/0.1.0/files/trace.ndjson'), '-o', file]);

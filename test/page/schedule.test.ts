@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { artifactOf } from '../../src/node/files/artifact-document.js';
 import { chooseRun } from '../../src/node/load/failing-seed.js';
 import { pageOrder } from '../../src/node/load/page-order.js';
 import { recordingOf } from '../../src/node/recording.js';
@@ -10,7 +11,8 @@ import { orderOf } from '../../web/player/order.js';
 import { playRecording, unpackRecording } from '../../web/simulation/recorded.js';
 import { recordSchedule } from '../../web/simulation/scheduled.js';
 import { steer } from '../../web/simulation/steer.js';
-import { root, temporaryDirectory } from '../cli/binary.js';
+import { temporaryDirectory } from '../cli/binary.js';
+import { explore } from '../explorer/explore.js';
 import { FIGURE_8, FIGURE_8_COMMANDS } from '../explorer/figure-8.js';
 
 function savedByHand(bug: string | null): string {
@@ -24,6 +26,18 @@ function savedByHand(bug: string | null): string {
   });
   const file = join(temporaryDirectory(), 'by hand.json');
   writeFileSync(file, artifact);
+  return file;
+}
+
+function savedByExplore(): string {
+  const source = { file: 'a.yaml', text: '{ scenario: a, protocol: raft, nodes: 3 }' };
+  const [scenario] = loadScenarios({ ...source, bug: 'vote-not-persisted', registry: defaultRegistry() }).scenarios;
+  const { schedule, played } = explore(scenario!).found!;
+  const file = join(temporaryDirectory(), 'explored.json');
+  writeFileSync(
+    file,
+    JSON.stringify({ ...artifactOf(scenario!, source, played.result, true), kind: 'schedule', schedule }),
+  );
   return file;
 }
 
@@ -43,7 +57,7 @@ describe('the page of a schedule', () => {
   it.each([
     ['a hands-on session', 'pass', () => savedByHand(null)],
     ['a hands-on session with a bug', 'fail', () => savedByHand('commits-earlier-terms')],
-    ['an exploration', 'fail', () => join(root, 'EXPLORED')],
+    ['an exploration', 'fail', savedByExplore],
   ])('plays %s with the saved hash', async (_, verdict, save) => {
     const file = save();
     const { hash } = JSON.parse(readFileSync(file, 'utf8'));
