@@ -30,7 +30,12 @@ describe('the verdict that a page shows', () => {
     const scenario = load(text);
     const { film } = record(scenario, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
     const { run } = await unpackRecording(recordingOf(scenario, runSeed(scenario, 1, { record: true }), false));
-    const byHand = steer(scenario, { order: orderOf(text, 1), from: { atUs: 0, events: 0 }, setup: [], commands: [] });
+    const byHand = steer(scenario, {
+      order: orderOf(text, 1),
+      from: { atUs: 0, events: 0 },
+      setup: [],
+      commands: ['wait 500ms'],
+    });
     expect([film.verdict, run.verdict, byHand.film.verdict]).toEqual([verdict, verdict, verdict]);
     expect(/nothing is checked/.test(`${film.reasons[0]}`)).toBe(verdict !== 'pass');
     expect(examine(text).isVacuous).toBe(verdict !== 'pass');

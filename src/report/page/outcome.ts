@@ -19,7 +19,7 @@ export function outcomeOfSeed(checked: ScenarioResult): Outcome {
 /** As in `replay`, only the safety properties decide the verdict of a schedule. */
 export function outcomeOfSchedule({ verdict, inconclusive }: RunResult, { expectations }: ScenarioResult): Outcome {
   if (isVacuousPass({ verdict, expectations })) {
-    return { verdict: 'inconclusive', reasons: ['no safety property applies to this run'] };
+    return { verdict: 'inconclusive', reasons: ['no safety property had anything to check'] };
   }
   return { verdict, reasons: inconclusive.map(({ property, why }) => `${property} (${why})`) };
 }
