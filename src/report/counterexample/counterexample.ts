@@ -149,7 +149,8 @@ class TraceDescriber {
     const after = `after ${figure((row.timeUs - asked.timeUs) / 1_000, 'ms')}`;
     if (row.kind === 'ok')
       return { text: asked.value == null ? `${operation} ${text}` : `${operation} succeeds`, note: after };
-    if (row.kind === 'info') return { text: `gives up on ${operation}`, note: `${after}; ${note}` };
+    if (row.kind === 'info' && row.rejected !== true)
+      return { text: `gives up on ${operation}`, note: `${after}; ${note}` };
     return { text: `${operation} ${text}`, note: after };
   }
 }

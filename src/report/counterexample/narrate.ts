@@ -121,7 +121,8 @@ const narrators: Readonly<Record<string, Narrator>> = {
   ok: (row) => say('«', 'dim', `returns ${word(row.value)}`),
   fail: (row) =>
     say('«', row.refused === true ? 'dim' : 'warn', row.refused === true ? 'is refused' : 'fails', 'no effect'),
-  info: () => say('?', 'warn', 'gives up', 'outcome unknown'),
+  info: (row) =>
+    row.rejected === true ? say('«', 'warn', 'is rejected', 'no effect') : say('?', 'warn', 'gives up', 'outcome unknown'),
   mark: (row) => say('◆', 'accent', `reaches ${word(row.name)}`),
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
   'console:output': (row) => say('›', 'plain', printable(String(row.text))),
