@@ -85,6 +85,7 @@ export interface WorseNetwork extends Pick<FaultEntry, 'path' | 'verb' | 'subjec
   readonly atMost: { readonly jitter: Microseconds; readonly loss: number; readonly duplicate: number };
 }
 
+/** One kind of random fault that the nemesis injects. */
 export interface NemesisEntry {
   /** The nemesis entry's name in reports, such as `nemesis[0]`. */
   readonly path: string;

@@ -122,7 +122,9 @@ const narrators: Readonly<Record<string, Narrator>> = {
   fail: (row) =>
     say('«', row.refused === true ? 'dim' : 'warn', row.refused === true ? 'is refused' : 'fails', 'no effect'),
   info: (row) =>
-    row.rejected === true ? say('«', 'warn', 'is rejected', 'no effect') : say('?', 'warn', 'gives up', 'outcome unknown'),
+    row.rejected === true
+      ? say('«', 'warn', 'is rejected', 'no effect')
+      : say('?', 'warn', 'gives up', 'outcome unknown'),
   mark: (row) => say('◆', 'accent', `reaches ${word(row.name)}`),
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
   'console:output': (row) => say('›', 'plain', printable(String(row.text))),
