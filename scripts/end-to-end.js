@@ -3,7 +3,7 @@
 /** Properties that are computed from the clients' history alone. */
 const OF_HISTORIES = [
   ...['linearizable', 'ordered-sequential-consistency', 'strict-serializable', 'conservation'],
-  ...['read-your-writes', 'monotonic-reads', 'progress'],
+  ...['read-your-writes', 'monotonic-reads', 'progress', 'reads-converge'],
 ];
 
 /** A protocol without clients is checked by its outputs: decisions, suspicions or diagnoses. */

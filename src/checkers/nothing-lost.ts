@@ -4,6 +4,7 @@ import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
 import type { Moment, PropertyContext, PropertyDefinition } from './property.js';
+import { boundsOfSum } from './sums.js';
 import { seconds } from './wording.js';
 
 /** A write that a client invoked. */
@@ -121,9 +122,7 @@ class NothingLost implements Listener {
       step: Number(value ?? 1),
       isDone: answeredUs !== null && answeredUs <= atUs,
     }));
-    const least = steps.reduce((all, { step, isDone }) => all + (isDone ? step : Math.min(0, step)), 0);
-    const most = steps.reduce((all, { step, isDone }) => all + (isDone ? step : Math.max(0, step)), 0);
-    return [least, most];
+    return boundsOfSum(steps);
   }
 
   /** A read may omit a write that had not been acknowledged yet, so it does not show whether that write was lost. */

@@ -4,6 +4,7 @@ import { eventualStrongAccuracy } from './eventual-strong-accuracy.js';
 import { oneLeader } from './one-leader.js';
 import { progress } from './progress.js';
 import type { LivenessProperty } from './property.js';
+import { readsConverge } from './reads-converge.js';
 import { strongCompleteness } from './strong-completeness.js';
 
 /** The protocol-independent liveness properties, in display order. */
@@ -12,6 +13,7 @@ export const livenessProperties: readonly LivenessProperty[] = [
   oneLeader,
   allDecided,
   converged,
+  readsConverge,
   strongCompleteness,
   eventualStrongAccuracy,
 ];

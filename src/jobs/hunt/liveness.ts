@@ -1,6 +1,7 @@
 import { converged } from '../../checkers/liveness/converged.js';
 import { progress } from '../../checkers/liveness/progress.js';
 import { type LivenessProperty, usualWithinUs } from '../../checkers/liveness/property.js';
+import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { faultOf } from '../../faults/traits.js';
 import { equalJson } from '../../models/json.js';
@@ -9,6 +10,7 @@ import type { Document } from '../../scenario/index.js';
 import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { BaseScenario } from './base-scenario.js';
+import { mustConvergeOnReads } from './final-reads.js';
 import { type Profile, probedNodes } from './profile.js';
 import { inUs } from './random-options.js';
 
@@ -59,14 +61,17 @@ export function withLiveness(
 }
 
 function propertiesOf(
-  { protocol, clients, faults, options }: Scenario,
+  scenario: Scenario,
   converges: boolean,
 ): readonly LivenessProperty[] {
+  const { protocol, clients, faults, options } = scenario;
   const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
   const added = converges && promised.includes(progress.name) ? [converged.name] : [];
   const persistent = faults.filter(({ lasts }) => lasts === 'forever');
   const isPartlyCut = persistent.some((entry) => faultOf(entry).cutsLinks);
-  return [...new Set([...promised, ...added])]
+  const checksReads = clients.finaleUs != null && persistent.length === 0 && mustConvergeOnReads(scenario);
+  return [...new Set([...promised, ...added, readsConverge.name])]
+    .filter((name) => name !== readsConverge.name || checksReads)
     .map((name) => findLiveness(name, protocol)!)
     .filter(({ name, needsClients }) => {
       if (needsClients && (clients.count === 0 || clients.untilUs != null)) return false;

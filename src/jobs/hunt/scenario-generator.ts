@@ -7,6 +7,7 @@ import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
 import { isProgram } from './client-patterns.js';
+import { mustConvergeOnReads, withFinalReads } from './final-reads.js';
 import { withLiveness } from './liveness.js';
 import { oneOffScenario } from './one-off-scenario.js';
 import type { Profile } from './profile.js';
@@ -46,6 +47,8 @@ const LONG_SETTLE = 20;
 const OTHER_PROMISES = 0.3;
 /** The probability of accepting options that only give up guarantees, in a scenario with recurring faults. */
 const WEAKER_PROMISES = 0.2;
+/** The probability that a scenario without liveness checks ends with reads from every server. */
+const FINAL_READS = 0.25;
 /** The generator gives up on a kind of scenario after this many consecutive rejections. */
 const MOST_ATTEMPTS = { oneOff: 500, recurring: 50 } as const;
 
@@ -93,10 +96,25 @@ export class ScenarioGenerator {
     const { runsPrograms } = this.base.scenario.protocol;
     const strategy = ROTATION[turn] ?? (runsPrograms ? FOR_PROGRAMS[Math.floor(turn / 4)] : null) ?? null;
     return (
-      (strategy && this.recurring(draws, strategy, profile)) ??
+      (strategy && this.recurring(draws, this.adapted(strategy, draws), profile)) ??
       (isSlow ? this.recurring(draws, draws.pick([strategies.churn, strategies.restarts]), profile) : null) ??
       this.oneOff(draws, profile)
     );
+  }
+
+  /** If only final reads can reveal a lost update, most scenarios must let the cluster recover before they end. */
+  private adapted(strategy: strategies.Strategy, draws: Draws): strategies.Strategy {
+    const recovers = strategy.liveness === 'none' && mustConvergeOnReads(this.base.scenario) && draws.chance(0.5);
+    return recovers ? { ...strategy, clients: strategies.recovery.clients, liveness: 'healed' } : strategy;
+  }
+
+  /** Adds final reads if `reads-converge` needs them, and sometimes to bring sticky clients to the other servers. */
+  private ending(draws: Draws, document: Document, scenario: Scenario, { liveness }: strategies.Strategy) {
+    const isWanted =
+      liveness === 'healed' ? mustConvergeOnReads(scenario) : liveness === 'none' && draws.chance(FINAL_READS);
+    const changed = isWanted ? withFinalReads(document, scenario, this.base) : null;
+    const loaded = changed && this.validated(changed);
+    return changed && loaded ? { document: changed, scenario: loaded } : { document, scenario };
   }
 
   private recurring(draws: Draws, strategy: strategies.Strategy, profile: Profile): GeneratedScenario | null {
@@ -114,9 +132,9 @@ export class ScenarioGenerator {
       if (scenario === null || this.checksTooMuch(scenario)) continue;
       const hasProperties = scenario.expect.always.length > 0;
       if (!this.promisesEnough(scenario, draws) && !(hasProperties && draws.chance(WEAKER_PROMISES))) continue;
-      if (strategy.liveness === 'none')
-        return this.withLongSettle({ kind: strategy.name, document, scenario }, profile);
-      const { short, long } = withLiveness({ document, scenario }, base, profile, strategy.liveness === 'throughout');
+      const chosen = this.ending(draws, document, scenario, strategy);
+      if (strategy.liveness === 'none') return this.withLongSettle({ kind: strategy.name, ...chosen }, profile);
+      const { short, long } = withLiveness(chosen, base, profile, strategy.liveness === 'throughout');
       const first = this.validated(short ?? long);
       if (first === null) continue;
       const generated = { kind: strategy.name, document: long, scenario: first };

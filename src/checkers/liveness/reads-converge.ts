@@ -1,0 +1,170 @@
+import { equalJson } from '../../models/json.js';
+import type { Json, Model } from '../../models/model.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import { boundsOfSum } from '../sums.js';
+import { seconds } from '../wording.js';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
+import type { LivenessProperty } from './property.js';
+
+/** Fewer refusals in a row may be caused by conflicts between the reads themselves. */
+const REFUSALS = 5;
+const LONGEST_VALUE = 80;
+
+interface Call {
+  readonly f: string;
+  readonly key: string;
+  readonly value: Json;
+  readonly invokedUs: Microseconds;
+  /** Null while the operation is in flight. */
+  end: { readonly outcome: 'ok' | 'failed' | 'unknown'; readonly atUs: Microseconds } | null;
+}
+
+interface Read {
+  readonly invokedUs: Microseconds;
+  readonly endedUs: Microseconds;
+  readonly server: NodeId;
+  /** Undefined if the read was refused. */
+  readonly value: Json | undefined;
+}
+
+type Late = Extract<WindowOutcome, { kind: 'late' }>;
+
+/**
+ * Checks, from the clients' history alone, the reads in the second half of a window. A key is checked only if all its
+ * updates ended in the first half.
+ */
+class ReadsConverge implements LivenessMonitor {
+  private readonly world: World;
+  private readonly model: Model;
+  private readonly open = new Map<number, Call>();
+  private readonly keys = new Map<string, { readonly updates: Call[]; readonly reads: Read[] }>();
+  /** The sender of the message that is being delivered. */
+  private server = 0 as NodeId;
+
+  constructor(world: World, model: Model) {
+    this.world = world;
+    this.model = model;
+  }
+
+  onDeliver(from: NodeId): void {
+    this.server = from;
+  }
+
+  onInvoke(_client: NodeId, { process, f, key, value }: Observations['invoke']): void {
+    const call = { f, key, value: value as Json, invokedUs: this.world.now(), end: null };
+    this.open.set(process, call);
+    if (!this.keys.has(key)) this.keys.set(key, { updates: [], reads: [] });
+    if (!this.isRead(call)) this.keys.get(key)!.updates.push(call);
+  }
+
+  onOk(_client: NodeId, { process, value }: Observations['ok']): void {
+    const call = this.close(process, 'ok');
+    if (this.isRead(call)) this.addRead(call, (value ?? null) as Json);
+  }
+
+  onFail(_client: NodeId, { process, refused }: Observations['fail']): void {
+    const call = this.close(process, 'failed');
+    // Some models refuse a read themselves, for example of a key that does not exist.
+    if (refused && this.isRead(call) && this.model.apply(this.model.initial, call).ok) this.addRead(call, undefined);
+  }
+
+  onInfo(_client: NodeId, { process, rejected }: Observations['info']): void {
+    this.close(process, rejected ? 'failed' : 'unknown');
+  }
+
+  begin(): void {}
+
+  end({ fromUs, toUs }: Window): WindowOutcome {
+    const middleUs = (fromUs + toUs) / 2;
+    let settledUs: Microseconds | null = null;
+    for (const [key, { updates, reads }] of this.keys) {
+      const late = reads.filter(({ invokedUs }) => invokedUs >= middleUs);
+      if (updates.some(({ end }) => end === null || end.atUs > middleUs)) continue;
+      const values = late.filter(({ value }) => value !== undefined);
+      const problem = this.refusal(key, late) ?? this.alternation(key, values) ?? this.lostUpdate(values, updates);
+      if (problem !== null) return problem;
+      const last = values.at(-1);
+      if (last === undefined) continue;
+      const differing = reads.findLastIndex(({ value }) => value !== undefined && !equalJson(value, last.value!));
+      settledUs = Math.max(settledUs ?? fromUs, reads[differing + 1]?.endedUs ?? toUs);
+    }
+    return settledUs === null ? { kind: 'idle' } : { kind: 'met', tookUs: settledUs - fromUs };
+  }
+
+  private refusal(key: string, reads: readonly Read[]): Late | null {
+    if (reads.length < REFUSALS || reads.some(({ value }) => value !== undefined)) return null;
+    const since = seconds(reads[0]!.invokedUs);
+    return late(reads, `all ${reads.length} reads${of(key)} since ${since} were refused, although no client writes.`);
+  }
+
+  /** A single change is legal, because an update with an unknown outcome may take effect at any time. */
+  private alternation(key: string, reads: readonly Read[]): Late | null {
+    const changes: Read[] = [];
+    for (const read of reads) {
+      const previous = changes.at(-1);
+      if (previous !== undefined && (read.invokedUs < previous.endedUs || equalJson(previous.value!, read.value!)))
+        continue;
+      if (previous !== undefined && changes.some(({ value }) => equalJson(value!, read.value!))) {
+        const both = `${this.describe(previous)}, and ${this.describe(read)}`;
+        return late([previous, read], `reads${of(key)} still disagree after the last write: ${both}.`);
+      }
+      changes.push(read);
+    }
+    return null;
+  }
+
+  private lostUpdate(reads: readonly Read[], updates: readonly Call[]): Late | null {
+    const last = reads.at(-1);
+    if (this.model.name !== 'counter' || typeof last?.value !== 'number') return null;
+    const [least, most] = boundsOfSum(
+      updates
+        .filter(({ end }) => end!.outcome !== 'failed')
+        .map(({ value, end }) => ({ step: Number(value ?? 1), isDone: end!.outcome === 'ok' })),
+    );
+    if (last.value >= least && last.value <= most) return null;
+    const sum = least === most ? least : `between ${least} and ${most}`;
+    return late([last], `${this.describe(last)}, but the increments add up to ${sum}.`);
+  }
+
+  private describe({ server, value, endedUs }: Read): string {
+    const text = JSON.stringify(value);
+    const shown = text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text;
+    return `${this.world.nameOf(server)} returned ${shown} at ${seconds(endedUs)}`;
+  }
+
+  private isRead({ f }: Call): boolean {
+    return this.model.operations[f]?.readOnly === true;
+  }
+
+  private close(process: number, outcome: NonNullable<Call['end']>['outcome']): Call {
+    const call = this.open.get(process)!;
+    this.open.delete(process);
+    call.end = { outcome, atUs: this.world.now() };
+    return call;
+  }
+
+  private addRead({ key, invokedUs }: Call, value: Json | undefined): void {
+    this.keys.get(key)!.reads.push({ invokedUs, endedUs: this.world.now(), server: this.server, value });
+  }
+}
+
+function of(key: string): string {
+  return key === '' ? '' : ` of ${key}`;
+}
+
+function late(reads: readonly Read[], message: string): Late {
+  return { kind: 'late', nodes: [...new Set(reads.map(({ server }) => server))], message };
+}
+
+export const readsConverge: LivenessProperty = {
+  name: 'reads-converge',
+  about:
+    'once clients have stopped writing, reads in the second half of the window succeed and agree, and a counter includes every acknowledged increment',
+  source: 'Vogels, "Eventually Consistent", 2009',
+  needsClients: true,
+  awaitsNoMessage: true,
+  whyIdle: "no key was read after its last write; set 'clients.finalReads: true'",
+  create: ({ world, model }) => new ReadsConverge(world, model!),
+};
