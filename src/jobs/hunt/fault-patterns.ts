@@ -211,6 +211,51 @@ export const laggingNode: Pattern = (context) => {
   return [{ ...outage(context, 'any'), every: time.random(1, 4), for: time.range(2, draws.between(3, 8)), max: 1 }];
 };
 
+/**
+ * Lets a node fall behind, and disturbs it while it catches up. State transfers are rare in a healthy cluster, and write
+ * several things that belong together.
+ */
+export const interruptedCatchUp: Pattern = (context) => {
+  const { draws, time, profile, protocol, replicas, leader, from, until } = context;
+  const node = draws.pick(replicas);
+  const lag = Math.min(draws.between(1.5, 6), (until - from) * 0.6);
+  const start = draws.between(from / 2, Math.max(from, until - lag - 2));
+  const back = start + lag;
+  const file = randomName(draws, profile.writes, protocol.disk);
+  const faults: Document[] = [{ at: time.exactly(start), ...outage(context, node), for: time.exactly(lag) }];
+  if (draws.chance(0.5)) {
+    const loss = percent(draws, 30, 80);
+    faults.push({ at: time.exactly(back), link: { from: 'all', to: node }, loss, for: time.random(0.5, 2) });
+  }
+  if (file !== null && draws.chance(0.7)) {
+    faults.push({
+      when: { write: file.name, node },
+      between: [time.exactly(back), time.exactly(back + 1.5)],
+      chance: percent(draws, 30, 80),
+      ...quickRestart(context, node),
+      torn: true,
+    });
+  }
+  if (leader !== null && draws.chance(0.4))
+    faults.push({ at: time.exactly(back + draws.logBetween(0.05, 1)), ...outage(context, leader) });
+  return back + 1.5 < until ? faults : [];
+};
+
+/** Suspends the leader together with its clock, as a migration of its virtual machine does. */
+export const suspendedLeader: Pattern = ({ draws, time, leader, replicas, from, until }) => {
+  const faults: Document[] = [];
+  const length = draws.between(1.5, 3);
+  for (let at = from + draws.between(0.5, 1.5); at + length < until; at += length + draws.between(1, 2)) {
+    const node = leader ?? draws.pick(replicas);
+    faults.push(
+      { at: time.exactly(at), clock: node, jump: `-${time.exactly(length)}` },
+      { at: time.exactly(at), isolate: node, for: time.exactly(length + 0.5) },
+      { at: time.exactly(at), pause: node, for: time.exactly(length) },
+    );
+  }
+  return faults;
+};
+
 export const clockJumps: Pattern = ({ draws, time, leader }) => {
   const most = time.random(0.5, 8);
   return [{ clock: draws.pick(['any', leader ?? 'any']), jump: `-${most}..${most}`, every: time.random(0.3, 2) }];

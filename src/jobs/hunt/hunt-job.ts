@@ -50,10 +50,11 @@ export function* runGenerated(
   options: SeedOptions,
   isSample = false,
 ): InTurns<SeedOutcome> {
-  if (generated.screening !== undefined) {
-    const outcome = yield* runOne(generated.screening, seed, options, isSample);
-    if (outcome.result.verdict === 'pass' || isVacuous(outcome.result)) return outcome;
-    yield 'events';
-  }
+  const { screening } = generated;
+  // A hunt reports no metrics, but the artifact of a failure does.
+  const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...options, withoutMetrics: true }, isSample);
+  const { verdict } = outcome.result;
+  if (verdict === 'pass' || isVacuous(outcome.result) || (screening === undefined && verdict !== 'fail')) return outcome;
+  yield 'events';
   return yield* runOne(generated.scenario, seed, options, isSample);
 }

@@ -73,6 +73,7 @@ class Probe {
   /** The messages between servers since the latest fault or election. */
   private recent: { readonly from: NodeId; readonly to: NodeId; readonly type: string }[] = [];
   private readonly appenders = new Set<NodeId>();
+  private readonly responders = new Set<NodeId>();
   private readonly votes = new Set<string>();
   /** The longest delay of each timer. */
   private readonly timerDelays = new Map<string, Microseconds>();
@@ -110,6 +111,7 @@ class Probe {
       votes: [...this.votes].filter((type) => this.messages.get(type) === false),
       writes: occurrences(this.writes),
       replicatesToAll: replicasOf(this.scenario, this.simulation).every((node) => this.appenders.has(node)),
+      allServe: replicasOf(this.scenario, this.simulation).every((node) => this.responders.has(node)),
       progressDespite: recovers ? ['minority-down', ...cuts] : [],
     };
   }
@@ -246,6 +248,7 @@ class Probe {
     const elapsedUs = () => this.simulation.now() - this.sinceUs;
     const note = (names: Map<string, boolean>, name: string) => void names.set(name, names.get(name) || this.isHealthy);
     const onWrite = (_node: NodeId, name: string) => note(this.writes, name);
+    let sender: NodeId | null = null;
     const onResponse = (client: NodeId) => {
       const invokedUs = this.invokedUs.get(client)!;
       if (this.isHealthy) this.responsesUs.push(this.simulation.now() - invokedUs);
@@ -280,7 +283,13 @@ class Probe {
         this.reactions.suspicionUs ??= elapsedUs();
       },
       onInvoke: (client) => void this.invokedUs.set(client, this.simulation.now()),
-      onOk: onResponse,
+      onDeliver: (from) => {
+        sender = from;
+      },
+      onOk: (client) => {
+        if (this.isHealthy && sender !== null) this.responders.add(sender);
+        onResponse(client);
+      },
       onFail: onResponse,
     };
   }

@@ -19,6 +19,8 @@ export interface Profile {
   readonly writes: Occurrences;
   /** Whether every replica appended to the replicated log while the cluster was healthy. */
   readonly replicatesToAll: boolean;
+  /** Whether every replica completed operations for clients while the cluster was healthy. */
+  readonly allServe: boolean;
   /** The faults during which clients continued to get responses. */
   readonly progressDespite: readonly PersistentFault[];
 }
@@ -40,6 +42,7 @@ export const DEFAULT_PROFILE: Profile = {
   votes: [],
   writes: { frequent: [], rare: [] },
   replicatesToAll: false,
+  allServe: false,
   progressDespite: [],
 };
 

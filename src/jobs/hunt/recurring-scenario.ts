@@ -3,6 +3,7 @@ import type { PersistentFault, ProtocolDefinition } from '../../protocols/kit/de
 import type { Document } from '../../scenario/index.js';
 import type { Draws } from '../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
+import { isProgram } from './client-patterns.js';
 import { isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
 import type { PatternContext } from './fault-patterns.js';
 import { randomHardware, reliableHardware } from './hardware.js';
@@ -76,7 +77,7 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
     ...strategy.faults.flatMap(([pattern, probability]) => (draws.chance(probability) ? pattern(context) : [])),
     ...(strategy.liveness === 'none' && draws.chance(0.15) ? scaledOneOffFaults(context, plan, options, servers) : []),
   ].filter((entry) => isTolerated(entry, protocol) && !mayExceedLimit(entry, protocol));
-  const document = pinClients(environment, context.replicas, base);
+  const document = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
   return strategy.liveness === 'persistent'
     ? withPersistentFaults(document, entries, context, plan)
     : withFaults(document, entries, plan);
@@ -118,6 +119,24 @@ function randomNodes(draws: Draws, { protocol, strategy }: RecurringPlan): unkno
   if (protocol.tolerates !== undefined) return probedNodes(protocol);
   if (strategy.liveness !== 'none') return draws.pick([3, 3, 3, 5]);
   return nodesWith(draws.pick(strategy.sizes ?? [3, 3, 3, 3, 3, 3, 3, 5]), draws, protocol);
+}
+
+/**
+ * Gives each server its own client, if every server is known to serve requests. Otherwise clients would move on to the
+ * healthy servers, and hide one that never recovers. Only the clients of programs stay, because they do not retry.
+ */
+function spreadClients(
+  document: Document,
+  entries: readonly Document[],
+  { replicas }: PatternContext,
+  { base, protocol, profile, strategy }: RecurringPlan,
+): Document {
+  const isFixed = ['ask', 'count', 'maelstrom'].some((field) => base.sets('clients', field));
+  const keepsServers = base.fixedFaults.length === 0 && !entries.some((entry) => 'reconfigure' in entry);
+  const applies = strategy.liveness === 'healed' && profile.allServe && isProgram(protocol) && keepsServers;
+  if (!applies || isFixed || base.fixed.nemesis !== undefined || replicas.length !== probedNodes(protocol))
+    return document;
+  return { ...document, clients: { ...(document.clients as Document), count: replicas.length, ask: 'nearest' } };
 }
 
 /** With `ask: nearest`, gives each client its own nearest server, which it keeps asking even after a leader change. */

@@ -28,6 +28,7 @@ const ROTATION = [
   [strategies.rivals, null, strategies.restarts, strategies.operations],
   [strategies.splits, null, strategies.rivals, strategies.reconfiguration],
   [strategies.staleLeader, null, strategies.recovery, strategies.reordering],
+  [strategies.catchUp, null, strategies.handover, strategies.catchUp],
 ].flat();
 /** Programs declare no messages or files for one-off faults to aim at, so these kinds take most of those turns. */
 const FOR_PROGRAMS = [
@@ -37,7 +38,8 @@ const FOR_PROGRAMS = [
   strategies.lateMessages,
   strategies.handover,
   strategies.lateMessages,
-  null,
+  strategies.catchUp,
+  strategies.rivals,
 ];
 /** The timing of scenarios with one-off faults is fixed, and suits protocols whose timeout is at most this long. */
 const ONE_OFF_TIMEOUT_US = 700_000;

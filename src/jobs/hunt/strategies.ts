@@ -112,7 +112,8 @@ export const staleLeader: Strategy = {
   prefersFastHardware: true,
   needs: 'clients',
   faults: [
-    [patterns.deposedLeader, 1],
+    [patterns.deposedLeader, 0.8],
+    [patterns.suspendedLeader, 0.35],
     [patterns.clockJumps, 0.5],
     [patterns.cutLinks, 0.3],
     [patterns.messageFaults, 0.3],
@@ -217,6 +218,19 @@ export const recovery: Strategy = {
     [patterns.leadershipTransfers, 0.4],
     [patterns.membershipChanges, 0.3],
     [patterns.clockJumps, 0.1],
+  ],
+  clients: [[persistentClients, 1]],
+  liveness: 'healed',
+};
+
+/** Aims at state transfers, and at nodes that never catch up. */
+export const catchUp: Strategy = {
+  name: 'catch-up',
+  faults: [
+    [patterns.interruptedCatchUp, 1],
+    [patterns.interruptedCatchUp, 0.3],
+    [patterns.messageFaults, 0.3],
+    [patterns.byzantineNodes, 0.5],
   ],
   clients: [[persistentClients, 1]],
   liveness: 'healed',

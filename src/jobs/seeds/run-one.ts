@@ -11,6 +11,7 @@ export interface SeedOptions {
   readonly strict: boolean;
   readonly checkDeterminism: boolean;
   readonly record?: boolean;
+  readonly withoutMetrics?: boolean;
   /** Set for a user's protocol, whose code gets additional checks. */
   readonly userCode?: { readonly checksMutations: boolean };
 }
@@ -27,10 +28,10 @@ export interface SeedOutcome extends SeedRun {
 export function* runOne(
   scenario: Scenario,
   seed: number,
-  { strict, checkDeterminism, record = false, userCode }: SeedOptions,
+  { strict, checkDeterminism, record = false, withoutMetrics = false, userCode }: SeedOptions,
   isSample = false,
 ): InTurns<SeedOutcome> {
-  const options = { strict, hashPayloads: strict, record };
+  const options = { strict, hashPayloads: strict, record, withoutMetrics };
   const { result: ran, record: recorded } = yield* userCode === undefined
     ? runSeedInTurns(scenario, seed, options)
     : runUserCode(scenario, seed, options, userCode.checksMutations ? WATCH_LIMITS.sweep : 0);
