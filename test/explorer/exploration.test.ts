@@ -11,6 +11,8 @@ function explore(text: string, question: Question) {
   return exploration;
 }
 
+const isLong = process.env.MODE === 'counts';
+
 /** Two messages, each delivered at most once. */
 const calm = { crashes: 0, pauses: 0, duplicates: 0, retries: 0, tornWrites: false, timers: 2 };
 
@@ -33,10 +35,9 @@ describe('budgets', () => {
       expect(coverage.isComplete).toBe(explored.result().found === null);
       return explored.result().found?.finding.property;
     };
-    for (const question of [byDeviations, bySteps]) {
-      expect(found(weakness, budget, question)).toBe(property);
+    for (const question of [byDeviations, bySteps]) expect(found(weakness, budget, question)).toBe(property);
+    for (const question of isLong ? [byDeviations, bySteps] : [bySteps])
       expect(found('none', budget, question)).toBeUndefined();
-    }
     // Every budget allows reordering, and until a late message arrives it looks lost.
     const isFree = ['order', 'losses', 'exceptions'].includes(weakness);
     if (!isFree) expect(found(weakness, {}, bySteps)).toBeUndefined();

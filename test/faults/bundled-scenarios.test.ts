@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../src/faults/registry.js';
 import { raft } from '../../src/protocols/raft/index.js';
+import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
@@ -23,6 +24,24 @@ function load(file: string): readonly Scenario[] {
   if (loaded.problems.length > 0)
     throw new Error(`${file}: ${loaded.problems.map(({ message }) => message).join('; ')}`);
   return loaded.scenarios;
+}
+
+/** Stops as soon as the scenario passes with all its faults fired. `npm run test:long -- faults` runs every seed. */
+function sweepOf(scenario: Scenario) {
+  const results: RunResult[] = [];
+  const summary = () => {
+    const sweep = new Sweep(scenario, { seedsArePartial: false });
+    for (const result of results) sweep.add(result);
+    return sweep.finish();
+  };
+  for (const { first, last } of scenario.run.seeds) {
+    for (let seed = first; seed <= last; seed += 1) {
+      results.push(runSeed(scenario, seed).result);
+      const early = process.env.MODE === 'faults' ? null : summary();
+      if (early?.verdict === 'pass' && early.neverFired.length === 0) return early;
+    }
+  }
+  return summary();
 }
 
 describe('the bundled fault scenarios', () => {
@@ -54,11 +73,7 @@ describe('the bundled fault scenarios', () => {
     '%s passes, and its fault takes effect',
     (_, scenario) => {
       expect(scenario.expect.sometimes.length).toBeGreaterThan(0);
-      const sweep = new Sweep(scenario, { seedsArePartial: false });
-      for (const { first, last } of scenario.run.seeds) {
-        for (let seed = first; seed <= last; seed += 1) sweep.add(runSeed(scenario, seed).result);
-      }
-      const { verdict, expectations, neverFired } = sweep.finish();
+      const { verdict, expectations, neverFired } = sweepOf(scenario);
       expect(expectations.filter((expectation) => expectation.verdict !== 'pass')).toEqual([]);
       expect(neverFired).toEqual([]);
       expect(verdict).toBe('pass');

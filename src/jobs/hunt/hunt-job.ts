@@ -54,7 +54,8 @@ export function* runGenerated(
   // A hunt reports no metrics, but the artifact of a failure does.
   const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...options, withoutMetrics: true }, isSample);
   const { verdict } = outcome.result;
-  if (verdict === 'pass' || isVacuous(outcome.result) || (screening === undefined && verdict !== 'fail')) return outcome;
+  if (verdict === 'pass' || isVacuous(outcome.result) || (screening === undefined && verdict !== 'fail'))
+    return outcome;
   yield 'events';
   return yield* runOne(generated.scenario, seed, options, isSample);
 }

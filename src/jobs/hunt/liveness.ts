@@ -60,10 +60,7 @@ export function withLiveness(
   return { short: null, long: version(Math.min(CONFIRMATION, Math.floor(settleUs / boundUs))) };
 }
 
-function propertiesOf(
-  scenario: Scenario,
-  converges: boolean,
-): readonly LivenessProperty[] {
+function propertiesOf(scenario: Scenario, converges: boolean): readonly LivenessProperty[] {
   const { protocol, clients, faults, options } = scenario;
   const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
   const added = converges && promised.includes(progress.name) ? [converged.name] : [];

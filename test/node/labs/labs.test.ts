@@ -8,7 +8,7 @@ import { gradeOf, isLong, skeleton, solution, suiteOptions } from './submissions
 
 describe.each(readdirSync(join(root, 'labs')))('the %s lab', suiteOptions, (lab) => {
   it('gives the skeleton no points', async () => {
-    expect(await gradeOf(skeleton(lab))).toMatchObject({ points: 0, maxPoints: 100 });
+    expect(await gradeOf(skeleton(lab), isLong ? {} : { seeds: 1 })).toMatchObject({ points: 0, maxPoints: 100 });
   });
 
   it('gives the reference solution full marks', async () => {
