@@ -32,3 +32,6 @@ export function exitCodeOf({ verdict, isUnreliable }: Pick<CommandVerdict, 'verd
 export function codeOf(verdict: Verdict): ExitCode {
   return exitCode[verdict];
 }
+
+/** Receives the exit code of the command that ran. */
+export type Answer = (code: ExitCode) => void;

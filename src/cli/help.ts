@@ -1,3 +1,5 @@
+import type { Command } from 'commander';
+
 /** Collects the values of a repeated option, in order. */
 export function collect(value: string, previous: readonly string[] = []): readonly string[] {
   return [...previous, value];
@@ -46,4 +48,13 @@ export const options = {
 export function examples(...lines: readonly (readonly [command: string, what: string])[]): string {
   const width = Math.max(...lines.map(([command]) => command.length));
   return `\nExamples:\n${lines.map(([command, what]) => `  ${command.padEnd(width)}  ${what}`).join('\n')}`;
+}
+
+/** Adds the options that modify a scenario. All commands that run scenarios share them. */
+export function addScenarioOptions(command: Command): Command {
+  return command
+    .option(...options.set)
+    .option(...options.variant)
+    .option(...options.bug)
+    .option('--strict', 'freeze and hash payloads, to detect protocols that mutate messages');
 }

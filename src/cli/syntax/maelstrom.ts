@@ -1,10 +1,10 @@
 import { type Command, Option } from 'commander';
-import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../node/maelstrom/flags.js';
-import { UsageError } from '../options/usage-error.js';
-import type { ExitCode } from './exit-code.js';
-import { collect, examples, options } from './help.js';
+import { logFlags, testFlags, unsupportedCommands, unsupportedFlags } from '../../node/maelstrom/flags.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { Answer } from '../exit-code.js';
+import { collect, examples, options } from '../help.js';
 
-export function addMaelstrom(program: Command, answer: (code: ExitCode) => void): void {
+export function addMaelstrom(program: Command, answer: Answer): void {
   const maelstrom = program.command('maelstrom').description("Test a program with Maelstrom's command line.");
   const test = maelstrom.command('test').description('Run a program as `maelstrom test` does.');
   for (const [syntax, about, preset] of testFlags) test.option(syntax, about, preset);
@@ -24,7 +24,7 @@ export function addMaelstrom(program: Command, answer: (code: ExitCode) => void)
       ]),
     )
     .action(async (args: readonly string[], _options, self: Command) => {
-      answer(await (await import('./commands/maelstrom.js')).testCommand(args, self.optsWithGlobals()));
+      answer(await (await import('../commands/maelstrom.js')).testCommand(args, self.optsWithGlobals()));
     });
   const challenge = maelstrom
     .command('challenge')
@@ -33,7 +33,7 @@ export function addMaelstrom(program: Command, answer: (code: ExitCode) => void)
   addShared(challenge)
     .addHelpText('after', examples(['splitbrain maelstrom challenge 3d --bin ./node --seeds 10', 'run ten seeds']))
     .action(async (name: string, args: readonly string[], _options, self: Command) => {
-      answer(await (await import('./commands/maelstrom.js')).challengeCommand(name, args, self.optsWithGlobals()));
+      answer(await (await import('../commands/maelstrom.js')).challengeCommand(name, args, self.optsWithGlobals()));
     });
   for (const [name, remedy] of Object.entries(unsupportedCommands)) {
     const command = maelstrom.command(name, { hidden: true }).allowUnknownOption().allowExcessArguments();

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import type { ExitCode } from './exit-code.js';
-import { collect, examples } from './help.js';
+import type { Answer } from '../exit-code.js';
+import { collect, examples } from '../help.js';
 
-export function addLab(program: Command, answer: (code: ExitCode) => void): void {
+export function addLab(program: Command, answer: Answer): void {
   program
     .command('lab')
     .description('Create a folder with the handout, skeleton and scenarios of a programming lab.')
@@ -11,12 +11,12 @@ export function addLab(program: Command, answer: (code: ExitCode) => void): void
     .option('-o, --output <directory>', 'the folder to create (default: NAME-lab)')
     .addHelpText('after', examples(['splitbrain lab raft --language typescript', 'writes raft-lab/']))
     .action(async (name: string, _options, self: Command) => {
-      const { labCommand } = await import('./commands/lab.js');
+      const { labCommand } = await import('../commands/lab.js');
       answer(labCommand(name, self.optsWithGlobals()));
     });
 }
 
-export function addGrade(program: Command, answer: (code: ExitCode) => void): void {
+export function addGrade(program: Command, answer: Answer): void {
   program
     .command('grade')
     .description('Grade solutions of a lab, and print the points per stage.')
@@ -43,7 +43,7 @@ export function addGrade(program: Command, answer: (code: ExitCode) => void): vo
     )
     .addHelpText('after', "\nSubmissions are code, and run with your user's permissions. Grade them in a sandbox.")
     .action(async (folders: readonly string[], _options, self: Command) => {
-      const { gradeCommand } = await import('./commands/grade.js');
+      const { gradeCommand } = await import('../commands/grade.js');
       answer(await gradeCommand(folders, self.optsWithGlobals()));
     });
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import type { Answer } from '../exit-code.js';
 import { collect, examples, options } from '../help.js';
-import type { Answer } from '../program.js';
 
 export function addCheck(program: Command, answer: Answer): void {
   program

@@ -1,0 +1,83 @@
+import type { Command } from 'commander';
+import type { Answer } from '../exit-code.js';
+import { examples } from '../help.js';
+
+export function addList(program: Command, answer: Answer): void {
+  program
+    .command('list')
+    .description('List protocols, faults, properties and other built-in items.')
+    .argument(
+      '[kind]',
+      'protocols, faults, properties, metrics, workloads, bugs, reporters, words (the glossary) or scenarios',
+    )
+    .option('--protocol <name>', 'show only items that apply to this protocol (a name or a file)')
+    .option('--json', 'print JSON')
+    .addHelpText(
+      'after',
+      examples(
+        ['splitbrain list', 'list everything'],
+        ['splitbrain list bugs', 'list one category'],
+        ['splitbrain list metrics --protocol ./lock.js', 'list the metrics of your own protocol'],
+        ['splitbrain list properties --json', 'print machine-readable output'],
+      ),
+    )
+    .action(async (kind: string | undefined, _options, self: Command) => {
+      const { listCommand } = await import('../commands/list.js');
+      answer(await listCommand(kind ?? null, self.optsWithGlobals()));
+    });
+}
+
+export function addExplain(program: Command, answer: Answer): void {
+  program
+    .command('explain')
+    .description(
+      'Describe a protocol, property, metric, fault, workload, bug, reporter, scenario field or glossary term.',
+    )
+    .argument('<name>', 'a name from `list`, a coverage mark, or a scenario field')
+    .option('--protocol <name>', 'also look up names in this protocol file')
+    .addHelpText(
+      'after',
+      examples(
+        ['splitbrain explain election-safety', 'describe a property'],
+        ['splitbrain explain recovery-time', 'describe a metric'],
+        ['splitbrain explain raft', 'describe a protocol, with its options, properties and bugs'],
+      ),
+    )
+    .action(async (name: string, _options, self: Command) => {
+      const { explainCommand } = await import('../commands/explain.js');
+      answer(await explainCommand(name, self.optsWithGlobals()));
+    });
+}
+
+export function addLearn(program: Command, answer: Answer): void {
+  const command = program
+    .command('learn')
+    .description('Take interactive lessons on how distributed systems fail.')
+    .argument('[lesson]', 'a lesson name from `learn`, or a Markdown file')
+    .option('--html', 'write one lesson, or all of them, as a self-contained HTML file')
+    .option('-o, --output <file>', 'output file, or - for standard output (default: LESSON.html or lessons.html)')
+    .option('--open', 'write the page and open it in the browser')
+    .addHelpText(
+      'after',
+      examples(
+        ['splitbrain learn', 'list the lessons'],
+        ['splitbrain learn who-leads', 'take a lesson in the terminal'],
+        ['splitbrain learn --open', 'open all lessons in the browser'],
+        ['splitbrain learn check my-lesson.md', 'verify your own lesson against its runs'],
+      ),
+    )
+    .action(async (lesson: string | undefined, _options, self: Command) => {
+      const { learnCommand } = await import('../commands/learn.js');
+      answer(await learnCommand(lesson ?? null, self.optsWithGlobals()));
+    });
+  command
+    .command('check')
+    .description(
+      'Verify a lesson: check its events and figures against its runs, and test the solution to its exercise.',
+    )
+    .argument('[lessons...]', 'lesson names or Markdown files (default: all bundled lessons)')
+    .action(async (lessons: readonly string[], _options, self: Command) => {
+      const { checkCommand } = await import('../commands/learn.js');
+      answer(await checkCommand(lessons, self.optsWithGlobals()));
+    });
+}

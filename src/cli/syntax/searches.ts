@@ -1,0 +1,73 @@
+import { type Command, Option } from 'commander';
+import type { Answer } from '../exit-code.js';
+import { addScenarioOptions, examples, options } from '../help.js';
+
+export function addExplore(program: Command, answer: Answer): void {
+  program
+    .command('explore')
+    .description('Model-check a scenario: search all event orderings within the budgets in its `explore` section.')
+    .argument('<scenario>', 'a scenario file')
+    .option(
+      '--max-deviations <n>',
+      'search runs with up to n deviations, such as a lost or reordered message, an early timer or a crash',
+    )
+    .addOption(new Option('--surprises <n>').hideHelp())
+    .option('--steps <n>', 'search all runs of up to n steps instead, shortest first')
+    .option(
+      '--reach <mark>',
+      'instead of a violation, search for a run that reaches this coverage mark (or two-leaders, a state with two leaders)',
+    )
+    .option(...options.set)
+    .option(...options.variant)
+    .option(...options.bug)
+    .option('--time-budget <duration>', 'wall-clock limit; the report says how much of the search was completed', '1m')
+    .option(...options.reporter)
+    .option(...options.outputDir)
+    .option('--memory <size>', 'memory limit (default: 4GB, or half of the available memory)')
+    .addHelpText(
+      'after',
+      examples(
+        ['splitbrain explore lock.yaml', 'find the violation with the fewest deviations'],
+        ['splitbrain explore lock.yaml --steps 20', 'search every run of up to 20 steps'],
+        ['splitbrain explore raft.yaml --reach split-vote', 'find a run that reaches a split vote'],
+      ),
+    )
+    .action(async (scenario: string, _options, self: Command) => {
+      const { exploreCommand } = await import('../commands/explore.js');
+      answer(await exploreCommand(scenario, self.optsWithGlobals()));
+    });
+}
+
+export function addHunt(program: Command, answer: Answer): void {
+  const command = program
+    .command('hunt')
+    .description('Fuzz a protocol with generated scenarios, and shrink each failure to a minimal scenario.')
+    .argument('<protocol>', 'a protocol name, a protocol file, or a scenario whose fields stay fixed');
+  addScenarioOptions(command)
+    .option('--time-budget <duration>', 'wall-clock limit (default: 1m unless --seeds is given)')
+    .option('--seeds <n>', 'total number of seeds to run across all shards')
+    .option(...options.shard)
+    .option(...options.deferVerdict)
+    .option(...options.runId)
+    .option('--name <text>', 'string from which the seeds are derived, such as a commit ID', '1')
+    .option('--generator <version>', 'scenario generator: 1 repeats the hunts of splitbrain 0.3', '2')
+    .option(...options.outputDir)
+    .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')
+    .option('--bail', 'stop at the first failing seed')
+    .option('--max-failures <n>', 'stop after this many failing seeds', '20')
+    .option(...options.jobs)
+    .option(...options.reporter)
+    .addHelpText(
+      'after',
+      examples(
+        ['splitbrain hunt raft', 'fuzz Raft for one minute'],
+        ['splitbrain hunt ./lock.js --time-budget 10m', 'fuzz your own protocol'],
+        ['splitbrain hunt lock.yaml --corpus hunts', "keep the scenario's fields fixed, and resume next time"],
+        ['splitbrain hunt raft --bug grants-any-log', 'check that a planted bug is found'],
+      ),
+    )
+    .action(async (subject: string, _options, self: Command) => {
+      const { huntCommand } = await import('../commands/hunt.js');
+      answer(await huntCommand(subject, self.optsWithGlobals()));
+    });
+}
