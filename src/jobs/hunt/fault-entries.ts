@@ -21,6 +21,11 @@ export function mayExceedLimit(entry: Document, { tolerates }: ProtocolDefinitio
   return tolerates !== undefined && isScripted(entry) && (disables || cutsLinks);
 }
 
+/** Whether an entry is a request that the protocol carries out, such as a membership change. */
+export function isOperatorCommand(entry: Document): boolean {
+  return faultOfEntry(entry).needsProtocol === true;
+}
+
 function faultOfEntry(entry: Document) {
   return Object.keys(entry).flatMap((key) => faultNamed(key) ?? [])[0]!;
 }

@@ -291,6 +291,15 @@ export const oneTransfer: Pattern = ({ draws, time, leader, replicas, from, unti
     ? []
     : [{ at: time.exactly(draws.between(from, until - 0.1)), reconfigure: { transfer: draws.pick(replicas) } }];
 
+/** Adds a node that is already a member, as an operator does who repeats a command. This must have no effect. */
+export const repeatedAddition: Pattern = ({ draws, time, replicas, from, until }) => [
+  {
+    at: time.exactly(draws.between(from, (from + until) / 2)),
+    reconfigure: { add: draws.pick(replicas) },
+    expected: 'refused',
+  },
+];
+
 /** Adds and removes members in quick succession, so that changes overlap with each other and with leader changes. */
 export const membershipChanges: Pattern = (context) => {
   const { draws, time, from, until } = context;

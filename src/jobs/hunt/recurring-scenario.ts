@@ -4,7 +4,7 @@ import type { Document } from '../../scenario/index.js';
 import type { Draws } from '../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { isProgram } from './client-patterns.js';
-import { isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
+import { isOperatorCommand, isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
 import type { PatternContext } from './fault-patterns.js';
 import { randomHardware, reliableHardware } from './hardware.js';
 import { RECOVERY } from './liveness.js';
@@ -132,7 +132,7 @@ function spreadClients(
   { base, protocol, profile, strategy }: RecurringPlan,
 ): Document {
   const isFixed = ['ask', 'count', 'maelstrom'].some((field) => base.sets('clients', field));
-  const keepsServers = base.fixedFaults.length === 0 && !entries.some((entry) => 'reconfigure' in entry);
+  const keepsServers = base.fixedFaults.length === 0 && !entries.some(isOperatorCommand);
   const applies = strategy.liveness === 'healed' && profile.allServe && isProgram(protocol) && keepsServers;
   if (!applies || isFixed || base.fixed.nemesis !== undefined || replicas.length !== probedNodes(protocol))
     return document;

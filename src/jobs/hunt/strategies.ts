@@ -239,7 +239,7 @@ export const catchUp: Strategy = {
 /** Aims at stalls that a healthy majority would mask, and that healing would end. */
 export const degraded: Strategy = {
   name: 'degraded',
-  faults: [...beforeRecovery, [patterns.oneTransfer, 0.4]],
+  faults: [...beforeRecovery, [patterns.oneTransfer, 0.4], [patterns.repeatedAddition, 0.3]],
   clients: [[persistentClients, 1]],
   liveness: 'persistent',
 };

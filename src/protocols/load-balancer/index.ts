@@ -1,3 +1,4 @@
+import { linearizable } from '../../checkers/linearizable.js';
 import { progress } from '../../checkers/liveness/progress.js';
 import type { Request } from '../../models/client.js';
 import type { Reconfigure } from '../../sim/membership.js';
@@ -33,6 +34,7 @@ function promisesOf({ panic }: Readonly<Record<string, unknown>>): readonly stri
     gracefulDrain,
     policyConformance,
     dnsTtl,
+    linearizable,
   ];
   return (panic === 0 ? always : [neverAllEjected, ...always]).map(({ name }) => name);
 }

@@ -11,12 +11,12 @@ const pages: Model = {
   apply: (state, { key }) => ({ state, ok: true, value: `page ${key}` }),
 };
 
-/** The servers are stateless, so there is no history to check. A protocol property checks the responses instead. */
+/** The servers are stateless, so a history is linearizable if each client received the page that it requested. */
 export const pagesWorkload: WorkloadDefinition = {
   name: 'pages',
   about: 'Clients fetch static pages by key.',
   model: pages,
   mix: { get: 1 },
-  properties: [],
+  properties: ['linearizable'],
   draw: (f, key) => ({ f, key, value: null }),
 };

@@ -1,12 +1,17 @@
-import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import type { Hears } from '../../../sim/listening/listener.js';
+import type { NodeId } from '../../../sim/message.js';
 import { compareBallots, isSameBallot } from '../ballot.js';
-import { isSameValue, nameOfValue } from '../vote.js';
+import type { Learns } from '../observations.js';
+import { isSameValue, nameOfValue, type Value } from '../vote.js';
 import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
 import { ballotName, momentOf } from './wording.js';
 
-class Agreement implements ChoiceWatcher {
+class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
   private readonly context: PropertyContext;
   private readonly votes: VotesCast;
+  /** The first value that was learned in each instance. */
+  private readonly learned = new Map<number, Moment & { readonly value: Value }>();
 
   constructor(context: PropertyContext) {
     this.context = context;
@@ -29,6 +34,21 @@ class Agreement implements ChoiceWatcher {
     );
   }
 
+  onPaxosLearn(node: NodeId, { slot, value }: Learns): void {
+    const { world, violate } = this.context;
+    const first = this.learned.get(slot);
+    if (first === undefined) this.learned.set(slot, { node, value, atUs: world.now() });
+    if (first === undefined || isSameValue(first.value, value)) return;
+    violate(
+      [first.node, node],
+      `two values were learned in instance ${slot}: ${nameOfValue(first.value)} by ${world.nameOf(first.node)}, and ` +
+        `${nameOfValue(value)} by ${world.nameOf(node)}.`,
+      world.now(),
+      () => [first, { node, atUs: world.now() }],
+      slot,
+    );
+  }
+
   /** Returns all votes for the same value in the same ballot. */
   private quorumOf({ slot, value, ballot }: CastVote): readonly CastVote[] {
     return this.votes.votesFor(slot, value).filter((vote) => isSameBallot(vote.ballot, ballot));
@@ -38,7 +58,7 @@ class Agreement implements ChoiceWatcher {
 export const agreement: PropertyDefinition = {
   name: 'agreement',
   about:
-    'At most one value is chosen in each instance. A value is chosen when a quorum votes for it in the same ballot.',
+    'At most one value is chosen or learned in each instance. A value is chosen when a quorum votes for it in the same ballot.',
   source: 'Lamport, "Paxos Made Simple", 2001, section 2.1 ("only a single value is chosen") and P2',
   create: (context) => new Agreement(context),
 };
