@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { duration, figure, moment, number, share, threeDigits, timeUnit } from '../../src/report/quantities.js';
 import {
   cut,
+  cutAtWord,
   flow,
   hang,
   left,
@@ -194,4 +195,15 @@ describe('quantities', () => {
   it('keeps two digits of small numbers', () => {
     expect([number(0.0314159), number(123.4), number(5.96)]).toEqual(['0.031', '123', '6.0']);
   });
+});
+
+it('shortens fields after a whole word, unless one word fills the width', () => {
+  expect(cutAtWord('term 2 entries [1 2 3]', 12)).toBe('term 2 …');
+  expect(cutAtWord('id 0123456789abcdef', 12)).toBe('id 01234567…');
+  fc.assert(
+    fc.property(fc.stringMatching(/^[ab 語]{0,40}$/), fc.integer({ min: 2, max: 30 }), (text, width) => {
+      expect(widthOf(cutAtWord(text, width))).toBeLessThanOrEqual(width);
+    }),
+    { seed: 1 },
+  );
 });

@@ -53,7 +53,10 @@ export function cycleOf(
       actions.set(key, origin.depth < action.depth ? { ...origin, rows: action.rows } : action);
     }
   }
-  const repeated = [...actions.values()].filter(({ rows }) => stillRepeats(rows, untilUs));
+  const recent = [...actions.values()].filter(({ rows }) => stillRepeats(rows, untilUs));
+  // If clients keep retrying, something that only two of their requests caused is not part of the cycle.
+  const keepRetrying = recent.some((action) => action.isByClient && !occursOnlyTwice(action));
+  const repeated = recent.filter((action) => !(keepRetrying && action.isByClient && occursOnlyTwice(action)));
   // A request may cause the same messages as a timer, such as log replication. These are listed once.
   const nameOfAction = ({ rows }: Repeated) => nameOf(rows[0]!, clients);
   const ofServers = new Set(repeated.filter(({ isByClient }) => !isByClient).map(nameOfAction));
@@ -81,6 +84,10 @@ function stillRepeats(rows: readonly DescribedRow[], untilUs: number): boolean {
   const pauses = pausesOf(rows.map(({ row }) => row));
   const longest = pauses.reduce((most, pause) => Math.max(most, pause), 0);
   return pauses.length > 0 && untilUs - rows.at(-1)!.timeUs <= PAUSES * longest;
+}
+
+function occursOnlyTwice({ rows }: Repeated): boolean {
+  return pausesOf(rows.map(({ row }) => row)).length <= new Set(rows.map(({ node }) => node)).size;
 }
 
 /** Returns the times between consecutive occurrences on the same node. */

@@ -33,6 +33,9 @@ export class Links {
 
   /** The links on which nothing has arrived or been dropped since the last send. */
   private readonly inFlight = new Set<string>();
+  /** The time of each node's last send, and of the last send on each link. */
+  private readonly sentUs = new Map<string, number>();
+  private readonly deliveredUs = new Map<string, number>();
   private readonly roles = new Map<string, unknown>();
   private readonly senders: Senders;
   private readonly endUs: number;
@@ -65,6 +68,16 @@ export class Links {
   cutBetween(a: string, b: string): number | null {
     const open = [...this.cuts.values()].filter(({ pairs }) => pairs.has(`${a} ${b}`) || pairs.has(`${b} ${a}`));
     return open.length === 0 ? null : Math.min(...open.map(({ row }) => row.timeUs));
+  }
+
+  /** Whether a node has sent a message since a time, to the given peer or to any. */
+  hasSent(node: string, sinceUs: number, to?: string): boolean {
+    return (this.sentUs.get(to === undefined ? node : `${node} ${to}`) ?? -1) > sinceUs;
+  }
+
+  /** Whether a node has received a message from a peer since a time. */
+  hasReceived(node: string, from: string, sinceUs: number): boolean {
+    return (this.deliveredUs.get(`${from} ${node}`) ?? -1) >= sinceUs;
   }
 
   /** Returns, for each peer, the latest sequence of messages of one type. The longest sequence comes first. */
@@ -102,6 +115,7 @@ export class Links {
   private send(row: TraceRow): void {
     const { timeUs, node, to, message } = row;
     this.inFlight.add(`${node} ${to}`);
+    this.sentUs.set(node!, timeUs).set(`${node} ${to}`, timeUs);
     if (this.isAnswer(row)) return;
     const type = labelOf(message);
     const waits = this.unanswered.get(node!) ?? new Map<string, Unanswered>();
@@ -127,6 +141,7 @@ export class Links {
   private deliver({ node, from, timeUs, message }: TraceRow): void {
     const sender = String(from);
     this.inFlight.delete(`${sender} ${node}`);
+    this.deliveredUs.set(`${sender} ${node}`, timeUs);
     this.unanswered.get(node!)?.delete(sender);
     const type = labelOf(message);
     const heard = this.heard.get(node!) ?? new Map<string, Heard>();

@@ -4,7 +4,7 @@ import { fateOf } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { Painter } from '../painter.js';
 import { figure, moment } from '../quantities.js';
-import { cut, flow, plural, printable, wrap } from '../terminal/text.js';
+import { cutAtWord, flow, plural, printable, wrap } from '../terminal/text.js';
 import { pausesOf, type Repeated } from './cycle.js';
 import { messageTypeOf } from './step.js';
 
@@ -73,7 +73,7 @@ function detailsOf({ rows }: Repeated): readonly string[] {
 }
 
 /** Lists node names, as in `n1 n2` or `n1..n5`. */
-function namesInWords(all: readonly string[]): string {
+export function namesInWords(all: readonly string[]): string {
   const names = [...new Set(all)].toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1));
   const [, prefix, first] = /^(.*?)(\d+)$/.exec(names[0]!) ?? [];
   const isRange = names.length > 2 && names.every((name, at) => name === `${prefix}${Number(first) + at}`);
@@ -97,7 +97,7 @@ function fieldsOf(sends: readonly TraceRow[]): readonly string[] {
     if (!values.has(name)) values.set(name, []);
     values.get(name)!.push(value);
   }
-  const fields = [...values].map(([name, all]) => `${printable(name)} ${cut(valuesInWords(all), FIELD_WIDTH)}`);
+  const fields = [...values].map(([name, all]) => `${printable(name)} ${cutAtWord(valuesInWords(all), FIELD_WIDTH)}`);
   return fields.length > FIELDS_AT_MOST ? [...fields.slice(0, FIELDS_AT_MOST), '…'] : fields;
 }
 
@@ -127,7 +127,7 @@ export function stallLines(
       const indent = isFirst ? '  ' : '    ';
       const room = columns - indent.length - 4;
       const below = flow(
-        fields.map((field) => cut(field, room)),
+        fields.map((field) => cutAtWord(field, room)),
         ' · ',
         room,
       ).map(painter.dim);

@@ -6,9 +6,10 @@ import { moment } from '../quantities.js';
 import { plural, printable } from '../terminal/text.js';
 import { cycleOf, type Repeated } from './cycle.js';
 import type { Disturbance } from './disturbances.js';
+import { lossesAmong } from './losses.js';
 import type { Senders } from './senders.js';
 import { type CycleLine, cycleLines } from './stall-text.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import { messageTypeOf, type Step } from './step.js';
 
 /** The explanation of a liveness violation, as plain data. */
 export interface Stall {
@@ -33,7 +34,6 @@ export interface StallSteps {
 /** The number of events to show after the last success, and before the cycle begins. */
 const FIRST_EVENTS = 6;
 const LAST_EVENTS = 5;
-const LOSSES_AT_MOST = 3;
 /** In a larger cluster, the servers that the violation names are listed first. */
 const SERVERS_AT_MOST = 12;
 const DISK_KEYS_AT_MOST = 6;
@@ -73,7 +73,7 @@ export function analyzeStall(
   const lastSuccess = steps.filter(
     (step) => success !== undefined && step.timeUs === success.timeUs && step.rows.includes(success),
   );
-  const losses = lossesAmong(steps, clients, sinceUs, new Set(cycle.flatMap((action) => action.rows)));
+  const losses = lossesAmong(steps, senders, clients, sinceUs, new Set(cycle.flatMap((action) => action.rows)));
   const shown = [
     ...[...lastSuccess, ...losses].map((step) => ({ step, distance: 0 })),
     ...[...events.slice(0, FIRST_EVENTS), ...changes.slice(-LAST_EVENTS)].map((step) => ({ step, distance: 1 })),
@@ -144,40 +144,6 @@ function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<str
   const { node, to } = last.row;
   const message = printable(`${messageTypeOf(last.row)} from ${node} to ${to}`);
   return `The last message between servers was ${message} at ${moment(last.timeUs)}.`;
-}
-
-/** Returns the last dropped messages between servers that were never sent again, although the sender kept its role. */
-function lossesAmong(
-  steps: readonly Step[],
-  clients: ReadonlySet<string | null>,
-  sinceUs: number,
-  inCycle: ReadonlySet<DescribedRow>,
-): readonly Step[] {
-  const lost = new Map<string, Step>();
-  const keyOf = (row: TraceRow) => `${row.from} ${row.to} ${messageTypeOf(row)}`;
-  for (const step of steps) {
-    for (const { row } of step.rows) {
-      if (row.kind === 'drop' && !clients.has(row.node) && !clients.has(String(row.from))) {
-        lost.set(keyOf(row), step);
-      } else if (row.kind === 'deliver') lost.delete(keyOf(row));
-      else if (row.kind === 'role' || row.kind === 'vote' || row.kind === 'crash') {
-        for (const [key, drop] of lost) if (triggerOf(drop).from === row.node) lost.delete(key);
-      }
-    }
-  }
-  // The cycle already shows the obstacles that keep dropping messages.
-  const obstacleOf = ({ kind, from, to, reason }: TraceRow) => `${kind} ${from} ${to} ${reason}`;
-  const lasting = new Set([...inCycle].map(({ row }) => obstacleOf(row)));
-  // A message fault has its own row, which also names the message.
-  const shown = [...lost.values()]
-    .filter((drop) => !lasting.has(obstacleOf(triggerOf(drop))))
-    .map((drop) => {
-      if (triggerOf(drop).reason !== 'fault') return drop;
-      const isStart = (step: Step) => triggerOf(step).intercepted !== undefined && triggerOf(step).phase === 'start';
-      return steps.findLast((step) => step.index < drop.index && isStart(step)) ?? drop;
-    });
-  const later = shown.filter(({ timeUs }) => timeUs >= sinceUs);
-  return later.length > 0 ? later.slice(0, LOSSES_AT_MOST) : shown.slice(-1);
 }
 
 /** Returns the servers' states. If a server has no `status()`, its state is what the trace shows about it. */

@@ -43,7 +43,7 @@ function waitOf(node: string, links: Links): Wait {
   const on = unanswered.slice(0, OTHERS_AT_MOST).map(({ to, type, count, sinceUs }) => {
     const sent =
       count === 1 ? `${type} sent at ${moment(sinceUs)}` : `${plural(count, 'message')} since ${moment(sinceUs)}`;
-    return { name: to, why: `${obstacle(node, to, links)} (${sent})` };
+    return { name: to, why: `${obstacle(node, to, sinceUs, links)} (${sent})` };
   });
   return { node, on, told: null };
 }
@@ -60,9 +60,14 @@ function lastReceived(node: string, links: Links): string {
   return `is not waiting: last received ${type} from ${from}, ${plural(count, 'time')} since ${moment(sinceUs)}`;
 }
 
-function obstacle(node: string, other: string, links: Links): string {
+function obstacle(node: string, other: string, sinceUs: number, links: Links): string {
   const out = links.out.get(other);
   if (out !== undefined) return `${out.how} since ${moment(out.sinceUs)}`;
   const cut = links.cutBetween(node, other);
-  return cut === null ? 'not responding' : `unreachable since ${moment(cut)}`;
+  if (cut !== null) return `unreachable since ${moment(cut)}`;
+  if (!links.hasSent(other, sinceUs)) return 'not responding';
+  if (links.hasSent(other, sinceUs, node)) return `whose messages to ${node} have not arrived`;
+  return links.hasReceived(other, node, sinceUs)
+    ? 'which is active but has not replied'
+    : `which is active but has received nothing from ${node}`;
 }

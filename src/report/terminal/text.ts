@@ -36,6 +36,14 @@ export function cut(text: string, width: number): string {
   return `${kept.trimEnd()}…`;
 }
 
+/** Like `cut`, but ends after a whole word, unless that would leave less than a third of the width. */
+export function cutAtWord(text: string, width: number): string {
+  if (widthOf(text) <= width) return text;
+  const shortened = cut(text, width);
+  const end = text.lastIndexOf(' ', shortened.length - 2);
+  return end < shortened.length / 3 ? shortened : `${text.slice(0, end)} …`;
+}
+
 /**
  * Joins strings with a separator and wraps the result to `width` columns. An individual string is never split across
  * lines.

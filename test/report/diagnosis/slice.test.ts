@@ -37,6 +37,16 @@ describe('the causal slice of a violation', () => {
     expect(told(decision, wrongDecision)).toEqual(['n2 sends Ask to n1', 'n1 writes promise = 7', 'n2 test decided']);
   });
 
+  it('lists every receiver of a broadcast', () => {
+    const others = ['n3', 'n4', 'n5'].map((to, at) => row(1_000, 'n2', 'send', passage(4 + at, 'n2', to, 'Ask')));
+    expect(told(decision.toSpliced(4, 0, ...others), wrongDecision)[0]).toBe('n2 sends Ask to n1 n3 n4 n5');
+  });
+
+  it('shows an empty result as the checkers do', () => {
+    const read = [row(1_000, 'n2', 'invoke', { f: 'read', key: 'x' }), row(3_000, 'n2', 'ok', { value: null })];
+    expect(told(read, wrongDecision)).toContain('n2 read x returns null');
+  });
+
   it('ends at the violation', () => {
     const later = [...decision, row(3_500, 'n2', 'test:decided', { value: 8 })];
     expect(told(later, wrongDecision)).toEqual(told(decision, wrongDecision));
@@ -193,10 +203,14 @@ describe('a space-time diagram', () => {
     expect(drawn(50).join('\n')).toMatch(/^2\.101 s {2}n1 {2}✓ votes for n2 in term 4/m);
   });
 
-  it('abbreviates long names without making them ambiguous', () => {
-    const trace = decision.map((each) => JSON.parse(JSON.stringify(each).replaceAll('n2', 'coordinator1')));
-    const { timeline } = diagnose(trace, { ...wrongDecision, nodes: ['coordinator1'], message: '' }, []);
-    expect(spaceTime(timeline, plainPainter, 90)[0]!.trim()).toBe('co1 n1');
+  it.each([
+    ['coordinator1', 90, 'co1 n1   co = coordinator'],
+    ['view1', 90, 'n1    view1'],
+    ['view1', 50, 'n1  vi1  vi = view'],
+  ])('labels the lane of %s in %i columns, and explains an abbreviation', (name, columns, heading) => {
+    const trace = decision.map((each) => JSON.parse(JSON.stringify(each).replaceAll('n2', name)));
+    const { timeline } = diagnose(trace, { ...wrongDecision, nodes: [name], message: '' }, []);
+    expect(spaceTime(timeline, plainPainter, columns)[0]!.trim()).toBe(heading);
   });
 });
 
@@ -227,6 +241,16 @@ describe('the wait-for graph', () => {
       ],
     };
     expect(graph([row(600, null, 'fault', cut), ...request])[0]![1]).toContain('unreachable since 0.001 s');
+  });
+
+  it('calls a peer not responding only if it sends nothing', () => {
+    const why = (...more: TraceRow[]) => graph([...request, row(1_200, 'c1', 'send', retry), ...more])[0]![1];
+    const retry = passage(9, 'c1', 'n1', 'Request');
+    const sends = (to: string) => row(3_000, 'n1', 'send', passage(2, 'n1', to, 'Ping'));
+    expect(why(arrived[1]!)).toMatch(/^n1 not responding/);
+    expect(why(arrived[1]!, sends('n2'))).toMatch(/^n1 which is active but has not replied/);
+    expect(why(sends('n2'))).toMatch(/^n1 which is active but has received nothing from c1/);
+    expect(why(arrived[1]!, sends('c1'))).toMatch(/^n1 whose messages to c1 have not arrived/);
   });
 
   it('follows waits from node to node', () => {

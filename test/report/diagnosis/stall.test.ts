@@ -8,6 +8,7 @@ import { violationBlocks } from '../../../src/report/failure.js';
 import { diagnose, formatTimeline } from '../../../src/report/index.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { stack } from '../../../src/report/terminal/text.js';
+import type { TraceRow } from '../../../src/runner/result.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { defaultRegistry, documentOf, loadScenarios } from '../../../src/scenario/index.js';
@@ -122,6 +123,86 @@ expect: { eventually: [{ all-done: true, within: 1s, after: settle }] }`,
     expect(text).toContain('Without the drop of Token from n2 to n3 at 0.002 s the run passes.');
     expect(text).toMatch(/n2 +done .*Token to n3 at 0\.002 s +Token from n1 at 0\.002 s/);
   });
+});
+
+describe('a lost message in a stall', () => {
+  type Sending = readonly [fields: object, fate: string, trigger?: 'timeout' | 'crash' | 'restart' | 'role'];
+  /** Returns the losses that are named if n1 broadcasts each message in turn. A client triggers them by default. */
+  function named(...sendings: readonly Sending[]): readonly string[] {
+    const trace = sendings.flatMap(([fields, fate, trigger], at): TraceRow[] => {
+      const timeUs = 1_000 * (at + 1);
+      const start = {
+        timeUs,
+        node: 'n1',
+        kind: trigger ?? 'deliver',
+        from: 'c1',
+        to: 'n1',
+        timer: 'Tick',
+        message: {},
+      };
+      const copies = (fate === '' ? [] : ['n2', 'n3']).map((to) => {
+        return { timeUs, id: `${at}${to}`, from: 'n1', to, message: { type: 'Store', ...fields } };
+      });
+      const end = fate === 'arrives' ? { kind: 'deliver' } : { kind: 'drop', reason: fate };
+      return [
+        start,
+        ...copies.map((copy) => ({ ...copy, node: 'n1', kind: 'send' })),
+        ...copies.map((copy) => ({ ...copy, node: copy.to, ...end })),
+      ];
+    });
+    const stuck = { property: 'progress', kind: 'liveness', expected: false, atUs: 99_000, message: '' } as const;
+    return diagnose(trace, { ...stuck, nodes: [], status: {} }, [])
+      .timeline.filter(({ text }) => text.includes('never resent'))
+      .map(({ text, note }) => `${text}: ${note}`);
+  }
+
+  it.each([
+    ['blocked', 'is blocked'],
+    ['loss', 'is lost in transit'],
+    ['down', 'is dropped because the receiver is down'],
+  ])('is named although other messages of its type arrive later (%s)', (reason, words) => {
+    expect(named([{ slot: 1 }, 'arrives'], [{ slot: 2 }, reason], [{ slot: 3 }, 'arrives'])).toEqual([
+      `Store from n1 to n2 n3 ${words}, and is never resent: slot 2`,
+    ]);
+  });
+
+  it.each<[string, number, Sending, ...Sending[]]>([
+    ['it is resent', 0, [{ slot: 2, items: ['a'] }, 'arrives']],
+    ['it is resent with a new ID', 0, [{ slot: 2, items: ['a'], msg_id: 8 }, 'arrives']],
+    ['a larger batch follows', 0, [{ slot: 2, items: ['a', 'b'] }, 'arrives']],
+    ['a periodic message has its payload', 0, [{ slot: 2, items: ['a'], commit: 1 }, 'arrives', 'timeout']],
+    ['its sender changes its role', 0, [{}, '', 'role']],
+    ['its sender stays down', 0, [{}, '', 'crash']],
+    ['its sender restarts', 1, [{}, '', 'crash'], [{}, '', 'restart']],
+    ['its payload is sent for a different slot', 1, [{ slot: 3, items: ['a'] }, 'arrives']],
+    ['periodic messages lack its payload', 1, [{ slot: 2, items: [] }, 'arrives', 'timeout']],
+  ])('if %s, is named %i times', (_, count, ...later) => {
+    expect(named([{ slot: 2, items: ['a'] }, 'blocked'], ...later)).toHaveLength(count);
+  });
+
+  it('is named while random loss keeps dropping other messages on its link', () => {
+    const ticks = Array.from({ length: 97 }, (_, at): Sending => {
+      return [{ type: 'Beat', at }, at % 2 === 0 ? 'arrives' : 'loss', 'timeout'];
+    });
+    expect(named([{ slot: 2 }, 'loss'], ...ticks)).toEqual([expect.stringMatching(/^Store .*: slot 2$/)]);
+  });
+});
+
+it('omits from the cycle what only two of many client requests caused', () => {
+  const trace = Array.from({ length: 9 }, (_, id): TraceRow[] => {
+    const request = { timeUs: 1_000 * (id + 1), id, from: 'c1', to: 'n1', message: { type: 'Request' } };
+    return [
+      { timeUs: request.timeUs, node: 'c1', kind: 'invoke', f: 'read' },
+      { ...request, node: 'c1', kind: 'send' },
+      { ...request, node: 'n1', kind: 'deliver' },
+      ...(id % 4 === 3
+        ? [{ ...request, id: -id, node: 'n1', from: 'n1', to: 'n2', kind: 'send', message: { type: 'Rare' } }]
+        : []),
+    ];
+  }).flat();
+  const stuck = { property: 'progress', kind: 'liveness', expected: false, atUs: 9_000, message: '' } as const;
+  const { stall } = diagnose(trace, { ...stuck, nodes: ['c1'], status: {} }, []);
+  expect(stall!.cycle.map(({ text }) => text)).toEqual(['c1 → n1: Request (9 times)']);
 });
 
 describe('a message that a fault affects', () => {
