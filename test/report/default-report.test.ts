@@ -182,6 +182,13 @@ describe('a report of one scenario', () => {
     expect(text).toContain('replay scenarios/raft/leader-crash.yaml --seed 7\n');
   });
 
+  it('names a missed bound in the summary table, although every seed passed', () => {
+    const missed = expectation('metric', 'recovery-time.p99', { verdict: 'fail' });
+    const text = report([passed, { ...passed, verdict: 'fail', expectations: [missed] }], 80);
+    expect(text).toMatch(/✖ FAIL .* 200\/200 +missed recovery-time\.p99/);
+    expect(report([passed, failed], 80)).not.toMatch(/seeds +cause/);
+  });
+
   it('distinguishes the variants of a file', () => {
     const variant = (name: string) => ({ ...passed, scenario: { ...passed.scenario, variant: name } });
     expect(report([variant('slow')], 100)).toContain('raft-leader-crash[slow]  raft on 5 nodes');

@@ -27,7 +27,7 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
         <b>{glyphs[verdict]}</b>
         <strong>{label}</strong>
         <span class="why">{about}</span>
-        <span class="share" title={`${seeds.passed} of ${seeds.run} seeds passed`}>
+        <span class="share" title={`${seeds.passed} of ${seeds.run} seeds passed the per-run checks`}>
           <meter min={0} max={Math.max(1, seeds.run)} value={seeds.passed} />
           {seeds.passed} of {seeds.run}
         </span>

@@ -9,7 +9,7 @@ import { figure } from '../quantities.js';
 import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
-import { diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
+import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
 import type { CheckReport, CommandReport, ReportContext, Reporter } from './reporter.js';
 
 export const markdown: Reporter = {
@@ -163,7 +163,7 @@ function tableRow(result: ScenarioResult): string {
   const cells = [
     glyphs[verdict],
     escaped(name),
-    seedsCell(result),
+    [seedsCell(result), escaped(causeCell(result))].filter((part) => part !== '').join(', '),
     cell('recovery-time', 'p99'),
     cell('availability', 'mean'),
   ];

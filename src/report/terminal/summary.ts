@@ -5,7 +5,7 @@ import type { Painter } from '../painter.js';
 import { figure } from '../quantities.js';
 import { tableLines } from './table.js';
 import { cut, left, printable, widest, withCommas } from './text.js';
-import { badge, seedsCell, totalsOf, verdictLine } from './verdict.js';
+import { badge, causeCell, seedsCell, totalsOf, verdictLine } from './verdict.js';
 
 interface Column {
   readonly title: string;
@@ -14,6 +14,7 @@ interface Column {
 
 const columnsByWeight: readonly Column[] = [
   { title: 'seeds', cell: seedsCell },
+  { title: 'cause', cell: causeCell },
   { title: 'recovery p99', cell: metricCell('recovery-time', 'p99') },
   { title: 'availability', cell: metricCell('availability', 'mean') },
   { title: 'lost writes', cell: lostWrites },
