@@ -229,7 +229,7 @@ async function search(
   options: HuntOptions,
 ) {
   const { name = '1', signal, onProgress, onWarning } = options;
-  const tally = new HuntTally(subject.scenario);
+  const tally = new HuntTally(subject.scenario, subject.document);
   const untilMs = performance.now() + budgetMs;
   const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
   const isTimed = Number.isFinite(budgetMs);

@@ -17,7 +17,9 @@ export function huntReport(result: HuntResult): CommandReport {
 }
 
 export function huntText(result: HuntResult, painter: Painter, columns: number): string {
-  const { diagnostics, unreachedMarks, regressions, findings } = result;
+  const { diagnostics, regressions, findings, seeds } = result;
+  // Failures end the search early, and each failing run too, so the coverage of such a hunt means little.
+  const unreachedMarks = seeds.failed > 0 ? [] : result.unreachedMarks;
   return stack([
     [headline(result, painter)],
     diagnostics.flatMap((each) => hang('◌ ', wrap(diagnosticText(each), columns - 2))),
@@ -72,7 +74,8 @@ function findingLines({ findings, failures }: HuntResult, columns: number): read
       .filter((finding) => finding.property === property)
       .flatMap(({ file, seed, needs, isKnown, bug }) => [
         `  ${withNotes(file ?? `seed ${seed}, not saved`, isKnown, bug)}`,
-        ...wrap(`needs ${needs}`, columns - 4).map((line) => `    ${line}`),
+        // Shrinking may have run out of time, so not everything in the scenario is known to be necessary.
+        ...wrap(`reproduces with ${needs}`, columns - 4).map((line) => `    ${line}`),
       ]),
   ]);
 }

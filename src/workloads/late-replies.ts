@@ -2,6 +2,12 @@ import type { Microseconds } from '../sim/message.js';
 
 /** A few late responses are normal while a cluster starts. */
 const MANY = 10;
+const ADVICE = "Set 'clients.timeout' above the round-trip time";
+
+/** Whether a run's warning is the one that `LateReplies` gives. */
+export function isAboutLateReplies(warning: string): boolean {
+  return warning.endsWith(ADVICE);
+}
 
 /** Detects a client timeout that is shorter than the round trip, which makes a correct server look unresponsive. */
 export class LateReplies {
@@ -12,6 +18,6 @@ export class LateReplies {
   count(isInTime: boolean, timeoutUs: Microseconds): string | null {
     this.late = isInTime || this.late === null ? null : this.late + 1;
     if (this.late !== MANY) return null;
-    return `the first ${MANY} responses to a client all arrived after its timeout of ${timeoutUs / 1000} ms. Set 'clients.timeout' above the round-trip time`;
+    return `the first ${MANY} responses to a client all arrived after its timeout of ${timeoutUs / 1000} ms. ${ADVICE}`;
   }
 }

@@ -1,6 +1,8 @@
 import { noSuccessfulOperation } from '../../runner/diagnostics.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { Document } from '../../scenario/text/document.js';
+import { isAboutLateReplies } from '../../workloads/late-replies.js';
 import type { Finding } from './result.js';
 
 /** A failing seed of a hunt. */
@@ -17,19 +19,27 @@ export function isVacuous({ verdict, inconclusive }: RunResult): boolean {
   return verdict === 'inconclusive' && inconclusive.every((each) => each.isVacuous);
 }
 
+/** Whether a warning is about a client timeout that the user did not set. A hunt chooses short timeouts on purpose. */
+export function isAboutGeneratedTimeout(warning: string, { clients }: Document): boolean {
+  return isAboutLateReplies(warning) && (clients as Document | undefined)?.timeout === undefined;
+}
+
 /** Counts the runs of a hunt. The runs come from different scenarios, so only per-run expectations are checked. */
 export class HuntTally {
   private readonly counts = { run: 0, passed: 0, failed: 0, inconclusive: 0, vacuous: 0 };
   readonly failures: Failure[] = [];
   readonly marks = new Set<string>();
   private readonly scenario: Scenario;
+  private readonly document: Document;
   private readonly operations = { all: 0, ok: 0 };
-  private warnings: readonly string[] | undefined = undefined;
+  private warnings: readonly string[] = [];
   private firstUndecided: RunResult | null = null;
   private firstVacuous: RunResult | null = null;
 
-  constructor(scenario: Scenario) {
+  /** @param document the fields that the user set, which are the same in all generated scenarios */
+  constructor(scenario: Scenario, document: Document = {}) {
     this.scenario = scenario;
+    this.document = document;
   }
 
   /**
@@ -52,7 +62,8 @@ export class HuntTally {
     for (const mark of run.marks) this.marks.add(mark);
     this.operations.all += run.operations.ok + run.operations.fail + run.operations.info;
     this.operations.ok += run.operations.ok;
-    this.warnings ??= run.warnings;
+    if (this.warnings.length === 0 && run.warnings !== undefined)
+      this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
     const failure = this.failureIn(run);
     this.counts.run += 1;
     if (failure !== null) {
@@ -99,7 +110,7 @@ export class HuntTally {
       const message = 'the scenario has no properties, so a hunt can find only exceptions';
       diagnostics.push({ code: 'nothing-checked', severity: 'warning', message, line: null });
     }
-    for (const message of this.warnings ?? [])
+    for (const message of this.warnings)
       diagnostics.push({ code: 'protocol', severity: 'warning', message, line: null });
     return diagnostics;
   }

@@ -1,7 +1,7 @@
 import { generatorOf } from '../../jobs/hunt/hunt-job.js';
 import type { Finding } from '../../jobs/hunt/result.js';
 import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
-import type { Failure } from '../../jobs/hunt/tally.js';
+import { type Failure, isAboutGeneratedTimeout } from '../../jobs/hunt/tally.js';
 import { type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { RunResult } from '../../runner/result.js';
@@ -156,7 +156,12 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
     const saved = await corpus.add({ name: subject.scenario.name, property, text }, again);
     if (!explain || saved.isKnown || property === 'lost-seed') return { ...unsaved, ...saved };
     const outcome = await rerun([saved.file], again);
-    const [counterexample = null] = outcome.results[0]?.verdict === 'fail' ? await describeRerun(outcome, again) : [];
+    const results = outcome.results.map((result) => ({
+      ...result,
+      diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each.message, subject.document)),
+    }));
+    const [counterexample = null] =
+      results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, again) : [];
     return { ...finding, ...saved, counterexample };
   } catch (error) {
     warn(error, plan);

@@ -11,12 +11,18 @@ export interface Signature {
   readonly protocol: string;
   readonly bug: string | null;
   /** The fault types and option names in the scenario, such as `crash, message at send · snapshotEvery`. */
+  readonly kind: string;
+  /**
+   * Like `kind`, but including the disturbances that last for the whole run, such as `message loss`. These often only
+   * change the timing, so they do not distinguish failures.
+   */
   readonly needs: string;
   readonly faults: number;
 }
 
 /** The fields of `protocol` that identify the protocol rather than set its options. */
 const NAMING = ['use', 'preset', 'run', 'speaks', 'survives', 'main', 'replace'];
+const NETWORK = { loss: 'message loss', duplicate: 'message duplication', corrupt: 'message corruption' };
 
 export function signatureOf(text: string): Signature {
   const tree = parseYaml(sourceOf('', text, null), new Problems());
@@ -27,18 +33,37 @@ export function signatureOf(text: string): Signature {
     const [verb = ''] = Object.keys(entry);
     return when === undefined ? verb : `${verb} at ${Object.keys(mapOf(when))[0]}`;
   });
-  const options = Object.keys(protocol).filter((name) => !NAMING.includes(name));
-  const parts = [[...new Set(faults)].sort(), options.sort()].filter((part) => part.length > 0);
+  const options = Object.keys(protocol)
+    .filter((name) => !NAMING.includes(name))
+    .sort();
+  const verbs = [...new Set(faults)].sort();
+  const listed = (...parts: readonly (readonly string[])[]) =>
+    parts.flatMap((part) => (part.length === 0 ? [] : [part.join(', ')])).join(' · ');
   return {
     protocol: JSON.stringify(NAMING.map((name) => protocol[name])),
     bug: typeof document.bug === 'string' ? document.bug : null,
-    needs: parts.map((part) => part.join(', ')).join(' · ') || (document.nemesis ? 'random faults' : 'no fault'),
+    kind: listed(verbs, options) || (document.nemesis ? 'random faults' : 'no fault'),
+    needs: listed([...verbs, ...disturbancesOf(document)], options) || 'no fault',
     faults: faults.length,
   };
 }
 
+function disturbancesOf({ network, nemesis, clocks }: Document): readonly string[] {
+  const { links } = mapOf(network);
+  const { network: degraded, ...random } = mapOf(nemesis);
+  const rules = [network, degraded, ...(Array.isArray(links) ? links : [])].map(mapOf);
+  // A value may be a range that starts at zero, such as `0..5%`.
+  const isNonzero = (value: unknown) => value !== undefined && /[1-9]/.test(JSON.stringify(value));
+  const isRandom = typeof nemesis === 'string' || Object.keys(random).length > 0;
+  return [
+    ...(isRandom ? ['random faults'] : []),
+    ...Object.entries(NETWORK).flatMap(([field, name]) => (rules.some((rule) => isNonzero(rule[field])) ? [name] : [])),
+    ...(isNonzero(clocks) ? ['inexact clocks'] : []),
+  ];
+}
+
 export function isSameKind(a: Signature, b: Signature): boolean {
-  return a.protocol === b.protocol && a.bug === b.bug && a.needs === b.needs;
+  return a.protocol === b.protocol && a.bug === b.bug && a.kind === b.kind;
 }
 
 function mapOf(value: unknown): Document {

@@ -66,6 +66,11 @@ export function shrunkComment(
   return [
     `${origin}, seed ${before.seed}. It violates ${property}${strict ? ' with --strict' : ''}:`,
     ...wrap(printable(message.split('\n')[0]!), commentColumns),
+    ...(after.seed === before.seed
+      ? []
+      : [
+          `Shrinking changed the seed: seed ${before.seed} failed in the original scenario, and seed ${after.seed} fails in this one.`,
+        ]),
     ...(decisive === null ? [] : ['', `In the original run: ${decisiveSentence(decisive)}`]),
     '',
     ...shownRows.map((line) => `  ${line}`),

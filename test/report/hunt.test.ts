@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import type { HuntResult } from '../../src/jobs/hunt/result.js';
+import { HuntTally } from '../../src/jobs/hunt/tally.js';
+import type { Shrunk } from '../../src/jobs/shrink/shrink.js';
+import { isSameKind, signatureOf } from '../../src/node/corpus/signature.js';
+import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
+import { huntText } from '../../src/report/hunt.js';
+import { plainPainter } from '../../src/report/painter.js';
+import { LateReplies } from '../../src/workloads/late-replies.js';
+import { leaderCrash, runOf, twoLeaders } from './fixtures.js';
+
+describe('the report of a hunt', () => {
+  it('advises a longer client timeout only if the user set the timeout', () => {
+    const replies = new LateReplies();
+    const late = Array.from({ length: 10 }, () => replies.count(false, 1_000)).at(-1)!;
+    const warnings = (clients: { readonly [field: string]: string }) => {
+      const tally = new HuntTally(leaderCrash, { clients });
+      for (const warning of [late, 'other']) tally.add(runOf(1, { warnings: [warning] }));
+      return tally.diagnostics.filter(({ code }) => code === 'protocol').map(({ message }) => message);
+    };
+    expect(warnings({ rate: '1/s' })).toEqual(['other']);
+    expect(warnings({ timeout: '1ms' })).toEqual([late]);
+  });
+
+  it('lists unreached marks only if no seed failed', () => {
+    const text = (failed: number) => {
+      const result: HuntResult = {
+        name: 'test',
+        target: 'raft',
+        verdict: failed > 0 ? 'fail' : 'pass',
+        isUnreliable: false,
+        seeds: { run: 7, passed: 7 - failed, failed, inconclusive: 0, lost: 0, earlier: 0 },
+        generatedScenarios: 2,
+        failures: {},
+        findings: [],
+        regressions: [],
+        diagnostics: [],
+        unreachedMarks: ['snapshot-sent'],
+      };
+      return huntText(result, plainPainter, 80);
+    };
+    expect(text(0)).toContain('never reached: snapshot-sent');
+    expect(text(1)).not.toContain('never reached');
+  });
+
+  it.each([
+    ['network: { latency: 5ms, loss: 0% }', 'no fault'],
+    ['network: { duplicate: 1.1% }', 'message duplication'],
+    ['network: { links: [{ from: n1, loss: 5% }] }', 'message loss'],
+    ['nemesis: { network: { corrupt: 0..2% } }', 'message corruption'],
+    ['nemesis: { every: 1s }', 'random faults'],
+    ['clocks: { drift: 50ppm }\nfaults: [{ at: 1s, crash: n1 }]', 'crash, inexact clocks'],
+  ])('summarizes %j as %j', (fields, needs) => {
+    expect(signatureOf(`protocol: raft\n${fields}`).needs).toBe(needs);
+  });
+
+  it('treats failures that differ only in network settings as one kind', () => {
+    expect(isSameKind(signatureOf('protocol: raft'), signatureOf('protocol: raft\nnetwork: { loss: 1% }'))).toBe(true);
+  });
+
+  it('explains a seed that shrinking changed', () => {
+    const header = (seed: number) => {
+      const after = { seed, violation: twoLeaders, result: { faults: [] } };
+      const shrunk = { before: { seed: 105 }, after, decisive: null } as unknown as Shrunk;
+      return shrunkComment(leaderCrash, shrunk, [], { strict: false, drawnBy: 'splitbrain hunt raft' }).join('\n');
+    };
+    expect(header(7)).toContain('seed 105 failed in the original scenario, and seed 7 fails in this one');
+    expect(header(105)).not.toContain('Shrinking changed');
+  });
+});
