@@ -122,6 +122,15 @@ describe('generated scenarios', () => {
     expect(firstViolation(generator, 'rivals', 400)).toBe('linearizable');
   });
 
+  it('expose locks that are never released, although every transaction gets a response', () => {
+    const fixed = { protocol: { use: 'two-phase-commit' }, bug: 'does-not-resend' };
+    const generator = generatorOf({ ...fixed, expect: { always: ['conservation'] } });
+    const isFound = (seed: number) =>
+      generator.of(seed).screening?.clients.finaleUs != null &&
+      [0, 1, 2, 3].some((offset) => violationsOf(generator, seed + offset).includes('reads-converge'));
+    expect(firstSeeds(160).some(isFound)).toBe(true);
+  });
+
   it('raise no false alarm if the election timeout is long', () => {
     const generator = generatorOf({ protocol: { use: 'raft', electionTimeout: '10..20s', heartbeat: '3s' } });
     expect(firstSeeds(20).flatMap((seed) => violationsOf(generator, seed))).toEqual([]);
