@@ -141,6 +141,22 @@ export const bridges: Pattern = ({ draws, time }) => [
   { partition: 'bridge', every: time.exactly(0.1), for: time.range(1.5, draws.between(2, 5)), max: 1 },
 ];
 
+/**
+ * Makes the first election a contest for one node that keeps restarting. At startup all logs are equal, so every
+ * candidate can win, and the votes stay in flight for long enough to give each candidate its turn.
+ */
+export const contestedStart: Pattern = (context) => {
+  const { draws, time, profile } = context;
+  const send = profile.votes.at(-1) ?? someVotes(context)[0];
+  if (send === undefined) return [];
+  const held = draws.logBetween(0.3, 1);
+  return [
+    { at: '0s', partition: 'bridge' },
+    { when: { send }, chance: '100%', message: { delay: time.range(held / 2, held) } },
+    { when: { send, delay: time.random(0.005, 0.05) }, chance: '100%', ...quickRestart(context, 'sender') },
+  ];
+};
+
 export const partitions: Pattern = ({ draws, time, replicas }) => {
   const ring = replicas.length >= 5 ? ['majorities-ring'] : [];
   const partition = draws.pick(['bridge', 'majority-minority', 'halves', 'random', ...ring]);

@@ -74,9 +74,13 @@ class Probe {
   private recent: { readonly from: NodeId; readonly to: NodeId; readonly type: string }[] = [];
   private readonly appenders = new Set<NodeId>();
   private readonly responders = new Set<NodeId>();
-  private readonly votes = new Set<string>();
+  /** For each message type, the elections whose winner only received it, less those whose winner sent it. */
+  private readonly votes = new Map<string, number>();
   /** The longest delay of each timer. */
   private readonly timerDelays = new Map<string, Microseconds>();
+  /** The type of the message that is being delivered, and of the one that last completed an election. */
+  private delivered: string | null = null;
+  private deciding: string | null = null;
   private readonly firedTimers = new Set<string>();
 
   constructor(scenario: Scenario) {
@@ -108,7 +112,7 @@ class Probe {
       responseUs: median(this.responsesUs),
       hasLeader: this.hasLeader,
       messages: occurrences(this.messages),
-      votes: [...this.votes].filter((type) => this.messages.get(type) === false),
+      votes: this.observedVotes(),
       writes: occurrences(this.writes),
       replicatesToAll: replicasOf(this.scenario, this.simulation).every((node) => this.appenders.has(node)),
       allServe: replicasOf(this.scenario, this.simulation).every((node) => this.responders.has(node)),
@@ -239,8 +243,20 @@ class Probe {
 
   private noteVotes(leader: NodeId): void {
     const sent = new Set(this.recent.filter(({ from }) => from === leader).map(({ type }) => type));
-    for (const { to, type } of this.recent) if (to === leader && !sent.has(type)) this.votes.add(type);
+    // In a single election, a rival's request can look like a vote.
+    for (const type of new Set(
+      this.recent.filter(({ to, from }) => to === leader || from === leader).map(({ type }) => type),
+    ))
+      this.votes.set(type, (this.votes.get(type) ?? 0) + (sent.has(type) ? -1 : 1));
+    this.deciding = this.delivered;
     this.recent = [];
+  }
+
+  private observedVotes(): readonly string[] {
+    const votes = [...this.votes.keys()].filter(
+      (type) => this.votes.get(type)! > 0 && this.messages.get(type) === false,
+    );
+    return votes.sort((a, b) => Number(a === this.deciding) - Number(b === this.deciding));
   }
 
   private listener(): Listener {
@@ -283,8 +299,9 @@ class Probe {
         this.reactions.suspicionUs ??= elapsedUs();
       },
       onInvoke: (client) => void this.invokedUs.set(client, this.simulation.now()),
-      onDeliver: (from) => {
+      onDeliver: (from, _to, { type }) => {
         sender = from;
+        this.delivered = type;
       },
       onOk: (client) => {
         if (this.isHealthy && sender !== null) this.responders.add(sender);

@@ -13,7 +13,7 @@ export interface Profile {
   readonly hasLeader: boolean;
   /** The types of the messages between servers. */
   readonly messages: Occurrences;
-  /** The rare message types that a node received, but did not send, before it became leader, in order of appearance. */
+  /** The rare message types that a node received, but did not send, before it became leader. The deciding one is last. */
   readonly votes: readonly string[];
   /** The names of the cells, logs and maps that servers wrote. */
   readonly writes: Occurrences;

@@ -84,7 +84,8 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
 }
 
 /** The length of the fault phase, in timeouts. */
-function runLength(draws: Draws, { protocol, strategy: { liveness } }: RecurringPlan): number {
+function runLength(draws: Draws, { protocol, strategy: { liveness, length } }: RecurringPlan): number {
+  if (length !== undefined) return draws.logBetween(...length);
   if (liveness === 'throughout') return 4 * RECOVERY;
   return liveness !== 'none' || decidesOnce(protocol) ? draws.logBetween(3, 12) : draws.logBetween(10, 24);
 }
@@ -97,7 +98,7 @@ function smallestLimits(
 ): Document {
   if (runsPrograms || checksLiveness) return {};
   const limits = Object.entries(options).flatMap(([name, field]) => {
-    return field.kind === 'count' && (field.default ?? 0) >= 8 && draws.chance(0.4)
+    return field.kind === 'count' && (field.default ?? 8) >= 8 && draws.chance(field.default === null ? 0.25 : 0.4)
       ? [[name, Math.max(1, field.atLeast ?? 1)]]
       : [];
   });

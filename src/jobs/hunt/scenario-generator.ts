@@ -25,7 +25,7 @@ const ROTATION = [
   [strategies.degraded, null, strategies.churn, strategies.staleLeader],
   [strategies.rivals, null, strategies.restarts, strategies.recovery],
   [strategies.handover, null, strategies.reordering, strategies.degraded],
-  [strategies.rivals, null, strategies.restarts, strategies.operations],
+  [strategies.firstElection, null, strategies.restarts, strategies.operations],
   [strategies.splits, null, strategies.rivals, strategies.reconfiguration],
   [strategies.staleLeader, null, strategies.recovery, strategies.reordering],
   [strategies.catchUp, null, strategies.handover, strategies.catchUp],

@@ -10,6 +10,8 @@ export interface Strategy {
   readonly clients: readonly (readonly [pattern: ClientPattern, weight: number])[];
   /** The cluster sizes to choose from. By default, most clusters have three nodes. */
   readonly sizes?: readonly number[];
+  /** The range of the length of the fault phase, in timeouts, if it differs from the usual one. */
+  readonly length?: readonly [low: number, high: number];
   /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
   readonly prefersFastHardware?: true;
   /** What a protocol must support. If it does not, the scenario has one-off faults instead. */
@@ -85,6 +87,20 @@ export const rivals: Strategy = {
     [patterns.byzantineNodes, 0.8],
   ],
   clients: [[slowClients, 1]],
+  liveness: 'none',
+};
+
+/** Aims at the same promises in short runs. */
+export const firstElection: Strategy = {
+  name: 'first-election',
+  prefersFastHardware: true,
+  faults: [
+    [patterns.contestedStart, 1],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[busyClients, 1]],
+  sizes: [3],
+  length: [3, 5],
   liveness: 'none',
 };
 
