@@ -1,5 +1,6 @@
 import { busyClients, type ClientPattern, persistentClients, readingClients, slowClients } from './client-patterns.js';
 import * as patterns from './fault-patterns.js';
+import * as operator from './operator-patterns.js';
 
 /** A kind of scenario with recurring faults. */
 export interface Strategy {
@@ -31,8 +32,8 @@ const occasional: Strategy['faults'] = [
   [patterns.clockJumps, 0.1],
   [patterns.stalledDisks, 0.05],
   [patterns.byzantineNodes, 0.8],
-  [patterns.leadershipTransfers, 0.1],
-  [patterns.membershipChanges, 0.1],
+  [operator.leadershipTransfers, 0.1],
+  [operator.membershipChanges, 0.1],
 ];
 
 const mostlySlow: Strategy['clients'] = [
@@ -170,7 +171,7 @@ export const reordering: Strategy = {
     [patterns.leaderChurn, 0.6],
     [patterns.quickRestarts, 0.3],
     [patterns.faultAtStep, 0.3],
-    [patterns.membershipChanges, 0.5],
+    [operator.membershipChanges, 0.5],
     [patterns.partitions, 0.3],
     [patterns.byzantineNodes, 0.8],
   ],
@@ -202,11 +203,11 @@ export const splits: Strategy = {
 export const reconfiguration: Strategy = {
   name: 'reconfiguration',
   faults: [
-    [patterns.changesInMinority, 0.8],
-    [patterns.membershipChanges, 0.3],
+    [operator.changesInMinority, 0.8],
+    [operator.membershipChanges, 0.3],
     [patterns.partitions, 0.7],
     [patterns.leaderChurn, 0.3],
-    [patterns.leadershipTransfers, 0.3],
+    [operator.leadershipTransfers, 0.3],
   ],
   clients: mostlySlow,
   sizes: [3, 4, 4, 5],
@@ -231,8 +232,8 @@ export const recovery: Strategy = {
   name: 'recovery',
   faults: [
     ...beforeRecovery,
-    [patterns.leadershipTransfers, 0.4],
-    [patterns.membershipChanges, 0.3],
+    [operator.leadershipTransfers, 0.4],
+    [operator.membershipChanges, 0.3],
     [patterns.clockJumps, 0.1],
   ],
   clients: [[persistentClients, 1]],
@@ -255,7 +256,7 @@ export const catchUp: Strategy = {
 /** Aims at stalls that a healthy majority would mask, and that healing would end. */
 export const degraded: Strategy = {
   name: 'degraded',
-  faults: [...beforeRecovery, [patterns.oneTransfer, 0.4], [patterns.repeatedAddition, 0.3]],
+  faults: [...beforeRecovery, [operator.oneTransfer, 0.4], [operator.repeatedAddition, 0.3]],
   clients: [[persistentClients, 1]],
   liveness: 'persistent',
 };
@@ -265,9 +266,9 @@ export const operations: Strategy = {
   name: 'operations',
   needs: 'clients',
   faults: [
-    [patterns.leadershipTransfers, 0.9],
-    [patterns.membershipChanges, 0.3],
-    [patterns.rollingRestarts, 0.4],
+    [operator.leadershipTransfers, 0.9],
+    [operator.membershipChanges, 0.3],
+    [operator.rollingRestarts, 0.4],
   ],
   clients: [[persistentClients, 1]],
   liveness: 'throughout',
