@@ -33,6 +33,16 @@ describe('a snapshot', () => {
     server.receive(3, { type: 'AppendEntriesReply', term: 2, prevLogIndex: 4, success: false, index: 3, round: 1 });
     expect(server.take()).toMatchObject([{ to: 3, message: { type: 'InstallSnapshot', lastIndex } }]);
   });
+
+  it('covers the entry before the log, even if the log was not compacted up to the snapshot', () => {
+    const server = new Server({ term: 1, log: [1, 1, 1, 1].map((term) => entry(term)) });
+    const state = { objects: [], sessions: [] };
+    server.disk.cell('snapshot', null as unknown).value = { lastIndex: 4, lastTerm: 1, state, members: snapshot.members };
+    server.disk.log('log').compact(3);
+    const entries = [entry(1), entry(1), entry(1)];
+    server.restart().receive(1, appendEntries(1, [2, 1], entries));
+    expect(server.taken('AppendEntriesReply')).toMatchObject([{ success: true, index: 5 }]);
+  });
 });
 
 describe('a crash during snapshot installation', () => {
