@@ -8,13 +8,14 @@ import { draws, generateHistory, type Random, randomOf } from './generate.js';
 import { mutations } from './mutate.js';
 
 /** Picks a random point within each operation's interval and returns the operations in that order. */
-function someOrder(history: readonly HistoryEvent[], random: Random): number[] {
+function someOrder(history: readonly HistoryEvent[], random: Random, omits = (_f: string) => false): number[] {
   const calls = new Map<number, number>();
   const places: { readonly command: number; readonly at: number }[] = [];
-  for (const [index, { process, type }] of history.entries()) {
+  for (const [index, { process, type, f }] of history.entries()) {
     if (type !== 'invoke') continue;
     const sequence = (calls.get(process) ?? 0) + 1;
     calls.set(process, sequence);
+    if (omits(f)) continue;
     const end = history.findIndex((event, later) => later > index && event.process === process);
     const last = end === -1 ? history.length : end;
     places.push({ command: process * SEQUENCES + sequence, at: index + random() * (last - index) });
@@ -33,7 +34,9 @@ describe.each(models.map((model) => [model.name, model] as const))('an order of 
       const options = { clients: 2 + (seed % 2), operations: 6, keys: 2, draw: draws[model.name]!, crash: 0.05 };
       const history = mutations[seed % mutations.length]!(generateHistory(model, options, random), random);
       const isLinearizable = checkLinearizability(history, model, { refusals: 'observed' }).verdict === 'linearizable';
-      const orders = Array.from({ length: 5 }, () => asColumn(someOrder(history, random)));
+      const orders = Array.from({ length: 6 }, (_, index) =>
+        asColumn(someOrder(history, random, (f) => index % 2 === 1 && model.operations[f]!.readOnly)),
+      );
       const isExplained = orders.some((order) => explains(order, history, model));
       if (isExplained) expect(isLinearizable, `seed ${seed}`).toBe(true);
       if (isExplained) explained += 1;
@@ -53,12 +56,23 @@ describe('an order of commands', () => {
   const read = [event(2, 'invoke', 'read', null), event(2, 'ok', 'read', 5)];
   const [write, look] = [1 * SEQUENCES + 1, 2 * SEQUENCES + 1];
 
-  it('must contain every completed operation and respect real-time order', () => {
+  it('must contain every completed update and respect real-time order', () => {
     const history = [...written, ...read];
     expect(explains(asColumn([write, look]), history, register)).toBe(true);
-    expect(explains(asColumn([write]), history, register)).toBe(false);
+    expect(explains(asColumn([look]), history, register)).toBe(false);
     expect(explains(asColumn([look, write]), history, register)).toBe(false);
     const later = [...read, ...written];
     expect(explains(asColumn([write, look]), later, register)).toBe(false);
+  });
+
+  it('may omit reads, which must then fit in between the updates', () => {
+    const during = (...values: readonly unknown[]) => [
+      written[0]!,
+      ...values.flatMap((value) => [read[0]!, event(2, 'ok', 'read', value)]),
+      written[1]!,
+    ];
+    expect(explains(asColumn([write]), during(null, null, 5, 5), register)).toBe(true);
+    expect(explains(asColumn([write]), during(null, 5, null), register)).toBe(false);
+    expect(explains(asColumn([write]), [...written, read[0]!, event(2, 'ok', 'read', null)], register)).toBe(false);
   });
 });
