@@ -156,6 +156,16 @@ describe('convergence', () => {
     expect(monitor.end(window(1000, 3000))).toEqual({ kind: 'met', tookUs: 600 });
   });
 
+  it('does not wait for a node that is removed during the window', () => {
+    const { world, logs, monitor, append } = setting();
+    for (const node of [0, 1]) append(node, 'a');
+    logs.onCommit(id(0), { index: 1, epoch: 1 });
+    monitor.begin(window(1000, 3000));
+    expect(monitor.end(window(1000, 3000)).kind).toBe('late');
+    world.members = [id(0), id(1)];
+    expect(monitor.end(window(1000, 3000)).kind).toBe('met');
+  });
+
   it('is met immediately if they already do', () => {
     const { world, logs, monitor, append } = setting();
     for (const node of [0, 1, 2]) append(node, 'a');

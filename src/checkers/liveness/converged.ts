@@ -27,11 +27,13 @@ export class Converged implements LivenessMonitor {
     );
   }
 
-  end({ id, fromUs }: Window): WindowOutcome {
+  end({ id, fromUs, toUs }: Window): WindowOutcome {
     if (this.empty.has(id)) return { kind: 'idle' };
     const reached = this.logs.reached.get(id);
     if (reached !== undefined) return { kind: 'met', tookUs: reached - fromUs };
-    const missing = this.logs.missing(id);
+    // A node that was removed during the window no longer receives entries.
+    const missing = this.logs.missing(id).filter((node) => this.world.members.includes(node));
+    if (missing.length === 0) return { kind: 'met', tookUs: toUs - fromUs };
     const names = missing.map((node) => this.world.nameOf(node)).join(', ');
     return {
       kind: 'late',

@@ -6,7 +6,11 @@ import type { Pattern, PatternContext } from './fault-patterns.js';
 export const leadershipTransfers: Pattern = ({ time, leader, replicas }) =>
   leader === null
     ? []
-    : replicas.map((node) => ({ reconfigure: { transfer: node }, every: time.random(3, 4 * replicas.length) }));
+    : replicas.map((node) => ({
+        reconfigure: { transfer: node },
+        once: true,
+        every: time.random(3, 4 * replicas.length),
+      }));
 
 /**
  * Requests one transfer, possibly to a node that never returns. The operator then retries forever, and each attempt may

@@ -1,4 +1,5 @@
 // Scenarios with recurring faults. Durations are multiples of the timeout that the probe observed.
+import type { Field } from '../../options/fields.js';
 import type { PersistentFault, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Document } from '../../scenario/index.js';
 import type { Draws } from '../../sim/random/draws.js';
@@ -37,7 +38,7 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
     ? {}
     : effective(
         {
-          ...randomOptions(draws, protocol, checksLiveness, false),
+          ...withoutBottlenecks(randomOptions(draws, protocol, checksLiveness, false), protocol, checksLiveness),
           ...smallestLimits(draws, protocol, checksLiveness),
         },
         base,
@@ -88,6 +89,18 @@ function runLength(draws: Draws, { protocol, strategy: { liveness, length } }: R
   if (length !== undefined) return draws.logBetween(...length);
   if (liveness === 'throughout') return 4 * RECOVERY;
   return liveness !== 'none' || decidesOnce(protocol) ? draws.logBetween(3, 12) : draws.logBetween(10, 24);
+}
+
+/**
+ * Omits options with which a correct protocol may miss a liveness bound: a tiny fraction of its usual chunk size, for
+ * example, or a lower probability of success.
+ */
+function withoutBottlenecks(chosen: Document, { options }: ProtocolDefinition, checksLiveness: boolean): Document {
+  const slows = (field: Field, value: unknown) =>
+    field.kind === 'share' || (field.kind === 'count' && (value as number) < (field.default ?? 0) / 64);
+  return Object.fromEntries(
+    Object.entries(chosen).filter(([name, value]) => !checksLiveness || !slows(options[name]!, value)),
+  );
 }
 
 /** Sets some counts to their minimum. A batch size of one, for example, splits one step of a protocol into many. */

@@ -37,7 +37,12 @@ describe('a snapshot', () => {
   it('covers the entry before the log, even if the log was not compacted up to the snapshot', () => {
     const server = new Server({ term: 1, log: [1, 1, 1, 1].map((term) => entry(term)) });
     const state = { objects: [], sessions: [] };
-    server.disk.cell('snapshot', null as unknown).value = { lastIndex: 4, lastTerm: 1, state, members: snapshot.members };
+    server.disk.cell('snapshot', null as unknown).value = {
+      lastIndex: 4,
+      lastTerm: 1,
+      state,
+      members: snapshot.members,
+    };
     server.disk.log('log').compact(3);
     const entries = [entry(1), entry(1), entry(1)];
     server.restart().receive(1, appendEntries(1, [2, 1], entries));

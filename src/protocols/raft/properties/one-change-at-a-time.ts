@@ -29,6 +29,8 @@ class OneChangeAtATime implements Listener {
     const { world } = this.context;
     // Only leaders start changes; followers just replicate them.
     if (world.roleOf(node) !== 'leader' || world.epochOf(node) !== term) return;
+    // If a fault has crashed the node earlier in this handler, its commit was not reported and this entry is discarded.
+    if (world.heldFor(node) === Number.POSITIVE_INFINITY) return;
     const before = this.committed.configurationsOf(term).at(-2)!;
     const wrong = this.wrongWith(node, term, before, members);
     if (wrong === null) return;
