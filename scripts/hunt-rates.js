@@ -3,6 +3,7 @@
 // Only end-to-end properties are checked, unless `--all-properties` is given. The result is the median of three hunts,
 // each limited to `--cap` CPU seconds (default: 10). `--none 600` instead fuzzes the correct protocols with all
 // properties for 600 CPU seconds each, which should find nothing.
+import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { endToEndProperties, invisibleBugs } from './end-to-end.js';
 import { withLibrary } from './library.js';
@@ -18,8 +19,13 @@ const { values, positionals } = parseArgs({
     hunts: { type: 'string', default: '3' },
     generator: { type: 'string', default: '2' },
     'all-properties': { type: 'boolean', default: false },
+    help: { type: 'boolean' },
   },
 });
+if (values.help) {
+  console.log(/^(\/\/.*\n)+/.exec(readFileSync(import.meta.filename, 'utf8'))[0].replace(/^\/\/ /gm, ''));
+  process.exit();
+}
 const isEndToEnd = !values['all-properties'] && values.none === undefined;
 
 const source = `

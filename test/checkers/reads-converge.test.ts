@@ -56,6 +56,13 @@ describe('reads-converge', () => {
     expect(check(done, ...reads(2), ...refusals(9)).kind).toBe('met');
   });
 
+  it.each(['unknown', 'open'] as const)('fails if reads get no response (%s)', (outcome) => {
+    expect(check(done, [400, 'read', outcome], [800, 'read', outcome])).toMatchObject({
+      message: 'no read has had a response since 0.400 s.',
+    });
+    expect(check(done, [400, 'read', outcome], ...reads(2), [900, 'read', outcome]).kind).toBe('met');
+  });
+
   it.each<Step>([
     [10, 'increment', 'open', 1],
     [550, 'increment', 'ok', 1],

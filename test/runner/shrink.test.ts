@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { rounderTimes } from '../../src/jobs/shrink/passes.js';
+import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
 import type { Failing } from '../../src/jobs/shrink/trial.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -9,6 +9,20 @@ it('rounds the time of a fault, but never up to settle, where the fault would en
   const document = { run: { for: '100ms' }, faults: [{ at: '65300us', crash: 'n1' }] };
   const times = [...rounderTimes({ document } as unknown as Failing)].map(({ faults }) => faults);
   expect(times).toEqual([[{ at: '70ms', crash: 'n1' }], [{ at: '65ms', crash: 'n1' }]]);
+});
+
+it('does not shrink a stall to a cluster that cannot tolerate its permanent fault', () => {
+  const document = {
+    protocol: { use: 'raft', batch: 1 },
+    nodes: 3,
+    faults: [{ at: '1s', crash: 'n1', for: 'forever' }],
+  };
+  const changes = (kind: string) =>
+    passes
+      .flatMap((pass) => [...pass({ document, violation: { kind } } as unknown as Failing)])
+      .filter(({ nodes, protocol }) => nodes !== 3 || protocol !== document.protocol);
+  expect(changes('liveness')).toEqual([]);
+  expect(changes('safety')).toHaveLength(3);
 });
 
 it.each([0, 1, 2, 5])('keeps a self-contained failing scenario if time runs out after %i trials', (trials) => {

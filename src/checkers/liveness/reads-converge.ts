@@ -40,6 +40,8 @@ class ReadsConverge implements LivenessMonitor {
   private readonly model: Model;
   private readonly open = new Map<number, Call>();
   private readonly keys = new Map<string, { readonly updates: Call[]; readonly reads: Read[] }>();
+  /** The invocation time of the first read since the last one that got a response. */
+  private waitingSinceUs: Microseconds | null = null;
   /** The sender of the message that is being delivered. */
   private server = 0 as NodeId;
 
@@ -56,16 +58,20 @@ class ReadsConverge implements LivenessMonitor {
     const call = { f, key, value: value as Json, invokedUs: this.world.now(), end: null };
     this.open.set(process, call);
     if (!this.keys.has(key)) this.keys.set(key, { updates: [], reads: [] });
-    if (!this.isRead(call)) this.keys.get(key)!.updates.push(call);
+    if (this.isRead(call)) this.waitingSinceUs ??= call.invokedUs;
+    else this.keys.get(key)!.updates.push(call);
   }
 
   onOk(_client: NodeId, { process, value }: Observations['ok']): void {
     const call = this.close(process, 'ok');
-    if (this.isRead(call)) this.addRead(call, (value ?? null) as Json);
+    if (!this.isRead(call)) return;
+    this.waitingSinceUs = null;
+    this.addRead(call, (value ?? null) as Json);
   }
 
   onFail(_client: NodeId, { process, refused }: Observations['fail']): void {
     const call = this.close(process, 'failed');
+    if (refused && this.isRead(call)) this.waitingSinceUs = null;
     // Some models refuse a read themselves, for example of a key that does not exist.
     if (refused && this.isRead(call) && this.model.apply(this.model.initial, call).ok) this.addRead(call, undefined);
   }
@@ -78,6 +84,8 @@ class ReadsConverge implements LivenessMonitor {
 
   end({ fromUs, toUs }: Window): WindowOutcome {
     const middleUs = (fromUs + toUs) / 2;
+    if (this.waitingSinceUs !== null && this.waitingSinceUs <= middleUs)
+      return late([], `no read has had a response since ${seconds(this.waitingSinceUs)}.`);
     let settledUs: Microseconds | null = null;
     for (const [key, { updates, reads }] of this.keys) {
       const late = reads.filter(({ invokedUs }) => invokedUs >= middleUs);
@@ -165,6 +173,6 @@ export const readsConverge: LivenessProperty = {
   source: 'Vogels, "Eventually Consistent", 2009',
   needsClients: true,
   awaitsNoMessage: true,
-  whyIdle: "no key was read after its last write; set 'clients.finalReads: true'",
+  whyIdle: "no key was read after its last write had ended; this needs 'clients.finalReads: true'",
   create: ({ world, model }) => new ReadsConverge(world, model!),
 };

@@ -9,16 +9,24 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { finalReadOf } from '../../workloads/workload.js';
 import type { BaseScenario } from './base-scenario.js';
 
-/**
- * Whether the protocol declares `reads-converge`, or has guarantees that imply it. Linearizability implies it too, but
- * is a stronger check of the same reads.
- */
-export function mustConvergeOnReads({ protocol, options, expect }: Scenario): boolean {
+function checks({ expect }: Scenario, { name }: { readonly name: string }): boolean {
+  return expect.always.some(({ property }) => property === name);
+}
+
+/** Whether the user or the protocol requires `reads-converge`, or the protocol has guarantees that imply it. */
+export function mustConvergeOnReads(scenario: Scenario, base: BaseScenario): boolean {
+  const { protocol, options } = scenario;
   const liveness = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
-  if (liveness.includes(readsConverge.name)) return true;
-  const checks = ({ name }: { readonly name: string }) => expect.always.some(({ property }) => property === name);
-  if (!liveness.includes(progress.name) || checks(linearizable)) return false;
-  return checks(conservation) || (checks(readYourWrites) && protocol.convergesOn !== undefined);
+  const requested = base.scenario.expect.eventually.filter(({ position }) => position !== null);
+  if ([...liveness, ...requested.map(({ property }) => property)].includes(readsConverge.name)) return true;
+  if (!liveness.includes(progress.name)) return false;
+  const convergesWithSessions = checks(scenario, readYourWrites) && protocol.convergesOn !== undefined;
+  return checks(scenario, linearizable) || checks(scenario, conservation) || convergesWithSessions;
+}
+
+/** Whether only final reads can reveal a lost update. With linearizability, any read can. */
+export function needsFinalReads(scenario: Scenario, base: BaseScenario): boolean {
+  return mustConvergeOnReads(scenario, base) && !checks(scenario, linearizable);
 }
 
 /** Returns null if the workload cannot only read, or if the user has decided how the clients end. */

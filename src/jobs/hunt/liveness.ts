@@ -34,7 +34,7 @@ export function withLiveness(
   profile: Profile,
   isThroughout: boolean,
 ): { readonly short: Document | null; readonly long: Document } {
-  const properties = propertiesOf(scenario, mustConverge(document, base, profile));
+  const properties = propertiesOf(scenario, base, mustConverge(document, base, profile));
   const recoveryUs = Math.ceil((RECOVERY * profile.timeoutUs) / 100_000) * 100_000;
   const boundUs = Math.max(
     recoveryUs,
@@ -60,13 +60,13 @@ export function withLiveness(
   return { short: null, long: version(Math.min(CONFIRMATION, Math.floor(settleUs / boundUs))) };
 }
 
-function propertiesOf(scenario: Scenario, converges: boolean): readonly LivenessProperty[] {
+function propertiesOf(scenario: Scenario, base: BaseScenario, converges: boolean): readonly LivenessProperty[] {
   const { protocol, clients, faults, options } = scenario;
   const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
   const added = converges && promised.includes(progress.name) ? [converged.name] : [];
   const persistent = faults.filter(({ lasts }) => lasts === 'forever');
   const isPartlyCut = persistent.some((entry) => faultOf(entry).cutsLinks);
-  const checksReads = clients.finaleUs != null && persistent.length === 0 && mustConvergeOnReads(scenario);
+  const checksReads = clients.finaleUs != null && persistent.length === 0 && mustConvergeOnReads(scenario, base);
   return [...new Set([...promised, ...added, readsConverge.name])]
     .filter((name) => name !== readsConverge.name || checksReads)
     .map((name) => findLiveness(name, protocol)!)

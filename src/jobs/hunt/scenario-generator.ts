@@ -7,7 +7,7 @@ import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
 import { isProgram } from './client-patterns.js';
-import { mustConvergeOnReads, withFinalReads } from './final-reads.js';
+import { needsFinalReads, withFinalReads } from './final-reads.js';
 import { withLiveness } from './liveness.js';
 import { oneOffScenario } from './one-off-scenario.js';
 import type { Profile } from './profile.js';
@@ -49,7 +49,7 @@ const LONG_SETTLE = 20;
 const OTHER_PROMISES = 0.3;
 /** The probability of accepting options that only give up guarantees, in a scenario with recurring faults. */
 const WEAKER_PROMISES = 0.2;
-/** The probability that a scenario without liveness checks ends with reads from every server. */
+/** The probability that any other scenario without permanent faults ends with reads from every server. */
 const FINAL_READS = 0.25;
 /** The generator gives up on a kind of scenario after this many consecutive rejections. */
 const MOST_ATTEMPTS = { oneOff: 500, recurring: 50 } as const;
@@ -106,14 +106,15 @@ export class ScenarioGenerator {
 
   /** If only final reads can reveal a lost update, most scenarios must let the cluster recover before they end. */
   private adapted(strategy: strategies.Strategy, draws: Draws): strategies.Strategy {
-    const recovers = strategy.liveness === 'none' && mustConvergeOnReads(this.base.scenario) && draws.chance(0.5);
+    const recovers =
+      strategy.liveness === 'none' && needsFinalReads(this.base.scenario, this.base) && draws.chance(0.5);
     return recovers ? { ...strategy, clients: strategies.recovery.clients, liveness: 'healed' } : strategy;
   }
 
   /** Adds final reads if `reads-converge` needs them, and sometimes to bring sticky clients to the other servers. */
   private ending(draws: Draws, document: Document, scenario: Scenario, { liveness }: strategies.Strategy) {
-    const isWanted =
-      liveness === 'healed' ? mustConvergeOnReads(scenario) : liveness === 'none' && draws.chance(FINAL_READS);
+    const isNeeded = liveness === 'healed' && needsFinalReads(scenario, this.base);
+    const isWanted = isNeeded || (['none', 'healed'].includes(liveness) && draws.chance(FINAL_READS));
     const changed = isWanted ? withFinalReads(document, scenario, this.base) : null;
     const loaded = changed && this.validated(changed);
     return changed && loaded ? { document: changed, scenario: loaded } : { document, scenario };

@@ -256,7 +256,12 @@ export const catchUp: Strategy = {
 /** Aims at stalls that a healthy majority would mask, and that healing would end. */
 export const degraded: Strategy = {
   name: 'degraded',
-  faults: [...beforeRecovery, [operator.oneTransfer, 0.4], [operator.repeatedAddition, 0.3]],
+  faults: [
+    ...beforeRecovery,
+    [operator.oneTransfer, 0.4],
+    [patterns.interruptedCatchUp, 0.3],
+    [operator.repeatedAddition, 0.3],
+  ],
   clients: [[persistentClients, 1]],
   liveness: 'persistent',
 };

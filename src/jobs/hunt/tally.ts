@@ -1,3 +1,5 @@
+import { progress } from '../../checkers/liveness/progress.js';
+import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { noSuccessfulOperation } from '../../runner/diagnostics.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -98,7 +100,9 @@ export class HuntTally {
       diagnostics.push({ code: 'nothing-checked', severity: 'note', message, line: null });
     }
     const ignored = (['eventually', 'sometimes', 'violated', 'metrics'] as const).filter((kind) =>
-      this.scenario.expect[kind].some(({ position }) => position !== null),
+      this.scenario.expect[kind].some(
+        (each) => each.position !== null && !('withinUs' in each && each.property === readsConverge.name),
+      ),
     );
     if (ignored.length > 0) {
       const message = `not applied to generated scenarios: ${ignored.map((kind) => `expect.${kind}`).join(', ')}`;
@@ -109,10 +113,22 @@ export class HuntTally {
     if ([expect.always, expect.never, expect.eventually, protocol.workloads].every(({ length }) => length === 0)) {
       const message = 'the scenario has no properties, so a hunt can find only exceptions';
       diagnostics.push({ code: 'nothing-checked', severity: 'warning', message, line: null });
+    } else if (this.ignoresResults) {
+      const message = `no property checks the results that clients get; for an eventually consistent store, add '${readsConverge.name}' to 'liveness'`;
+      diagnostics.push({ code: 'nothing-checked', severity: 'warning', message, line: null });
     }
     for (const message of this.warnings)
       diagnostics.push({ code: 'protocol', severity: 'warning', message, line: null });
     return diagnostics;
+  }
+
+  private get ignoresResults(): boolean {
+    const { expect, clients, protocol } = this.scenario;
+    const isUnchecked =
+      expect.always.length === 0 && expect.eventually.every(({ property }) => property === progress.name);
+    // If the protocol has guarantees, the user has turned them off on purpose.
+    const promised = protocol.promises?.(this.scenario.options);
+    return isUnchecked && clients.count > 0 && promised !== undefined && [...promised].length === 0;
   }
 
   private failureIn(run: RunResult): Failure | null {

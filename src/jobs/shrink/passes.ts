@@ -132,7 +132,17 @@ function* fewerClients({ document }: Failing): Generator<Document> {
   }
 }
 
-function* fewerNodes({ document }: Failing): Generator<Document> {
+/**
+ * Whether a stall involves a fault that never heals. With fewer nodes or other options, that fault may be more than any
+ * correct protocol tolerates, and the smaller scenario would stall for a different reason.
+ */
+function dependsOnTolerance({ document, violation }: Failing): boolean {
+  return violation.kind === 'liveness' && faultsOf(document).some((fault) => fault.for === 'forever');
+}
+
+function* fewerNodes(failing: Failing): Generator<Document> {
+  if (dependsOnTolerance(failing)) return;
+  const { document } = failing;
   const { nodes } = document;
   if (typeof nodes === 'number') {
     const first = fieldsOf(document.protocol).firstNode === 'n0' ? 0 : 1;
@@ -208,7 +218,9 @@ function* calmerWorld({ document }: Failing): Generator<Document> {
   }
 }
 
-function* usualOptions({ document }: Failing): Generator<Document> {
+function* usualOptions(failing: Failing): Generator<Document> {
+  if (dependsOnTolerance(failing)) return;
+  const { document } = failing;
   const protocol = fieldsOf(document.protocol);
   // If an async program has no definition file, its options have no defaults.
   if (protocol.use === undefined && protocol.main !== undefined) return;
