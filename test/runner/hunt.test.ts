@@ -131,6 +131,16 @@ describe('generated scenarios', () => {
     expect(firstSeeds(160).some(isFound)).toBe(true);
   });
 
+  it('check reads-converge if the scenario lists it', () => {
+    const isChecked = (eventually: readonly Document[]) => {
+      const generator = generatorOf({ protocol: { use: 'multi-primary' }, expect: { always: [], eventually } });
+      const expectations = firstSeeds(12).flatMap((seed) => generator.of(seed).scenario.expect.eventually);
+      return expectations.some(({ property }) => property === 'reads-converge');
+    };
+    expect(isChecked([{ 'reads-converge': true }])).toBe(true);
+    expect(isChecked([])).toBe(false);
+  });
+
   it('raise no false alarm if the election timeout is long', () => {
     const generator = generatorOf({ protocol: { use: 'raft', electionTimeout: '10..20s', heartbeat: '3s' } });
     expect(firstSeeds(20).flatMap((seed) => violationsOf(generator, seed))).toEqual([]);

@@ -15,6 +15,8 @@ export class BaseScenario {
   readonly scenario: Scenario;
   /** The warnings that the fixed fields cause. */
   readonly warnings: ReadonlySet<string>;
+  /** The liveness properties that the user has listed. Their bounds do not suit generated scenarios. */
+  readonly listedLiveness: readonly string[];
   private readonly clusters = new Map<string, Scenario['nodes']>();
 
   constructor(document: Document, file: string, registry: Registry) {
@@ -24,6 +26,9 @@ export class BaseScenario {
     const { scenarios, problems, warnings } = this.load(this.fixed);
     if (scenarios[0] === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
     this.scenario = scenarios[0];
+    const listed =
+      isMap(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
+    this.listedLiveness = listed?.expect.eventually.map(({ property }) => property) ?? [];
     this.warnings = new Set(warnings.map(({ message }) => message));
   }
 

@@ -17,8 +17,7 @@ function checks({ expect }: Scenario, { name }: { readonly name: string }): bool
 export function mustConvergeOnReads(scenario: Scenario, base: BaseScenario): boolean {
   const { protocol, options } = scenario;
   const liveness = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
-  const requested = base.scenario.expect.eventually.filter(({ position }) => position !== null);
-  if ([...liveness, ...requested.map(({ property }) => property)].includes(readsConverge.name)) return true;
+  if ([...liveness, ...base.listedLiveness].includes(readsConverge.name)) return true;
   if (!liveness.includes(progress.name)) return false;
   const convergesWithSessions = checks(scenario, readYourWrites) && protocol.convergesOn !== undefined;
   return checks(scenario, linearizable) || checks(scenario, conservation) || convergesWithSessions;
