@@ -42,6 +42,7 @@ describe('reads-converge', () => {
       kind: 'late',
       nodes: [0, 1],
       message: 'reads still disagree after the last write: n1 returned 7 at 0.611 s, and n2 returned 2 at 0.621 s.',
+      evidence: [611_000, 621_000].map((atUs) => ({ node: 3, atUs })),
     });
   });
 

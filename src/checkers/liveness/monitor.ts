@@ -1,5 +1,6 @@
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { Moment } from '../property.js';
 
 /** An interval of a run within which a liveness property must be satisfied. */
 export interface Window {
@@ -14,7 +15,13 @@ export interface Window {
  */
 export type WindowOutcome =
   | { readonly kind: 'met'; readonly tookUs: Microseconds }
-  | { readonly kind: 'late'; readonly nodes: readonly NodeId[]; readonly message: string }
+  | {
+      readonly kind: 'late';
+      readonly nodes: readonly NodeId[];
+      readonly message: string;
+      /** If the cause is a wrong result instead of a stall, the events that the counterexample should show. */
+      readonly evidence?: readonly Moment[];
+    }
   | { readonly kind: 'pending'; readonly untilUs: Microseconds }
   | { readonly kind: 'idle' };
 

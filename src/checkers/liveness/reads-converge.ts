@@ -3,6 +3,7 @@ import type { Json, Model } from '../../models/model.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import type { Moment } from '../property.js';
 import { boundsOfSum } from '../sums.js';
 import { seconds } from '../wording.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
@@ -11,8 +12,10 @@ import type { LivenessProperty } from './property.js';
 /** Fewer refusals in a row may be caused by conflicts between the reads themselves. */
 const REFUSALS = 5;
 const LONGEST_VALUE = 80;
+const SHOWN_UPDATES = 6;
 
 interface Call {
+  readonly client: NodeId;
   readonly f: string;
   readonly key: string;
   readonly value: Json;
@@ -22,6 +25,7 @@ interface Call {
 }
 
 interface Read {
+  readonly client: NodeId;
   readonly invokedUs: Microseconds;
   readonly endedUs: Microseconds;
   readonly server: NodeId;
@@ -54,8 +58,8 @@ class ReadsConverge implements LivenessMonitor {
     this.server = from;
   }
 
-  onInvoke(_client: NodeId, { process, f, key, value }: Observations['invoke']): void {
-    const call = { f, key, value: value as Json, invokedUs: this.world.now(), end: null };
+  onInvoke(client: NodeId, { process, f, key, value }: Observations['invoke']): void {
+    const call = { client, f, key, value: value as Json, invokedUs: this.world.now(), end: null };
     this.open.set(process, call);
     if (!this.keys.has(key)) this.keys.set(key, { updates: [], reads: [] });
     if (this.isRead(call)) this.waitingSinceUs ??= call.invokedUs;
@@ -116,7 +120,8 @@ class ReadsConverge implements LivenessMonitor {
         continue;
       if (previous !== undefined && changes.some(({ value }) => equalJson(value!, read.value!))) {
         const both = `${this.describe(previous)}, and ${this.describe(read)}`;
-        return late([previous, read], `reads${of(key)} still disagree after the last write: ${both}.`);
+        const message = `reads${of(key)} still disagree after the last write: ${both}.`;
+        return { ...late([previous, read], message), evidence: [previous, read].map(responseTo) };
       }
       changes.push(read);
     }
@@ -133,7 +138,11 @@ class ReadsConverge implements LivenessMonitor {
     );
     if (last.value >= least && last.value <= most) return null;
     const sum = least === most ? least : `between ${least} and ${most}`;
-    return late([last], `${this.describe(last)}, but the increments add up to ${sum}.`);
+    const acknowledged = updates.flatMap(({ client, end }) =>
+      end!.outcome === 'ok' ? [{ node: client, atUs: end!.atUs }] : [],
+    );
+    const evidence = [...acknowledged.slice(-SHOWN_UPDATES), responseTo(last)];
+    return { ...late([last], `${this.describe(last)}, but the increments add up to ${sum}.`), evidence };
   }
 
   private describe({ server, value, endedUs }: Read): string {
@@ -153,9 +162,13 @@ class ReadsConverge implements LivenessMonitor {
     return call;
   }
 
-  private addRead({ key, invokedUs }: Call, value: Json | undefined): void {
-    this.keys.get(key)!.reads.push({ invokedUs, endedUs: this.world.now(), server: this.server, value });
+  private addRead({ client, key, invokedUs }: Call, value: Json | undefined): void {
+    this.keys.get(key)!.reads.push({ client, invokedUs, endedUs: this.world.now(), server: this.server, value });
   }
+}
+
+function responseTo({ client, endedUs }: Read): Moment {
+  return { node: client, atUs: endedUs };
 }
 
 function of(key: string): string {
