@@ -26,6 +26,12 @@ describe('when', () => {
     expect(result.violations).toEqual([]);
   });
 
+  it('a fault may restart the node that triggers it together with other nodes', () => {
+    const { result } = run(['{ at: 500ms, crash: leader }', '{ when: { observe: suspect }, restart: [n1, n2, n3] }']);
+    expect(result.faults).toHaveLength(2);
+    expect(result.violations).toEqual([]);
+  });
+
   it('a write trigger counts the writes of one handler as one event', () => {
     const twice = run(['{ when: { write: votedFor, node: n2, every: true }, clock: n2, jump: 1ms }']);
     const handlers = new Set(
