@@ -10,6 +10,7 @@ const suites = {
   composition: ['every pair of faults, with 50 seeds each', 'test/faults/composition.test.ts'],
   counts: ['published state counts of up to a million states', 'test/explorer'],
   detectors: ['failure detectors against published formulas', 'test/fidelity/detectors.test.ts'],
+  extended: ['the slow tests that CI leaves out', '--project=extended'],
   faults: ['every seed of the bundled fault scenarios', 'test/faults/bundled-scenarios.test.ts'],
   fidelity: ["Raft's election times against the paper", 'test/fidelity/raft.test.ts'],
   gate: ['the error rates of `compare`, from 30,000 seeds', 'test/fidelity/baseline-gate.test.ts'],

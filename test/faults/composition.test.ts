@@ -46,7 +46,7 @@ const faults: readonly string[] = [
   'when: { deliver: AppendEntries, nth: 30 }, message: drop',
   'when: { send: AppendEntries, nth: 30 }, message: { delay: 100ms }',
   'at: 500ms, reconfigure: { add: n6 }',
-  'at: 600ms, reconfigure: { remove: n2 }',
+  'at: 600ms, reconfigure: { remove: n2 }, once: true',
   'at: 600ms, reconfigure: { add: n2 }, expected: refused',
   'at: 400ms, backup: all',
   'at: 500ms, restore: any, for: 200ms',
