@@ -8,7 +8,9 @@ import { type Dependencies, dependenciesOf, scenarioFiles } from './dependencies
 // Files are polled by path. Unlike file system events, polling also works if an editor saves by renaming, if a
 // directory is replaced, and on network and container mounts.
 
-const POLL_MS = 100;
+const POLL_MS = 40;
+/** A save can consist of several writes, so a rerun starts only after the files have been unchanged for this long. */
+const SETTLE_MS = 25;
 /** In a large project, the polling interval grows so that polling uses at most this fraction of a core. */
 const MAX_LOAD = 0.03;
 
@@ -103,8 +105,10 @@ async function nextChange(start: State, plan: WatchPlan, signal: AbortSignal) {
     const startedMs = performance.now();
     const isSettled = await isCurrent(state, plan);
     waitMs = Math.min(2000, Math.max(POLL_MS, (performance.now() - startedMs) / MAX_LOAD));
-    if (!isSettled) state = await scan(plan);
-    else if (state !== before) {
+    if (!isSettled) {
+      state = await scan(plan);
+      waitMs = SETTLE_MS;
+    } else if (state !== before) {
       const change = difference(before, state, plan);
       if (change.files === null || change.files.length > 0) return { ...change, state };
       before = state;
