@@ -4,9 +4,10 @@ import { type CountedValues, type Statistics, statisticsOf, type Unit } from './
 const TABLE_SIZE = 1 << 20;
 /** If there are fewer samples than this threshold, sorting them is faster than filling and scanning the table. */
 const TABLE_WORTHWHILE = 1 << 16;
-/** The initial and maximum size of the buffer of unsorted samples. Both sizes are powers of two. */
+/** The initial size of the buffer of unsorted samples. */
 const PENDING_LEAST = 16;
-const PENDING_MOST = 4096;
+/** The buffer grows to at least this size before its samples are merged into the sorted list. */
+const PENDING_USUAL = 4096;
 
 const NONE: CountedValues = { values: new Float64Array(0), counts: new Float64Array(0) };
 
@@ -27,7 +28,8 @@ export class SampleCounts {
     this.pending[this.waiting] = value ?? Number.POSITIVE_INFINITY;
     this.waiting += 1;
     if (this.waiting < this.pending.length) return;
-    if (this.waiting === PENDING_MOST) this.sortIn();
+    // A merge copies the whole sorted list, so merges must become rarer as the list grows.
+    if (this.waiting >= Math.max(PENDING_USUAL, this.sorted.values.length)) this.sortIn();
     else this.grow();
   }
 
@@ -84,7 +86,7 @@ export class SampleCounts {
 
   private sortIn(): void {
     if (this.waiting === 0) return;
-    const values = this.pending.slice(0, this.waiting).sort();
+    const values = this.pending.subarray(0, this.waiting).sort();
     this.waiting = 0;
     this.sorted = mergeCounted(this.sorted, { values, counts: new Float64Array(values.length).fill(1) });
   }
