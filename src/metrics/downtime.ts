@@ -1,4 +1,4 @@
-import type { Microseconds } from '../sim/message.js';
+import type { Microseconds, NodeId } from '../sim/message.js';
 import { type ClientOperation, groupBy, isAnswered } from '../workloads/history-recorder.js';
 import type { MeasuredEpisode } from './measured-episode.js';
 import { medianLatency, type Service } from './service.js';
@@ -34,7 +34,22 @@ export interface Downtime extends Thresholds {
   readonly periods: readonly Period[];
 }
 
-export function downtimeOf(run: ClientRun): Downtime {
+/** One client's operations in invocation order, and its response times in ascending order. */
+export interface ClientActivity {
+  readonly operations: readonly ClientOperation[];
+  readonly answers: readonly Microseconds[];
+}
+
+export function activityByClient({ operations, service }: ClientRun): ReadonlyMap<NodeId, ClientActivity> {
+  const clients = new Map<NodeId, ClientActivity & { readonly answers: Microseconds[] }>();
+  for (const [client, own] of groupBy(operations, ({ client }) => client))
+    clients.set(client, { operations: own, answers: [] });
+  // Response order differs from invocation order if a client has several operations in flight.
+  for (const { client, endedUs } of service.answered) clients.get(client)!.answers.push(endedUs!);
+  return clients;
+}
+
+export function downtimeOf(run: ClientRun, clients: ReadonlyMap<NodeId, ClientActivity>): Downtime {
   const { operations, service, endUs } = run;
   const thresholds = thresholdsOf(run);
   const { stallUs, retryUs } = thresholds;
@@ -47,7 +62,7 @@ export function downtimeOf(run: ClientRun): Downtime {
   const periods = merged([
     ...total,
     ...[operations, ...(byKind.size > 1 ? byKind.values() : [])].flatMap((group) => degraded(group, retryUs, endUs)),
-    ...majorityStalls(run, thresholds, total),
+    ...majorityStalls(run, clients, thresholds, total),
   ]);
   return { ...thresholds, periods };
 }
@@ -71,7 +86,8 @@ function degraded(
   /** Indexes of the failed operations in the window. */
   const failed: number[] = [];
   let last = -1;
-  for (const [index, { outcome, invokedUs, endedUs }] of operations.entries()) {
+  for (let index = 0; index < operations.length; index += 1) {
+    const { outcome, invokedUs, endedUs } = operations[index]!;
     if (outcome !== 'info' && (endedUs ?? endUs) - invokedUs <= retryUs) continue;
     failed.push(index);
     while (failed[0]! <= index - WINDOW) failed.shift();
@@ -88,16 +104,14 @@ function degraded(
 
 /** The periods in which most clients were stalled while the others continued to be served. */
 function majorityStalls(
-  { operations, service, endUs }: ClientRun,
+  { service, endUs }: ClientRun,
+  clients: ReadonlyMap<NodeId, ClientActivity>,
   { stallUs, retryUs }: Thresholds,
   totalOutages: readonly Period[],
 ): readonly Period[] {
-  const clients = groupBy(operations, ({ client }) => client);
-  const answered = groupBy(service.answered, ({ client }) => client);
-  const stalls = [...clients].flatMap(([client, own]) => {
-    const answers = (answered.get(client) ?? []).map(({ endedUs }) => endedUs!);
-    return new Waits(own, answers, 0, endUs, stallUs).stalls;
-  });
+  const stalls = [...clients.values()].flatMap(
+    ({ operations, answers }) => new Waits(operations, answers, 0, endUs, stallUs).stalls,
+  );
   const changes = stalls
     .flatMap(({ fromUs, untilUs }) => [[fromUs, 1] as const, [untilUs, -1] as const])
     .sort(([aUs, a], [bUs, b]) => aUs - bUs || a - b);

@@ -1,6 +1,5 @@
 import type { Microseconds, NodeId } from '../sim/message.js';
-import { groupBy } from '../workloads/history-recorder.js';
-import { type ClientRun, type Downtime, downtimeOf } from './downtime.js';
+import { activityByClient, type ClientRun, type Downtime, downtimeOf } from './downtime.js';
 import { defineMetrics } from './metric.js';
 import { medianLatency } from './service.js';
 import { type Wait, Waits } from './waits.js';
@@ -56,18 +55,15 @@ export class Outages {
 
   constructor(run: ClientRun) {
     const { operations, service, episodes, attemptUs, endUs } = run;
-    this.downtime = downtimeOf(run);
+    const clients = activityByClient(run);
+    this.downtime = downtimeOf(run, clients);
     const { answered, answers } = service;
     const [firstUs] = answers;
     const isDisturbed = episodes.some(({ disrupts, startUs }) => disrupts && startUs <= firstUs!);
     const startedUs = firstUs === undefined || firstUs > START * endUs || isDisturbed ? 0 : firstUs;
-    const asked = groupBy(operations, ({ client }) => client);
-    // Response order differs from invocation order if a client has several operations in flight.
-    const heard = groupBy(answered, ({ client }) => client);
-    const answersTo = (client: NodeId) => (heard.get(client) ?? []).map(({ endedUs }) => endedUs!);
     this.ofAll = new Waits(operations, answers, startedUs, endUs);
     this.byClient = new Map(
-      [...asked].map(([client, own]) => [client, new Waits(own, answersTo(client), startedUs, endUs)]),
+      [...clients].map(([client, own]) => [client, new Waits(own.operations, own.answers, startedUs, endUs)]),
     );
     this.answers = answers;
     this.usualLatencyUs = medianLatency(answered);
