@@ -1,4 +1,3 @@
-import { Worker } from 'node:worker_threads';
 import type { Turn } from '../../runner/turns.js';
 
 /** What a worker is doing. */
@@ -33,6 +32,8 @@ export function parseSample(line: string): WorkerSample {
  */
 export function startHeartbeat(): (next: Phase) => void {
   const shared = new Int32Array(new SharedArrayBuffer(12));
+  // This module is not imported statically, because the pool's process does not need it.
+  const { Worker } = process.getBuiltinModule('node:worker_threads');
   new Worker(sampler, { eval: true, workerData: shared, env: {}, execArgv: [] }).unref();
   return (next) => {
     Atomics.store(shared, 1, PHASES.indexOf(next));

@@ -1,4 +1,4 @@
-import { type ChildProcess, fork } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { entryModule } from '../files/package-root.js';
 import { heapLimit } from './engine.js';
@@ -43,6 +43,8 @@ export class WorkerProcess {
     ];
     this.onResponse = onResponse;
     this.watchdog = new WorkerWatchdog(heapBytes);
+    // Loaded here, because a short command with a built-in protocol starts no worker.
+    const { fork } = process.getBuiltinModule('node:child_process');
     // A protocol's output goes to standard error, where it cannot corrupt a report.
     this.child = fork(entryModule('worker.js'), [], {
       execArgv,
