@@ -37,6 +37,8 @@ export interface Command {
 export const ROUNDS = 5;
 const ROUND_US = 800_000;
 const WARM_UP_US = 5_000_000;
+/** The time of a short command varies by 15%, so short commands get more rounds, until this much time has passed. */
+const COMMANDS_MS = 30_000;
 
 function cpuUs(): number {
   const { user, system } = process.cpuUsage();
@@ -81,7 +83,9 @@ async function runnerOf({ build, text, options, protocolFile }: Sweep): Promise<
 export async function commandCosts(commands: Pair<Command>, of: 'ms' | 'megabytes' = 'ms'): Promise<readonly Pair[]> {
   const cost = async ({ build, args }: Command) => (await costOf([join(build, 'bin/splitbrain.js'), ...args]))[of];
   const rounds: Pair[] = [];
-  while (rounds.length < (of === 'ms' ? ROUNDS : 1)) rounds.push([await cost(commands[0]), await cost(commands[1])]);
+  const endMs = performance.now() + COMMANDS_MS;
+  while (rounds.length < ROUNDS || performance.now() < endMs)
+    rounds.push([await cost(commands[0]), await cost(commands[1])]);
   return rounds;
 }
 
