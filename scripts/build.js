@@ -56,19 +56,25 @@ const together = {
       'sim/plain-data',
     ],
   ],
-  simulation: [
-    'runner/run',
+  // A worker that runs a built-in protocol does not need `reporting`.
+  simulation: ['runner/run', 'runner/determinism', 'jobs/seeds/seeds-job'],
+  reporting: [
     'runner/sweep',
-    'runner/determinism',
     'report/terminal/default-report',
     'report/reporters/registry',
     'report/counterexample/format-timeline',
   ],
-  process: ['options/usage-error', 'node/files/write-all', 'node/pool/engine', 'node/pool/stray-work'],
+  process: [
+    'options/usage-error',
+    'node/files/write-all',
+    'node/pool/engine',
+    'node/pool/stray-work',
+    'node/pool/heartbeat',
+  ],
   start: ['cli/main'],
   files: ['node/load/select', 'node/load/changes', 'node/files/text-file', 'jobs/seeds/seeds', 'node/pool/drive'],
   command: ['cli/project', 'cli/terminal/painter'],
-  sweep: ['node/sweep', 'jobs/seeds/seeds-job'],
+  sweep: ['node/sweep'],
   run: ['cli/commands/run'],
 };
 
