@@ -103,6 +103,15 @@ describe('generated scenarios', () => {
     }
   });
 
+  it('make participants vote no at random only if they do not check liveness', () => {
+    const generator = generatorOf({ protocol: { use: 'two-phase-commit' } });
+    const checksLiveness = firstSeeds(80)
+      .map((seed) => generator.of(seed))
+      .filter(({ kind, scenario }) => kind !== 'one-off' && scenario.options.voteYes !== 1)
+      .map(({ scenario }) => scenario.expect.eventually.length > 0);
+    expect(new Set(checksLiveness)).toEqual(new Set([false]));
+  });
+
   it('check convergence, and progress during faults that never heal', () => {
     const generator = generatorOf(RAFT);
     const scenarios = firstSeeds(28).map((seed) => generator.of(seed).scenario);

@@ -341,6 +341,12 @@ describe('one-change-at-a-time (thesis, section 4.1)', () => {
     );
   });
 
+  it('ignores an entry that a leader appends after it has crashed in the same handler', () => {
+    const run = leading();
+    run.world.down.add(id(0));
+    expect(run.append(0, membersFrom(2, 0, 1, 2, 3)).messages).toEqual([]);
+  });
+
   it('is violated by a duplicate member, and by removing two servers at once', () => {
     expect(
       leading()
