@@ -50,15 +50,19 @@ export function spansOf(shown: Film, actor: Actor, colours: Theme): readonly Spa
   return spans;
 }
 
-export function drawSpans(
-  pen: CanvasRenderingContext2D,
-  spans: readonly Span[],
-  y: number,
-  lane: number,
-  fromUs: number,
-  toUs: number,
-  x: (us: number) => number,
-) {
+/** One actor's spans, and where to draw them. */
+export interface Band {
+  readonly spans: readonly Span[];
+  /** The center and the height of the lane, in pixels. */
+  readonly y: number;
+  readonly lane: number;
+  /** The visible time range. */
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly x: (us: number) => number;
+}
+
+export function drawSpans(pen: CanvasRenderingContext2D, { spans, y, lane, fromUs, toUs, x }: Band) {
   for (const { startUs, endUs, colour, weight } of spans) {
     if (endUs <= fromUs || startUs >= toUs) continue;
     const [left, right] = [x(Math.max(fromUs, startUs)), x(Math.min(toUs, endUs))];
@@ -81,15 +85,7 @@ export function drawSpans(
 }
 
 /** Writes each label inside its band if there is room, so that no legend is needed. */
-export function drawBandLabels(
-  pen: CanvasRenderingContext2D,
-  spans: readonly Span[],
-  y: number,
-  lane: number,
-  fromUs: number,
-  toUs: number,
-  x: (us: number) => number,
-) {
+export function drawBandLabels(pen: CanvasRenderingContext2D, { spans, y, lane, fromUs, toUs, x }: Band) {
   if (lane < 12) return;
   pen.font = `600 ${Math.min(11, lane * 0.66)}px ${sans}`;
   pen.textAlign = 'left';

@@ -45,8 +45,9 @@ function overviewOf(shown: Film, { pen: target, width, height }: Frame, colours:
   }
   servers.forEach((actor, index) => {
     const y = top + lane * (index + 0.5);
-    drawSpans(pen, spansOf(shown, actor, colours), y, lane, 0, shown.endUs, x);
-    drawBandLabels(pen, spansOf(shown, actor, colours), y, lane, 0, shown.endUs, x);
+    const band = { spans: spansOf(shown, actor, colours), y, lane, fromUs: 0, toUs: shown.endUs, x };
+    drawSpans(pen, band);
+    drawBandLabels(pen, band);
     if (lane >= 9) label(pen, short(actor.name), y + 3.5, colours.soft);
   });
   if (lane < 9) label(pen, `all ${servers.length}`, top + 10, colours.soft);
