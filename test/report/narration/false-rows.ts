@@ -75,7 +75,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
         fail: row.refused ? / is refused$/ : / fails$/,
         info: /^gives up on /,
       }[kind];
-      const values = [invoke.f, invoke.key, invoke.value ?? (kind === 'ok' ? row.value : '')];
+      const values = [invoke.f, invoke.key, invoke.value ?? (kind === 'ok' ? (row.value ?? 'null') : '')];
       return (
         ending.test(text) &&
         shows(text, values) &&

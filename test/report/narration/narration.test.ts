@@ -128,7 +128,7 @@ describe('captions and timeline rows agree with the trace', () => {
   const all = readdirSync('scenarios', { recursive: true })
     .flatMap((file) => /^(.*)\.yaml$/.exec(String(file).replaceAll('\\', '/'))?.[1] ?? [])
     .sort();
-  const sample = ['two-phase-commit/coordinator-crash-in-doubt', 'paxos/happy-path'];
+  const sample = ['two-phase-commit/coordinator-crash-in-doubt', 'paxos/happy-path', 'multi-paxos/happy-path'];
   it.each(isLong ? all : sample)('in %s', (name) => {
     for (const scenario of bundled(name).slice(0, isLong ? undefined : 1)) narrated(scenario);
   });
