@@ -97,6 +97,13 @@ describe('run', () => {
     expect(stderr).toContain('--history records one seed of one scenario, not 3 runs.');
   });
 
+  it('warns about --trace-format without --trace', () => {
+    const directory = directoryWith({ 'small.yaml': passing });
+    const { code, stderr } = splitbrain(['run', 'small.yaml', '--seed', '2', '--trace-format', 'svg'], { directory });
+    expect(code).toBe(0);
+    expect(stderr).toContain('--trace-format has no effect without --trace');
+  });
+
   it('sends the report to standard error when recording to standard output', () => {
     const directory = directoryWith({ 'small.yaml': passing });
     const args = ['run', 'small.yaml', '--seed', '2'];

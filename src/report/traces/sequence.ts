@@ -119,7 +119,7 @@ export function sequenceOf(
 const MOST_IDLE = 9;
 
 export function cutNote(timeUs: number): Item {
-  const text = `The diagram is cut off at ${seconds(timeUs)}. Export a shorter time window to see the rest.`;
+  const text = `The diagram is cut off at ${seconds(timeUs)}. To see the rest, export a later time window (replay --from).`;
   return { kind: 'note', timeUs, node: null, tone: 'warn', text };
 }
 
