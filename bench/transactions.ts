@@ -56,6 +56,8 @@ function* piecesOf({ model, isolation, transactions, shortReads = 0 }: Case): Ge
 }
 
 function held(): number {
+  // V8 frees array buffers in the background, and finishes doing so before the next collection.
+  globalThis.gc?.();
   globalThis.gc?.();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;
@@ -126,7 +128,7 @@ function row({ name, transactions, bytes, readMs, cpuMs, wallMs, rate, held: byt
     (wallMs / 1000).toFixed(2).padStart(8),
     Math.round(rate).toLocaleString('en').padStart(9),
     String(Math.round(bytesEach)).padStart(7),
-    `  ${verdict}${rate < TARGET ? '  under target' : ''}`,
+    `  ${verdict}${rate < TARGET ? `  under the target of ${TARGET.toLocaleString('en')} txn/s` : ''}`,
   ].join(' ');
 }
 

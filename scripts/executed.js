@@ -42,9 +42,9 @@ for (const file of given.length > 0 ? given : Object.keys(budget.scenarios)) {
   console.log(`${file}: ${characters} characters of code and ${called} calls per event`);
   if (given.length === 0 && executed / events > budget.scenarios[file]) {
     console.error(
-      `  This exceeds the budget of ${budget.scenarios[file]}. Reduce the cost, or raise the budget in bench/budget.json`,
+      `${file} exceeds its budget of ${budget.scenarios[file]}. Reduce the cost, or raise the budget in bench/budget.json`,
     );
-    console.error('  in a separate commit that gives the reason.');
+    console.error('in a separate commit that gives the reason.');
     process.exitCode = 1;
   }
 }
