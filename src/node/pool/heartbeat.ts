@@ -32,7 +32,7 @@ export function parseSample(line: string): WorkerSample {
  */
 export function startHeartbeat(): (next: Phase) => void {
   const shared = new Int32Array(new SharedArrayBuffer(12));
-  // This module is not imported statically, because the pool's process does not need it.
+  // Loaded here, because the pool's process also imports this file but starts no thread.
   const { Worker } = process.getBuiltinModule('node:worker_threads');
   new Worker(sampler, { eval: true, workerData: shared, env: {}, execArgv: [] }).unref();
   return (next) => {

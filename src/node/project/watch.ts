@@ -11,7 +11,7 @@ import { type Dependencies, dependenciesOf, scenarioFiles } from './dependencies
 const POLL_MS = 40;
 /** A save can consist of several writes, so a rerun starts only after the files have been unchanged for this long. */
 const SETTLE_MS = 25;
-/** In a large project, the polling interval grows so that polling uses at most this fraction of a core. */
+/** In a large project, the polling interval grows so that idle polling uses about this fraction of a core. */
 const MAX_LOAD = 0.03;
 
 export interface WatchPlan {
