@@ -10,6 +10,7 @@ import { first } from './first.js';
 import second from './second.cjs';
 class Pinger extends Node {
   onStart() {
+    if (first < 0) console.error('The handler hangs.');
     while (first < 0);
     for (let n = 0; n < first + second + ${extra}; n += 1) this.send(this.peers[0], { type: 'Ping' });
   }
@@ -73,7 +74,7 @@ it('reruns what an edit affects, with the hashes of a new process', async () => 
   await save('first.js', 'export const first = ;');
   expect(log).toContain('SyntaxError');
   // An edit ends a run that hangs.
-  await save('first.js', 'export const first = -1;', 'RERUN');
+  await save('first.js', 'export const first = -1;', 'The handler hangs.');
   await save('first.js', 'export const first = 2;');
   expect(latest()).toEqual({ ping: seen.at(-1) });
 
