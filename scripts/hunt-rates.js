@@ -36,7 +36,7 @@ const source = `
   export { SEEDS_PER_SCENARIO } from './src/jobs/hunt/result.js';
   export { ScenarioGenerator } from './src/jobs/hunt/scenario-generator.js';
   export { isVacuous } from './src/jobs/hunt/tally.js';
-  export { ownEngine, tuneEngine } from './src/node/pool/engine.js';
+  export { ownEngine, tuneEngine } from './src/platform/pool/engine.js';
   export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/scenario/index.js';
 `;

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 /** The suites by name: a description, then the test files. */
 const suites = {
-  async: ['bugs in npm packages; installs them from the registry', 'test/node/async/examples.test.ts'],
+  async: ['bugs in npm packages; installs them from the registry', 'test/platform/async/examples.test.ts'],
   checkpoints: ['the optimal checkpoint interval, from 5,000 virtual days', 'test/fidelity/checkpointing.test.ts'],
   composition: ['every pair of faults, with 50 seeds each', 'test/faults/composition.test.ts'],
   counts: ['published state counts of up to a million states', 'test/explorer'],
@@ -14,13 +14,13 @@ const suites = {
   faults: ['every seed of the bundled fault scenarios', 'test/faults/bundled-scenarios.test.ts'],
   fidelity: ["Raft's election times against the paper", 'test/fidelity/raft.test.ts'],
   gate: ['the error rates of `compare`, from 30,000 seeds', 'test/fidelity/baseline-gate.test.ts'],
-  labs: ['typical student bugs, and reference solutions on more seeds', 'test/node/labs'],
+  labs: ['typical student bugs, and reference solutions on more seeds', 'test/platform/labs'],
   languages: [
     'nodes in every language that is installed',
     'test/cli/languages.test.ts',
     'test/cli/etcd.test.ts',
     'test/docs/any-language.test.ts',
-    'test/node/wasm',
+    'test/platform/wasm',
   ],
   lessons: ['every lesson from start to end, in a browser', 'test/page/lesson.test.ts'],
   narration: ['captions and timelines of every bundled scenario against its trace', 'test/report/narration'],

@@ -35,7 +35,7 @@ export async function writeCommandReport(
   painter: Painter,
 ): Promise<boolean> {
   const needsPage = choices.some(({ reporter }) => reporter.needsPlayer);
-  const page = needsPage ? (await import('../node/load/player.js')).playerPage() : '';
+  const page = needsPage ? (await import('../platform/load/player.js')).playerPage() : '';
   return writeReports(choices, painter, ({ reporter }, layout) =>
     reporter.command!(report, { ...layout, version, page }),
   );

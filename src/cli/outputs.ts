@@ -1,8 +1,8 @@
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { FileSink, reasonOf, type Sink, writeChunks, writeFileAtomically } from '../node/files/sink.js';
-import { OutputError } from '../node/files/write-all.js';
 import { UsageError } from '../options/usage-error.js';
+import { FileSink, reasonOf, type Sink, writeChunks, writeFileAtomically } from '../platform/files/sink.js';
+import { OutputError } from '../platform/files/write-all.js';
 import { type StandardStream, warn, writeTo } from './terminal/terminal.js';
 
 /** Where an output goes: a file, or a standard stream if `file` is null. */

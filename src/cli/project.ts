@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
-import { makeDirectory } from '../node/files/sink.js';
-import { findProjectFile } from '../node/project/names.js';
-import type { Project } from '../node/project/project-file.js';
 import { UsageError } from '../options/usage-error.js';
+import { makeDirectory } from '../platform/files/sink.js';
+import { findProjectFile } from '../platform/project/names.js';
+import type { Project } from '../platform/project/project-file.js';
 
 export interface ProjectFlags {
   /** The path of the project file, or false for `--no-project`. */
@@ -17,7 +17,7 @@ export function projectFileOf({ project }: ProjectFlags): string | null {
 export async function projectOf(flags: ProjectFlags, isRequired = false): Promise<Project> {
   const file = projectFileOf(flags);
   if (file === null) return {};
-  return (await import('../node/project/project-file.js')).readProject(file, isRequired || flags.project === file);
+  return (await import('../platform/project/project-file.js')).readProject(file, isRequired || flags.project === file);
 }
 
 /** Returns the scenario arguments, or the project's scenarios if no arguments were given. */

@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { forwardSlashes } from '../node/files/files.js';
-import { appendTo, type Sink, writeChunks } from '../node/files/sink.js';
-import type { Stop } from '../node/stop.js';
+import { forwardSlashes } from '../platform/files/files.js';
+import { appendTo, type Sink, writeChunks } from '../platform/files/sink.js';
+import type { Stop } from '../platform/pool/stop.js';
 import {
   type FailureDetail,
   type JsonObject,

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { combine, exitCode } from '../../src/cli/exit-code.js';
 import { parseReporters } from '../../src/cli/reporters.js';
 import { eachSeed, parseShard, selectSeeds } from '../../src/jobs/seeds/seeds.js';
-import { parseOverride } from '../../src/node/load/changes.js';
 import { UsageError } from '../../src/options/usage-error.js';
+import { parseOverride } from '../../src/platform/load/changes.js';
 import { countSeeds } from '../../src/scenario/sections/seeds.js';
 
 const own = [{ first: 1, last: 200 }];

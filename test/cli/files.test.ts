@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkWritable } from '../../src/cli/outputs.js';
-import { findFiles, forwardSlashes } from '../../src/node/files/files.js';
-import { fixedPrefix, patternToRegExp } from '../../src/node/files/glob.js';
 import { NothingSelected, UsageError } from '../../src/options/usage-error.js';
+import { findFiles, forwardSlashes } from '../../src/platform/files/files.js';
+import { fixedPrefix, patternToRegExp } from '../../src/platform/files/glob.js';
 
 let root = '';
 

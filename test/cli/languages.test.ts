@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { languages } from '../../src/node/programs/languages.js';
+import { languages } from '../../src/platform/hosts/programs/languages.js';
 import { splitbrain, temporaryDirectory } from './binary.js';
 
 /** `npm run test:long -- languages` compiles and runs the libraries of all languages that this machine has. */

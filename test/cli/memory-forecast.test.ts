@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { forecastMemory } from '../../src/node/memory-forecast.js';
+import { forecastMemory } from '../../src/platform/sweeps/memory-forecast.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 
 function told(duration: string): readonly string[] {

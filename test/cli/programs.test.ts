@@ -3,9 +3,9 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openRoom } from '../../src/node/programs/launcher.js';
-import { ProgramProcess } from '../../src/node/programs/program-process.js';
-import { Watchdog } from '../../src/node/programs/watchdog.js';
+import { openRoom } from '../../src/platform/hosts/programs/launcher.js';
+import { ProgramProcess } from '../../src/platform/hosts/programs/program-process.js';
+import { Watchdog } from '../../src/platform/hosts/programs/watchdog.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const hasPipes = process.platform !== 'win32';

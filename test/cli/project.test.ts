@@ -3,9 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readProject } from '../../src/node/project/project-file.js';
+import { readProject } from '../../src/platform/project/project-file.js';
 import { csvCell } from '../../src/report/reporters/csv.js';
-import { library } from '../node/built.js';
+import { library } from '../platform/built.js';
 import { binary, directoryWith, splitbrain } from './binary.js';
 
 const small = 'protocol: raft\nnodes: 3\nrun: { for: 300ms, settle: 2s, seeds: 2 }\n';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { library } from '../node/built.js';
+import { library } from '../platform/built.js';
 
 const SEEDS = 100;
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { percentileOf, percentOf } from '../../src/metrics/statistics/statistics.js';
-import { library } from '../node/built.js';
+import { library } from '../platform/built.js';
 
 it('reads the usual spellings of a percentile', () => {
   const names = ['p0', 'p1', 'p0.1', 'p95', 'p99.9', 'p999', 'p9999', 'p100', 'p101', 'p250', 'p', 'p9.'];

@@ -2,8 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { revisedBetween, revisionsOf } from '../../src/metrics/metric.js';
 import { metricsOf } from '../../src/metrics/registry.js';
-import { matchShards } from '../../src/node/files/match-shards.js';
-import { readShard } from '../../src/node/files/read-shard.js';
+import { matchShards } from '../../src/platform/formats/match-shards.js';
+import { readShard } from '../../src/platform/formats/read-shard.js';
 import { trendTable } from '../../src/report/terminal/trend.js';
 
 const current = revisionsOf(metricsOf({}));

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { carriedModules } from '../../src/node/load/carried-modules.js';
+import { carriedModules } from '../../src/platform/load/page-modules.js';
 import { temporaryDirectory } from '../cli/binary.js';
 
 function carried(files: Readonly<Record<string, string>>) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { examine } from '../../src/lessons/examine.js';
-import { recordingOf } from '../../src/node/recording.js';
+import { recordingOf } from '../../src/platform/formats/recording.js';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import { orderOf } from '../../web/player/order.js';

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { artifactOf } from '../../src/node/files/artifact-document.js';
-import { chooseRun } from '../../src/node/load/failing-seed.js';
-import { pageOrder } from '../../src/node/load/page-order.js';
-import { recordingOf } from '../../src/node/recording.js';
-import { recordChosen } from '../../src/node/replay.js';
+import { artifactOf } from '../../src/platform/formats/artifact-document.js';
+import { recordingOf } from '../../src/platform/formats/recording.js';
+import { chooseRun } from '../../src/platform/load/failing-seed.js';
+import { pageOrder } from '../../src/platform/load/page-request.js';
+import { recordChosen } from '../../src/platform/operations/replay.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import { orderOf } from '../../web/player/order.js';
 import { playRecording, unpackRecording } from '../../web/simulation/recorded.js';

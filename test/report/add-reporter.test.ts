@@ -3,7 +3,7 @@ import { catalogue } from '../../src/cli/catalogue.js';
 import { writeCheckReports } from '../../src/cli/checking/check-output.js';
 import { parseReporters } from '../../src/cli/reporters.js';
 import { Reporting } from '../../src/cli/reporting.js';
-import { Stop } from '../../src/node/stop.js';
+import { Stop } from '../../src/platform/pool/stop.js';
 import { plainPainter, type Reporter, reporters } from '../../src/report/index.js';
 import { failed, leaderCrash, passed, runOf } from './fixtures.js';
 

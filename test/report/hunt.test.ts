@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HuntResult } from '../../src/jobs/hunt/result.js';
 import { HuntTally } from '../../src/jobs/hunt/tally.js';
 import type { Shrunk } from '../../src/jobs/shrink/shrink.js';
-import { isSameKind, signatureOf } from '../../src/node/corpus/signature.js';
+import { isSameKind, signatureOf } from '../../src/platform/corpus/signature.js';
 import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
 import { huntText } from '../../src/report/hunt.js';
 import { plainPainter } from '../../src/report/painter.js';

@@ -86,13 +86,13 @@ export const table: Readonly<Record<string, Permissions>> = {
   lessons: { directories: [...everyDirectory, 'jobs'], types: [], packages: ['marked', 'yaml'] },
   jobs: { directories: everyDirectory, types: [], packages: ['yaml'] },
   api: { directories: everyDirectory, types: [], packages: [] },
-  node: {
+  platform: {
     directories: [...everyDirectory, 'lessons', 'jobs'],
     types: [],
     packages: ['yaml', 'es-module-lexer', 'picomatch', 'valibot', 'vitest', 'esbuild', 'acorn', 'acorn-walk'],
   },
   cli: {
-    directories: [...everyDirectory, 'lessons', 'jobs', 'node'],
+    directories: [...everyDirectory, 'lessons', 'jobs', 'platform'],
     types: [],
     packages: ['commander', 'chalk', 'yaml'],
   },
@@ -153,7 +153,7 @@ function adviseDirectory(
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }
   // The version is a constant, so these directories may import it.
-  if (target === '' && ['runner', 'jobs', 'api', 'node', 'cli'].includes(directory)) return null;
+  if (target === '' && ['runner', 'jobs', 'api', 'platform', 'cli'].includes(directory)) return null;
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';
   return `${directory}/ must not import ${target || 'the public entry'}; it may import ${allowed}: move what both need further down`;

@@ -22,7 +22,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   // A copy of a disk.
   backup: ['src/sim/'],
   // A message to a worker, or the outcome of a job.
-  stop: ['src/node/'],
+  stop: ['src/platform/'],
   // A section of a scenario.
   disk: ['src/scenario/', 'src/jobs/shrink/'],
   // A fault's target, and also an ordinary word.

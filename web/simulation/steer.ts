@@ -1,5 +1,5 @@
 import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/hands-on.js';
-import { artifactOf } from '../../src/node/files/artifact-document.js';
+import { artifactOf } from '../../src/platform/formats/artifact-document.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';

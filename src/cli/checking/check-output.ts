@@ -1,4 +1,4 @@
-import { playerPage } from '../../node/load/player.js';
+import { playerPage } from '../../platform/load/player.js';
 import type { CheckReport } from '../../report/index.js';
 import { writeReports } from '../command-output.js';
 import type { ReporterChoice } from '../reporters.js';

@@ -1,5 +1,5 @@
 import type { CheckOptions, CheckProgress } from '../../jobs/check-history/options.js';
-import { checkHistories } from '../../node/check-history.js';
+import { checkHistories } from '../../platform/operations/check-history.js';
 import { worstOf } from '../../report/histories/several.js';
 import { writeCheckReports } from '../checking/check-output.js';
 import type { GlobalFlags } from '../common-options.js';

@@ -1,4 +1,4 @@
-import { type CompareOptions, compare } from '../../node/compare.js';
+import { type CompareOptions, compare } from '../../platform/operations/compare.js';
 import { comparisonReport } from '../../report/comparison/report.js';
 import { commandReporters, writeCommandReport } from '../command-output.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';

@@ -102,7 +102,7 @@ async function argumentsOf(command: string, word: string): Promise<readonly stri
   // user's own files.
   if (!['run', 'replay', 'view', 'shrink', 'explore', 'validate', 'hunt'].includes(command) || word.length < 2)
     return [FILES];
-  const { bundledNames, bundledPaths } = await import('../../node/files/bundled-paths.js');
+  const { bundledNames, bundledPaths } = await import('../../platform/files/bundled-paths.js');
   const paths = word.startsWith('scenarios/') && !existsSync('scenarios') ? bundledPaths() : [];
   return [FILES, ...(command === 'hunt' ? await namesOf('protocols') : []), ...bundledNames().keys(), ...paths];
 }

@@ -1,5 +1,5 @@
-import { protocolNamed } from '../../node/load/protocol-named.js';
 import { UsageError } from '../../options/usage-error.js';
+import { protocolNamed } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
 import { STATISTIC_PATTERN } from '../../scenario/sections/metric-bounds.js';

@@ -1,4 +1,4 @@
-import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../../node/explore.js';
+import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../../platform/operations/explore.js';
 import { plainPainter } from '../../report/painter.js';
 import type { CommandReport } from '../../report/reporters/reporter.js';
 import { plural, withCommas } from '../../report/terminal/text.js';

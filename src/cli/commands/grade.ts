@@ -1,5 +1,5 @@
-import { type GradeOptions, grade } from '../../node/labs/grade.js';
 import { UsageError } from '../../options/usage-error.js';
+import { type GradeOptions, grade } from '../../platform/labs/grade.js';
 import { gradeFormats } from '../../report/grades/formats.js';
 import { plainPainter } from '../../report/painter.js';
 import { usual } from '../../report/reporters/usual.js';

@@ -1,4 +1,4 @@
-import { type HuntOptions, type HuntProgress, hunt } from '../../node/hunt.js';
+import { type HuntOptions, type HuntProgress, hunt } from '../../platform/operations/hunt.js';
 import { huntReport } from '../../report/hunt.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 import { commandReporters, writeCommandReport } from '../command-output.js';

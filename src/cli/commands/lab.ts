@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type CreateLabOptions, createLab } from '../../node/labs/create-lab.js';
+import { type CreateLabOptions, createLab } from '../../platform/labs/create-lab.js';
 import { quoted } from '../../report/reproduce.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { warn } from '../terminal/terminal.js';

@@ -1,7 +1,7 @@
 import { checkLesson } from '../../lessons/check-lesson.js';
 import { abstractOf, withoutAnswers } from '../../lessons/lesson.js';
-import { playerPage } from '../../node/load/player.js';
 import { UsageError } from '../../options/usage-error.js';
+import { playerPage } from '../../platform/load/player.js';
 import { pageOf } from '../../report/page/opening.js';
 import { paragraph } from '../../report/terminal/text.js';
 import { type ExitCode, exitCode } from '../exit-code.js';

@@ -1,7 +1,7 @@
-import { bundledScenarios } from '../../node/files/bundled-scenarios.js';
-import { protocolNamed } from '../../node/load/protocol-named.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
+import { bundledScenarios } from '../../platform/files/bundled-scenarios.js';
+import { protocolNamed } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
 import { jsonText } from '../../text/display.js';

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { parseDuration, parseMoment } from '../../node/duration.js';
-import type { Artifact } from '../../node/files/artifact.js';
-import { isTraceFile, readTrace, settingOfTrace } from '../../node/files/trace-file.js';
-import { traceFormat } from '../../node/files/trace-formats.js';
-import { type ReplayOptions, recordRun } from '../../node/replay.js';
 import { UsageError } from '../../options/usage-error.js';
+import { parseDuration, parseMoment } from '../../platform/duration.js';
+import type { Artifact } from '../../platform/formats/artifact.js';
+import { isTraceFile, readTrace, settingOfTrace } from '../../platform/formats/trace-file.js';
+import { traceFormat } from '../../platform/formats/trace-formats.js';
+import { type ReplayOptions, recordRun } from '../../platform/operations/replay.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { playedReport } from '../../report/explored.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';

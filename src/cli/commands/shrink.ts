@@ -1,4 +1,4 @@
-import { type ShrinkOptions, shrink } from '../../node/shrink.js';
+import { type ShrinkOptions, shrink } from '../../platform/operations/shrink.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';

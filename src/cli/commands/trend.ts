@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
 import { metricsOf } from '../../metrics/registry.js';
-import { findReports } from '../../node/files/files.js';
-import { readReport } from '../../node/files/read-shard.js';
-import type { CheckedScenario } from '../../node/testing/check.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
+import { findReports } from '../../platform/files/files.js';
+import { readReport } from '../../platform/formats/read-shard.js';
+import type { CheckedScenario } from '../../platform/testing/check.js';
 import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { defaultRegistry } from '../../scenario/default-registry.js';

@@ -1,4 +1,4 @@
-import { type ValidateOptions, validate } from '../../node/validate.js';
+import { type ValidateOptions, validate } from '../../platform/operations/validate.js';
 import { validationReport } from '../../report/validation.js';
 import type { GlobalFlags } from '../common-options.js';
 import { codeOf, combine, type ExitCode, exitCode } from '../exit-code.js';

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join, parse, resolve } from 'node:path';
-import { parseMoment } from '../../node/duration.js';
-import { packageRoot } from '../../node/files/package-root.js';
-import { readText } from '../../node/files/text-file.js';
-import { isTraceFile, refuseChangingTrace } from '../../node/files/trace-file.js';
-import { chooseRun, type OneRun, type SeedChoice } from '../../node/load/failing-seed.js';
-import { pageOrder } from '../../node/load/page-order.js';
-import { playerPage } from '../../node/load/player.js';
 import { UsageError } from '../../options/usage-error.js';
+import { parseMoment } from '../../platform/duration.js';
+import { packageRoot } from '../../platform/files/package-root.js';
+import { readText } from '../../platform/files/text-file.js';
+import { isTraceFile, refuseChangingTrace } from '../../platform/formats/trace-file.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../../platform/load/failing-seed.js';
+import { pageOrder } from '../../platform/load/page-request.js';
+import { playerPage } from '../../platform/load/player.js';
 import { isEditable, type Order, pageOf } from '../../report/page/opening.js';
 import type { SeedRun } from '../../runner/run.js';
 import { loadScenarios } from '../../scenario/load.js';
@@ -44,7 +44,7 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   const played = schedule && (await record(chosen, options));
   const order = chosen
     ? await pageOrder(chosen.subject, { ...chosen, schedule }, async () => played ?? record(chosen, options))
-    : (await import('../../node/recording.js')).orderOfTrace(file);
+    : (await import('../../platform/formats/recording.js')).orderOfTrace(file);
   const demonstration = chosen && isEditable(order) ? demonstrationOf(chosen.subject.scenario, order) : null;
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
@@ -53,7 +53,7 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
 }
 
 async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {
-  const work = (await import('../../node/replay.js')).recordChosen(chosen, await commonOptions(options));
+  const work = (await import('../../platform/operations/replay.js')).recordChosen(chosen, await commonOptions(options));
   const { ran, lost } = await whileShown((ms) => `recording · ${elapsed(ms)}`, work);
   if (ran === null) throw new UsageError(`Cannot record seed ${chosen.seed}: ${lost ?? 'interrupted'}.`);
   return ran;

@@ -2,10 +2,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { Lesson } from '../../lessons/lesson.js';
 import { type LessonError, readLesson } from '../../lessons/read-lesson.js';
-import { packageRoot } from '../../node/files/package-root.js';
-import { readText } from '../../node/files/text-file.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
+import { packageRoot } from '../../platform/files/package-root.js';
+import { readText } from '../../platform/files/text-file.js';
 
 /** Returns the bundled lessons in order. Their file names start with a number. */
 export function lessonFiles(): readonly string[] {

@@ -1,5 +1,5 @@
-import type { CompareOptions } from '../../node/compare.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { CompareOptions } from '../../platform/operations/compare.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { refuseOverwriting } from '../outputs.js';
 import type { ReporterChoice } from '../reporters.js';
@@ -27,7 +27,11 @@ export async function baselineOf(
       'Give --baseline to merge, which has all seeds.',
     );
   refuseOverwriting([baseline], reporters);
-  const compare = await (await import('../../node/compare.js')).prepareComparison(baseline, scenarios, flags);
+  const compare = await (await import('../../platform/operations/compare.js')).prepareComparison(
+    baseline,
+    scenarios,
+    flags,
+  );
   const { comparisonReport } = await import('../../report/comparison/report.js');
   return async (document) => comparisonReport(await compare(document));
 }

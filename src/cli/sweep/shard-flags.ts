@@ -1,6 +1,6 @@
 import type { Shard } from '../../jobs/seeds/seeds.js';
-import { shardOf } from '../../node/shard.js';
 import { UsageError } from '../../options/usage-error.js';
+import { shardOf } from '../../platform/sweeps/shard.js';
 import type { ReporterChoice } from '../reporters.js';
 
 /** The flags that let `run` and `hunt` execute one shard of a larger job. */

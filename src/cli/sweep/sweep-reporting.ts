@@ -1,11 +1,11 @@
 import type { Changes, Subject } from '../../jobs/subject.js';
-import type { Corpus } from '../../node/corpus/corpus.js';
-import type { Rerun } from '../../node/corpus/rerun.js';
-import type { ArtifactKeeper } from '../../node/files/artifact-keeper.js';
-import type { Origin } from '../../node/identity.js';
-import type { Selection } from '../../node/load/select.js';
-import type { WorkerPool } from '../../node/pool/pool.js';
-import { Stop } from '../../node/stop.js';
+import type { Corpus } from '../../platform/corpus/corpus.js';
+import type { Rerun } from '../../platform/corpus/rerun.js';
+import type { ArtifactKeeper } from '../../platform/formats/artifact-keeper.js';
+import type { Origin } from '../../platform/formats/identity.js';
+import type { Selection } from '../../platform/load/select.js';
+import type { WorkerPool } from '../../platform/pool/pool.js';
+import { Stop } from '../../platform/pool/stop.js';
 import type { Provenance } from '../../report/reporters/json-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { Reporting, type ReportingPlan } from '../reporting.js';
@@ -39,12 +39,12 @@ export function sweepReporting(
     unmatched: selection.barren,
     provenance: origin === null ? undefined : provenanceOf(origin, kept),
     explanations: async (failed, stop) => {
-      const { explainFailures } = await import('../../node/explain-failures.js');
+      const { explainFailures } = await import('../../platform/sweeps/explain-failures.js');
       const artifactOf = (result: ScenarioResult) => artifacts.pathOf(result);
       return explainFailures(failed, { subjects, strict, jobs: pool.size, stop, pool, artifactOf, onWarning: warn });
     },
     player: async (results, { signal }) =>
-      (await import('../../node/load/player.js')).playerFor(selectionOf(subjects), changes, results, {
+      (await import('../../platform/load/player.js')).playerFor(selectionOf(subjects), changes, results, {
         strict,
         signal,
         onWarning: warn,
@@ -68,7 +68,7 @@ function selectionOf(subjects: readonly Subject[]): Selection {
 }
 
 export async function corpusOf(keep: string | undefined): Promise<Corpus | null> {
-  return keep === undefined ? null : new (await import('../../node/corpus/corpus.js')).Corpus(keep, '--keep');
+  return keep === undefined ? null : new (await import('../../platform/corpus/corpus.js')).Corpus(keep, '--keep');
 }
 
 /** Runs the stored regression scenarios, and logs one line for each. */
@@ -78,7 +78,7 @@ export async function runKept(
   signal: AbortSignal,
 ): Promise<Rerun> {
   if (corpus === null) return { subjects: [], results: [] };
-  const { regressionLine } = await import('../../node/corpus/keep.js');
+  const { regressionLine } = await import('../../platform/corpus/keep.js');
   const kept = await corpus.run({ strict, pool, stop: new Stop(signal) });
   for (const result of kept.results) warn(regressionLine(result));
   return kept;
@@ -92,6 +92,6 @@ export async function keepNew(
   signal: AbortSignal,
 ): Promise<void> {
   if (corpus === null) return;
-  const { keepFailures } = await import('../../node/corpus/keep.js');
+  const { keepFailures } = await import('../../platform/corpus/keep.js');
   await keepFailures(corpus, results, { ...selection, strict, pool, stop: new Stop(signal), onWarning: warn });
 }

@@ -1,7 +1,7 @@
 import type { LostSeeds, Shortfall } from '../../jobs/seeds/collector.js';
 import { seedsInWords } from '../../jobs/seeds/seeds.js';
-import type { Outcome } from '../../node/run-scenarios.js';
-import type { StopReason } from '../../node/stop.js';
+import type { StopReason } from '../../platform/pool/stop.js';
+import type { Outcome } from '../../platform/sweeps/run-scenarios.js';
 import { labelOf } from '../../report/label.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 

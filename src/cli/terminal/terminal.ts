@@ -1,5 +1,5 @@
 import { fstatSync } from 'node:fs';
-import { OutputError, writeAll } from '../../node/files/write-all.js';
+import { OutputError, writeAll } from '../../platform/files/write-all.js';
 import { harmless, visibleLines, withoutCommands } from '../../text/display.js';
 import { exitCode } from '../exit-code.js';
 

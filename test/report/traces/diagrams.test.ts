@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { traceFormat } from '../../../src/node/files/trace-formats.js';
+import { traceFormat } from '../../../src/platform/formats/trace-formats.js';
 import { mermaid } from '../../../src/report/traces/mermaid.js';
 import { shiviz } from '../../../src/report/traces/shiviz.js';
 import { svg } from '../../../src/report/traces/svg.js';

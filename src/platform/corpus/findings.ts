@@ -1,0 +1,181 @@
+import { generatorOf } from '../../jobs/hunt/hunt-job.js';
+import type { Finding } from '../../jobs/hunt/result.js';
+import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
+import { type Failure, isAboutGeneratedTimeout } from '../../jobs/hunt/tally.js';
+import { type Subject, subjectOf } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { RunResult } from '../../runner/result.js';
+import { type Document, writeDocument } from '../../scenario/text/document.js';
+import { OutputError } from '../files/write-all.js';
+import { artifactOf, artifactPath, writeArtifact } from '../formats/artifact.js';
+import { parseChanges } from '../load/changes.js';
+import type { OnWarning } from '../operations/options.js';
+import { movedTo, shrinkRun } from '../operations/shrink.js';
+import type { WorkerPool } from '../pool/pool.js';
+import { Stop } from '../pool/stop.js';
+import type { Corpus } from './corpus.js';
+import { describeRerun, type RerunPlan, rerun } from './rerun.js';
+import { isSameKind, type Signature, signatureOf } from './signature.js';
+
+export interface FindingsPlan {
+  readonly subject: Subject;
+  readonly settings: GeneratorSettings;
+  /** The command line of the hunt. */
+  readonly command: string;
+  readonly strict: boolean;
+  readonly pool: WorkerPool;
+  /** Where findings are saved, if anywhere. */
+  readonly corpus: Corpus | null;
+  /** Where failing seeds are saved, if anywhere. */
+  readonly outputDir: string | null;
+  /** The deadline for shrinking, as a `performance.now()` timestamp. */
+  readonly untilMs: number;
+  readonly signal: AbortSignal | undefined;
+  readonly onWarning: OnWarning | undefined;
+}
+
+interface Draft extends Failure {
+  readonly text: string;
+  readonly isShrunk: boolean;
+  readonly signature: Signature;
+  readonly artifact: string | null;
+}
+
+/** The number of failures to shrink per property. Failures of the same property may have different causes. */
+const PER_PROPERTY = 3;
+/**
+ * Time limits for shrinking one failure. If time is short, each of the first failures gets the minimum time (`least`),
+ * and the remaining failures are not shrunk.
+ */
+const SHRINK_MS = { most: 30_000, least: 1500, tooShort: 500 } as const;
+/** The time limit for rerunning a saved scenario, either to print its trace or to see whether it still fails. */
+const RERUN_MS = 10_000;
+
+/** Orders failures round-robin by property, so that a failure of each property is shrunk before time runs out. */
+export function worthShrinking(failures: readonly Failure[]): readonly Failure[] {
+  const counts = new Map<string, number>();
+  return failures
+    .map((failure) => {
+      const turn = counts.get(failure.property) ?? 0;
+      counts.set(failure.property, turn + 1);
+      return { failure, turn };
+    })
+    .filter(({ failure, turn }) => turn < (failure.run === null ? 1 : PER_PROPERTY))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ failure }) => failure);
+}
+
+/**
+ * Shrinks failures in parallel, and saves the smallest scenario for each kind of failure. Every violated property gets
+ * at least one finding.
+ */
+export async function findingsOf(failures: readonly Failure[], plan: FindingsPlan): Promise<readonly Finding[]> {
+  const drafts: Draft[] = [];
+  const waiting = [...failures];
+  const lanes = Math.min(plan.pool.size, failures.length);
+  const work = async () => {
+    while (waiting.length > 0) {
+      const leftMs = plan.untilMs - performance.now();
+      const fairMs = leftMs / Math.ceil(waiting.length / lanes);
+      const budgetMs = Math.min(SHRINK_MS.most, Math.max(fairMs, Math.min(leftMs, SHRINK_MS.least)));
+      drafts.push(await draftOf(waiting.shift()!, budgetMs, plan));
+    }
+  };
+  await Promise.all(Array.from({ length: lanes }, work));
+  const findings: Finding[] = [];
+  for (const draft of distinct(drafts)) {
+    const isSmallest = !findings.some(({ property }) => property === draft.property);
+    findings.push(await save(draft, isSmallest, plan));
+  }
+  return findings;
+}
+
+async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
+  const { seed, run } = failure;
+  const { corpus, strict, signal } = plan;
+  const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
+  const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
+  const subject = subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
+  const output = corpus?.accepts(subject) ? corpus.pathOf(`${scenario.name}.yaml`) : undefined;
+  // The artifact is saved first, so that the failure is not lost if this process is killed while shrinking.
+  const artifact = run !== null ? await saveArtifact(subject, run, plan) : null;
+  const options = { timeBudget: budgetMs, output, signal, drawnBy: plan.command };
+  const shrunk =
+    run === null || budgetMs < SHRINK_MS.tooShort || signal?.aborted
+      ? null
+      : await shrinkRun({ subject, seed, strict, artifact: null }, plan.pool, options).then(
+          (result) => result.shrunk,
+          (error) => warn(error, plan),
+        );
+  const whole = {
+    scenario: scenario.name,
+    ...document,
+    run: { ...(document.run as Document), seeds: `${seed}..${seed}` },
+  };
+  const comment = [
+    `Found by ${plan.command}, seed ${seed}. Not shrunk.`,
+    ...`${failure.property}: ${failure.message}`.split('\n'),
+  ];
+  const text = shrunk?.text ?? writeDocument(output === undefined ? whole : movedTo(output, whole, subject), comment);
+  const message = shrunk?.after.violation.message ?? failure.message;
+  return { ...failure, message, text, isShrunk: shrunk !== null, signature: signatureOf(text), artifact };
+}
+
+async function saveArtifact({ scenario, source }: Subject, run: RunResult, plan: FindingsPlan): Promise<string | null> {
+  if (plan.outputDir === null) return null;
+  const path = artifactPath(plan.outputDir, `${scenario.name}-${run.seed}`);
+  const artifact = { ...artifactOf(scenario, source, run, plan.strict), drawnBy: plan.command };
+  return writeArtifact(path, artifact).then(
+    () => path,
+    (error) => warn(error, plan),
+  );
+}
+
+/**
+ * Returns the smallest draft finding for each property and kind of failure. An unshrunk draft is kept only if there is
+ * no other draft for its property.
+ */
+function distinct(drafts: readonly Draft[]): readonly Draft[] {
+  const kept: Draft[] = [];
+  const bySize = (a: Draft, b: Draft) => a.signature.faults - b.signature.faults || a.seed - b.seed;
+  for (const draft of drafts.toSorted((a, b) => Number(b.isShrunk) - Number(a.isShrunk) || bySize(a, b))) {
+    const related = kept.filter(({ property }) => property === draft.property);
+    if (!related.some(({ signature }) => !draft.isShrunk || isSameKind(signature, draft.signature))) kept.push(draft);
+  }
+  return kept.sort((a, b) => (a.property < b.property ? -1 : a.property > b.property ? 1 : 0));
+}
+
+async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise<Finding> {
+  const { property, message, seed, text, isShrunk, signature, artifact } = draft;
+  const { corpus, subject, pool, strict } = plan;
+  const finding = { property, message, seed, needs: signature.needs, bug: signature.bug, text, isShrunk };
+  const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
+  if (!corpus?.accepts(subject)) return unsaved;
+  const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
+  try {
+    const saved = await corpus.add({ name: subject.scenario.name, property, text }, again);
+    if (!explain || saved.isKnown || property === 'lost-seed') return { ...unsaved, ...saved };
+    const outcome = await rerun([saved.file], again);
+    const results = outcome.results.map((result) => ({
+      ...result,
+      diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each.message, subject.document)),
+    }));
+    const [counterexample = null] =
+      results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, again) : [];
+    return { ...finding, ...saved, counterexample };
+  } catch (error) {
+    warn(error, plan);
+    return unsaved;
+  } finally {
+    again.stop.release();
+  }
+}
+
+/**
+ * An error while shrinking or saving a finding is reported only as a warning, so that the finding itself is not lost.
+ */
+function warn(error: unknown, { onWarning }: FindingsPlan): null {
+  if (!(error instanceof OutputError || error instanceof UsageError)) throw error;
+  onWarning?.(`warning: ${error.message}`);
+  return null;
+}

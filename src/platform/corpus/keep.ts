@@ -1,0 +1,54 @@
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { labelOf } from '../../report/label.js';
+import { quoted } from '../../report/reproduce.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import { OutputError } from '../files/write-all.js';
+import { artifactNames } from '../formats/artifact.js';
+import type { OnWarning } from '../operations/options.js';
+import { shrinkRun } from '../operations/shrink.js';
+import type { Corpus } from './corpus.js';
+import type { RerunPlan } from './rerun.js';
+
+const SHRINK_BUDGET = '30s';
+
+/** Shrinks the first failing seed of each result, and adds it to the corpus unless the failure is already known. */
+export async function keepFailures(
+  corpus: Corpus,
+  results: readonly ScenarioResult[],
+  plan: RerunPlan & { readonly subjects: readonly Subject[]; readonly onWarning: OnWarning },
+): Promise<void> {
+  const { subjects, strict, pool, stop, onWarning } = plan;
+  const names = artifactNames(subjects.map(({ scenario }) => scenario));
+  for (const { scenario, evidence } of results) {
+    if (evidence.firstFailure === null || stop.reason !== null) continue;
+    const { seed, violation } = evidence.firstFailure;
+    const subject = subjects.find((each) => each.scenario === scenario)!;
+    const name = names.get(scenario)!;
+    const failure = `seed ${seed} of ${labelOf(scenario)}`;
+    const notKept = (reason: string) => onWarning(`warning: ${failure} was not kept in ${corpus.directory}: ${reason}`);
+    try {
+      const options = { timeBudget: SHRINK_BUDGET, output: corpus.pathOf(`${name}.yaml`), signal: stop.signal };
+      const { shrunk, lost } = await shrinkRun({ subject, seed, strict, artifact: null }, pool, options);
+      if (shrunk === null) {
+        notKept(lost ?? 'shrinking was stopped');
+        continue;
+      }
+      const { file, isKnown } = await corpus.add({ name, property: violation.property, text: shrunk.text }, plan);
+      onWarning(
+        isKnown
+          ? `${file} already reproduces the failure of ${failure}: nothing new to keep.`
+          : `✖ NEW    ${file}  kept: splitbrain run ${quoted(file)}`,
+      );
+    } catch (error) {
+      if (!(error instanceof UsageError || error instanceof OutputError)) throw error;
+      notKept(error.text);
+    }
+  }
+}
+
+/** Formats one log line, such as `✔ GONE   regressions/lock-one-holder.yaml`. */
+export function regressionLine({ scenario: { file, bug }, verdict }: ScenarioResult): string {
+  const word = { pass: '✔ GONE ', fail: '✖ FAILS', inconclusive: '◌ UNDECIDED' }[verdict];
+  return `${word}  ${file}${bug === null ? '' : `  (with the planted bug ${bug.name})`}`;
+}

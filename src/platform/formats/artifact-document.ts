@@ -1,0 +1,62 @@
+// This module imports nothing from Node, because the player also writes artifacts.
+import type { Schedule } from '../../explorer/schedule.js';
+import type { Changes, ScenarioSource } from '../../jobs/subject.js';
+import type { RunResult } from '../../runner/result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { version } from '../../version.js';
+import { type Binaries, binariesOf } from '../hosts/wasm/binaries.js';
+import { storedFormats } from './stored-format.js';
+
+const SCHEMA = storedFormats.failure.length + 1;
+
+/** A failing seed, with everything needed to replay it and to check that this build produces the same run. */
+export interface Artifact {
+  readonly schemaVersion: number;
+  /** A failing seed, or a schedule from `explore` or the hands-on mode. */
+  readonly kind: 'failure' | 'schedule';
+  readonly tool: { readonly name: 'splitbrain'; readonly version: string };
+  readonly source: ScenarioSource;
+  readonly changes: Changes;
+  readonly scenario: string;
+  readonly seed: number;
+  readonly strict: boolean;
+  /** The trace hash of the run. */
+  readonly hash: string;
+  /** The WebAssembly binaries that ran, if any. */
+  readonly binaries?: Binaries | undefined;
+  /** The targets and times that the seed chose for the faults. */
+  readonly faults: RunResult['faults'];
+  /** The command that generated the scenario, such as `splitbrain hunt raft`. */
+  readonly drawnBy?: string;
+  /** The order of events that `explore` found or a user chose. This order replaces the one that the seed would produce. */
+  readonly schedule?: Schedule;
+  /** The first unexpected violation, or null if the run failed without an unexpected violation. */
+  readonly violation: Pick<RunResult['violations'][number], 'property' | 'kind' | 'atUs' | 'nodes' | 'message'> | null;
+}
+
+export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunResult, strict: boolean): Artifact {
+  const unexpected = run.violations.filter(({ expected }) => !expected).toSorted((a, b) => a.atUs - b.atUs);
+  const { property, kind, atUs, nodes, message } = unexpected[0] ?? {};
+  const violation =
+    property === undefined ? null : { property, kind: kind!, atUs: atUs!, nodes: nodes!, message: message! };
+  return {
+    schemaVersion: SCHEMA,
+    kind: 'failure',
+    tool: { name: 'splitbrain', version },
+    scenario: scenario.name,
+    seed: run.seed,
+    hash: run.hash,
+    binaries: binariesOf(scenario.protocol),
+    strict,
+    violation,
+    faults: run.faults,
+    changes: changesOf(scenario),
+    source: { file: source.file, text: source.text },
+  };
+}
+
+/** The changes that select this scenario from its file. */
+export function changesOf({ flags, variant, bug }: Scenario): Changes {
+  const overrides = Object.entries(flags).map(([path, value]) => ({ path, value }));
+  return { overrides, variant, bug: bug?.name ?? null };
+}

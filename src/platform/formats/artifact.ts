@@ -1,0 +1,63 @@
+import { statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { UsageError } from '../../options/usage-error.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { forwardSlashes } from '../files/files.js';
+import { makeDirectory, writeFileAtomically } from '../files/sink.js';
+import type { Artifact } from './artifact-document.js';
+
+export { type Artifact, artifactOf, changesOf } from './artifact-document.js';
+
+/** The default directory for failing seeds, relative to the working directory. */
+export const ARTIFACTS = 'splitbrain-failures';
+
+/** The option shared by all functions that write artifacts. */
+export interface OutputOptions {
+  /** The directory for artifacts of failing seeds. Default: `splitbrain-failures`. */
+  readonly outputDir?: string | undefined;
+}
+
+/** @throws UsageError if the option is empty or names a file */
+export function outputDirOf({ outputDir }: OutputOptions): string {
+  if (outputDir === undefined) return ARTIFACTS;
+  if (outputDir === '' || isFile(outputDir)) {
+    const problem = outputDir === '' ? 'not an empty string' : `and ${outputDir} is a file`;
+    throw new UsageError(`--output-dir takes a directory, ${problem}.`, 'For example: --output-dir out/failures');
+  }
+  return outputDir;
+}
+
+function isFile(path: string): boolean {
+  try {
+    return !statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
+export function artifactPath(directory: string, name: string): string {
+  return forwardSlashes(join(directory, `${name}.json`));
+}
+
+/**
+ * Returns the prefix of each scenario's artifact names, such as `raft-leader-crash`. If several scenarios have the same
+ * name, all but the first get a numeric suffix.
+ */
+export function artifactNames(scenarios: readonly Scenario[]): ReadonlyMap<Scenario, string> {
+  const names = new Map<string, Scenario>();
+  for (const scenario of scenarios) {
+    const { name, variant } = scenario;
+    const part = variant === null ? '' : `-${variant.replace(/[^A-Za-z0-9.]+/g, '-').replace(/^-|-$/g, '')}`;
+    const first = `${name}${part}`;
+    let path = first;
+    for (let number = 2; names.has(path); number += 1) path = `${first}-${number}`;
+    names.set(path, scenario);
+  }
+  return new Map([...names].map(([path, scenario]) => [scenario, path]));
+}
+
+/** @throws OutputError if it cannot be written */
+export async function writeArtifact(path: string, artifact: Artifact): Promise<void> {
+  makeDirectory(dirname(path));
+  await writeFileAtomically(path, [`${JSON.stringify(artifact, null, 2)}\n`]);
+}

@@ -1,0 +1,79 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import type { Subject } from '../../jobs/subject.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { packageRoot } from '../files/package-root.js';
+import { binariesOf } from '../hosts/wasm/binaries.js';
+
+/** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
+export type Identity = {
+  /**
+   * A hash of the scenario's fields after `--set`, `--bug` and `--variant` have been applied. Comments and layout do
+   * not affect the hash.
+   */
+  readonly scenario: string;
+  /**
+   * A hash of the protocol file and its relative imports, or of the files named in a program's command. Null for a
+   * built-in protocol.
+   */
+  readonly protocol: string | null;
+};
+
+/**
+ * Identifies the run and the code that produced a report. Reports from earlier versions do not include this
+ * information.
+ */
+export interface Origin {
+  readonly build: string | null;
+  readonly runId: string | null;
+  readonly identities: ReadonlyMap<Scenario, Identity | null>;
+}
+
+/** Call this before the seeds run, because files may be edited during the sweep. */
+export async function originOf(subjects: readonly Subject[], runId: string | undefined): Promise<Origin> {
+  const identities = new Map<Scenario, Identity>();
+  for (const subject of subjects) identities.set(subject.scenario, await identityOf(subject));
+  return { build: buildIdentity(), runId: runId ?? null, identities };
+}
+
+export async function identityOf(subject: Subject): Promise<Identity> {
+  const { document, isUserCode, source } = subject;
+  const scenario = hashOf([JSON.stringify(document)]);
+  if (!isUserCode) return { scenario, protocol: null };
+  const named = wordsIn(document.protocol).map((word) => resolve(dirname(source.file), word));
+  const { localModules } = await import('../load/imports.js');
+  const files = await Promise.all(named.map((file) => (/\.[cm]?[jt]sx?$/.test(file) ? localModules(file) : [file])));
+  // Git may convert line endings on checkout.
+  const contents = [...new Set(files.flat())]
+    .filter(isFile)
+    .map((file) => readFileSync(file, 'latin1').replaceAll('\r\n', '\n'));
+  const binaries = Object.values(binariesOf(subject.scenario.protocol) ?? {});
+  return { scenario, protocol: hashOf([...contents, ...binaries]) };
+}
+
+/** A hash of splitbrain's own code, including the built-in protocols. Two builds can share a version number. */
+export function buildIdentity(): string | null {
+  const chunks = join(packageRoot(), 'dist', 'chunks');
+  // The name of each chunk contains a hash of its content.
+  return existsSync(chunks) ? hashOf(readdirSync(chunks).sort()) : null;
+}
+
+function wordsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value, ...value.split(/\s+/)];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(wordsIn) : [];
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+function hashOf(parts: readonly string[]): string {
+  const hash = createHash('sha256');
+  for (const part of parts) hash.update(`${part.length}:`).update(part);
+  return hash.digest('hex').slice(0, 16);
+}

@@ -1,0 +1,40 @@
+import * as v from 'valibot';
+import { UsageError } from '../../options/usage-error.js';
+import { readText } from '../files/text-file.js';
+
+export const count = v.pipe(v.number(), v.safeInteger('a whole number'), v.minValue(0));
+
+/** `--set`, `--bug` and `--variant`, as artifacts and shard reports store them. */
+export const changesSchema = v.object({
+  overrides: v.array(v.object({ path: v.string(), value: v.string() })),
+  bug: v.nullable(v.string()),
+  variant: v.nullable(v.string()),
+});
+
+export const sourceSchema = v.object({ file: v.string(), text: v.string() });
+
+/** @throws UsageError if the file is missing or is not JSON */
+export function readJson(file: string, ifEmpty = 'The file is empty.'): unknown {
+  const text = readText(file);
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    const hint = text.trim() === '' ? ifEmpty : 'Was it truncated, or edited by hand?';
+    throw new UsageError(`${file} is not JSON: ${(error as Error).message}.`, hint);
+  }
+}
+
+/** @throws UsageError naming the first field of the document that does not fit the schema */
+export function parseDocument<Output>(
+  schema: v.GenericSchema<unknown, Output>,
+  document: unknown,
+  file: string,
+  hint: string,
+): Output {
+  const result = v.safeParse(schema, document, { abortEarly: true, message: ({ expected }) => expected ?? 'valid' });
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  const problem =
+    issue.input === undefined ? 'is missing' : `is ${issue.received.slice(0, 60)}; expected ${issue.message}`;
+  throw new UsageError(`${file} is corrupted: ${v.getDotPath(issue) ?? 'its content'} ${problem}.`, hint);
+}

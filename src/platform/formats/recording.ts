@@ -1,0 +1,100 @@
+import { gzipSync } from 'node:zlib';
+import { scheduledScenario } from '../../explorer/explored-scenario.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { Order, ScheduleFile } from '../../report/page/opening.js';
+import { outcomeOfSchedule, outcomeOfSeed } from '../../report/page/outcome.js';
+import { MOST_RECORDED_ROWS, type RecordedRun } from '../../report/page/recorded-run.js';
+import { replayFileCommand, reproduceCommand } from '../../report/reproduce.js';
+import type { TraceRow } from '../../runner/result.js';
+import type { SeedRun } from '../../runner/run.js';
+import { resultOfSeed } from '../../runner/sweep.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { jsonLines } from './json-lines.js';
+import { readTrace, settingOfTrace } from './trace-file.js';
+
+/** The most bytes of JSON that a page unpacks. A browser's strings are limited to about 512 MB. */
+const MOST_BYTES = 400 * 2 ** 20;
+const ROWS_PER_CHUNK = 10_000;
+
+/**
+ * Packs a run for a page that cannot simulate it.
+ *
+ * @throws UsageError if the run is too long for a page
+ */
+export function recordingOf(
+  written: Scenario,
+  { result, record }: SeedRun,
+  strict: boolean,
+  schedule?: ScheduleFile,
+): string {
+  const scenario = schedule ? scheduledScenario(written, schedule) : written;
+  const { name, leaderRole, isDetector, replicatedLog, marks, runsPrograms } = scenario.protocol;
+  const checked = resultOfSeed(scenario, result);
+  const run: RecordedRun = {
+    setting: {
+      name: scenario.name,
+      protocol: { name, leaderRole, isDetector, replicatedLog, marks },
+      nodes: scenario.nodes.map(({ name: node, role }) => ({ name: node, role })),
+    },
+    about: scenario.about ?? '',
+    ...(schedule ? outcomeOfSchedule(result, checked) : outcomeOfSeed(checked)),
+    violations: result.violations,
+    hash: result.hash,
+    command: schedule
+      ? replayFileCommand(schedule.file)
+      : reproduceCommand({ scenario, evidence: { isStrict: strict, firstFailure: null } as never }, result.seed),
+    bug: scenario.bug && { name: scenario.bug.name, about: scenario.bug.about },
+    regions: scenario.regions ?? {},
+    endUs: result.virtualTimeUs,
+  };
+  // In real time, the host polls each program every millisecond. The polls are not events of the program.
+  const trace = record!.trace.filter(({ kind, timer }) => !(runsPrograms && kind === 'timeout' && timer === 'Look'));
+  return pack(run, trace, 'Shorten the run with --set run.for=DURATION.');
+}
+
+/** The request that plays a file written by `--trace`. */
+export function orderOfTrace(file: string): Order {
+  const trace = readTrace(file);
+  if (trace.length === 0) throw new UsageError(`${file} is empty, so there is nothing to play.`);
+  const run: RecordedRun = {
+    setting: settingOfTrace(trace, file),
+    about: '',
+    verdict: 'inconclusive',
+    reasons: ['A saved trace does not include the results of its checks.'],
+    violations: [],
+    hash: '',
+    command: '',
+    bug: null,
+    regions: {},
+    endUs: trace.at(-1)!.timeUs,
+  };
+  const recording = pack(
+    run,
+    trace,
+    `Save its beginning with: splitbrain replay ${file} --until DURATION --trace FILE`,
+  );
+  return {
+    file: '',
+    text: '',
+    seed: 0,
+    strict: false,
+    variant: null,
+    bug: null,
+    overrides: [],
+    protocol: null,
+    recording,
+  };
+}
+
+function pack(run: RecordedRun, trace: readonly TraceRow[], remedy: string): string {
+  const tooLong = (limit: string) =>
+    new UsageError(`The trace is too long for a page, which holds up to ${limit}.`, remedy);
+  if (trace.length > MOST_RECORDED_ROWS) throw tooLong('a million events');
+  const chunks = [Buffer.from(jsonLines([run]))];
+  for (let from = 0, bytes = 0; from < trace.length; from += ROWS_PER_CHUNK) {
+    chunks.push(Buffer.from(jsonLines(trace.slice(from, from + ROWS_PER_CHUNK))));
+    bytes += chunks.at(-1)!.length;
+    if (bytes > MOST_BYTES) throw tooLong(`${MOST_BYTES / 2 ** 20} MB of events`);
+  }
+  return gzipSync(Buffer.concat(chunks)).toString('base64');
+}

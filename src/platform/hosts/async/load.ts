@@ -1,0 +1,79 @@
+import { dirname, resolve } from 'node:path';
+import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../../../hosts/async/define.js';
+import { PROGRAM_SCRIPT } from '../../../hosts/async/port.js';
+import { ProtocolSourceError } from '../../../protocols/kit/check-source.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { CarriedModules } from '../../../report/page/opening.js';
+import { CustomProtocolError } from '../../load/custom-protocol.js';
+import { userCode } from '../../load/load-settings.js';
+import { type Bundle, bundleProgram } from './bundle.js';
+import { launchInContexts, runtimeCode } from './realms.js';
+
+type Bundles = Readonly<Record<string, Bundle>>;
+
+/** Scenarios that run the same programs share their bundles until `reloadProtocols` is called. */
+const cache = { revision: 0, bundles: new Map<string, Bundles>() };
+
+async function bundlesOf({ main, replace }: AsyncPrograms, directory: string): Promise<Bundles> {
+  if (cache.revision !== userCode.revision) Object.assign(cache, { revision: userCode.revision, bundles: new Map() });
+  const key = JSON.stringify([main, replace, directory]);
+  const known = cache.bundles.get(key);
+  if (known !== undefined) return known;
+  const bundles: Record<string, Bundle> = {};
+  for (const file of typeof main === 'string' ? [main] : Object.values(main)) {
+    bundles[file] ??= await bundleProgram(file, replace, directory);
+  }
+  cache.bundles.set(key, bundles);
+  return bundles;
+}
+
+/**
+ * Bundles the programs of a definition, so that its nodes can start.
+ *
+ * @param file the scenario or definition that names the programs
+ * @throws CustomProtocolError if a program is missing or does not compile
+ */
+export async function linkPrograms(programs: AsyncPrograms, file: string): Promise<void> {
+  (programs as LinkedPrograms).launch = launchInContexts(await bundlesOf(programs, dirname(resolve(file))));
+}
+
+/** Loads the protocol of a scenario that has `protocol: { main }`. */
+export async function loadWithoutDefinition(programs: AsyncPrograms, scenario: string): Promise<ProtocolDefinition> {
+  try {
+    const definition = defineAsync(sourceWithoutFile(programs));
+    await linkPrograms(definition.asyncPrograms!, scenario);
+    return definition;
+  } catch (error) {
+    if (error instanceof ProtocolSourceError) throw new CustomProtocolError('main', error.problems.join('; '));
+    throw error;
+  }
+}
+
+/**
+ * The modules that a page needs to run async programs. The last one exports the definition.
+ *
+ * @param definition the modules of the definition file, or null if the scenario has none
+ */
+export async function carriedPrograms(
+  programs: AsyncPrograms,
+  file: string,
+  definition: CarriedModules | null,
+): Promise<CarriedModules> {
+  const source = JSON.stringify(sourceWithoutFile(programs));
+  const first = definition ?? [['import { defineAsync } from "', -1, `"; export default defineAsync(${source});`]];
+  const bundles = Object.entries(await bundlesOf(programs, dirname(resolve(file))));
+  const codes = bundles.map(([, { code }]) => [`export default ${code};\n//# sourceURL=${PROGRAM_SCRIPT}`]);
+  const table = bundles.map(
+    ([name, { code: _, ...info }], index) =>
+      `${JSON.stringify(name)}: { ...${JSON.stringify(info)}, code: code${index} }`,
+  );
+  const linked = [
+    'import definition from "',
+    first.length - 1,
+    '";',
+    ...bundles.flatMap((_, index) => [`import code${index} from "`, first.length + index, '";']),
+    `definition.asyncPrograms.launch = ${runtimeCode()}.inSharedRealm({ ${table.join(', ')} });`,
+    'export default definition;',
+  ];
+  return [...first, ...codes, linked];
+}

@@ -1,0 +1,95 @@
+import { accessSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { type Launch, ProgramError } from '../../../hosts/programs/child.js';
+import { programs } from '../../../hosts/programs/index.js';
+import { wasmPrograms } from '../../../hosts/wasm/index.js';
+import type { Programs } from '../../../scenario/registry.js';
+import { registerBinaries } from '../wasm/binaries.js';
+import { type LoadedModule, loadModule, runsAsWebAssembly } from '../wasm/modules.js';
+import { launcher } from './launcher.js';
+
+/** Returns the support for external programs, with paths relative to a scenario's directory. */
+export function programsOf(directory: string): Programs {
+  const launch = launcher(directory);
+  /** The WebAssembly programs that the scenario names. */
+  const modules = new Map<string, LoadedModule>();
+  const launchNative: Launch = (node, command, time) => {
+    if (!modules.has(command[0]!)) return launch(node, command, time);
+    throw new ProgramError(`${node} can run ${command[0]} only if protocol.run is a WebAssembly program too.`);
+  };
+  let hasNative = false;
+  const wasm = {
+    ...wasmPrograms((file) => modules.get(file)?.pool ?? null, launch),
+    confinesPrograms: () => !hasNative,
+  };
+  registerBinaries(wasm, () => Object.fromEntries([...modules].map(([file, { digest }]) => [file, digest])));
+  return {
+    protocol: programs(launchNative),
+    protocolFor: ([file = '']) => (modules.has(file) ? wasm : null),
+    problemWith: ([file = '']) => {
+      const path = resolve(directory, file);
+      const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
+      if (!isPath || !runsAsWebAssembly(path)) {
+        hasNative = true;
+        return problemWithPlatform() ?? problemWith(file, directory);
+      }
+      const module = loadModule(path);
+      if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
+      modules.set(file, module);
+      return null;
+    },
+  };
+}
+
+/** Returns the reason why a file or directory that was named on the command line cannot run as a node, or null. */
+export function problemWithPath(path: string): string | null {
+  if (!runsAsWebAssembly(resolve(path))) return problemWithPlatform() ?? problemWithFile(path, resolve(path), false);
+  const module = loadModule(resolve(path));
+  return typeof module === 'string' ? `${path} ${module}` : null;
+}
+
+export function isInPath(program: string): boolean {
+  return (process.env.PATH ?? '').split(delimiter).some((each) => existsSync(join(each, program)));
+}
+
+function problemWithPlatform(): string | null {
+  if (process.platform !== 'win32') return null;
+  return 'external programs need POSIX named pipes, which Windows lacks: run splitbrain in WSL (https://learn.microsoft.com/windows/wsl)';
+}
+
+function problemWith(file: string, directory: string): string | null {
+  if (!file.includes('/')) {
+    const beside = existsSync(resolve(directory, file))
+      ? `, but there is one next to the scenario: write ./${file}`
+      : '';
+    return isInPath(file) ? null : `there is no program '${file}' in the PATH${beside}`;
+  }
+  const path = resolve(directory, file);
+  if (!existsSync(path)) return `there is no program ${file} next to the scenario. Has it been compiled?`;
+  return problemWithFile(file, path, true);
+}
+
+/** @param isInScenario whether the user can put an interpreter before the file */
+function problemWithFile(file: string, path: string, isInScenario: boolean): string | null {
+  const alternative = isInScenario ? `, or name its interpreter, as in [python3, ${file}]` : '';
+  if (statSync(path).isDirectory()) return `${file} is a directory, but not a Go package: it has no .go files`;
+  try {
+    accessSync(path, constants.X_OK);
+    return isNamelessScript(path)
+      ? `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3${alternative}`
+      : null;
+  } catch {
+    if (file.endsWith('.go')) return `${file} is a Go source file: name the directory of its package, ${dirname(file)}`;
+    return `${file} is not executable: run chmod +x ${file}${alternative}`;
+  }
+}
+
+/** Detects a text file without `#!`, which would be run as a shell script. */
+function isNamelessScript(path: string): boolean {
+  const file = openSync(path, 'r');
+  const beginning = Buffer.alloc(512);
+  const length = readSync(file, beginning);
+  closeSync(file);
+  const isText = !beginning.subarray(0, length).includes(0);
+  return isText && !beginning.toString('latin1').startsWith('#!');
+}

@@ -1,0 +1,68 @@
+import { parseInteger } from '../../jobs/seeds/seeds.js';
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Artifact } from '../formats/artifact.js';
+import { changedBinaries } from '../hosts/wasm/binaries.js';
+import type { CommonOptions } from '../operations/options.js';
+import { parseChanges } from './changes.js';
+import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from './select.js';
+
+/** Options that identify one run of a scenario. */
+export interface SeedChoice extends CommonOptions {
+  /** Not needed for an artifact, or for a scenario that has only one seed. */
+  readonly seed?: number | string | undefined;
+  /** Freezes and hashes payloads, to detect a protocol that modifies a message after sending it. */
+  readonly strict?: boolean | undefined;
+}
+
+/** One run of one scenario. */
+export interface OneRun {
+  readonly subject: Subject;
+  readonly seed: number;
+  readonly strict: boolean;
+  /** The artifact, if the run was loaded from one. */
+  readonly artifact: Artifact | null;
+}
+
+/**
+ * Resolves the run for `replay`, `shrink` or `view` from a scenario and a seed, or from an artifact (a `.json` path).
+ */
+export async function chooseRun(input: ScenarioInput, options: SeedChoice, command: string): Promise<OneRun> {
+  const given = pathOrSource(input);
+  if (typeof given === 'string' && /\.json$/i.test(given)) return runOfArtifact(given, options, command);
+  const asked = options.seed === undefined ? null : parseInteger(String(options.seed), '--seed');
+  const subject = onlySubject(await selectScenarios(given, parseChanges(options), options), command);
+  const seed = asked ?? onlySeedOf(subject.scenario);
+  if (seed === null) {
+    const example = `For example: splitbrain ${command} ${subject.source.file} --seed 17`;
+    throw new UsageError(`${command} requires a seed.`, example);
+  }
+  return { subject, seed, strict: options.strict ?? false, artifact: null };
+}
+
+function onlySeedOf({ run: { seeds } }: Scenario): number | null {
+  const [range] = seeds;
+  return seeds.length === 1 && range!.first === range!.last ? range!.first : null;
+}
+
+async function runOfArtifact(file: string, options: SeedChoice, command: string): Promise<OneRun> {
+  const flag = (['seed', 'set', 'variant', 'bug', 'strict'] as const).find((name) => options[name] !== undefined);
+  if (flag !== undefined) {
+    throw new UsageError(
+      `An artifact is self-contained: --${flag} cannot change it.`,
+      'Name the scenario file instead.',
+    );
+  }
+  const artifact = (await import('../formats/read-artifact.js')).readArtifact(file);
+  if (artifact.schedule !== undefined && command !== 'replay' && command !== 'view') {
+    throw new UsageError(
+      `${file} contains a schedule instead of a seed, so ${command} cannot use it.`,
+      `To see its trace: splitbrain replay ${file}`,
+    );
+  }
+  const { source, changes, seed, strict } = artifact;
+  const subject = onlySubject(await selectScenarios(source, changes, options), command);
+  for (const warning of changedBinaries(artifact.binaries, subject.scenario.protocol)) options.onWarning?.(warning);
+  return { subject, seed, strict, artifact };
+}

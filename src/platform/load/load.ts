@@ -1,0 +1,192 @@
+import { readdirSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
+import { type Changes, type Override, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { type Painter, plainPainter } from '../../report/painter.js';
+import { asyncProgramsOf, customProtocolPath, loadScenarios } from '../../scenario/load.js';
+import { type CustomFile, mayRunPrograms } from '../../scenario/registry.js';
+import { registryWith } from '../../scenario/registry-with.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { ownText, topLevelField } from '../../scenario/text/extends.js';
+import { formatProblem } from '../../scenario/text/frame.js';
+import type { Problem } from '../../scenario/text/problem.js';
+import { locateScenario } from '../files/bundled-paths.js';
+import { readText } from '../files/text-file.js';
+import { PROJECT_FILES } from '../project/names.js';
+import { baseFilesOf, withBases } from './bases.js';
+import { allProtocols, protocolsNamedIn } from './protocols.js';
+
+export type { Changes, ScenarioSource };
+
+/** The result of loading one file. */
+export interface Loaded {
+  readonly subjects: readonly Subject[];
+  readonly scenarios: readonly Scenario[];
+  /** The error messages, with code frames. */
+  readonly problems: readonly string[];
+  readonly warnings: readonly string[];
+  /** The same problems and warnings as data. */
+  readonly details: readonly Problem[];
+}
+
+/** Validates one scenario file, and loads the protocol that it names. */
+export async function loadSource(
+  source: ScenarioSource,
+  changes: Changes,
+  painter: Painter = plainPainter,
+): Promise<Loaded> {
+  const { file, text } = source;
+  const colour = { bold: painter.bold, dim: painter.dim, red: painter.bad, yellow: painter.warn };
+  const format = (problem: Problem) => formatProblem(problem, text, { colour });
+  const custom = await customProtocol(file, text, changes.overrides);
+  if (custom !== null && 'severity' in custom)
+    return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };
+  const customPath = customProtocolPath(text, changes.overrides);
+  const customFile = customPath === null ? undefined : aroundProtocol(file, customPath);
+  const programs = runsPrograms(text, changes.overrides)
+    ? (await import('../hosts/programs/programs.js')).programsOf(dirname(file))
+    : undefined;
+  const read = (protocols: readonly ProtocolDefinition[]) => {
+    const registry = registryWith(protocols, custom ?? undefined, customFile, programs);
+    return loadScenarios({ file, text, registry, ...changes });
+  };
+  const first = read(await protocolsNamedIn([text, ...changes.overrides.map(({ value }) => value)]));
+  // If there are errors, retry with all protocols loaded. A suggestion may name any protocol, and unusual YAML may have
+  // hidden the protocol's name.
+  const { scenarios, problems, warnings } = first.problems.length === 0 ? first : read(await allProtocols());
+  const isUsers = custom !== null || programs !== undefined;
+  const subjects = scenarios.map((each, index) => subjectOf(each, { source, changes, index }, isUsers));
+  return {
+    subjects,
+    scenarios,
+    problems: problems.map(format),
+    warnings: warnings.map(format),
+    details: [...problems, ...warnings],
+  };
+}
+
+function readSource(file: string): ScenarioSource | UsageError {
+  if (/\.[cm]?[jt]s$/i.test(file)) {
+    const name = basename(file);
+    return new UsageError(
+      `${file} is a source file, but this command expects a scenario.`,
+      `Create one in the same directory, such as ${name.replace(/\.[^.]+$/, '.yaml')}:\n\n  scenario: my-first\n  protocol: { use: ./${name} }`,
+    );
+  }
+  return caught(() => withBases({ file, text: readText(locateScenario(file)) }));
+}
+
+/**
+ * Reads scenario files, and resolves `extends` in both files and inline scenarios. A YAML file without a `scenario`
+ * field is skipped if it is the project file or if another input extends it.
+ */
+export function readSources(
+  inputs: readonly (string | ScenarioSource)[],
+): readonly { readonly file: string; readonly source: ScenarioSource | UsageError }[] {
+  const read = inputs.map((input) => {
+    if (typeof input === 'string') return { file: input, source: readSource(input) };
+    return { file: input.file, source: caught(() => withBases(input)) };
+  });
+  const bases = new Set(read.flatMap(({ source }) => (source instanceof UsageError ? [] : baseFilesOf(source))));
+  return read.filter(({ file, source }) => {
+    const isAuxiliary = bases.has(resolve(file)) || (read.length > 1 && PROJECT_FILES.includes(basename(file)));
+    return !isAuxiliary || source instanceof UsageError || topLevelField(ownText(source.text), 'scenario') !== null;
+  });
+}
+
+function caught(read: () => ScenarioSource): ScenarioSource | UsageError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UsageError) return error;
+    throw error;
+  }
+}
+
+/** Whether a scenario runs a user's protocol file or programs. */
+export function isUserCode({ text }: ScenarioSource, { overrides }: Changes): boolean {
+  return (
+    customProtocolPath(text, overrides) !== null ||
+    asyncProgramsOf(text, overrides) !== null ||
+    runsPrograms(text, overrides)
+  );
+}
+
+export function runsPrograms(text: string, overrides: readonly Override[]): boolean {
+  return [text, ...overrides.map(({ path, value }) => `${path}=${value}`)].some(mayRunPrograms);
+}
+
+async function customProtocol(
+  file: string,
+  text: string,
+  overrides: readonly Override[],
+): Promise<ProtocolDefinition | Problem | null> {
+  const path = customProtocolPath(text, overrides);
+  const programs = asyncProgramsOf(text, overrides);
+  if (path === null && programs === null) return null;
+  const loader = await import('./custom-protocol.js');
+  try {
+    if (path === null) return await (await import('../hosts/async/load.js')).loadWithoutDefinition(programs!, file);
+    const definition = await loader.loadCustomProtocol(path, file);
+    if (definition.asyncPrograms !== undefined) {
+      await (await import('../hosts/async/load.js')).linkPrograms(
+        definition.asyncPrograms,
+        resolve(dirname(file), path),
+      );
+    }
+    return definition;
+  } catch (error) {
+    if (!(error instanceof loader.CustomProtocolError)) throw error;
+    // An error in a program is reported at its definition file, if the scenario names one.
+    const named = { message: error.message, path: path ?? error.path, field: path === null ? 'main' : 'use' };
+    return problemOf(named, file, ownText(text), overrides);
+  }
+}
+
+/**
+ * Describes a protocol file by listing the scenarios in its own directory and in the directory of the scenario that
+ * uses it.
+ */
+function aroundProtocol(scenario: string, path: string): CustomFile {
+  const protocol = resolve(dirname(scenario), path);
+  const directories = new Set([dirname(protocol), resolve(dirname(scenario))]);
+  const names = [...directories].flatMap(namesIn);
+  const scenarios = names.flatMap((name) => /^(.+)\.ya?ml$/i.exec(name)?.[1] ?? []);
+  return { scenarios };
+}
+
+/** An unreadable directory counts as empty, since the names are used only for suggestions. */
+function namesIn(directory: string): readonly string[] {
+  try {
+    return readdirSync(directory);
+  } catch {
+    return [];
+  }
+}
+
+/** Attaches the error to the position at which the scenario, or a `--set` flag, names the file. */
+function problemOf(
+  { message, path, field }: Readonly<Record<'message' | 'path' | 'field', string>>,
+  file: string,
+  text: string,
+  overrides: readonly Override[],
+): Problem {
+  const isSet = overrides.some(({ value }) => value.includes(path));
+  // An error in an inherited path is reported at the `extends` field.
+  const word = text.includes(path) || isSet ? path : 'extends';
+  const at = text.indexOf(word);
+  const flag = at < 0 ? `--set protocol.${field}=${path}` : null;
+  const before = text.slice(0, Math.max(0, at)).split('\n');
+  return {
+    severity: 'error',
+    file,
+    line: before.length,
+    column: before.at(-1)!.length + 1,
+    length: word.length,
+    message,
+    expected: null,
+    suggestion: null,
+    flag,
+  };
+}

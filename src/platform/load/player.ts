@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { UsageError } from '../../options/usage-error.js';
+import type { CarriedModules } from '../../report/page/opening.js';
+import type { Source } from '../../report/page/sweep-page.js';
+import type { Player } from '../../report/reporters/reporter.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import { asyncProgramsOf, customProtocolPath } from '../../scenario/load.js';
+import { packageRoot } from '../files/package-root.js';
+import { changesOf } from '../formats/artifact.js';
+import type { RecordingPlan } from '../sweeps/record-for-report.js';
+import { type Changes, runsPrograms, type ScenarioSource } from './load.js';
+import type { Selection } from './select.js';
+
+/** Returns the player's HTML page, as produced by the build. */
+export function playerPage(): string {
+  return readFileSync(join(packageRoot(), 'dist/web/player.html'), 'utf8');
+}
+
+/** The scenario's protocol file and its imports, for embedding in a page; null for a built-in protocol. */
+export async function carriedProtocol(
+  { file, text }: ScenarioSource,
+  { overrides }: Pick<Changes, 'overrides'>,
+): Promise<CarriedModules | null> {
+  if (runsPrograms(text, overrides)) {
+    throw new UsageError(`Cannot embed ${file} in a page, because a browser cannot start its programs.`);
+  }
+  const path = customProtocolPath(text, overrides);
+  if (path === null) {
+    const programs = asyncProgramsOf(text, overrides);
+    return programs && (await import('../hosts/async/load.js')).carriedPrograms(programs, file, null);
+  }
+  const definition = resolve(dirname(file), path);
+  const modules = await (await import('./page-modules.js')).carriedModules(definition);
+  const { asyncPrograms } = await (await import('./custom-protocol.js')).loadCustomProtocol(path, file);
+  if (asyncPrograms === undefined) return modules;
+  return (await import('../hosts/async/load.js')).carriedPrograms(asyncPrograms, definition, modules);
+}
+
+/** The data that an HTML report needs to replay its seeds. */
+export async function playerFor(
+  selection: Selection,
+  changes: Changes,
+  results: readonly ScenarioResult[],
+  plan: Omit<RecordingPlan, 'subjects'>,
+): Promise<Player> {
+  const { scenarios, sources, subjects } = selection;
+  const carried = await Promise.all(sources.map((source) => carriedSource(source, changes)));
+  const sourceOf = ({ scenario }: ScenarioResult) =>
+    carried[sources.indexOf(subjects[scenarios.indexOf(scenario)]!.source)]!;
+  const unplayable = results.filter((result) => !sourceOf(result).isPlayable);
+  const recordings =
+    unplayable.length === 0
+      ? null
+      : await (await import('../sweeps/record-for-report.js')).recordForReport(unplayable, { ...plan, subjects });
+  return {
+    page: playerPage(),
+    originOf: (result) => ({
+      source: sourceOf(result),
+      choice: { ...changesOf(result.scenario), strict: plan.strict },
+    }),
+    recordingOf: (result, seed) =>
+      recordings?.get(result)?.seed === seed ? recordings.get(result)!.recording : undefined,
+  };
+}
+
+async function carriedSource(source: ScenarioSource, changes: Changes): Promise<Source> {
+  try {
+    return { ...source, protocol: await carriedProtocol(source, changes), isPlayable: true };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { ...source, protocol: null, isPlayable: false };
+  }
+}

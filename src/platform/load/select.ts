@@ -1,0 +1,129 @@
+import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Changes, ScenarioSource, Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { visibleLines } from '../../text/display.js';
+import { INLINE_FILE } from '../../text/names.js';
+import { findFiles } from '../files/files.js';
+import type { CommonOptions } from '../operations/options.js';
+import { applyFilter, type Filter } from './filter.js';
+import { isUserCode, loadSource, readSources, runsPrograms } from './load.js';
+
+/** A scenario given as YAML text. Protocol files and programs are found relative to `file`, which need not exist. */
+export interface InlineScenario {
+  readonly text: string;
+  readonly file?: string;
+}
+
+/** A path (file, directory or glob pattern), a `file:` URL, YAML text, or the fields of a scenario as an object. */
+export type ScenarioInput =
+  | string
+  | URL
+  | InlineScenario
+  | { readonly scenario: string; readonly [field: string]: unknown };
+
+/** The validated scenarios of one call. */
+export interface Selection {
+  readonly subjects: readonly Subject[];
+  /** The validated scenario of each entry in `subjects`. */
+  readonly scenarios: readonly Scenario[];
+  readonly sources: readonly ScenarioSource[];
+  /** Directories and patterns that matched no scenario. */
+  readonly barren: readonly string[];
+  /** The scenarios that a sweep leaves out because they set `skip`. These scenarios are not included in `subjects`. */
+  readonly skipped?: readonly Scenario[];
+}
+
+/** At least one scenario is invalid or missing, so nothing was run. */
+export class InvalidScenarioError extends UsageError {
+  /** Every error, with its code frame. */
+  readonly problems: readonly string[];
+
+  constructor(problems: readonly string[]) {
+    const count = problems.length === 1 ? '1 error' : `${problems.length} errors`;
+    super([...problems, `${count}: nothing was run.`].join('\n'));
+    this.name = 'InvalidScenarioError';
+    this.problems = problems;
+  }
+
+  override get text(): string {
+    return this.message;
+  }
+}
+
+export interface SelectOptions extends Pick<CommonOptions, 'painter' | 'onWarning' | 'pool'> {
+  /** Files to leave out. */
+  readonly skip?: ((file: string) => boolean) | undefined;
+}
+
+/**
+ * Reads and validates scenarios. If `pool` is given, a worker starts loading user code at the same time.
+ *
+ * @throws InvalidScenarioError listing every problem in every input
+ */
+export async function selectScenarios(
+  inputs: ScenarioInput | readonly ScenarioInput[],
+  changes: Changes,
+  { painter, onWarning, pool, skip }: SelectOptions = {},
+): Promise<Selection> {
+  const all = [inputs].flat().map(pathOrSource);
+  const paths = all.filter((input) => typeof input === 'string');
+  const inline = all.filter((input) => typeof input !== 'string');
+  if (all.length === 0) throw new UsageError('No scenario was given.');
+  const { files, barren, mistakes } = paths.length > 0 ? findFiles(paths) : { files: [], barren: [], mistakes: [] };
+  const wanted = [...files.filter((file) => !skip?.(file)), ...inline];
+  const read = [...mistakes, ...readSources(wanted).map(({ source }) => source)];
+  const problems = read.filter((each) => each instanceof UsageError).map(({ text }) => visibleLines(text));
+  const sources = read.filter((each): each is ScenarioSource => !(each instanceof UsageError));
+  // A Go package must be built before a worker loads it, or the worker would build it too.
+  if (sources[0] !== undefined && isUserCode(sources[0], changes) && !runsPrograms(sources[0].text, changes.overrides))
+    pool?.preload({ source: sources[0], changes, index: 0 });
+  const subjects: Subject[] = [];
+  for (const source of sources) {
+    const loaded = await loadSource(source, changes, painter);
+    for (const text of loaded.warnings) onWarning?.(`${text}\n`, true);
+    problems.push(...loaded.problems);
+    subjects.push(...loaded.subjects);
+  }
+  if (problems.length > 0) throw new InvalidScenarioError(problems);
+  return { subjects, scenarios: subjects.map(({ scenario }) => scenario), sources, barren };
+}
+
+/**
+ * Narrows a selection to the scenarios that a sweep runs. Commands that take a single scenario ignore filters and
+ * `skip`.
+ */
+export function forSweep(selection: Selection, filter: Filter | null, onWarning?: (text: string) => void): Selection {
+  const matching = applyFilter(selection.scenarios, filter, onWarning);
+  const scenarios = matching.filter(({ skip }) => skip === undefined);
+  const subjects = selection.subjects.filter(({ scenario }) => scenarios.includes(scenario));
+  return { ...selection, subjects, scenarios, skipped: matching.filter(({ skip }) => skip !== undefined) };
+}
+
+/** A URL is converted to a relative path, because reports include the path in the command that reproduces a failure. */
+export function pathOrSource(input: ScenarioInput): string | ScenarioSource {
+  if (typeof input === 'string') return input;
+  if (input instanceof URL) return relative(process.cwd(), fileURLToPath(input));
+  if (typeof input === 'object' && input !== null) {
+    if ('scenario' in input) return { file: INLINE_FILE, text: JSON.stringify(input, null, 2) };
+    if (typeof input.text === 'string') return { file: input.file ?? INLINE_FILE, text: input.text };
+  }
+  throw new UsageError("A scenario is a path, a URL, { text: 'YAML' }, or an object with a 'scenario' field.");
+}
+
+/** Returns the only scenario in a selection, for functions that take a single scenario. */
+export function onlySubject({ subjects, sources }: Selection, command: string): Subject {
+  if (subjects.length === 1) return subjects[0]!;
+  if (sources.length > 1) {
+    throw new UsageError(
+      `${command} takes one scenario, not the ${subjects.length} of ${sources.length} files.`,
+      'Name a file.',
+    );
+  }
+  const names = subjects.map(({ scenario: { variant, name } }) => `'${variant ?? name}'`).join(' ');
+  throw new UsageError(
+    `${command} takes one scenario, not ${subjects.length}.`,
+    subjects.length > 1 ? `Choose one with --variant: ${names}.` : 'Name a file that contains a scenario.',
+  );
+}

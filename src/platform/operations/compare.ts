@@ -1,0 +1,65 @@
+import { compareScenarios } from '../../jobs/compare/compare.js';
+import type { Comparison } from '../../jobs/compare/result.js';
+import { parseTolerance } from '../../jobs/compare/tolerance.js';
+import { metricsOf } from '../../metrics/registry.js';
+import { comparisonText } from '../../report/comparison/text.js';
+import { plainPainter } from '../../report/painter.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { readSweep, scenariosIn } from '../formats/read-sweep.js';
+import type { Stored } from '../formats/stored-format.js';
+import type { CommonOptions } from './options.js';
+
+/** Options of `compare`. */
+export interface CompareOptions extends Pick<CommonOptions, 'painter'> {
+  /**
+   * The allowed regression: `'10%'` (the default) applies to all metrics, and `'availability=0.5%'` to a single metric.
+   * A list of such values is also accepted.
+   */
+  readonly tolerance?: string | readonly string[] | undefined;
+}
+
+/** The result of `compare`. */
+export interface CompareReport extends Comparison {
+  /** The report that `splitbrain compare` prints. */
+  readonly text: string;
+}
+
+/**
+ * Compares the verdicts and metrics of two JSON reports. A regression is a result, not an exception.
+ *
+ * @param baseline the path of a report, or the parsed report
+ * @param current the same, for the report to check
+ */
+export async function compare(
+  baseline: string | object,
+  current: string | object,
+  options: CompareOptions = {},
+): Promise<CompareReport> {
+  const read = (report: string | object, name: string) =>
+    typeof report === 'string' ? readSweep(report) : scenariosIn(report as Stored, name);
+  const [before, after] = [await read(baseline, 'The baseline'), await read(current, 'The new report')];
+  const names = [...before, ...after].flatMap(({ units }) => Object.keys(units));
+  const comparison = compareScenarios(before, after, toleranceOf(options, names));
+  return { ...comparison, text: comparisonText(comparison, options.painter ?? plainPainter, 80) };
+}
+
+/**
+ * Validates a baseline and the tolerances before a sweep starts. Returns a function that compares the sweep's report
+ * with the baseline.
+ */
+export async function prepareComparison(
+  baseline: string,
+  scenarios: readonly Scenario[],
+  options: CompareOptions,
+): Promise<(report: Stored) => Promise<Comparison>> {
+  const before = await readSweep(baseline);
+  const tolerance = toleranceOf(options, [
+    ...before.flatMap(({ units }) => Object.keys(units)),
+    ...scenarios.flatMap(({ protocol }) => metricsOf(protocol).map(({ name }) => name)),
+  ]);
+  return async (report) => compareScenarios(before, await scenariosIn(report, 'The new report'), tolerance);
+}
+
+function toleranceOf({ tolerance = [] }: CompareOptions, measured: readonly string[]) {
+  return parseTolerance([tolerance].flat(), [...new Set([...measured, ...metricsOf({}).map(({ name }) => name)])]);
+}

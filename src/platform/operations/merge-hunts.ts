@@ -1,0 +1,112 @@
+import { readFileSync } from 'node:fs';
+import type { Finding, HuntResult } from '../../jobs/hunt/result.js';
+import { huntText } from '../../report/hunt.js';
+import { plainPainter } from '../../report/painter.js';
+import type { Diagnostic } from '../../runner/result.js';
+import { worstVerdict } from '../../runner/verdict.js';
+import { isSameKind, signatureOf } from '../corpus/signature.js';
+import { findReports } from '../files/files.js';
+import { requireAllShards } from '../formats/match-shards.js';
+import { readHuntShard } from '../formats/read-hunt-shard.js';
+import type { MergeOptions } from './merge.js';
+
+type HuntShard = ReturnType<typeof readHuntShard>;
+
+/**
+ * Combines the JSON reports of all shards of a hunt. Of several findings of one kind, it keeps the smallest.
+ *
+ * @param files paths or glob patterns
+ * @throws UsageError unless the files are all the shards of one hunt
+ */
+export async function mergeHunts(
+  files: string | readonly string[],
+  { runId, painter = plainPainter }: Pick<MergeOptions, 'runId' | 'painter'> = {},
+): Promise<HuntResult & { readonly text: string }> {
+  const reports = findReports([files].flat()).map(readHuntShard);
+  const shards = requireAllShards(reports, { kind: 'hunt', runId, differenceOf });
+  const sum = (of: (shard: HuntShard) => number) => shards.reduce((total, shard) => total + of(shard), 0);
+  const seeds = (key: keyof HuntResult['seeds']) => sum((shard) => shard.seeds[key]);
+  const properties = new Set(shards.flatMap(({ failures }) => Object.keys(failures)));
+  const interrupted = shards.filter(({ stopped }) => stopped === 'interrupt').map(interruptionOf);
+  const diagnostics = [...shards.flatMap((shard) => shard.diagnostics), ...interrupted];
+  const regressions = shards.flatMap((shard) => shard.regressions);
+  const { name, target, unreachedMarks } = shards[0]!;
+  const result: HuntResult = {
+    name,
+    target,
+    verdict: worstVerdict([...shards.map(({ verdict }) => verdict), ...interrupted.map(() => 'inconclusive' as const)]),
+    isUnreliable: shards.some(({ isUnreliable }) => isUnreliable),
+    seeds: {
+      run: seeds('run'),
+      passed: seeds('passed'),
+      failed: seeds('failed'),
+      inconclusive: seeds('inconclusive'),
+      lost: seeds('lost'),
+      earlier: seeds('earlier'),
+    },
+    generatedScenarios: sum(({ generatedScenarios }) => generatedScenarios),
+    failures: Object.fromEntries([...properties].map((each) => [each, sum(({ failures }) => failures[each] ?? 0)])),
+    findings: distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
+    regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
+    diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
+    unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
+  };
+  return { ...result, text: `${huntText(result, painter, 80)}\n` };
+}
+
+function differenceOf(a: HuntShard, b: HuntShard): string | null {
+  if (a.shard.flags !== b.shard.flags) return `one ran with ${a.shard.flags}, the other with ${b.shard.flags}`;
+  if (a.identity?.scenario !== b.identity?.scenario) return 'they ran different scenarios';
+  return a.identity?.protocol === b.identity?.protocol ? null : 'they ran different protocol code';
+}
+
+function interruptionOf({ shard }: HuntShard): Diagnostic {
+  const message = `shard ${shard.index} was stopped by a signal`;
+  return { code: 'seeds-not-run', severity: 'inconclusive', message, line: null };
+}
+
+/**
+ * If shards share a corpus, a finding that is new in one shard is reported as known by later shards. New findings
+ * therefore take precedence.
+ */
+function distinct(findings: readonly Finding[]): readonly Finding[] {
+  const ranked = findings
+    .map((finding) => ({ ...finding, signature: signatureOf(finding.text) }))
+    .sort(
+      (a, b) =>
+        (a.property < b.property ? -1 : Number(a.property > b.property)) ||
+        Number(b.isShrunk) - Number(a.isShrunk) ||
+        Number(a.isKnown) - Number(b.isKnown) ||
+        a.signature.faults - b.signature.faults ||
+        a.seed - b.seed,
+    );
+  return firstOfEach(
+    ranked,
+    (earlier, later) =>
+      earlier.property === later.property && (!later.isShrunk || isSameKind(earlier.signature, later.signature)),
+  ).map(({ signature: _signature, ...finding }) => finding);
+}
+
+/**
+ * If a finding's file exists only on the machine that ran its shard, the finding is treated as unsaved, so that reports
+ * print its scenario.
+ */
+function asFoundHere(finding: Finding): Finding {
+  if (finding.file === null || finding.isKnown || isSaved(finding.file, finding)) return finding;
+  return { ...finding, file: null, counterexample: null };
+}
+
+/** Shards that do not share a directory can use the same file name for different findings. */
+function isSaved(file: string, { text }: Finding): boolean {
+  try {
+    const content = readFileSync(file, 'utf8');
+    // The name of an artifact contains its seed.
+    return file.endsWith('.json') || content === text;
+  } catch {
+    return false;
+  }
+}
+
+function firstOfEach<Item>(items: readonly Item[], isSame: (earlier: Item, later: Item) => boolean): readonly Item[] {
+  return items.filter((item, index) => !items.slice(0, index).some((earlier) => isSame(earlier, item)));
+}

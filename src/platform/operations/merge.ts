@@ -1,0 +1,181 @@
+import { eachSeed, seedsInWords, selectSeeds } from '../../jobs/seeds/seeds.js';
+import type { Subject } from '../../jobs/subject.js';
+import { type MetricRevisions, revisedBetween, revisionsOf } from '../../metrics/metric.js';
+import { LATENCY } from '../../metrics/operation-latency.js';
+import { UsageError } from '../../options/usage-error.js';
+import { labelOf } from '../../report/label.js';
+import { Sweep } from '../../runner/sweep.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
+import { version } from '../../version.js';
+import { findReports } from '../files/files.js';
+import { identityOf, type Origin } from '../formats/identity.js';
+import { matchShards } from '../formats/match-shards.js';
+import { readReport, readShard, type ShardReport, type ShardScenario } from '../formats/read-shard.js';
+import { forSweep, selectScenarios } from '../load/select.js';
+import { withPool } from '../pool/pool.js';
+import { Stop } from '../pool/stop.js';
+import type { CommonOptions } from './options.js';
+import { type RunReport, reportOf } from './run.js';
+
+/** Options of `merge`. */
+export interface MergeOptions extends Pick<CommonOptions, 'signal' | 'pool' | 'onWarning' | 'painter'> {
+  /** Fails a scenario that has warnings. */
+  readonly denyWarnings?: boolean | undefined;
+  /** Refuses shards that were not run with this `--run-id`. */
+  readonly runId?: string | undefined;
+}
+
+/**
+ * Combines the JSON reports of all shards into the result that `run` would give for the whole sweep. Seeds that a shard
+ * lost are listed in the `diagnostics` of their scenario. Writes no files.
+ *
+ * @param files paths or glob patterns
+ * @throws UsageError unless the files are all the shards of one sweep, or one report of a whole sweep whose scenario
+ * files are unchanged
+ */
+export async function merge(
+  files: string | readonly string[],
+  options: MergeOptions = {},
+): Promise<Omit<RunReport, 'lost'>> {
+  const { selection, strict, results } = await mergeShards([files].flat(), options);
+  const stop = new Stop(options.signal);
+  try {
+    const report = await withPool(options.pool, {}, (pool) =>
+      reportOf(results, { ...options, selection, strict, pool, stop }),
+    );
+    return { ...report, stopped: stop.reason };
+  } finally {
+    stop.release();
+  }
+}
+
+/** Reads the shards and checks the scenarios' expectations against all their runs. */
+export async function mergeShards(files: readonly string[], options: MergeOptions) {
+  const { painter, onWarning } = options;
+  const found = findReports(files);
+  const only = found.length === 1 ? readReport(found[0]!) : null;
+  if (only !== null && only.shard == null && only.command === undefined) {
+    const reopened = await (await import('../formats/saved-report.js')).reopenReport(only, found[0]!, options.runId);
+    await warnOfOtherCode(reopened.selection.subjects, reopened.origin, options);
+    return reopened;
+  }
+  const shards = matchShards(found.map(readShard), options.runId);
+  const { shard, version: ranBy, build, runId } = shards[0]!;
+  if (ranBy !== version)
+    onWarning?.(`Version mismatch: the shards were run by splitbrain ${ranBy}, but this is splitbrain ${version}.`);
+  const selection = forSweep(
+    await selectScenarios(shard.sources, shard.changes, { painter, onWarning }),
+    shard.filter ?? null,
+  );
+  const results = selection.scenarios
+    .map((scenario) => gather(scenario, shards, options))
+    .filter(({ planned }) => planned > 0)
+    .map(({ sweep, planned, metricRevisions }) => ({
+      ...sweep.finish(undefined, { planned, fewerWillDo: false }),
+      metricRevisions,
+    }));
+  const revised = results.flatMap(({ metricRevisions, evidence, metrics }) =>
+    revisedBetween(metricRevisions, revisionsOf(evidence.metrics)).filter((name) => metrics[name]?.count),
+  );
+  if (revised.length > 0) {
+    const names = [...new Set(revised)].join(', ');
+    onWarning?.(
+      `The shards use different definitions of ${names} than this version. Run them again for current figures.`,
+    );
+  }
+  const parts = shards.flatMap(({ scenarios }) => scenarios);
+  const identities = new Map(
+    selection.scenarios.map((scenario) => [scenario, parts.find((part) => isSame(part, scenario))?.identity ?? null]),
+  );
+  const origin: Origin = { build, runId, identities };
+  await warnOfOtherCode(selection.subjects, origin, options);
+  return { selection, changes: shard.changes, strict: shard.strict, results, origin };
+}
+
+/**
+ * Warns if the local protocol code differs from the code that the shards ran, because failures are explained by
+ * rerunning them locally.
+ */
+async function warnOfOtherCode(subjects: readonly Subject[], { identities }: Origin, { onWarning }: MergeOptions) {
+  const files = new Set<string>();
+  for (const subject of subjects) {
+    const ran = identities.get(subject.scenario)?.protocol;
+    if (ran != null && ran !== (await identityOf(subject)).protocol) files.add(subject.source.file);
+  }
+  for (const file of files) onWarning?.(`warning: the protocol code of ${file} has changed since the shards ran.`);
+}
+
+interface Gathered {
+  readonly sweep: Sweep;
+  /** The total number of seeds that the shards were supposed to run. */
+  readonly planned: number;
+  /** The revisions of the metric definitions that the shards used. */
+  readonly metricRevisions: MetricRevisions;
+}
+
+/** Collects the runs of one scenario. Shards are in seed order. */
+function gather(
+  scenario: Scenario,
+  shards: readonly ShardReport[],
+  { denyWarnings: isDenied = false, onWarning }: MergeOptions,
+): Gathered {
+  const denyWarnings = isDenied || shards.some(({ shard }) => shard.denyWarnings);
+  const { seeds } = shards[0]!.shard;
+  const options = seeds === null ? {} : { seeds };
+  let planned = 0;
+  let ran = 0;
+  const parts = shards.flatMap((report) => {
+    const part = report.scenarios.find((each) => isSame(each, scenario));
+    const due = selectSeeds(scenario.run.seeds, options, report.shard).ranges;
+    planned += countSeeds(due);
+    ran += part?.runs.length ?? 0;
+    refuseOtherSeeds(part?.runs ?? [], eachSeed(due), report, scenario);
+    const missing = seedsWithout(part?.runs ?? [], eachSeed(due));
+    if (missing !== null) onWarning?.(`${report.file}: ${labelOf(scenario)}: ${missing} did not run`);
+    return part === undefined ? [] : [part];
+  });
+  const sweep = new Sweep(scenario, { seedsArePartial: ran < planned, denyWarnings });
+  for (const part of parts) {
+    for (const run of part.runs) sweep.add(run);
+    for (const diagnostic of part.reported) sweep.report(diagnostic);
+    sweep.evidence.samples.ofRuns(LATENCY).addCounted(part.latencies);
+  }
+  return { sweep, planned, metricRevisions: parts[0]?.metricRevisions ?? revisionsOf(sweep.evidence.metrics) };
+}
+
+/**
+ * Describes the planned seeds that did not run, or returns null if all of them ran. The runs and the planned seeds must
+ * be in the same order.
+ */
+function seedsWithout(runs: ShardScenario['runs'], due: Iterable<number>): string | null {
+  const missing: number[] = [];
+  let next = 0;
+  for (const seed of due) {
+    if (runs[next]?.seed === seed) next += 1;
+    else missing.push(seed);
+  }
+  if (missing.length === 0) return null;
+  return missing.length === 1 ? `seed ${missing[0]}` : `seeds ${seedsInWords(missing)}`;
+}
+
+function isSame({ name, variant, file }: ShardScenario, scenario: Scenario): boolean {
+  return name === scenario.name && variant === scenario.variant && file === scenario.file;
+}
+
+/** A shard may have ended early, but it cannot have run the seeds of another shard. */
+function refuseOtherSeeds(
+  runs: ShardScenario['runs'],
+  due: Iterator<number>,
+  { file, shard }: ShardReport,
+  scenario: Scenario,
+): void {
+  for (const { seed } of runs) {
+    let next = due.next();
+    while (!next.done && next.value !== seed) next = due.next();
+    if (next.done) {
+      const message = `${file}: seed ${seed} of ${labelOf(scenario)} does not belong to shard ${shard.index}/${shard.of}.`;
+      throw new UsageError(message, 'Was the report edited by hand?');
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import { formatTimeline } from '../../report/counterexample/format-timeline.js';
+import { notationOf } from '../../report/counterexample/notation.js';
+import { plainPainter } from '../../report/painter.js';
+import type { RunRecord, RunResult } from '../../runner/result.js';
+import type { SeedRun } from '../../runner/run.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js';
+import type { ScenarioInput } from '../load/select.js';
+import { withPool } from '../pool/pool.js';
+import { runJob } from '../pool/run-job.js';
+import { Stop, type StopReason } from '../pool/stop.js';
+import { NO_ROOM } from '../sweeps/run-scenarios.js';
+import { budgetMsOf, type TimeBudget } from './options.js';
+
+/** Options of `replay`. */
+export interface ReplayOptions extends SeedChoice {
+  /** Default: no limit. */
+  readonly timeBudget?: TimeBudget | undefined;
+}
+
+interface Ending {
+  readonly stopped: StopReason | null;
+  /** The reason why the run has no result, such as a handler that never returns. */
+  readonly lost: string | null;
+}
+
+/** One recorded run. */
+export interface ReplayResult extends Ending, RunRecord {
+  readonly name: string;
+  readonly seed: number;
+  /** Null if the run was stopped or lost. The trace, the history and the timeline are then empty. */
+  readonly result: RunResult | null;
+  /** The timeline that `splitbrain replay` prints. */
+  readonly text: string;
+}
+
+/**
+ * Runs one seed and records its trace and client history.
+ *
+ * @param input a scenario (with the option `seed`) or the path of an artifact
+ */
+export async function replay(input: ScenarioInput, options: ReplayOptions = {}): Promise<ReplayResult> {
+  const { subject, seed, ran, stopped, lost } = await recordRun(input, options);
+  const { name, protocol } = subject.scenario;
+  const { trace = [], history = [] } = ran?.record ?? {};
+  const { painter = plainPainter } = options;
+  const shown = { painter, columns: 80, leaderRole: protocol.leaderRole, notation: notationOf(subject.scenario) };
+  const text = ran === null ? '' : formatTimeline(trace, { ...shown, violations: ran.result.violations });
+  return { name, seed, result: ran?.result ?? null, trace, history, text, stopped, lost };
+}
+
+/**
+ * `replay` for the command line, which filters the timeline itself.
+ *
+ * @param check may reject the run before it starts
+ */
+export function recordRun(
+  input: ScenarioInput,
+  options: ReplayOptions,
+  check?: (run: OneRun) => void,
+): Promise<OneRun & Ending & { readonly ran: SeedRun | null }> {
+  return withPool(options.pool, { size: 1 }, async (pool) => {
+    const budgetMs = budgetMsOf(options.timeBudget);
+    const chosen = await chooseRun(input, { ...options, pool }, 'replay');
+    check?.(chosen);
+    return { ...chosen, ...(await recordChosen(chosen, { ...options, pool }, budgetMs)) };
+  });
+}
+
+/** Records a run that has already been chosen. */
+export async function recordChosen(
+  { subject, seed, strict, artifact }: OneRun,
+  { pool, signal }: Pick<ReplayOptions, 'pool' | 'signal'>,
+  budgetMs?: ReturnType<typeof budgetMsOf>,
+): Promise<Ending & { readonly ran: SeedRun | null }> {
+  const stop = new Stop(signal, budgetMs);
+  const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
+  const schedule = artifact?.schedule;
+  const running = schedule ? runJob('play', subject, schedule, how) : runJob('record', subject, { seed, strict }, how);
+  const end = await running.finally(() => stop.release());
+  if (end.kind === 'done') return { ran: end.result, stopped: null, lost: null };
+  const lost = end.kind === 'lost' ? end.reason : end.cause === 'memory' ? NO_ROOM : null;
+  return { ran: null, stopped: stop.reason, lost };
+}

@@ -1,0 +1,149 @@
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import type { Shrunk } from '../../jobs/shrink/shrink.js';
+import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { shrunkComment, shrunkLines } from '../../report/counterexample/shrunk.js';
+import { asyncProgramsOf, customProtocolPath } from '../../scenario/load.js';
+import { type Document, writeDocument } from '../../scenario/text/document.js';
+import { forwardSlashes } from '../files/files.js';
+import { chooseRun, type OneRun, type SeedChoice } from '../load/failing-seed.js';
+import type { ScenarioInput } from '../load/select.js';
+import { type WorkerPool, withPool } from '../pool/pool.js';
+import { Stop, type StopReason } from '../pool/stop.js';
+import { budgetMsOf, type TimeBudget } from './options.js';
+
+/** Options of `shrink`. */
+export interface ShrinkOptions extends SeedChoice {
+  /** Default: one minute. */
+  readonly timeBudget?: TimeBudget | undefined;
+  /**
+   * The path at which the caller will save the result. The path of a protocol file is made relative to this location.
+   * `shrink` itself writes nothing.
+   */
+  readonly output?: string | undefined;
+  /** Called whenever a smaller failing scenario is found. */
+  readonly onProgress?: ((shrunk: Shrunk) => void) | undefined;
+}
+
+/** The smallest failing scenario that was found. */
+export interface SmallestScenario extends Shrunk {
+  /** The scenario as YAML, preceded by a comment that contains its trace. */
+  readonly text: string;
+  /** A summary of what shrinking removed, as printed by `splitbrain shrink`. */
+  readonly summary: readonly string[];
+}
+
+/** The result of `shrink`. */
+export interface ShrinkResult {
+  /** The name of the original scenario. */
+  readonly name: string;
+  readonly seed: number;
+  readonly strict: boolean;
+  /** Null if the work was stopped or lost before the original seed had finished. */
+  readonly shrunk: SmallestScenario | null;
+  readonly stopped: StopReason | null;
+  /** The reason why the worker was lost, such as a handler that never returns. */
+  readonly lost: string | null;
+}
+
+/**
+ * The run of the original seed may exceed the time budget by this much, because there is no result without that run.
+ */
+const FIRST_RUN_GRACE_MS = 5000;
+
+/**
+ * Reduces a failing seed to a small scenario that violates the same property.
+ *
+ * @param input a scenario (with the option `seed`) or the path of an artifact
+ * @throws UsageError if the seed does not fail
+ */
+export function shrink(input: ScenarioInput, options: ShrinkOptions = {}): Promise<ShrinkResult> {
+  return withPool(options.pool, { size: 1 }, async (pool) => {
+    budgetMsOf(options.timeBudget);
+    return shrinkRun(await chooseRun(input, { ...options, pool }, 'shrink'), pool, options);
+  });
+}
+
+/** Shrinks a run that has already been loaded. */
+export async function shrinkRun(
+  { subject, seed, strict, artifact }: OneRun,
+  pool: WorkerPool,
+  options: Pick<ShrinkOptions, 'timeBudget' | 'output' | 'signal' | 'onProgress'> & { readonly drawnBy?: string },
+): Promise<ShrinkResult> {
+  const { name, expect } = subject.scenario;
+  const { output, drawnBy = artifact?.drawnBy ?? null } = options;
+  if (output !== undefined) refuseMovingPrograms(subject, output);
+  const { best, stopped, lost } = await search({ subject, seed, strict }, pool, options);
+  if (best === null) {
+    if (stopped !== null || lost !== null) return { name, seed, strict, shrunk: null, stopped, lost };
+    const what = expect.violated.length > 0 ? 'only what it is expected to' : 'nothing';
+    const hint = 'Use splitbrain run to see which seeds fail, then shrink one of them.';
+    throw new UsageError(`Seed ${seed} of ${name} violates ${what}: there is nothing to shrink.`, hint);
+  }
+  // This job needs no abort signal, because it is a single run of a scenario that is known to finish.
+  const end = await pool.run('describe-shrunk', subject, { shrunk: best, strict, drawnBy });
+  const comment = end.kind === 'done' ? end.result : shrunkComment(subject.scenario, best, [], { strict, drawnBy });
+  const document = shrunkDocument(name, best);
+  const text = writeDocument(output === undefined ? document : movedTo(output, document, subject), comment);
+  const summary = [`${name}, seed ${seed}: ${best.after.violation.property}`, ...shrunkLines(best)];
+  return { name, seed, strict, shrunk: { ...best, text, summary }, stopped, lost };
+}
+
+async function search(
+  { subject, seed, strict }: Omit<OneRun, 'artifact'>,
+  pool: WorkerPool,
+  { timeBudget = '1m', signal, onProgress }: ShrinkOptions,
+): Promise<Pick<ShrinkResult, 'stopped' | 'lost'> & { readonly best: Shrunk | null }> {
+  const budgetMs = budgetMsOf(timeBudget)!;
+  const budget = new Stop(undefined, budgetMs);
+  const stop = new Stop(signal, budgetMs + FIRST_RUN_GRACE_MS);
+  let best = null as Shrunk | null;
+  const onUpdate = (shrunk: Shrunk) => {
+    if (best === null) void budget.when.then(() => stop.expire());
+    best = shrunk;
+    onProgress?.(shrunk);
+  };
+  try {
+    const end = await pool.run('shrink', subject, { seed, strict }, { signal: stop.signal, onUpdate });
+    if (end.kind === 'done') return { best: end.result, stopped: null, lost: null };
+    return {
+      best: best && { ...best, end: stop.reason === 'budget' ? 'time-up' : 'interrupted' },
+      stopped: stop.reason ?? (end.kind === 'stopped' ? 'interrupt' : null),
+      lost: end.kind === 'lost' ? end.reason : null,
+    };
+  } finally {
+    budget.release();
+    stop.release();
+  }
+}
+
+function refuseMovingPrograms({ scenario, source }: Subject, output: string): void {
+  if (!scenario.protocol.runsPrograms || dirname(resolve(output)) === dirname(resolve(source.file))) return;
+  throw new UsageError(
+    `A scenario at ${output} would not find the programs that ${source.file} runs.`,
+    `Write it next to that file: -o ${forwardSlashes(join(dirname(source.file), basename(output)))}`,
+  );
+}
+
+/**
+ * Adjusts the paths of protocol files and async programs when a scenario moves to a different directory, because those
+ * paths are relative to the scenario.
+ */
+export function movedTo(output: string, document: Document, { source }: Subject): Document {
+  const moved = (file: string) => {
+    const path = forwardSlashes(relative(dirname(resolve(output)), resolve(dirname(source.file), file)));
+    return /^\.\.?\//.test(path) ? path : `./${path}`;
+  };
+  const allMoved = (files: Readonly<Record<string, string | null>>) =>
+    Object.fromEntries(Object.entries(files).map(([name, file]) => [name, file && moved(file)]));
+  const text = JSON.stringify(document);
+  const protocol = document.protocol as Document;
+  const use = customProtocolPath(text);
+  if (use !== null) return { ...document, protocol: { ...protocol, use: moved(use) } };
+  const programs = asyncProgramsOf(text);
+  if (programs === null) return document;
+  const main = typeof programs.main === 'string' ? moved(programs.main) : allMoved(programs.main);
+  const replace = protocol.replace === undefined ? {} : { replace: allMoved(programs.replace) };
+  return { ...document, protocol: { ...protocol, main, ...replace } };
+}

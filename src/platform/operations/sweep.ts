@@ -1,0 +1,132 @@
+import { getHeapStatistics } from 'node:v8';
+import { atLeastOne, type Shard, selectSeeds } from '../../jobs/seeds/seeds.js';
+import type { Changes } from '../../jobs/subject.js';
+import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
+import { parseChanges } from '../load/changes.js';
+import { type Filter, type FilterOptions, filterOf } from '../load/filter.js';
+import { forSweep, type ScenarioInput, type Selection, type SelectOptions, selectScenarios } from '../load/select.js';
+import { WorkerPool } from '../pool/pool.js';
+import { Stop, type StopReason } from '../pool/stop.js';
+import { forecastMemory } from '../sweeps/memory-forecast.js';
+import { type Outcome, type RunPlan, runScenarios, type SubjectSeeds } from '../sweeps/run-scenarios.js';
+import { shardOf } from '../sweeps/shard.js';
+import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.js';
+
+/** The progress of a sweep. */
+export interface RunProgress {
+  /** The scenario of the seed that finished last. */
+  readonly scenario: string;
+  readonly done: number;
+  readonly total: number;
+  readonly failed: number;
+}
+
+/** The flags of `splitbrain run` that decide what runs. */
+export interface SweepOptions extends CommonOptions, FilterOptions {
+  /** Runs only this seed. */
+  readonly seed?: number | string | undefined;
+  /** `50` for seeds 1 to 50, `'7..20'`, `'1,5,9'`, or `'50@TEXT'` for 50 seeds derived from a string. Default: the scenario's seeds. */
+  readonly seeds?: number | string | undefined;
+  /** `'2/8'` runs the second of eight parts of the seeds. `'auto'` and `'auto/8'` read the index from Kubernetes, Slurm or GitLab. */
+  readonly shard?: string | undefined;
+  /** Freezes and hashes payloads, to detect a protocol that modifies a message after sending it. */
+  readonly strict?: boolean | undefined;
+  /** Runs each seed twice and compares every event. */
+  readonly checkDeterminism?: boolean | undefined;
+  /** Fails a scenario that has warnings. */
+  readonly denyWarnings?: boolean | undefined;
+  /** Stops at the first failing seed. */
+  readonly bail?: boolean | undefined;
+  readonly maxFailures?: number | string | undefined;
+  readonly timeBudget?: TimeBudget | undefined;
+  /**
+   * The number of seeds that may run in parallel. Results do not depend on this number. Default: the number of CPUs
+   * that this process may use.
+   */
+  readonly jobs?: number | string | undefined;
+  readonly onProgress?: ((progress: RunProgress) => void) | undefined;
+}
+
+/** A validated sweep that has not started yet. */
+export interface PreparedSweep {
+  readonly selection: Selection;
+  readonly changes: Changes;
+  readonly filter: Filter | null;
+  readonly shard: Shard | null;
+  readonly strict: boolean;
+  readonly jobs: number;
+  /** The total number of seeds across all scenarios. */
+  readonly total: number;
+  readonly pool: WorkerPool;
+  /** Runs the seeds. The time budget starts here. */
+  start(hooks: SweepHooks): Promise<Outcome & { readonly stopped: StopReason | null; readonly stop: Stop }>;
+}
+
+export interface SweepHooks extends Pick<RunPlan, 'createStore' | 'onWorkersOnly'> {
+  /** Keeps the trace and history of the last seed. */
+  readonly record?: boolean;
+  /** Called in seed order. */
+  readonly onRun?: (scenario: Scenario, run: RunResult) => void;
+  readonly onScenario?: (result: ScenarioResult) => void;
+}
+
+/**
+ * Validates options and scenarios, calls `use` with the prepared sweep, and then releases its workers and timer. Both
+ * `run` and the command line use this function. The command line needs the prepared sweep so that it can check its
+ * outputs and stream reports.
+ */
+export async function withSweep<Result>(
+  inputs: ScenarioInput | readonly ScenarioInput[],
+  options: SweepOptions & Pick<SelectOptions, 'skip'>,
+  use: (sweep: PreparedSweep) => Promise<Result>,
+): Promise<Result> {
+  const { strict = false, checkDeterminism = false, denyWarnings = false } = options;
+  const maxFailures = maxFailuresOf(options);
+  const jobs = jobsOf(options.jobs, options.pool);
+  const budgetMs = budgetMsOf(options.timeBudget);
+  const shard = shardOf(options.shard);
+  const changes = parseChanges(options);
+  const filter = filterOf(options);
+  const choice = { seed: options.seed?.toString(), seeds: options.seeds?.toString() };
+  selectSeeds([], choice, shard);
+  const pool = options.pool ?? new WorkerPool({ size: jobs });
+  const stops: Stop[] = [];
+  try {
+    const selection = forSweep(await selectScenarios(inputs, changes, { ...options, pool }), filter, options.onWarning);
+    const sweeps: readonly SubjectSeeds[] = selection.subjects.map((subject) => {
+      return { subject, seeds: selectSeeds(subject.scenario.run.seeds, choice, shard) };
+    });
+    const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
+    for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))
+      options.onWarning?.(line);
+    const start: PreparedSweep['start'] = async ({ record = false, ...hooks }) => {
+      const stop = new Stop(options.signal, budgetMs);
+      stops.push(stop);
+      const onSeed = progressOf(total, options);
+      const plan = { strict, checkDeterminism, denyWarnings, record, maxFailures, jobs, stop, pool, onSeed };
+      const outcome = await runScenarios(sweeps, { ...hooks, ...plan });
+      return { ...outcome, stopped: stop.reason, stop };
+    };
+    return await use({ selection, changes, filter, shard, strict, jobs, total, pool, start });
+  } finally {
+    for (const stop of stops) stop.release();
+    if (options.pool === undefined) await pool.close();
+  }
+}
+
+function maxFailuresOf({ bail, maxFailures }: SweepOptions): number {
+  if (bail) return 1;
+  return maxFailures === undefined ? Number.POSITIVE_INFINITY : atLeastOne(String(maxFailures), '--max-failures');
+}
+
+function progressOf(total: number, { onProgress }: SweepOptions) {
+  let done = 0;
+  let failed = 0;
+  return ({ name }: Scenario, { verdict }: RunResult) => {
+    done += 1;
+    if (verdict === 'fail') failed += 1;
+    onProgress?.({ scenario: name, done, total, failed });
+  };
+}

@@ -1,0 +1,95 @@
+import type { FaultEntry, Target } from '../../faults/fault.js';
+import type { ScenarioSource } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { labelOf } from '../../report/label.js';
+import type { ValidatedFile, ValidationProblem, ValidationResult } from '../../report/validation.js';
+import { worstVerdict } from '../../runner/verdict.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
+import { formatProblem } from '../../scenario/text/frame.js';
+import { visibleLines } from '../../text/display.js';
+import { findFiles, nothingIn } from '../files/files.js';
+import { parseChanges } from '../load/changes.js';
+import { loadSource, readSources } from '../load/load.js';
+import { pathOrSource, type ScenarioInput } from '../load/select.js';
+import type { CommonOptions } from './options.js';
+
+/** Options of `validate`. */
+export interface ValidateOptions extends Omit<CommonOptions, 'signal' | 'pool'> {
+  /** Fails a file that has warnings. */
+  readonly denyWarnings?: boolean | undefined;
+}
+
+/**
+ * Checks scenarios without running them. An invalid scenario is a result, not an exception. Errors and warnings also go to
+ * `onWarning`.
+ *
+ * @throws UsageError if the inputs name no file at all
+ */
+export async function validate(
+  inputs: ScenarioInput | readonly ScenarioInput[],
+  options: ValidateOptions = {},
+): Promise<ValidationResult> {
+  const all = [inputs].flat().map(pathOrSource);
+  const paths = all.filter((input) => typeof input === 'string');
+  const found = paths.length > 0 ? findFiles(paths) : { files: [], barren: [], mistakes: [], missing: [] };
+  const files = found.mistakes.map((error, index) => unreadable(found.missing[index]!, error, options));
+  for (const place of found.barren) options.onWarning?.(`warning: ${nothingIn(place)}`);
+  for (const { file, source } of readSources([...found.files, ...all.filter((each) => typeof each !== 'string')])) {
+    files.push(
+      source instanceof UsageError ? unreadable(file, source, options) : await validateSource(source, options),
+    );
+  }
+  const verdicts = [...files.map(({ verdict }) => verdict), ...found.barren.map(() => 'inconclusive' as const)];
+  return { verdict: worstVerdict(verdicts), files, unmatched: found.barren };
+}
+
+async function validateSource(source: ScenarioSource, options: ValidateOptions): Promise<ValidatedFile> {
+  const { scenarios, problems, warnings, details } = await loadSource(source, parseChanges(options), options.painter);
+  for (const text of [...problems, ...warnings]) options.onWarning?.(`${text}\n`, true);
+  const of = (severity: string): readonly ValidationProblem[] =>
+    details
+      .filter((problem) => problem.severity === severity)
+      .map((problem) => ({
+        message: problem.message,
+        line: problem.base?.extendsLine ?? problem.line,
+        text: formatProblem(problem, source.text),
+      }));
+  const isDenied = options.denyWarnings && scenarios.some((each) => each.warnings?.some(({ isNote }) => !isNote));
+  return {
+    file: source.file,
+    verdict: problems.length > 0 || isDenied ? 'fail' : 'pass',
+    errors: of('error'),
+    warnings: of('warning'),
+    scenarios: scenarios.map((scenario) => ({
+      name: scenario.name,
+      variant: scenario.variant,
+      label: labelOf(scenario),
+      protocol: scenario.protocol.name,
+      nodes: scenario.nodes.length,
+      seeds: countSeeds(scenario.run.seeds),
+      notes: scenario.faults.flatMap(randomTargetsOf),
+    })),
+  };
+}
+
+/**
+ * Returns a note for each fault target that is a role, explaining that only one random node with that role is selected.
+ * Without the note, `crash: follower` is easily misread as crashing every follower. A role that is used as a link
+ * endpoint gets a warning instead.
+ */
+function randomTargetsOf({ path, subject }: FaultEntry): readonly string[] {
+  const groups = subject.kind === 'groups' && subject.groups.kind === 'groups' ? subject.groups.groups : [];
+  const targets = subject.kind === 'target' ? [subject.target] : groups.flat();
+  const roles = targets.flatMap(sharedRolesOf);
+  return [...new Set(roles)].map((role) => `${path}: '${role}' is one ${role}, chosen at random`);
+}
+
+function sharedRolesOf(target: Target): readonly string[] {
+  if (target.kind === 'list') return target.targets.flatMap(sharedRolesOf);
+  return target.kind === 'role' && target.isShared ? [target.role] : [];
+}
+
+function unreadable(file: string, { message, text }: UsageError, { onWarning }: ValidateOptions): ValidatedFile {
+  onWarning?.(`${visibleLines(text)}\n`);
+  return { file, verdict: 'fail', errors: [{ message, line: null, text }], warnings: [], scenarios: [] };
+}

@@ -1,0 +1,158 @@
+import type { JobEnd } from '../../jobs/job.js';
+import type { InputOf, JobName, ResultOf, SubjectOf, UpdateOf } from '../../jobs/registry.js';
+import type { Subject, SubjectOrigin } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { userCode } from '../load/load-settings.js';
+import { cpuLimit } from './cpu-limit.js';
+import type { JobOptions } from './drive.js';
+import type { LoadRequest, Request, Response } from './messages.js';
+import { type WorkerOptions, WorkerProcess } from './process.js';
+
+const GRACE_MS = 1000;
+
+/** Options of a `WorkerPool`. */
+export interface PoolOptions extends WorkerOptions {
+  /** The maximum number of workers. Default: the number of cores. */
+  readonly size?: number;
+}
+
+interface Task {
+  readonly request: Request;
+  readonly onUpdate: (update: object, bytes: number) => void;
+  readonly settle: (end: JobEnd<unknown> | Error) => void;
+}
+
+/**
+ * Worker processes that run jobs in the order of submission. Workers start on demand and stay alive until `close`. A worker
+ * that exits, hangs or runs out of memory loses only its current job.
+ */
+export class WorkerPool {
+  readonly size: number;
+  /** @internal Applies to workers that start from now on. */
+  isLongRunning: boolean;
+  private readonly options: PoolOptions;
+  /** Each worker with its current task. */
+  private readonly workers = new Map<WorkerProcess, Task | null>();
+  private queue: Task[] = [];
+  private isClosed = false;
+
+  constructor(options: PoolOptions = {}) {
+    this.options = options;
+    this.isLongRunning = options.isLongRunning ?? false;
+    this.size = options.size ?? cpuLimit();
+  }
+
+  /** Runs a job on the next free worker. Rejects only if the job throws a `UsageError`, or if `onUpdate` throws. */
+  run<Name extends JobName>(
+    job: Name,
+    subject: SubjectOf<Name>,
+    input: InputOf<Name>,
+    { signal, onUpdate, maxBytes, graceMs = GRACE_MS }: JobOptions<Name> = {},
+  ): Promise<JobEnd<ResultOf<Name>>> {
+    if (this.isClosed || signal?.aborted) return Promise.resolve(stopped(false));
+    const target: Subject | null = subject;
+    return new Promise((resolve, reject) => {
+      const abort = () => this.stop(task, graceMs, target?.isUserCode ?? false);
+      const task: Task = {
+        request: { kind: 'run', job, subject: target && loadRequest(target), input, maxBytes },
+        onUpdate: (update, bytes) => onUpdate?.(update as UpdateOf<Name>, bytes),
+        settle: (end) => {
+          signal?.removeEventListener('abort', abort);
+          if (end instanceof Error) reject(end);
+          else resolve(end as JobEnd<ResultOf<Name>>);
+        },
+      };
+      signal?.addEventListener('abort', abort, { once: true });
+      this.queue.push(task);
+      this.assign();
+    });
+  }
+
+  /**
+   * Starts a worker and makes it load a scenario, so that the worker and the calling thread load the scenario
+   * concurrently.
+   */
+  preload(origin: SubjectOrigin): void {
+    if (!this.isClosed) this.freeWorker()?.send({ kind: 'preload', subject: loadRequest(origin) });
+  }
+
+  /** Kills all workers. Running and queued jobs end as `stopped`. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    for (const task of this.queue.splice(0)) task.settle(stopped(false));
+    const workers = [...this.workers];
+    this.workers.clear();
+    for (const [, task] of workers) task?.settle(stopped(true));
+    await Promise.all(workers.map(([worker]) => worker.kill()));
+  }
+
+  private stop(task: Task, graceMs: number, isUserCode: boolean): void {
+    for (const [worker, current] of this.workers) if (current === task) worker.stop(graceMs, isUserCode);
+    if (!this.queue.includes(task)) return;
+    this.queue = this.queue.filter((other) => other !== task);
+    task.settle(stopped(false));
+  }
+
+  private assign(): void {
+    while (this.queue.length > 0) {
+      const worker = this.freeWorker();
+      if (worker === null) return;
+      const task = this.queue.shift()!;
+      this.workers.set(worker, task);
+      worker.send(task.request);
+    }
+  }
+
+  private freeWorker(): WorkerProcess | null {
+    for (const [worker, task] of this.workers) if (task === null) return worker;
+    if (this.workers.size >= this.size) return null;
+    const options = { ...this.options, isLongRunning: this.isLongRunning };
+    const worker: WorkerProcess = new WorkerProcess(options, (response) => this.receive(worker, response));
+    this.workers.set(worker, null);
+    return worker;
+  }
+
+  private receive(worker: WorkerProcess, response: Response): void {
+    const task = this.workers.get(worker);
+    if (response.kind === 'end') this.release(worker, response.end);
+    else if (response.kind === 'usage-error') this.release(worker, new UsageError(response.message, response.hint));
+    else {
+      try {
+        task?.onUpdate(response.update, worker.bytes);
+      } catch (error) {
+        void worker.kill();
+        this.release(worker, error instanceof Error ? error : new Error(String(error)));
+      }
+    }
+  }
+
+  private release(worker: WorkerProcess, end: JobEnd<unknown> | Error): void {
+    const task = this.workers.get(worker);
+    if (worker.isAlive) this.workers.set(worker, null);
+    else this.workers.delete(worker);
+    task?.settle(end);
+    this.assign();
+  }
+}
+
+/** Calls `use` with the given pool, or with a new one that is closed afterwards. */
+export async function withPool<Result>(
+  given: WorkerPool | undefined,
+  options: PoolOptions,
+  use: (pool: WorkerPool) => Promise<Result>,
+): Promise<Result> {
+  const pool = given ?? new WorkerPool(options);
+  try {
+    return await use(pool);
+  } finally {
+    if (given === undefined) await pool.close();
+  }
+}
+
+function stopped(started: boolean): JobEnd<never> {
+  return { kind: 'stopped', cause: 'aborted', started };
+}
+
+function loadRequest({ source, changes, index }: SubjectOrigin): LoadRequest {
+  return { origin: { source, changes, index }, revision: userCode.revision, goBuilds: userCode.goBuilds };
+}

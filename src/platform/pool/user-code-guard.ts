@@ -1,0 +1,61 @@
+import { userCode } from '../load/load-settings.js';
+
+/**
+ * Limits what a user's protocol file can do to this process, starting when the first one is loaded. Only the binary and
+ * workers call this; the library never changes its caller's globals.
+ *
+ * @param onStrayError called if a real timer or promise of the protocol throws outside any run
+ */
+export function containUserCode(onStrayError: (reason: string) => void): void {
+  const loaded = new Set<string>();
+  userCode.beforeLoad = (path) => {
+    const isFirst = loaded.size === 0;
+    loaded.add(path);
+    if (!isFirst) return;
+    // Debug output must not corrupt a report on standard output.
+    globalThis.console = new console.Console(process.stderr);
+    // Throwing fails one seed, whereas aborting would end the process.
+    process.abort = () => {
+      throw new TypeError('process.abort() is not supported in workers');
+    };
+    process.once('uncaughtException', (error: unknown) => {
+      const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+      // The error does not identify its file, so name a file only if no other one was loaded.
+      const owner = loaded.size === 1 ? path : 'a protocol file';
+      onStrayError(
+        `NONDETERMINISM  a real timer or a promise of ${owner} ran after its handler had returned:\n${text}`,
+      );
+    });
+  };
+}
+
+/**
+ * How long to wait for real timers that a handler has left running. A timer that never finishes causes this delay only
+ * once.
+ */
+const DRAIN_MS = 50;
+
+/** Lets the real timers and promises of a run fire while their errors can still be attributed to its seed. */
+export class StrayWork {
+  private known = count();
+
+  async drain(): Promise<void> {
+    await new Promise((resolve) => setImmediate(resolve));
+    for (let waited = 0; waited < DRAIN_MS && this.hasNewWork(); waited += 1) {
+      await new Promise((resolve) => setTimeout(resolve, 1));
+    }
+    this.known = count();
+  }
+
+  private hasNewWork(): boolean {
+    const { timers, others } = count();
+    return timers > this.known.timers || others > this.known.others;
+  }
+}
+
+/** Timers are counted separately, because a request of the worker that ends meanwhile would hide a new timer. */
+function count(): { readonly timers: number; readonly others: number } {
+  const resources = process.getActiveResourcesInfo();
+  const timers = resources.filter((type) => type === 'Timeout').length;
+  return { timers, others: resources.length - timers };
+}

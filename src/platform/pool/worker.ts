@@ -1,0 +1,101 @@
+/** The entry point of a worker process. A worker runs one job at a time in its main thread. */
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { presentable } from '../../sim/plain-data.js';
+import { type Loaded, loadSource } from '../load/load.js';
+import { userCode } from '../load/load-settings.js';
+import { drive } from './drive.js';
+import { ownEngine } from './engine.js';
+import { type Phase, startHeartbeat } from './heartbeat.js';
+import type { LoadRequest, Request, Response } from './messages.js';
+import { containUserCode, StrayWork } from './user-code-guard.js';
+
+// Ctrl-C reaches the whole process group, but the pool decides when a worker stops.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+process.on('disconnect', () => process.exit());
+ownEngine('worker');
+containUserCode((reason) => void send({ kind: 'end', end: { kind: 'lost', reason, isRepeatable: true } }));
+
+const beat = startHeartbeat();
+let isAborted = false;
+/** Consecutive jobs nearly always use the same scenario source, so only the most recently loaded source is cached. */
+let cached: { readonly key: string; readonly loaded: Promise<Loaded> } | null = null;
+
+process.on('message', (request: Request) => {
+  if (request.kind === 'stop') isAborted = true;
+  // Any load error is reported later by the job that needs the scenario.
+  else if (request.kind === 'preload') load(request.subject).catch(() => {});
+  else {
+    isAborted = false;
+    void run(request).catch(failure).then(send);
+  }
+});
+
+async function load({ origin: { source, changes, index }, revision, goBuilds }: LoadRequest): Promise<Subject> {
+  const key = JSON.stringify([source, changes, revision]);
+  userCode.revision = revision;
+  userCode.goBuilds = { ...goBuilds };
+  if (cached?.key !== key) cached = { key, loaded: loadSource(source, changes) };
+  const { subjects, problems } = await cached.loaded;
+  const subject = subjects[index];
+  if (subject === undefined) throw new Error(`a worker cannot load ${source.file}:\n${problems.join('\n')}`);
+  return subject;
+}
+
+async function run({ job, subject: wanted, input, maxBytes }: Extract<Request, { kind: 'run' }>): Promise<Response> {
+  const subject = wanted && (await load(wanted));
+  const strayWork = subject?.isUserCode ? new StrayWork() : null;
+  let phase: Phase = 'idle';
+  try {
+    const end = await drive(job, subject, input, {
+      isAborted: () => isAborted,
+      maxBytes,
+      onTurn: (turn) => {
+        phase = turn;
+        beat(turn);
+      },
+      onUpdate: async (update) => {
+        // If no `await` runs here, the update is sent immediately, even if the job never returns to the event loop.
+        if (strayWork !== null) await strayWork.drain();
+        beat('idle');
+        await send({ kind: 'update', update });
+        beat(phase);
+      },
+    });
+    await strayWork?.drain();
+    return { kind: 'end', end };
+  } finally {
+    beat('idle');
+  }
+}
+
+function failure(error: unknown): Response {
+  if (error instanceof UsageError) return { kind: 'usage-error', message: error.message, hint: error.hint };
+  const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  return { kind: 'end', end: { kind: 'lost', reason, isRepeatable: false } };
+}
+
+/** Resolves once the message has been sent, so that the message is not lost if the next handler hangs. */
+function send(response: Response): Promise<void> {
+  return new Promise((resolve) => {
+    try {
+      process.send!(response, () => resolve());
+    } catch {
+      // The message cannot be serialised, because a protocol put a function or a symbol into a message or an
+      // observation.
+      process.send!(cloneable(response), () => resolve());
+    }
+  });
+}
+
+/** Replaces only the parts of a value that cannot be sent. */
+function cloneable(value: unknown, depth = 0): unknown {
+  try {
+    return structuredClone(value);
+  } catch {
+    if (typeof value !== 'object' || value === null || depth > 8) return presentable(value);
+    if (Array.isArray(value)) return value.map((item) => cloneable(item, depth + 1));
+    if (Object.getPrototypeOf(value) !== Object.prototype) return presentable(value);
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, cloneable(item, depth + 1)]));
+  }
+}

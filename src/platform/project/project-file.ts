@@ -1,0 +1,138 @@
+import { existsSync } from 'node:fs';
+import { dirname, isAbsolute, join } from 'node:path';
+import { atLeastOne, selectSeeds } from '../../jobs/seeds/seeds.js';
+import { UsageError } from '../../options/usage-error.js';
+import { reporters } from '../../report/reporters/registry.js';
+import { readLeaf } from '../../scenario/fields/leaf.js';
+import { formatProblem } from '../../scenario/text/frame.js';
+import { Problems } from '../../scenario/text/problem.js';
+import { checkKeys, unknownName } from '../../scenario/text/section.js';
+import {
+  described,
+  isNothing,
+  type MapTree,
+  type ScalarTree,
+  sourceOf,
+  type Tree,
+  valueAt,
+} from '../../scenario/text/tree.js';
+import { parseYaml } from '../../scenario/text/yaml.js';
+import { bundledFile } from '../files/bundled-paths.js';
+import { forwardSlashes } from '../files/files.js';
+import { readText } from '../files/text-file.js';
+import { InvalidScenarioError } from '../load/select.js';
+import { budgetMsOf } from '../operations/options.js';
+
+/**
+ * The settings in `splitbrain.yaml`, in the same form as the corresponding flags. Paths are relative to the working
+ * directory.
+ */
+export interface Project {
+  readonly scenarios?: readonly string[];
+  readonly reporter?: readonly string[];
+  readonly outputDir?: string;
+  readonly seeds?: string;
+  readonly jobs?: string;
+  readonly timeBudget?: string;
+  readonly denyWarnings?: boolean;
+}
+
+const FIELDS = ['scenarios', 'reporters', 'outputDir', 'seeds', 'jobs', 'timeBudget', 'denyWarnings'];
+
+/**
+ * @param isRequired if false, a file that has this name but is not a project file, such as a scenario, is ignored
+ * @throws UsageError listing every problem with its position
+ */
+export function readProject(file: string, isRequired: boolean): Project {
+  const text = readText(file);
+  if (/^(---|\.\.\.)?\s*$/.test(text.replace(/(^|\s)#.*/g, '').trim())) return {};
+  const problems = new Problems();
+  const tree = parseYaml(sourceOf(file, text, null), problems);
+  const map = tree?.kind === 'map' ? tree : null;
+  const has = (field: string) => map !== null && valueAt(map, field) !== null;
+  const isScenario = has('scenario') && (has('protocol') || has('extends'));
+  const isForeign = tree === null ? !FIELDS.some((field) => text.includes(`${field}:`)) : !FIELDS.some(has);
+  if (!isRequired && (isScenario || isForeign)) return {};
+  if (isScenario)
+    throw new UsageError(`${file} is a scenario, not a project file.`, `To run it: splitbrain run ${file}`);
+  if (tree !== null && map === null)
+    problems.error(tree.span, `expected settings, found ${described(tree)}`, {
+      expected: "fields such as 'scenarios: [tests]'",
+    });
+  const project = map === null ? {} : readFields(map, dirname(file), problems);
+  if (problems.errors.length > 0)
+    throw new InvalidScenarioError(problems.errors.map((each) => formatProblem(each, text)));
+  return project;
+}
+
+function readFields(map: MapTree, directory: string, problems: Problems): Project {
+  checkKeys(map, FIELDS, '', problems);
+  const given = (field: string) => {
+    const tree = valueAt(map, field);
+    return tree === null || isNothing(tree) ? null : tree;
+  };
+  const path = (text: string) =>
+    isAbsolute(text) ? text : forwardSlashes(join(directory, text.replaceAll('\\', '/')));
+  const scenario = ({ text }: ScalarTree) => (!existsSync(path(text)) && bundledFile(text)) || path(text);
+  /** The value is validated by the parser of the corresponding flag. */
+  const flag = (field: string, parse: (text: string) => unknown, tree = given(field)) => {
+    if (tree === null) return undefined;
+    const items = field === 'seeds' ? itemsOf(tree) : [tree];
+    const text =
+      scalars(items, problems)
+        .map((item) => item.text)
+        .join(',') + (tree.kind === 'list' ? ',' : '');
+    try {
+      if (items.every(({ kind }) => kind === 'scalar')) parse(text);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      problems.error(tree.span, error.message.replace(/^--[a-z-]+/, `'${field}'`).replace(/\.$/, ''), {
+        suggestion: error.hint,
+      });
+    }
+    return text;
+  };
+  const [scenarios, outputs, deny] = [given('scenarios'), given('reporters'), given('denyWarnings')];
+  const outputDir = flag('outputDir', String);
+  const project = {
+    scenarios: scenarios && scalars(itemsOf(scenarios), problems).map(scenario),
+    reporter: outputs && itemsOf(outputs).flatMap((item) => readReporters(item, path, problems)),
+    outputDir: outputDir && path(outputDir),
+    seeds: flag('seeds', (seeds) => selectSeeds([], { seeds })),
+    jobs: flag('jobs', (text) => atLeastOne(text, '--jobs')),
+    timeBudget: flag('timeBudget', budgetMsOf),
+    denyWarnings: deny && readLeaf(deny, { kind: 'flag', about: '', default: false }, problems),
+  };
+  return Object.fromEntries(Object.entries(project).filter(([, value]) => value != null));
+}
+
+/** Accepts `junit=out.xml` and `{ junit: out.xml }`. */
+function readReporters(tree: Tree, path: (text: string) => string, problems: Problems): readonly string[] {
+  const pairs =
+    tree.kind === 'map'
+      ? tree.entries.map(({ key, keySpan, value }) => ({
+          name: key,
+          span: keySpan,
+          file: isNothing(value) ? '' : (scalars([value], problems)[0]?.text ?? ''),
+        }))
+      : scalars([tree], problems).map(({ text, span }) => ({
+          name: text.split('=')[0]!.trim(),
+          span,
+          file: text.replace(/^[^=]*=?/, '').trim(),
+        }));
+  const names = reporters.map(({ name }) => name);
+  return pairs.map(({ name, span, file }) => {
+    if (!names.includes(name)) unknownName('reporter', name, span, names, problems);
+    return file === '' || file === '-' ? name : `${name}=${path(file)}`;
+  });
+}
+
+function itemsOf(tree: Tree): readonly Tree[] {
+  return tree.kind === 'list' ? tree.items.filter((item) => !isNothing(item)) : [tree];
+}
+
+function scalars(items: readonly Tree[], problems: Problems): readonly ScalarTree[] {
+  for (const item of items)
+    if (item.kind !== 'scalar') problems.error(item.span, `expected a single value, found ${described(item)}`);
+  return items.filter((item) => item.kind === 'scalar');
+}

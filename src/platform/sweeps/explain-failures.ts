@@ -1,0 +1,76 @@
+import { type Explanation, failureOf } from '../../jobs/explain/failure.js';
+import type { Subject } from '../../jobs/subject.js';
+import type { FailureDetail } from '../../report/index.js';
+import { labelOf } from '../../report/label.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import { type WorkerPool, withPool } from '../pool/pool.js';
+import { Stop } from '../pool/stop.js';
+
+export interface ExplainPlan {
+  /** The loaded scenarios, which must include the scenario of every result. */
+  readonly subjects: readonly Subject[];
+  readonly strict: boolean;
+  /** How many failures may be explained in parallel. */
+  readonly jobs: number;
+  readonly stop: Stop;
+  readonly pool?: WorkerPool | undefined;
+  /** The path of the artifact of a result's first failing seed, if one was written. */
+  readonly artifactOf?: (result: ScenarioResult) => string | null;
+  readonly onWarning?: ((text: string) => void) | undefined;
+}
+
+/**
+ * The time allowed for all explanations after a stop request. The limit is short because a container is killed ten
+ * seconds after it is asked to stop.
+ */
+const EXTRA_MS = { budget: 1000, interrupt: 3000 } as const;
+
+/**
+ * Reruns the first failing seed of each result to get its counterexample. The reruns use workers, so if a protocol
+ * hangs or crashes, only the explanation is lost.
+ */
+export async function explainFailures(
+  results: readonly ScenarioResult[],
+  plan: ExplainPlan,
+): Promise<ReadonlyMap<ScenarioResult, FailureDetail>> {
+  const { stop } = plan;
+  const late = new Stop(undefined);
+  void stop.when.then(() => setTimeout(() => late.expire(), EXTRA_MS[stop.reason!]).unref());
+  // A rerun must not see state that a user's protocol kept from earlier seeds, so it needs a new worker.
+  const shared = plan.subjects.some(({ isUserCode }) => isUserCode) ? undefined : plan.pool;
+  const explanations = await withPool(shared, { size: plan.jobs }, (pool) =>
+    Promise.all(results.map((result) => explain(result, plan, pool, late.signal))),
+  );
+  return new Map(
+    results.flatMap((result, index) => {
+      const artifact = plan.artifactOf?.(result) ?? null;
+      const explanation =
+        explanations[index] ?? (artifact === null ? null : { timeline: [], waits: [], decisive: null });
+      return explanation === null ? [] : [[result, { ...explanation, artifact }] as const];
+    }),
+  );
+}
+
+async function explain(result: ScenarioResult, plan: ExplainPlan, pool: WorkerPool, signal: AbortSignal) {
+  const subject = plan.subjects.find(({ scenario }) => scenario === result.scenario)!;
+  const explanations: Explanation[] = [];
+  const input = { ...failureOf(result), strict: plan.strict };
+  const end = await pool.run('explain', subject, input, {
+    signal,
+    graceMs: 0,
+    onUpdate: (each) => explanations.push(each),
+  });
+  if (end.kind !== 'done') {
+    const trace = `the trace of seed ${seedOf(result)} is ${explanations.length > 0 ? 'incomplete' : 'missing'}`;
+    plan.onWarning?.(
+      `warning: ${labelOf(result.scenario)}: ${trace}: ${end.kind === 'lost' ? end.reason : 'time ran out'}`,
+    );
+  }
+  return explanations.at(-1);
+}
+
+/** Returns the seed whose failure will be explained. */
+function seedOf({ evidence, expectations }: ScenarioResult): number {
+  const shown = expectations.find(({ verdict, firstSeed }) => verdict === 'fail' && firstSeed !== null);
+  return evidence.firstFailure?.seed ?? shown?.firstSeed ?? 0;
+}

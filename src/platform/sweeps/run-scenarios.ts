@@ -1,0 +1,222 @@
+import { SEEDS_PER_SCENARIO } from '../../jobs/hunt/result.js';
+import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
+import { Collector, type CollectorPlan, type ScenarioSeeds } from '../../jobs/seeds/collector.js';
+import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
+import { type Batch, SeedQueue } from '../../jobs/seeds/seed-queue.js';
+import type { SeedSelection } from '../../jobs/seeds/seeds.js';
+import type { SeedsInput } from '../../jobs/seeds/seeds-job.js';
+import type { Subject } from '../../jobs/subject.js';
+import type { RunRecord, RunResult } from '../../runner/result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
+import { nextTurn } from '../pool/drive.js';
+import { type WorkerPool, withPool } from '../pool/pool.js';
+import { runInThread } from '../pool/run-job.js';
+import { Stop } from '../pool/stop.js';
+import { type BatchResult, runBatch } from './run-batch.js';
+
+/** One scenario and the seeds to run. */
+export interface SubjectSeeds {
+  readonly subject: Subject;
+  readonly seeds: SeedSelection;
+}
+
+export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
+  readonly strict: boolean;
+  readonly record: boolean;
+  readonly checkDeterminism: boolean;
+  /** How many seeds may run in parallel. */
+  readonly jobs: number;
+  /** If set, each seed runs in a generated scenario. */
+  readonly hunt?: GeneratorSettings;
+  /** If true, even a small sweep runs on workers instead of in the calling thread. */
+  readonly onWorkersOnly?: boolean;
+  readonly stop: Stop;
+  /** Default: a pool that lives as long as the sweep. */
+  readonly pool?: WorkerPool | undefined;
+  /** Called as soon as a seed finishes, in any order. */
+  readonly onSeed?: (scenario: Scenario, run: RunResult) => void;
+}
+
+/** The results of a sweep. The results are incomplete if a limit, nondeterminism or a signal ended the sweep early. */
+export interface Outcome
+  extends Pick<Collector, 'results' | 'seedsRun' | 'lost' | 'shortfalls' | 'divergence' | 'doubt'> {
+  /** The record of the last seed, if recording was requested. */
+  readonly record: RunRecord | null;
+  /** Seeds that were running when the sweep was stopped. */
+  readonly unended: readonly Unended[];
+}
+
+export interface Unended {
+  readonly scenario: Scenario;
+  readonly seed: number;
+}
+
+/** The reason given for a recorded run that was abandoned. */
+export const NO_ROOM =
+  'out of memory while recording it; raise the limit with NODE_OPTIONS=--max-old-space-size=MEGABYTES';
+
+/** If a sweep has at least this many seeds, workers start immediately. */
+const MANY_SEEDS = 100;
+/** From about this many seeds per worker, a long-running worker's speed makes up for its slower start. */
+const LONG_RUNNING_SEEDS = 150;
+/**
+ * The time that a new worker spends on JIT compilation. A small sweep moves to workers only if they would save more
+ * time than this.
+ */
+const WARM_UP_MS = 1800;
+/** If a sweep has at least this many seeds, running one seed three times as a determinism check adds little cost. */
+const MANY_FOR_A_SAMPLE = 10;
+const MAX_BATCH = 16;
+/** The number of batches per worker that may be running, queued, or finished out of order. */
+const BATCHES_AHEAD = 4;
+/** The sweep gives up after this many consecutive lost seeds. */
+const MAX_LOST_IN_A_ROW = 20;
+
+/** Runs all seeds. For any number of workers, the results are the same as if the seeds had run sequentially. */
+export async function runScenarios(sweeps: readonly SubjectSeeds[], plan: RunPlan): Promise<Outcome> {
+  const sweep = new SweepRun(sweeps, plan);
+  await sweep.run();
+  const { results, seedsRun, lost, shortfalls, divergence, doubt } = sweep.collector;
+  return { results, seedsRun, lost, shortfalls, divergence, doubt, record: sweep.record, unended: sweep.unended };
+}
+
+class SweepRun {
+  readonly collector: Collector;
+  record: RunRecord | null = null;
+  readonly unended: Unended[] = [];
+  /** A seed that ran out of memory in this thread. The seed is passed to a worker, which has a separate heap. */
+  private handedOver: Batch | null = null;
+  private readonly sweeps: readonly (SubjectSeeds & ScenarioSeeds)[];
+  private readonly plan: RunPlan;
+  private readonly queue: SeedQueue;
+
+  constructor(sweeps: readonly SubjectSeeds[], plan: RunPlan) {
+    this.sweeps = sweeps.map((sweep) => ({ ...sweep, scenario: sweep.subject.scenario }));
+    this.plan = plan;
+    this.queue = new SeedQueue(sweeps);
+    this.collector = new Collector(this.sweeps, { ...plan, fewerWillDo: () => plan.stop.reason === 'budget' });
+  }
+
+  async run(): Promise<void> {
+    const { hunt, pool, jobs } = this.plan;
+    const isUserCode = this.sweeps.some(({ subject }) => subject.isUserCode);
+    const mayRunHere = hunt === undefined && !isUserCode && !this.plan.onWorkersOnly;
+    const startsHere = mayRunHere && this.queue.left < MANY_SEEDS;
+    if (startsHere) await this.runHere();
+    if (!this.isOver && (this.queue.left > 0 || this.handedOver !== null)) {
+      await withPool(pool, { size: jobs }, (workers) => {
+        // A sweep that started in this thread moves to workers only if its seeds are slow.
+        workers.isLongRunning ||= startsHere || this.queue.left >= LONG_RUNNING_SEEDS * jobs;
+        return this.runOnWorkers(workers);
+      });
+    }
+    this.collector.end();
+  }
+
+  private get isOver(): boolean {
+    return this.plan.stop.reason !== null || this.collector.isDone;
+  }
+
+  /** Runs seeds in this thread until workers would be faster. */
+  private async runHere(): Promise<void> {
+    const startMs = performance.now();
+    while (!this.isOver) {
+      const seedStartMs = performance.now();
+      const batch = this.queue.take(1);
+      if (batch === null) return;
+      const { job } = batch;
+      const { subject, scenario } = this.sweeps[job]!;
+      const end = await runInThread('seeds', subject, this.inputOf(batch), {
+        signal: this.plan.stop.signal,
+        onUpdate: (outcome) => {
+          this.plan.onSeed?.(scenario, outcome.result);
+          this.take(job, outcome);
+        },
+      });
+      if (end.kind === 'stopped') {
+        if (end.cause === 'aborted') this.unended.push({ scenario, seed: batch.seeds[0]! });
+        else if (this.plan.record) this.collector.lose(job, batch.seeds, NO_ROOM);
+        else this.handedOver = batch;
+        return;
+      }
+      await nextTurn();
+      const nowMs = performance.now();
+      if (this.needsWorkers(nowMs - startMs, nowMs - seedStartMs)) return;
+    }
+  }
+
+  /** The speed of this thread is not a useful predictor until its code has been JIT-compiled. */
+  private needsWorkers(elapsedMs: number, seedMs: number): boolean {
+    return elapsedMs >= WARM_UP_MS && this.queue.left * seedMs * (1 - 1 / this.plan.jobs) > WARM_UP_MS;
+  }
+
+  private take(job: number, outcome: SeedOutcome): void {
+    this.record = outcome.record;
+    this.collector.take(job, outcome);
+  }
+
+  private async runOnWorkers(pool: WorkerPool): Promise<void> {
+    // Also cancels batches that are no longer needed, since the pool may outlive this sweep.
+    const batches = new Stop(this.plan.stop.signal);
+    try {
+      await this.takeInOrder((batch) => ({ job: batch.job, result: this.submit(batch, pool, batches.signal) }));
+    } finally {
+      batches.interrupt();
+      batches.release();
+    }
+  }
+
+  private async takeInOrder(start: (batch: Batch) => { job: number; result: Promise<BatchResult> }): Promise<void> {
+    const window = this.handedOver === null ? [] : [start(this.handedOver)];
+    const ahead = this.plan.jobs * BATCHES_AHEAD;
+    // The seeds of a generated scenario stay in one batch, because the outcome of one seed may cause the others to be
+    // skipped.
+    const unit = this.plan.hunt === undefined ? 1 : SEEDS_PER_SCENARIO;
+    let lostInARow = 0;
+    for (;;) {
+      while (!this.isOver && window.length < ahead && this.queue.left > 0) {
+        // Batches shrink towards the end, so that all workers finish at about the same time.
+        const size = Math.min(MAX_BATCH, Math.ceil(this.queue.left / ahead / unit) * unit);
+        window.push(start(this.queue.take(size)!));
+      }
+      const head = window.shift();
+      if (head === undefined) return;
+      const { job } = head;
+      const { ends, cutOff } = await head.result;
+      for (const end of ends) {
+        if ('lost' in end) this.collector.lose(job, [end.seed], end.lost);
+        else this.take(job, end);
+        lostInARow = 'lost' in end ? lostInARow + 1 : 0;
+        if (this.collector.isDone || lostInARow === MAX_LOST_IN_A_ROW) return;
+      }
+      if (cutOff !== null) this.unended.push({ scenario: this.sweeps[job]!.scenario, seed: cutOff });
+    }
+  }
+
+  private submit(batch: Batch, pool: WorkerPool, signal: AbortSignal): Promise<BatchResult> {
+    const { subject, scenario } = this.sweeps[batch.job]!;
+    const { hunt, onSeed } = this.plan;
+    const result = runBatch(batch.seeds, (seeds, onOutcome) => {
+      const input = this.inputOf({ job: batch.job, seeds });
+      const onUpdate = (outcome: SeedOutcome) => {
+        onOutcome(outcome);
+        onSeed?.(scenario, outcome.result);
+      };
+      return hunt === undefined
+        ? pool.run('seeds', subject, input, { signal, onUpdate })
+        : pool.run('hunt', subject, { ...input, settings: hunt }, { signal, onUpdate });
+    });
+    // Batches are awaited in order. This empty handler prevents a rejection from being reported as unhandled before its
+    // batch is awaited.
+    result.catch(() => {});
+    return result;
+  }
+
+  private inputOf({ job, seeds }: Batch): SeedsInput {
+    const { strict, checkDeterminism, record } = this.plan;
+    const { subject, seeds: all } = this.sweeps[job]!;
+    const hasSample = subject.isUserCode && countSeeds(all.ranges) >= MANY_FOR_A_SAMPLE;
+    return { seeds, strict, checkDeterminism, record, sample: hasSample ? all.ranges[0]!.first : null };
+  }
+}

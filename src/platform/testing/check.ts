@@ -1,0 +1,129 @@
+import { nearest } from '../../options/nearest.js';
+import { NothingSelected, UsageError } from '../../options/usage-error.js';
+import { plainPainter } from '../../report/painter.js';
+import { jsonReport } from '../../report/reporters/json.js';
+import { skippedLines } from '../../report/skipped.js';
+import { defaultReport } from '../../report/terminal/default-report.js';
+import type { ScenarioResult } from '../../runner/result.js';
+import { MemoryStore } from '../../runner/sweep.js';
+import { commandVerdict, hasCounterexample } from '../../runner/verdict.js';
+import { version } from '../../version.js';
+import type { OutputOptions } from '../formats/artifact.js';
+import { ArtifactKeeper } from '../formats/artifact-keeper.js';
+import { reloadProtocols } from '../load/load-settings.js';
+import { pathOrSource, type ScenarioInput } from '../load/select.js';
+import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/sweep.js';
+import { explainFailures } from '../sweeps/explain-failures.js';
+
+/**
+ * The result of all seeds of one scenario, as in the JSON report (`schema/report.json`). Times are in milliseconds. A
+ * figure is null if it is infinite or has no samples.
+ */
+export interface CheckedScenario
+  extends Pick<ScenarioResult, 'verdict' | 'seeds' | 'expectations' | 'diagnostics' | 'metrics' | 'marks'> {
+  readonly name: string;
+  readonly file: string;
+  readonly variant: string | null;
+  /** The planted bug that ran instead of the correct protocol. */
+  readonly bug: string | null;
+}
+
+const OPTIONS = [
+  'seeds',
+  'seed',
+  'shard',
+  'variant',
+  'grep',
+  'tag',
+  'set',
+  'bug',
+  'strict',
+  'checkDeterminism',
+  'denyWarnings',
+  'bail',
+  'maxFailures',
+  'timeBudget',
+  'jobs',
+  'signal',
+  'pool',
+  'onWarning',
+  'outputDir',
+] as const;
+
+/** The flags of `splitbrain run` in camel case. If `signal` fires, `check` rejects with its reason. */
+export interface CheckOptions extends Pick<SweepOptions & OutputOptions, (typeof OPTIONS)[number]> {}
+
+/** A scenario did not pass. The message is what `splitbrain run` prints, including the command that reproduces it. */
+export class ScenarioError extends Error {
+  /** The exit code of `splitbrain run`: 1 failed, 2 invalid, 3 inconclusive, 4 no scenario, 70 seeds were lost. */
+  readonly exitCode: number | null;
+
+  constructor(message: string, exitCode: number | null) {
+    super(message);
+    this.name = 'ScenarioError';
+    this.exitCode = exitCode;
+  }
+}
+
+/**
+ * Runs a scenario as `splitbrain run` does. Seeds run in worker processes, so a handler that hangs or exits cannot harm
+ * the tests.
+ *
+ * @param scenario a path from the working directory, a URL such as `new URL('lock.yaml', import.meta.url)`,
+ *   `{ text: 'YAML' }`, or the fields of a scenario
+ * @returns one result per variant; rejects with a `ScenarioError` unless all of them passed
+ */
+export async function check(scenario: ScenarioInput, options: CheckOptions = {}): Promise<readonly CheckedScenario[]> {
+  try {
+    refuseUnknown(options);
+    // A test runner in watch mode calls this again after the protocol file has changed.
+    reloadProtocols();
+    return await withSweep(scenario, options, (sweep) => runAndCheck(sweep, options));
+  } catch (error) {
+    if (error instanceof NothingSelected) throw new ScenarioError(error.message, 4);
+    throw error instanceof UsageError ? new ScenarioError(error.text, 2) : error;
+  }
+}
+
+/** The path of a scenario as a user would type it, which is how reports name it. */
+export function pathOf(scenario: ScenarioInput): string {
+  const given = pathOrSource(scenario);
+  return typeof given === 'string' ? given : given.file;
+}
+
+async function runAndCheck(sweep: PreparedSweep, { signal, onWarning, outputDir }: CheckOptions) {
+  const { selection, strict, jobs, pool } = sweep;
+  const skipped = skippedLines(selection.skipped ?? [], plainPainter, 80).join('\n');
+  if (selection.subjects.length === 0) throw new NothingSelected(`All scenarios are skipped.\n${skipped}`);
+  if (skipped !== '') (onWarning ?? console.warn)(skipped);
+  const artifacts = new ArtifactKeeper(selection, strict, { onWarning, outputDir });
+  const { results, stop, divergence, doubt } = await sweep.start({
+    onWorkersOnly: true,
+    createStore: () => new MemoryStore(),
+    onRun: (scenario, run) => artifacts.take(scenario, run),
+  });
+  signal?.throwIfAborted();
+  const { verdict, isUnreliable } = commandVerdict(results);
+  if (verdict === 'pass') {
+    return JSON.parse(jsonReport(results, { version })).scenarios as readonly CheckedScenario[];
+  }
+  await artifacts.write();
+  const artifactOf = (result: ScenarioResult) => artifacts.pathOf(result);
+  const plan = { ...selection, strict, jobs, stop, pool, artifactOf, onWarning };
+  const failures = await explainFailures(results.filter(hasCounterexample), plan);
+  const failureOf = (result: ScenarioResult) => failures.get(result) ?? null;
+  const report = defaultReport(results, { painter: plainPainter, columns: 80, quiet: true, failureOf });
+  const message = [report, divergence, doubt].filter((text) => text !== null).join('\n');
+  throw new ScenarioError(message, isUnreliable ? 70 : verdict === 'fail' ? 1 : 3);
+}
+
+function refuseUnknown(options: CheckOptions): void {
+  const known: readonly string[] = OPTIONS;
+  const [unknown] = Object.entries(options).find(([name, value]) => value !== undefined && !known.includes(name)) ?? [];
+  if (unknown === undefined) return;
+  const meant = nearest(unknown, known);
+  throw new UsageError(
+    `Unknown option '${unknown}'.`,
+    meant === null ? `Options: ${known.join(', ')}.` : `Did you mean '${meant}'?`,
+  );
+}

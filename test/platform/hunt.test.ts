@@ -1,0 +1,139 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { type HuntReport, hunt, run, validate, WorkerPool } from '../../src/platform/index.js';
+import { huntReport } from '../../src/report/hunt.js';
+import { plainPainter, reporters } from '../../src/report/index.js';
+import { temporaryDirectory } from '../cli/binary.js';
+import { writeLock } from './locks.js';
+
+const pool = new WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+
+function written(report: HuntReport, reporter: string): string {
+  const { command } = reporters.find(({ name }) => name === reporter)!;
+  return command!(huntReport(report), { painter: plainPainter, columns: 80, version: '0' });
+}
+
+/** The verdict as the terminal, JSON, Markdown and JUnit show it. */
+function verdictsOf(report: HuntReport): readonly unknown[] {
+  const [, failures, errors] = /failures="(\d+)" errors="(\d+)"/.exec(written(report, 'junit'))!;
+  return [
+    { '✔': 'pass', '✖': 'fail', '◌': 'inconclusive' }[written(report, 'default')[0]!],
+    JSON.parse(written(report, 'json')).verdict,
+    /^## splitbrain hunt: . (\w+)/.exec(written(report, 'markdown'))![1],
+    failures !== '0' ? 'fail' : errors !== '0' ? 'inconclusive' : 'pass',
+  ];
+}
+
+const everywhere = (verdict: string) => [verdict, verdict, verdict, verdict];
+
+describe('hunt', () => {
+  it('finds the same small scenario with any number of workers', async () => {
+    const options = { bug: 'accept-unchecked', seeds: 40, bail: true };
+    const [one, two] = [await hunt('paxos', { ...options, pool }), await hunt('paxos', { ...options, jobs: 2 })];
+    expect(two).toEqual(one);
+    expect(verdictsOf(one)).toEqual(everywhere('fail'));
+    const [finding] = one.findings;
+    expect(finding).toMatchObject({ property: 'promise-kept', isShrunk: true, file: null, bug: 'accept-unchecked' });
+    const { text } = finding!;
+    expect(text).toContain('# Found by splitbrain hunt paxos --bug accept-unchecked, seed ');
+    expect((await run({ text }, { pool })).verdict).toBe('fail');
+    expect((await validate({ text })).files).toMatchObject([{ verdict: 'pass', warnings: [] }]);
+  });
+
+  it('passes a correct protocol, and says which expectations it did not apply', async () => {
+    const report = await hunt(
+      { scenario: 'small', protocol: 'paxos', expect: { sometimes: ['value-adopted'] } },
+      { seeds: 8, pool },
+    );
+    expect(verdictsOf(report)).toEqual(everywhere('pass'));
+    expect(report.text).toContain('✔ NOTHING FOUND  small  8 seeds in 2 generated scenarios');
+    expect(report.text).toContain('not applied to generated scenarios: expect.sometimes');
+  });
+
+  it('refuses an unknown protocol', () =>
+    expect(hunt('paxo', { pool })).rejects.toMatchObject({ hint: "Did you mean 'paxos'?" }));
+
+  it('is inconclusive if it is stopped before the first seed', async () => {
+    const report = await hunt('paxos', { pool, signal: AbortSignal.abort() });
+    expect(report.stopped).toBe('interrupt');
+    expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
+  });
+
+  it('checks expect.never', async () => {
+    const directory = temporaryDirectory();
+    const file = writeLock(directory, 'correct', 'expect: { never: [refused] }');
+    const report = await hunt(file, { seeds: 8, bail: true, corpus: join(directory, 'corpus'), pool });
+    expect(report).toMatchObject({ seeds: { run: 1, failed: 1 }, findings: [{ property: 'never refused' }] });
+    expect(verdictsOf(report)).toEqual(everywhere('fail'));
+    expect((await run(report.findings[0]!.file!, { pool })).verdict).toBe('fail');
+  });
+
+  it('reports a lost seed with a scenario that loses it again', async () => {
+    const directory = temporaryDirectory();
+    const report = await hunt(writeLock(directory, 'exits'), { seeds: 4, corpus: join(directory, 'corpus'), pool });
+    expect(report).toMatchObject({ isUnreliable: true, findings: [{ property: 'lost-seed' }] });
+    expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
+    const { file, seed } = report.findings[0]!;
+    expect((await run(file!, { pool })).lost).toMatchObject([{ seeds: [seed] }]);
+  });
+
+  it('counts undecided seeds', async () => {
+    const report = await hunt(writeLock(temporaryDirectory(), 'undecidable'), { seeds: 8, pool });
+    expect(report.text).toContain('8 seeds are undecided. First seed 1, one-holder: out of steps');
+    expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
+  });
+});
+
+describe('a corpus', () => {
+  it('keeps the position of each hunt that shares it', async () => {
+    const corpus = temporaryDirectory();
+    await Promise.all(['a', 'b'].map((name) => hunt('paxos', { seeds: 8, name, corpus, pool })));
+    const { hunts } = JSON.parse(readFileSync(join(corpus, 'hunts.json'), 'utf8'));
+    expect(hunts).toMatchObject({ 'paxos-hunt a': { next: 9 }, 'paxos-hunt b': { next: 9 } });
+    expect((await hunt('paxos', { seeds: 4, name: 'a', corpus, pool })).text).toContain(
+      'after 8 seeds of earlier hunts',
+    );
+    expect(readdirSync(corpus)).toEqual(['hunts.json']);
+    writeFileSync(join(corpus, 'hunts.json'), '{ "kind": "hunts", "schemaVersion": 1, "hunts": 7 }');
+    await expect(hunt('paxos', { corpus, pool })).rejects.toThrow('hunts.json is corrupted: hunts is 7');
+  });
+
+  it('stores a failure once, and fails every report until it is fixed', async () => {
+    const directory = temporaryDirectory();
+    const options = { seeds: 8, bail: true, corpus: join(directory, 'corpus'), pool };
+    const file = writeLock(directory, 'alwaysGrants');
+    expect((await hunt(file, options)).findings).toMatchObject([{ isKnown: false }]);
+    expect((await hunt(file, options)).findings).toMatchObject([{ isKnown: true }]);
+    expect(readdirSync(options.corpus)).toEqual(['hunts.json', 'lock-one-holder.yaml']);
+
+    const other = await hunt('paxos', options);
+    expect(other).toMatchObject({ seeds: { failed: 0 }, regressions: [{ verdict: 'fail' }] });
+    expect(verdictsOf(other)).toEqual(everywhere('fail'));
+    expect(other.text).toContain('Two nodes hold the lock.');
+
+    writeLock(directory, 'correct');
+    expect(await hunt(file, options)).toMatchObject({ verdict: 'pass', regressions: [{ verdict: 'pass' }] });
+  });
+
+  it('tries other seeds before it calls a failure fixed', async () => {
+    const directory = temporaryDirectory();
+    const options = { bail: true, corpus: join(directory, 'corpus'), pool };
+    await hunt(writeLock(directory, 'sometimesGrants'), { ...options, seeds: 100 });
+    writeLock(directory, 'sometimesGrantsShifted');
+    const { regressions } = await hunt('paxos', { ...options, seeds: 1 });
+    expect(regressions).toMatchObject([{ verdict: 'fail', text: expect.stringContaining('passes now, but seed') }]);
+  });
+
+  it('uses the next free name, and overwrites nothing', async () => {
+    const directory = temporaryDirectory();
+    const file = writeLock(directory, 'alwaysGrants');
+    const corpus = temporaryDirectory();
+    const unrelated = 'scenario: fine\nprotocol: paxos\nrun: { seeds: 1..2 }\n';
+    for (const name of ['lock-one-holder.yaml', 'lock-one-holder.3.yaml']) writeFileSync(join(corpus, name), unrelated);
+    const { findings } = await hunt(file, { seeds: 4, bail: true, corpus, pool });
+    expect(findings).toMatchObject([{ isKnown: false, file: expect.stringMatching(/lock-one-holder\.2\.yaml$/) }]);
+    expect(readFileSync(join(corpus, 'lock-one-holder.yaml'), 'utf8')).toBe(unrelated);
+  });
+});
