@@ -28,8 +28,8 @@ export type { Operation, Reply, Request, Result } from '../models/client.js';
 export type { Effect, FirstInFirstOut, Growth, Json, Model, OperationDefinition } from '../models/model.js';
 export { models } from '../models/registry.js';
 export type { Field, Fields, ValuesOf } from '../options/fields.js';
-export { AccrualDetector, type AccrualOptions } from '../protocols/detectors/accrual-detector.js';
-export { Suspicions } from '../protocols/detectors/suspicions.js';
+export { AccrualDetector, type AccrualOptions } from '../protocols/detection/shared/accrual-detector.js';
+export { Suspicions } from '../protocols/detection/shared/suspicions.js';
 export { ProtocolSourceError } from '../protocols/kit/check-source.js';
 export { defineProtocol } from '../protocols/kit/define.js';
 export type {

@@ -1,23 +1,23 @@
-import { byzantineGenerals } from './byzantine-generals/index.js';
-import { chainReplication } from './chain-replication/index.js';
-import { checkpointing } from './checkpointing/index.js';
-import { diagnosis } from './diagnosis/index.js';
-import { hashRing } from './hash-ring/index.js';
-import { heartbeat } from './heartbeat/index.js';
+import { byzantineGenerals } from './byzantine/byzantine-generals/index.js';
+import { pbft } from './byzantine/pbft/index.js';
+import { threePhaseCommit } from './commit/three-phase-commit/index.js';
+import { twoPhaseCommit } from './commit/two-phase-commit/index.js';
+import { multiPaxos } from './consensus/multi-paxos/index.js';
+import { paxos } from './consensus/paxos/index.js';
+import { raft } from './consensus/raft/index.js';
+import { zab } from './consensus/zab/index.js';
+import { diagnosis } from './detection/diagnosis/index.js';
+import { heartbeat } from './detection/heartbeat/index.js';
+import { phiAccrual } from './detection/phi-accrual/index.js';
+import { swim } from './detection/swim/index.js';
 import type { ProtocolDefinition } from './kit/definition.js';
-import { loadBalancer } from './load-balancer/index.js';
-import { multiPaxos } from './multi-paxos/index.js';
-import { multiPrimary } from './multi-primary/index.js';
-import { paxos } from './paxos/index.js';
-import { pbft } from './pbft/index.js';
-import { phiAccrual } from './phi-accrual/index.js';
-import { primaryBackup } from './primary-backup/index.js';
-import { quorumReplication } from './quorum-replication/index.js';
-import { raft } from './raft/index.js';
-import { swim } from './swim/index.js';
-import { threePhaseCommit } from './three-phase-commit/index.js';
-import { twoPhaseCommit } from './two-phase-commit/index.js';
-import { zab } from './zab/index.js';
+import { chainReplication } from './replication/chain-replication/index.js';
+import { hashRing } from './replication/hash-ring/index.js';
+import { multiPrimary } from './replication/multi-primary/index.js';
+import { primaryBackup } from './replication/primary-backup/index.js';
+import { quorumReplication } from './replication/quorum-replication/index.js';
+import { checkpointing } from './resilience/checkpointing/index.js';
+import { loadBalancer } from './resilience/load-balancer/index.js';
 
 /** The protocols that come with splitbrain, in the order in which they are listed. */
 export const protocols: readonly ProtocolDefinition[] = [

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../src/faults/registry.js';
-import { raft } from '../../src/protocols/raft/index.js';
+import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultDefinition } from '../../src/faults/definition.js';
 import { faults as vocabulary } from '../../src/faults/registry.js';
-import { raft } from '../../src/protocols/raft/index.js';
+import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { scenarioOf } from '../runner/scenario-of.js';

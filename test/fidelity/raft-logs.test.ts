@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Entry } from '../../src/protocols/raft/messages.js';
+import type { Entry } from '../../src/protocols/consensus/raft/messages.js';
 import { Run } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { NodeDisk } from '../../src/sim/disk/node-disk.js';

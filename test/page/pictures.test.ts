@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { raft } from '../../src/protocols/consensus/raft/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { PictureDefinition, PictureText } from '../../src/protocols/kit/picture.js';
-import { raft } from '../../src/protocols/raft/index.js';
 import { protocols } from '../../src/protocols/registry.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';

@@ -4,7 +4,7 @@ import type { FaultSubject } from '../../src/faults/fault.js';
 import { groupShapes } from '../../src/faults/groups.js';
 import { faults } from '../../src/faults/registry.js';
 import type { Field } from '../../src/options/fields.js';
-import { raft } from '../../src/protocols/raft/index.js';
+import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { Leaf } from '../../src/scenario/fields/leaf.js';
 import type { Shapes } from '../../src/scenario/fields/shape.js';
 import {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { pbft } from '../../src/protocols/pbft/index.js';
 import { defaultRegistry, type LoadInput, loadScenarios } from '../../src/scenario/index.js';
 
 function load(text: string, more: Partial<LoadInput> = {}) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Host, type NodeId, protocols } from '../../src/api/index.js';
 import { catalogue } from '../../src/cli/catalogue.js';
 import type { NodeClass } from '../../src/protocols/kit/definition.js';
-import { uniqueOperationIds } from '../../src/protocols/quorum-replication/properties/unique-operation-ids.js';
+import { uniqueOperationIds } from '../../src/protocols/replication/quorum-replication/properties/unique-operation-ids.js';
 import { scenarioDocument } from '../../src/report/reporters/json-report.js';
 import { junitReport } from '../../src/report/reporters/junit.js';
 import { runSeed } from '../../src/runner/run.js';

@@ -1,4 +1,4 @@
-import { SuspicionPainter } from '../../src/protocols/detectors/picture.js';
+import { SuspicionPainter } from '../../src/protocols/detection/shared/picture.js';
 import type { MessageLabel, PictureDefinition, PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { NodeNames } from '../../src/runner/node-names.js';

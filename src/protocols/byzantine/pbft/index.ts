@@ -1,0 +1,93 @@
+import { exactlyOnce } from '../../../checkers/exactly-once.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import type { Request } from '../../../models/client.js';
+import type { Message } from '../../../sim/message.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { ReplicatedMachine } from '../../kit/replicated-machine.js';
+import { pbftBugs } from './bugs.js';
+import { liarsAmong } from './certificates.js';
+import { pbftLies } from './lies.js';
+import type { PbftMessage } from './messages.js';
+import { type PbftOptions, pbftOptions } from './options.js';
+import { pbftPicture } from './picture.js';
+import { checkpointsAgree } from './properties/checkpoints-agree.js';
+import { committedIsPrepared } from './properties/committed-is-prepared.js';
+import { committedKeepsItsNumber } from './properties/committed-keeps-its-number.js';
+import { oneOrderPrepared } from './properties/one-order-prepared.js';
+import { sameOrder } from './properties/same-order.js';
+import { validCertificates } from './properties/valid-certificates.js';
+import { Replica } from './replica.js';
+
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency }: Surroundings): readonly string[] {
+  const { viewChangeTimeout } = options as Pick<PbftOptions, 'viewChangeTimeout'>;
+  const warnings: string[] = [];
+  if (nodes !== null && nodes % 3 !== 1) {
+    warnings.push(`${nodes} replicas tolerate no more Byzantine faults than ${3 * liarsAmong(nodes) + 1} replicas`);
+  }
+  if (viewChangeTimeout < 4 * latency.minUs) {
+    warnings.push(
+      "'viewChangeTimeout' is below four message delays, so views will keep changing until the timeout has grown enough",
+    );
+  }
+  return warnings;
+}
+
+export const pbft = defineProtocol<PbftMessage | Request, 'Patience' | 'Progress'>({
+  name: 'pbft',
+  about: 'State machine replication that tolerates f Byzantine replicas out of 3f + 1.',
+  source: 'Castro & Liskov, "Practical Byzantine Fault Tolerance", 1999',
+  node: Replica,
+  nodes: 4,
+  heldRoles: ['backup', 'primary'],
+  leaderRole: 'primary',
+  options: pbftOptions,
+  warnings: warningsFor,
+  receives: {
+    PrePrepare: true,
+    Prepare: true,
+    Commit: true,
+    Forward: true,
+    Checkpoint: true,
+    ViewChange: true,
+    NewView: true,
+    Progress: true,
+    Executed: true,
+    State: true,
+    Request: true,
+  },
+  timers: { Patience: true, Progress: true },
+  idleMessages: ({ progress: every }, nodes) => (nodes * (nodes - 1) * 1_000_000) / (every as number),
+  isHeartbeat: ({ type }: Message) => type === 'Progress',
+  marks: {
+    ...ReplicatedMachine.marks,
+    'equivocation-seen': 'a replica received conflicting pre-prepares for one sequence number',
+    'forgery-refused': 'a replica rejected a certificate, new view or state that lacked valid signatures',
+    'state-transferred':
+      'a replica installed a stable checkpoint because the requests that it had missed were already discarded',
+  },
+  disk: ['view', 'accepted', 'prepared', 'executed', 'checkpoint', 'opening'],
+  replicatedLog: 'executed',
+  acceptedMap: 'accepted',
+  nodeFields: ['by', 'client'],
+  properties: [
+    oneOrderPrepared,
+    committedIsPrepared,
+    committedKeepsItsNumber,
+    sameOrder,
+    checkpointsAgree,
+    validCertificates,
+    linearizable,
+    exactlyOnce,
+  ],
+  liveness: [progress],
+  lies: pbftLies,
+  tolerates: liarsAmong,
+  replyQuorum: (servers) => liarsAmong(servers) + 1,
+  survives: [...crashRecovery, 'byzantine'],
+  picture: pbftPicture,
+  bugs: pbftBugs,
+  workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank', 'txn'],
+});

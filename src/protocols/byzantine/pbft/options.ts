@@ -1,0 +1,29 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { ReplicatedOptions } from '../../kit/state-machine.js';
+
+export const pbftOptions = {
+  viewChangeTimeout: {
+    alias: 'patience',
+    kind: 'duration',
+    default: '150ms',
+    positive: true,
+    about:
+      'how long a backup waits for a request to execute before it starts a view change; the timeout doubles after each unsuccessful view',
+    delaysRecovery: true,
+  },
+  progress: {
+    kind: 'duration',
+    default: '50ms',
+    positive: true,
+    about: 'interval at which replicas report their progress, so that peers can retransmit lost messages',
+  },
+  checkpoint: {
+    kind: 'count',
+    default: 64,
+    atLeast: 1,
+    about:
+      'number of requests between checkpoints; each checkpoint allows the log to be truncated, and up to twice this many requests may be in flight',
+  },
+} as const satisfies Fields;
+
+export type PbftOptions = ValuesOf<typeof pbftOptions> & ReplicatedOptions;

@@ -1,0 +1,28 @@
+import type { PictureDefinition } from '../../kit/picture.js';
+import { COMMAND_LEGEND, entryOfCommand } from '../../kit/picture-labels.js';
+import type { Order } from './messages.js';
+
+type State = { readonly view: number; readonly isEntered: boolean; readonly executed: number };
+
+/** Views are numbered from 0, which would be grey. */
+const colourOfView = (view: number) => view + 1;
+
+export const pbftPicture: PictureDefinition<State> = {
+  epochName: 'view',
+  timers: ['Patience'],
+  node({ role, status }) {
+    const { view, isEntered } = status!;
+    return { text: isEntered ? `${role} · view ${view}` : `changing to view ${view}`, colour: colourOfView(view) };
+  },
+  message(message) {
+    const signed = (message.statement ?? message.change ?? message.opening) as { readonly content: object } | undefined;
+    const { view } = (signed?.content ?? message) as { readonly view?: unknown };
+    return Number.isInteger(view) ? { colour: colourOfView(view as number) } : {};
+  },
+  log: {
+    legend: COMMAND_LEGEND,
+    entry: ({ order }: { readonly order: Order | null }) => entryOfCommand(order?.request ?? null),
+    // A replica logs a request when it executes it, which happens only after the request is committed.
+    committed: ({ executed }) => executed,
+  },
+};

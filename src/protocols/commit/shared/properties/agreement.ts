@@ -1,0 +1,42 @@
+import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { seconds } from '../../../../checkers/wording.js';
+import { DecisionChecker } from './decision-checker.js';
+import type { FirmDecision } from './ledger.js';
+
+/** Checks that all nodes that reach a decision, including the coordinator, reach the same one. */
+class AtomicAgreement extends DecisionChecker {
+  protected override check(decision: FirmDecision): void {
+    const { entry, outcome } = decision;
+    const other = entry.decisions.find((each) => each.outcome !== outcome && this.counts(each));
+    if (other === undefined || !this.counts(decision)) return;
+    const [one, two] = [other, decision].map(
+      (each) => `${this.nameOf(each.node)} ${verb(each)} at ${seconds(each.atUs)}`,
+    );
+    this.context.violate(
+      [other.node, decision.node],
+      `transaction ${entry.transaction}: ${one}, but ${two}.`,
+      decision.atUs,
+      () => [...this.momentsOf(other), ...this.momentsOf(decision)],
+    );
+  }
+
+  /**
+   * Only a node's first decision counts, because the stability property covers reversals. Read-only participants leave
+   * the protocol when they vote, so their later decisions are ignored.
+   */
+  private counts(decision: FirmDecision): boolean {
+    const { node, entry } = decision;
+    return entry.votes[node] !== 'read-only' && this.firstOf(decision) === decision;
+  }
+}
+
+function verb({ outcome }: FirmDecision): string {
+  return outcome === 'commit' ? 'committed' : 'aborted';
+}
+
+export const agreement: PropertyDefinition = {
+  name: 'ac1-agreement',
+  about: 'No coordinator or participant commits a transaction that another node aborts.',
+  source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC1; Babaoğlu & Toueg 1993, section 2',
+  create: (context) => new AtomicAgreement(context),
+};

@@ -1,0 +1,39 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Log } from '../../../../sim/disk/disk-types.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { CoordinatorRecord, ParticipantRecord } from '../records.js';
+
+/**
+ * Checks each applied transaction against the node's log. The check also covers recovery, which replays the log from
+ * the beginning.
+ */
+class AppliedIsCommitted implements Listener {
+  private readonly context: PropertyContext;
+  /** Cached log handles, indexed by node. */
+  private readonly logs: Log<CoordinatorRecord | ParticipantRecord>[] = [];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onApply(node: NodeId, { index }: Observations['apply']): void {
+    const { world } = this.context;
+    this.logs[node] ??= world.diskOf(node).log('log');
+    const { transaction, record } = this.logs[node].at(index)!;
+    if (record === 'commit' || record === 'committed-alone') return;
+    this.context.violate(
+      [node],
+      `transaction ${transaction} was applied on ${world.nameOf(node)}, but its log record is "${record}", not "commit".`,
+    );
+  }
+}
+
+export const appliedIsCommitted: PropertyDefinition = {
+  name: 'applied-is-committed',
+  about: 'A node applies only transactions that its log records as committed, including during recovery.',
+  source:
+    'Bernstein, Hadzilacos & Goodman 1987, section 6.4. Recovery redoes only the writes of committed transactions.',
+  create: (context) => new AppliedIsCommitted(context),
+};

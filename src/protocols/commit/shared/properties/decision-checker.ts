@@ -1,0 +1,47 @@
+import type { Moment, PropertyContext } from '../../../../checkers/property.js';
+import type { Hears } from '../../../../sim/listening/listener.js';
+import type { Decided } from '../observations.js';
+import { type FirmDecision, Ledger } from './ledger.js';
+
+/** Base class for properties that check each decision in order, as soon as it is durable or has been communicated. */
+export abstract class DecisionChecker implements Hears<'transaction:decided', Decided> {
+  protected readonly context: PropertyContext;
+  protected readonly ledger: Ledger;
+  private checked = 0;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.ledger = context.shared('commit ledger', (world) => new Ledger(world));
+    this.ledger.subscribe(this);
+  }
+
+  protected abstract check(decision: FirmDecision): void;
+
+  /** Returns the same node's first decision on this transaction. */
+  protected firstOf({ node, entry }: FirmDecision): FirmDecision {
+    return entry.decisions.find((each) => each.node === node)!;
+  }
+
+  /** Returns the events to highlight in the trace: the node's vote, if any, and its decision. */
+  protected momentsOf({ node, entry, madeUs }: FirmDecision): readonly Moment[] {
+    const votedUs = entry.votedUs[node];
+    return [...(votedUs === undefined ? [] : [{ node, atUs: votedUs }]), { node, atUs: madeUs }];
+  }
+
+  protected nameOf(node: FirmDecision['node']): string {
+    return this.context.world.nameOf(node);
+  }
+
+  onTransactionDecided(): void {
+    this.catchUp();
+  }
+
+  /** Checks the decisions that have become durable or been sent to another node since the last call. */
+  catchUp(): void {
+    const { decisions } = this.ledger;
+    while (this.checked < decisions.length) {
+      this.checked += 1;
+      this.check(decisions[this.checked - 1]!);
+    }
+  }
+}

@@ -1,0 +1,210 @@
+import type { Log } from '../../../../sim/disk/disk-types.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import type { World } from '../../../../sim/world.js';
+import type { CommitMessage, Outcome, TransactionId, Vote } from '../messages.js';
+import type { Decided } from '../observations.js';
+
+/** A node's decision on a transaction that other nodes can rely on, because it is durable or has been communicated. */
+export interface FirmDecision {
+  readonly node: NodeId;
+  readonly entry: LedgerEntry;
+  readonly outcome: Outcome;
+  readonly atUs: Microseconds;
+  /**
+   * The time at which the node made the decision, which can be before the decision became durable or was sent to
+   * another node.
+   */
+  readonly madeUs: Microseconds;
+}
+
+/** The participants, votes and decisions of one transaction. */
+export interface LedgerEntry {
+  readonly transaction: TransactionId;
+  /** The nodes that were asked to participate, without duplicates. */
+  readonly participants: NodeId[];
+  /** Each node's vote. If a node voted more than once, the array holds its first vote that was not a yes. */
+  readonly votes: (Vote['vote'] | undefined)[];
+  /** The time at which each node sent that vote. */
+  readonly votedUs: Microseconds[];
+  /** The decisions in order. A node appears twice if it reversed its decision. */
+  readonly decisions: FirmDecision[];
+  /** True once any node has persisted or announced a decision to commit. */
+  isCommitted: boolean;
+}
+
+/** Receives decisions in the order in which they become durable or are announced. */
+interface DecisionListener {
+  catchUp(): void;
+}
+
+/** A decision whose log record, at or before `index`, is not durable yet. */
+interface PendingDecision {
+  readonly transaction: TransactionId;
+  readonly outcome: Outcome;
+  readonly index: number;
+  readonly madeUs: Microseconds;
+}
+
+/**
+ * Records the participants, votes and decisions of every transaction. A decision is called firm once its log record is
+ * durable or the node has communicated it. An aborting transaction releases its locks before the abort is durable.
+ * Releasing the locks early is safe, because the next writer forces a log record that comes after the abort record.
+ */
+export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
+  readonly decisions: FirmDecision[] = [];
+  private readonly world: World;
+  private readonly entries = new Map<TransactionId, LedgerEntry>();
+  /** Each node's decisions that are neither durable nor announced yet. */
+  private readonly pending: PendingDecision[][];
+  /** Cached log handles, indexed by node. */
+  private readonly logs: Log<unknown>[] = [];
+  private readonly listeners: DecisionListener[] = [];
+  /** The number of decisions that the listeners have been notified of. */
+  private notified = 0;
+
+  constructor(world: World) {
+    this.world = world;
+    this.pending = eachOf(world.servers, () => []);
+  }
+
+  /** Subscribes a listener to decisions at the moment when they are sent in a message or synced to disk. */
+  subscribe(listener: DecisionListener): void {
+    this.listeners.push(listener);
+  }
+
+  /** Returns true if any participant voted no. */
+  isRefused(transaction: TransactionId): boolean {
+    return this.entries.get(transaction)?.votes.includes('no') ?? false;
+  }
+
+  /**
+   * Returns true if the participant voted yes or read-only. A participant that commits without voting also counts as
+   * having agreed.
+   */
+  hasAgreed(node: NodeId, transaction: TransactionId): boolean {
+    const entry = this.entries.get(transaction);
+    return entry !== undefined && this.agrees(node, entry);
+  }
+
+  /** Like `hasAgreed`, for callers that already have the ledger entry. */
+  agrees(node: NodeId, entry: LedgerEntry): boolean {
+    const vote = entry.votes[node];
+    return vote === undefined ? this.hasDecided(node, entry, 'commit') : vote !== 'no';
+  }
+
+  private hasDecided(node: NodeId, { decisions }: LedgerEntry, outcome: Outcome): boolean {
+    for (const known of decisions) if (known.node === node && known.outcome === outcome) return true;
+    return false;
+  }
+
+  /** Returns true if any node has persisted or announced a decision to commit. */
+  isCommitted(transaction: TransactionId): boolean {
+    return this.entries.get(transaction)?.isCommitted ?? false;
+  }
+
+  onSend(from: NodeId, to: NodeId, message: Message): void {
+    const sent = message as CommitMessage;
+    switch (sent.type) {
+      case 'Execute': {
+        const { participants } = this.entryOf(sent.transaction);
+        if (!participants.includes(to)) participants.push(to);
+        break;
+      }
+      case 'Vote':
+        this.vote(from, sent.transaction, sent.vote);
+        break;
+      case 'Executed':
+        // Refusing to execute counts as a no vote.
+        if (!sent.done) this.vote(from, sent.transaction, 'no');
+        break;
+      case 'Decision':
+        this.confirm(from, sent.transaction, sent.outcome);
+    }
+    this.notify();
+  }
+
+  /**
+   * Only a yes vote can be overwritten, and a no vote is final. A no vote that follows a read-only vote means only that
+   * the participant forgot its first vote in a crash.
+   */
+  private vote(node: NodeId, transaction: TransactionId, vote: Vote['vote']): void {
+    const { votes, votedUs } = this.entryOf(transaction);
+    if (vote === 'no') this.confirmAbort(node, transaction);
+    if ((votes[node] ?? 'yes') !== 'yes') return;
+    votes[node] = vote;
+    votedUs[node] = this.world.now();
+  }
+
+  /** A no vote announces the node's earlier decision to abort, so other nodes can now rely on that decision. */
+  private confirmAbort(node: NodeId, transaction: TransactionId): void {
+    for (const made of this.pending[node]!) {
+      if (made.transaction === transaction && made.outcome === 'abort')
+        this.confirm(node, transaction, 'abort', made.madeUs);
+    }
+  }
+
+  /** The listeners also receive this observation directly, so they are not notified here. */
+  onTransactionDecided(node: NodeId, { transaction, outcome }: Decided): void {
+    const { length, survivingLength } = this.logOf(node);
+    if (survivingLength >= length) this.confirm(node, transaction, outcome);
+    else this.pending[node]!.push({ transaction, outcome, index: length, madeUs: this.world.now() });
+  }
+
+  onDurable(node: NodeId): void {
+    this.settle(node);
+    this.notify();
+  }
+
+  private settle(node: NodeId): void {
+    const pending = this.pending[node];
+    if (pending === undefined || pending.length === 0) return;
+    const { survivingLength } = this.logOf(node);
+    while (pending.length > 0 && pending[0]!.index <= survivingLength) {
+      const { transaction, outcome, madeUs } = pending.shift()!;
+      this.confirm(node, transaction, outcome, madeUs);
+    }
+  }
+
+  /** A decision that was not durable at the time of the crash does not count. */
+  onCrash(node: NodeId): void {
+    this.settle(node);
+    if (this.pending[node] !== undefined) this.pending[node] = [];
+  }
+
+  private notify(): void {
+    if (this.notified === this.decisions.length) return;
+    this.notified = this.decisions.length;
+    for (const listener of this.listeners) listener.catchUp();
+  }
+
+  private confirm(node: NodeId, transaction: TransactionId, outcome: Outcome, madeUs = this.world.now()): void {
+    const entry = this.entryOf(transaction);
+    if (this.hasDecided(node, entry, outcome)) return;
+    if (outcome === 'commit') entry.isCommitted = true;
+    const decision = { node, entry, outcome, atUs: this.world.now(), madeUs };
+    entry.decisions.push(decision);
+    this.decisions.push(decision);
+  }
+
+  private entryOf(transaction: TransactionId): LedgerEntry {
+    const known = this.entries.get(transaction);
+    if (known !== undefined) return known;
+    const entry: LedgerEntry = {
+      transaction,
+      participants: [],
+      votes: [],
+      votedUs: [],
+      decisions: [],
+      isCommitted: false,
+    };
+    this.entries.set(transaction, entry);
+    return entry;
+  }
+
+  private logOf(node: NodeId): Log<unknown> {
+    this.logs[node] ??= this.world.diskOf(node).log('log');
+    return this.logs[node];
+  }
+}

@@ -1,0 +1,80 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import type { TransactionId } from '../messages.js';
+import type { Accessed, Decided } from '../observations.js';
+import type { AfterImages, ParticipantRecord } from '../records.js';
+import { takeOut } from '../short-lists.js';
+
+/** A transaction that a participant has prepared but whose outcome it does not know. */
+interface Undecided {
+  readonly transaction: TransactionId;
+  readonly writes: AfterImages;
+  /** The log index of the prepare record. */
+  readonly index: number;
+  readonly atUs: Microseconds;
+}
+
+/**
+ * Checks that no transaction accesses an account in the write set of a prepared transaction. The prepare record
+ * survives a crash, so the locks must too.
+ */
+class LockedUntilDecided
+  implements Listener, Hears<'transaction:accessed', Accessed>, Hears<'transaction:decided', Decided>
+{
+  private readonly context: PropertyContext;
+  /** The in-doubt transactions of each node. */
+  private readonly undecided: Undecided[][];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.undecided = eachOf(context.world.servers, () => []);
+  }
+
+  onAppend(node: NodeId, _log: string, index: number, entry: unknown): void {
+    const written = entry as ParticipantRecord;
+    if (written.record !== 'prepared') return;
+    const { transaction, writes } = written;
+    this.undecided[node]!.push({ transaction, writes, index, atUs: this.context.world.now() });
+  }
+
+  onTransactionDecided(node: NodeId, { transaction }: Decided): void {
+    const undecided = this.undecided[node]!;
+    const decided = undecided.find((each) => each.transaction === transaction);
+    if (decided !== undefined) takeOut(undecided, decided);
+  }
+
+  onCrash(node: NodeId): void {
+    const undecided = this.undecided[node];
+    if (undecided === undefined || undecided.length === 0) return;
+    const { survivingLength } = this.context.world.diskOf(node).log('log');
+    this.undecided[node] = undecided.filter(({ index }) => index <= survivingLength);
+  }
+
+  onTransactionAccessed(node: NodeId, { transaction, account, mode }: Accessed): void {
+    for (const other of this.undecided[node]!) {
+      if (other.transaction === transaction || !Object.hasOwn(other.writes, account)) continue;
+      const { world } = this.context;
+      this.context.violate(
+        [node],
+        `on ${world.nameOf(node)}, transaction ${transaction} ${mode === 'read' ? 'read' : 'wrote'} ${account} while transaction ` +
+          `${other.transaction}, which writes that account, was prepared but undecided.`,
+        world.now(),
+        () => [
+          { node, atUs: other.atUs },
+          { node, atUs: world.now() },
+        ],
+      );
+    }
+  }
+}
+
+export const lockedUntilDecided: PropertyDefinition = {
+  name: 'locked-until-decided',
+  about:
+    "Until a participant knows the outcome of a prepared transaction, no other transaction accesses that transaction's write set, even across restarts.",
+  source:
+    'Bernstein, Hadzilacos & Goodman 1987, section 3.1 (strict two-phase locking) and section 7.4 (recovery of an in-doubt participant)',
+  create: (context) => new LockedUntilDecided(context),
+};

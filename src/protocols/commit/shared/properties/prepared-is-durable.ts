@@ -1,0 +1,50 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../sim/message.js';
+import type { TransactionId, Vote } from '../messages.js';
+import type { ParticipantRecord } from '../records.js';
+
+/** Checks a participant's log when it sends a yes vote. A read-only vote or a no vote does not need a log record. */
+class PreparedIsDurable implements Listener {
+  private readonly context: PropertyContext;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type === 'Vote') this.check(from, message as Vote);
+  }
+
+  private check(from: NodeId, sent: Vote): void {
+    if (sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
+    const name = this.context.world.nameOf(from);
+    this.context.violate(
+      [from],
+      `${name} voted yes on transaction ${sent.transaction} before its prepare record was durable, ` +
+        'so it would be unable to commit after a crash.',
+    );
+  }
+
+  /**
+   * Returns true if the transaction's writes are durable. The search runs backwards because the record is written
+   * shortly before the vote.
+   */
+  private canStillCommit(node: NodeId, transaction: TransactionId): boolean {
+    const log = this.context.world.diskOf(node).log<ParticipantRecord>('log');
+    for (let index = log.survivingLength; index >= log.firstIndex; index -= 1) {
+      const entry = log.at(index)!;
+      if (entry.transaction === transaction && 'writes' in entry) return true;
+    }
+    return false;
+  }
+}
+
+export const preparedIsDurable: PropertyDefinition = {
+  name: 'prepared-is-durable',
+  about: 'A participant votes yes only after its prepare record, including the writes, is durable.',
+  source:
+    'Bernstein, Hadzilacos & Goodman 1987, section 7.4 (a participant logs its yes vote before it sends the vote); ' +
+    'Gray & Lamport 2006, section 3',
+  create: (context) => new PreparedIsDurable(context),
+};

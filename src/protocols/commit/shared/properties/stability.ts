@@ -1,0 +1,28 @@
+import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { seconds } from '../../../../checkers/wording.js';
+import { DecisionChecker } from './decision-checker.js';
+import type { FirmDecision } from './ledger.js';
+
+class Stability extends DecisionChecker {
+  protected override check(decision: FirmDecision): void {
+    const { node, entry, outcome, atUs } = decision;
+    if (entry.votes[node] === 'read-only') return;
+    const first = this.firstOf(decision);
+    if (first === decision) return;
+    const name = this.nameOf(node);
+    this.context.violate(
+      [node],
+      `${name} decided at ${seconds(first.atUs)} to ${first.outcome} transaction ${entry.transaction}, ` +
+        `but at ${seconds(atUs)} it decided to ${outcome} it.`,
+      atUs,
+      () => [...this.momentsOf(first), ...this.momentsOf(decision)],
+    );
+  }
+}
+
+export const stability: PropertyDefinition = {
+  name: 'ac4-stability',
+  about: 'A coordinator or participant never reverses its decision, even across restarts.',
+  source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC2; Babaoğlu & Toueg 1993, section 2',
+  create: (context) => new Stability(context),
+};

@@ -1,0 +1,187 @@
+import { areInTouch } from '../../../../checkers/liveness/in-touch.js';
+import type { LivenessMonitor, Window, WindowOutcome } from '../../../../checkers/liveness/monitor.js';
+import type { LivenessProperty } from '../../../../checkers/liveness/property.js';
+import { seconds } from '../../../../checkers/wording.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Hears } from '../../../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import type { World } from '../../../../sim/world.js';
+import type { TransactionId } from '../messages.js';
+import type { Begun, Decided } from '../observations.js';
+import type { ParticipantRecord } from '../records.js';
+
+/** A participant that voted yes and does not know the outcome. */
+interface Doubt {
+  readonly node: NodeId;
+  readonly transaction: TransactionId;
+  readonly coordinator: NodeId;
+  readonly participants: readonly NodeId[];
+  /** The time of the yes vote. */
+  readonly votedUs: Microseconds;
+  /**
+   * The start of the in-doubt period, which is the time of the vote or of a crash in which the participant lost the
+   * outcome.
+   */
+  readonly sinceUs: Microseconds;
+  /** The time at which the coordinator started the transaction. */
+  readonly begunUs: Microseconds;
+  /** A sequence number, used to report in-doubt transactions in the order in which they were prepared. */
+  readonly number: number;
+}
+
+/**
+ * Checks that every participant that stays up reaches a decision. In two-phase commit, a participant may block while
+ * the coordinator is down or unreachable. Three-phase commit must not block as long as one site of the transaction
+ * stays up.
+ */
+export class Termination
+  implements LivenessMonitor, Hears<'transaction:begun', Begun>, Hears<'transaction:decided', Decided>
+{
+  private readonly world: World;
+  private readonly mayBlock: boolean;
+  /** The transactions that are currently in doubt at each node. */
+  private readonly doubts: Map<TransactionId, Doubt>[];
+  /** All transactions that have ever been in doubt at each node. */
+  private readonly voted: Map<TransactionId, Doubt>[];
+  private doubted = 0;
+  /** True once any in-doubt participant has reached a decision. */
+  private hasDecided = false;
+  /** The time of each site's latest restart. */
+  private readonly restartedUs = new Map<NodeId, Microseconds>();
+  /** The start time of each transaction that its coordinator has not decided yet. */
+  private readonly begunUs = new Map<TransactionId, Microseconds>();
+  private readonly slowest = new Map<number, Microseconds>();
+  private readonly windows: Window[] = [];
+
+  constructor(world: World, { mayBlock }: { readonly mayBlock: boolean }) {
+    this.world = world;
+    this.mayBlock = mayBlock;
+    this.doubts = eachOf(world.servers, () => new Map());
+    this.voted = eachOf(world.servers, () => new Map());
+  }
+
+  onTransactionBegun(_by: NodeId, { transaction }: Begun): void {
+    this.begunUs.set(transaction, this.world.now());
+  }
+
+  onAppend(node: NodeId, _name: string, _index: number, entry: unknown): void {
+    const written = entry as ParticipantRecord;
+    if (written.record !== 'prepared') return;
+    const { transaction, coordinator, participants } = written;
+    const votedUs = this.world.now();
+    this.doubted += 1;
+    const begunUs = this.begunUs.get(transaction) ?? votedUs;
+    const doubt = {
+      node,
+      transaction,
+      coordinator,
+      participants,
+      votedUs,
+      sinceUs: votedUs,
+      begunUs,
+      number: this.doubted,
+    };
+    this.doubts[node]!.set(transaction, doubt);
+    this.voted[node]!.set(transaction, doubt);
+  }
+
+  onTransactionDecided(node: NodeId, { transaction }: Decided): void {
+    if (this.world.roleOf(node) === 'coordinator') this.begunUs.delete(transaction);
+    const doubt = this.doubts[node]!.get(transaction);
+    if (doubt === undefined) return;
+    this.doubts[node]!.delete(transaction);
+    this.hasDecided = true;
+    for (const { id, fromUs } of this.windows) {
+      const tookUs = this.world.now() - Math.max(fromUs, doubt.sinceUs);
+      this.slowest.set(id, Math.max(this.slowest.get(id) ?? 0, tookUs));
+    }
+  }
+
+  /**
+   * Recomputes the in-doubt transactions from the surviving log. A crash can lose an unsynced vote or an unsynced
+   * decision.
+   */
+  onCrash(node: NodeId): void {
+    const before = this.doubts[node];
+    if (before === undefined) return;
+    const after = new Map<TransactionId, Doubt>();
+    const log = this.world.diskOf(node).log<ParticipantRecord>('log');
+    for (let index = log.firstIndex; index <= log.length; index += 1) {
+      const { record, transaction } = log.at(index)!;
+      if (record === 'commit' || record === 'abort') after.delete(transaction);
+      if (record !== 'prepared') continue;
+      const known = before.get(transaction);
+      after.set(transaction, known ?? { ...this.voted[node]!.get(transaction)!, sinceUs: this.world.now() });
+    }
+    this.doubts[node] = after;
+  }
+
+  onRestart(node: NodeId): void {
+    this.restartedUs.set(node, this.world.now());
+  }
+
+  begin(window: Window): void {
+    this.windows.push(window);
+  }
+
+  end({ id, fromUs }: Window): WindowOutcome {
+    const index = this.windows.findIndex((window) => window.id === id);
+    this.windows.splice(index, 1);
+    const late = this.doubts
+      .flatMap((doubts) => [...doubts.values()])
+      .filter((doubt) => doubt.sinceUs <= fromUs && this.mustDecide(doubt, fromUs))
+      .sort((a, b) => a.number - b.number);
+    const slowest = this.slowest.get(id);
+    this.slowest.delete(id);
+    if (late.length > 0) {
+      const descriptions = late.map(
+        ({ node, transaction, sinceUs }) =>
+          `${this.world.nameOf(node)} has been in doubt about transaction ${transaction} since ${seconds(sinceUs)}`,
+      );
+      return { kind: 'late', nodes: late.map(({ node }) => node), message: `${descriptions.join('; ')}.` };
+    }
+    if (slowest !== undefined) return { kind: 'met', tookUs: slowest };
+    return this.hasDecided && this.noLiveNodeInDoubt() ? { kind: 'met', tookUs: 0 } : { kind: 'idle' };
+  }
+
+  /** Returns true if no live node has an in-doubt transaction. */
+  private noLiveNodeInDoubt(): boolean {
+    return this.world.servers.every((node) => !this.world.isUp(node) || this.doubts[node]!.size === 0);
+  }
+
+  private mustDecide(doubt: Doubt, fromUs: Microseconds): boolean {
+    const { node, transaction, coordinator, participants, votedUs, begunUs } = doubt;
+    if (!this.world.isUp(node)) return false;
+    if (this.mayBlock) return this.stayedUp(coordinator, fromUs) && areInTouch(this.world, node, coordinator);
+    if (this.stayedUp(coordinator, begunUs)) return true;
+    const ownVoteUs = (site: NodeId) => this.voted[site]!.get(transaction)?.votedUs ?? votedUs;
+    if (participants.some((site) => this.stayedUp(site, ownVoteUs(site)))) return true;
+    return [coordinator, ...participants].every((site) => this.world.isUp(site));
+  }
+
+  /** A restart counts as a failure, because the site has lost its volatile state. */
+  private stayedUp(site: NodeId, sinceUs: Microseconds): boolean {
+    return this.world.isUp(site) && (this.restartedUs.get(site) ?? -1) <= sinceUs;
+  }
+}
+
+const common = {
+  name: 'ac5-termination',
+  source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC5',
+  whyIdle: 'no in-doubt participant was able to decide',
+} as const;
+
+/** The termination guarantee of two-phase commit. */
+export const blockingTermination: LivenessProperty = {
+  ...common,
+  about: 'Every in-doubt participant reaches a decision once its coordinator is up and reachable.',
+  create: ({ world }) => new Termination(world, { mayBlock: true }),
+};
+
+/** The termination guarantee of three-phase commit. */
+export const nonBlockingTermination: LivenessProperty = {
+  ...common,
+  about:
+    "Every participant that does not crash reaches a decision, as long as at least one of the transaction's sites stays up.",
+  create: ({ world }) => new Termination(world, { mayBlock: false }),
+};

@@ -1,0 +1,97 @@
+import type { Request } from '../../../models/client.js';
+import type { Handlers, NodeId, Timeouts } from '../../../sim/message.js';
+import { Coordinator } from '../shared/coordinator.js';
+import type { Decision, DecisionAck, DecisionRequest, Executed, Outcome, Vote } from '../shared/messages.js';
+import type { CoordinatorWait, Transaction } from '../shared/transaction.js';
+import type { TwoPhaseOptions } from './options.js';
+
+/**
+ * The coordinator of two-phase commit, which commits as soon as all participants have voted yes (Gray & Lamport 2006,
+ * section 3).
+ */
+export class TwoPhaseCoordinator
+  extends Coordinator<TwoPhaseOptions>
+  implements Handlers<Executed | Vote | Decision | DecisionAck | DecisionRequest | Request>, Timeouts<CoordinatorWait>
+{
+  protected override get forcesAborts(): boolean {
+    return this.options.presumed === 'nothing';
+  }
+
+  protected override get participantInitiates(): boolean {
+    return this.options.initiator === 'participant';
+  }
+
+  /**
+   * A sole participant can decide by itself. The delegation is logged so that the coordinator knows about it after a
+   * crash.
+   */
+  protected override beforePrepare(transaction: Transaction): boolean {
+    if (!this.options.onePhase || transaction.participants.length > 1 || transaction.missing.length === 0) return false;
+    this.mark('one-phase');
+    this.log.append(this.opening(transaction, 'delegated'));
+    transaction.phase = 'delegated';
+    return true;
+  }
+
+  protected override voted(transaction: Transaction, vote: Vote['vote']): void {
+    if (transaction.phase === 'delegated') this.conclude(transaction, vote === 'no' ? 'abort' : 'commit');
+    else super.voted(transaction, vote);
+  }
+
+  protected override allVotedYes(transaction: Transaction): void {
+    this.decide(transaction, 'commit');
+  }
+
+  protected override votesAreLate(transaction: Transaction): void {
+    if (transaction.phase === 'delegated') this.ask(transaction);
+    else this.giveUp(transaction);
+  }
+
+  /** Asks the sole participant for the outcome of a delegated transaction. */
+  private ask(transaction: Transaction): void {
+    for (const participant of transaction.participants) {
+      this.send(participant, { type: 'DecisionRequest', transaction: transaction.transaction });
+    }
+    this.wait('Vote', transaction, this.options.decisionTimeout);
+  }
+
+  /** Records the sole participant's decision and responds to the client. */
+  private conclude(transaction: Transaction, outcome: Outcome): void {
+    const { transaction: name } = transaction;
+    this.outcomes.set(name, outcome);
+    this.stopWaiting(transaction);
+    this.transactions.delete(name);
+    this.log.appendUnforced(this.opening(transaction, outcome));
+    if (outcome === 'commit') this.observeCommitted(this.log.length, transaction);
+    this.log.appendUnforced({ record: 'end', transaction: name });
+    this.observe({ kind: 'transaction:decided', transaction: name, outcome });
+    this.finish(transaction, outcome === 'commit' ? { outcome: 'ok', value: transaction.value } : { outcome: 'fail' });
+  }
+
+  onDecision(_from: NodeId, { transaction: name, outcome }: Decision): void {
+    const transaction = this.transactions.get(name);
+    if (transaction?.phase === 'delegated') this.conclude(transaction, outcome);
+  }
+
+  protected override decisionIsLate(transaction: Transaction): void {
+    this.resend(transaction);
+  }
+
+  /** No reply is needed, because the participant receives the decision once it is made. */
+  protected override answerUndecided(): void {}
+
+  /** Resends logged decisions after a restart. Transactions with no log record are presumed aborted. */
+  protected override resume(transaction: Transaction): void {
+    if (transaction.phase === 'delegated') this.ask(transaction);
+    else if (this.isAcknowledged(transaction)) this.resend(transaction);
+    else this.forget(transaction);
+  }
+
+  /**
+   * Under the presumed-abort rule, the coordinator logs an abort only if the transaction's sole participant made the
+   * decision, and that participant does not need to be notified.
+   */
+  private isAcknowledged({ transaction }: Transaction): boolean {
+    return this.forcesAborts || this.outcomes.get(transaction) === 'commit';
+  }
+}

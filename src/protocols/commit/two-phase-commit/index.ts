@@ -1,0 +1,90 @@
+import { progress } from '../../../checkers/liveness/progress.js';
+import type { Request } from '../../../models/client.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { commitMarks } from '../shared/marks.js';
+import type { TwoPhaseMessage } from '../shared/messages.js';
+import { commitPicture } from '../shared/picture.js';
+import { abortValidity } from '../shared/properties/abort-validity.js';
+import { agreement } from '../shared/properties/agreement.js';
+import { appliedIsCommitted } from '../shared/properties/applied-is-committed.js';
+import { commitValidity } from '../shared/properties/commit-validity.js';
+import { lockedUntilDecided } from '../shared/properties/locked-until-decided.js';
+import { preparedIsDurable } from '../shared/properties/prepared-is-durable.js';
+import { serializable } from '../shared/properties/serializable.js';
+import { stability } from '../shared/properties/stability.js';
+import { blockingTermination } from '../shared/properties/termination.js';
+import { commitSites } from '../shared/sites.js';
+import { twoPhaseBugs } from './bugs.js';
+import { TwoPhaseCoordinator } from './coordinator.js';
+import { type TwoPhaseOptions, twoPhaseOptions } from './options.js';
+import { TwoPhaseParticipant } from './participant.js';
+
+/** Warns about option values that are valid but probably unintended. */
+function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Surroundings): readonly string[] {
+  const { initiator, onePhase, decisionTimeout } = options as Omit<TwoPhaseOptions, 'model'>;
+  const warnings: string[] = [];
+  if (onePhase && initiator === 'participant') {
+    warnings.push(
+      "'onePhase' has no effect with 'initiator: participant', because the initiating participant votes without receiving Prepare",
+    );
+  }
+  if (decisionTimeout < 2 * latency.minUs) {
+    warnings.push(
+      "'decisionTimeout' is shorter than the fastest round trip on this network, so messages will be resent before a reply can arrive",
+    );
+  }
+  return warnings;
+}
+
+export const twoPhaseCommit = defineProtocol<TwoPhaseMessage | Request, 'Vote' | 'Lock' | 'Prepare' | 'Decision'>({
+  name: 'two-phase-commit',
+  about:
+    'Atomic commit of distributed transactions: the participants vote and the coordinator decides. The protocol stays safe under crashes and ' +
+    'partitions, but a participant that voted yes blocks until it learns the decision.',
+  source:
+    'Gray, "Notes on Data Base Operating Systems", 1978; Mohan, Lindsay & Obermarck, "Transaction Management in the R* Distributed ' +
+    'Database Management System", 1986; Bernstein, Hadzilacos & Goodman, "Concurrency Control and Recovery in Database Systems", 1987, ' +
+    'chapter 7; Gray & Lamport, "Consensus on Transaction Commit", 2006',
+  node: { coordinator: TwoPhaseCoordinator, participant: TwoPhaseParticipant },
+  ...commitSites,
+  options: twoPhaseOptions,
+  warnings: warningsFor,
+  receives: {
+    Execute: true,
+    Executed: true,
+    Prepare: true,
+    Vote: true,
+    Decision: true,
+    DecisionAck: true,
+    DecisionRequest: true,
+    Request: true,
+  },
+  marks: {
+    ...commitMarks,
+    'both-in-doubt': 'an in-doubt participant received a request for the outcome from another in-doubt participant',
+    'resolved-by-peer': 'an in-doubt participant learned the outcome from another participant',
+    'read-only-vote': 'a read-only participant left the protocol after voting',
+    'one-phase': 'a coordinator delegated the decision to the only participant',
+  },
+  properties: [
+    agreement,
+    commitValidity,
+    abortValidity,
+    stability,
+    preparedIsDurable,
+    appliedIsCommitted,
+    lockedUntilDecided,
+    serializable,
+  ],
+  liveness: [progress, blockingTermination],
+  transactions: {
+    messages: ['Prepare', 'Vote', 'Decision'],
+    acknowledgements: ['DecisionAck'],
+  },
+  survives: crashRecovery,
+  picture: commitPicture,
+  bugs: twoPhaseBugs,
+  workloads: ['bank', 'txn'],
+});

@@ -1,0 +1,94 @@
+import { exactlyOnce } from '../../../checkers/exactly-once.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import type { Request } from '../../../models/client.js';
+import type { Message } from '../../../sim/message.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
+import { serviceNeedsTime } from '../../kit/process-options.js';
+import { agreement } from '../shared/properties/agreement.js';
+import { learnOnlyChosen } from '../shared/properties/learn-only-chosen.js';
+import { oneValuePerBallot } from '../shared/properties/one-value-per-ballot.js';
+import { oneVote } from '../shared/properties/one-vote.js';
+import { promiseKept } from '../shared/properties/promise-kept.js';
+import { proposalIsSafe } from '../shared/properties/proposal-is-safe.js';
+import { validity } from '../shared/properties/validity.js';
+import { multiPaxosBugs } from './bugs.js';
+import { type MultiPaxosMessage, receives } from './messages.js';
+import { MultiPaxos } from './multi-paxos.js';
+import { type MultiPaxosOptions, multiPaxosOptions } from './options.js';
+import { multiPaxosPicture } from './picture.js';
+import { holesFilled } from './properties/holes-filled.js';
+import { noHolesApplied } from './properties/no-holes-applied.js';
+import { votesKept } from './properties/votes-kept.js';
+
+/** Warns about option values that are valid, and useful for teaching, but probably unintended. */
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  const { leaderTimeout, heartbeat } = options as Pick<MultiPaxosOptions, 'leaderTimeout' | 'heartbeat'>;
+  const fixed = fixedTimeoutWarnings('leaderTimeout', leaderTimeout, nodes);
+  if (heartbeat < leaderTimeout.min || leaderTimeout.max === Number.POSITIVE_INFINITY) return fixed;
+  return [
+    ...fixed,
+    "'heartbeat' is not shorter than 'leaderTimeout', so replicas will start new ballots between heartbeats",
+  ];
+}
+
+export const multiPaxos = defineProtocol<MultiPaxosMessage | Request, 'Leader' | 'Heartbeat'>({
+  name: 'multi-paxos',
+  about:
+    'A replicated state machine with one Paxos instance per slot. A stable leader runs phase 1 once and phase 2 for each command.',
+  source: 'Lamport, "Paxos Made Simple", 2001, section 3; Lamport, "The Part-Time Parliament", 1998',
+  node: MultiPaxos,
+  nodes: 5,
+  heldRoles: ['follower', 'candidate', 'leader'],
+  leaderRole: 'leader',
+  options: multiPaxosOptions,
+  receives,
+  timers: { Leader: true, Heartbeat: true },
+  needsTime: serviceNeedsTime,
+  notInGenerator1: ['failoverOnDisconnect', 'serviceTime'],
+  idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
+  isHeartbeat: ({ type }: Message) => type === 'Heartbeat' || type === 'HeartbeatReply',
+  marks: {
+    'leader-stepped-down': 'a leader stepped down after seeing a higher ballot or losing its majority',
+    'quorum-lost': 'a leader stepped down after losing contact with a majority',
+    preempted: 'a candidate or leader was rejected because an acceptor had promised a higher ballot',
+    'prepare-disregarded': 'a replica ignored a Prepare because the current leader was still active',
+    'vote-refused': 'a replica rejected a proposal because it had promised a higher ballot',
+    'value-adopted': 'a new leader proposed a value that was reported in phase 1',
+    'hole-filled': 'a new leader proposed a no-op for a slot with no reported votes',
+    'learned-past-hole': 'a replica learned the value of a slot before learning all earlier slots',
+    'catching-up': 'a replica requested missing slots from the leader',
+    'snapshot-installed': 'a replica installed a snapshot because the slots it was missing had been compacted',
+    'retry-answered': 'a leader responded to a retry from its session table, without using a new slot',
+    'duplicate-suppressed': 'a command that was chosen in two slots was applied only once',
+  },
+  disk: ['promised', 'accepted', 'round', 'log', 'snapshot'],
+  replicatedLog: 'log',
+  acceptedMap: 'accepted',
+  nodeFields: ['node', 'candidate', 'leader'],
+  properties: [
+    validity,
+    oneValuePerBallot,
+    oneVote,
+    promiseKept({ promisesOwn: true }),
+    proposalIsSafe,
+    agreement,
+    learnOnlyChosen,
+    noHolesApplied,
+    votesKept,
+    holesFilled,
+    linearizable,
+    exactlyOnce,
+  ],
+  liveness: [progress],
+  warnings: warningsFor,
+  survives: crashRecovery,
+  progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],
+  ballots: { role: 'candidate', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
+  picture: multiPaxosPicture,
+  bugs: multiPaxosBugs,
+  workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank', 'txn'],
+});

@@ -1,0 +1,39 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Command, SnapshotOfState } from '../messages.js';
+
+/**
+ * Checks each vote that a replica deletes. Deletion is safe once the chosen value is in the replica's log or snapshot,
+ * because promises then report that value.
+ */
+class VotesKept implements Listener {
+  private readonly context: PropertyContext;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onMap(node: NodeId, name: string, slot: string | number, vote: unknown): void {
+    if (vote !== undefined || name !== 'accepted' || Number(slot) <= this.knownTo(node)) return;
+    this.context.violate(
+      [node],
+      `${this.context.world.nameOf(node)} deleted its vote in slot ${slot} before learning the chosen value, ` +
+        'so it cannot report the vote to the next leader.',
+    );
+  }
+
+  private knownTo(node: NodeId): number {
+    const disk = this.context.world.diskOf(node);
+    const { value: snapshot } = disk.cell<SnapshotOfState | null>('snapshot', null);
+    return Math.max(disk.log<Command>('log').length, snapshot?.index ?? 0);
+  }
+}
+
+export const votesKept: PropertyDefinition = {
+  name: 'votes-kept',
+  about: 'A replica deletes its vote in a slot only after it has learned the chosen value.',
+  source:
+    'Lamport, "Paxos Made Simple", 2001, section 2.2. An acceptor remembers the highest-numbered proposal that it has ever accepted.',
+  create: (context) => new VotesKept(context),
+};

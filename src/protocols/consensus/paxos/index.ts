@@ -1,0 +1,65 @@
+import { allDecided } from '../../../checkers/liveness/all-decided.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { agreement } from '../shared/properties/agreement.js';
+import { learnOnlyChosen } from '../shared/properties/learn-only-chosen.js';
+import { oneValuePerBallot } from '../shared/properties/one-value-per-ballot.js';
+import { oneVote } from '../shared/properties/one-vote.js';
+import { promiseKept } from '../shared/properties/promise-kept.js';
+import { proposalIsSafe } from '../shared/properties/proposal-is-safe.js';
+import { validity } from '../shared/properties/validity.js';
+import { paxosBugs } from './bugs.js';
+import { type PaxosMessage, receives } from './messages.js';
+import { type PaxosOptions, paxosOptions } from './options.js';
+import { Paxos } from './paxos.js';
+import { paxosPicture } from './picture.js';
+
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latency }: Surroundings): readonly string[] {
+  const { proposers, timeout } = options as PaxosOptions;
+  const warnings: string[] = [];
+  if (nodes !== null && proposers > nodes)
+    warnings.push(`'proposers' exceeds the number of nodes, so all ${nodes} nodes will propose`);
+  if (timeout < 2 * latency.minUs)
+    warnings.push(
+      "'timeout' is shorter than the fastest round trip in this scenario, so ballots will time out before any reply arrives",
+    );
+  return warnings;
+}
+
+export const paxos = defineProtocol<PaxosMessage, 'Learn' | 'Propose'>({
+  name: 'paxos',
+  about:
+    'Consensus on a single value. A proposer collects promises from a majority, adopts any value that may be chosen, and collects votes.',
+  source: 'Lamport, "The Part-Time Parliament", 1998; Lamport, "Paxos Made Simple", 2001',
+  node: Paxos,
+  nodes: 5,
+  roles: { proposer: 1, acceptor: 3, learner: 0 },
+  heldRoles: ['acceptor', 'proposer', 'learner'],
+  plays: (options, index) => ['acceptor', 'learner', ...(index < (options.proposers as number) ? ['proposer'] : [])],
+  options: paxosOptions,
+  receives,
+  timers: { Learn: true, Propose: true },
+  marks: {
+    preempted: 'a proposer abandoned its ballot because an acceptor had promised a higher one',
+    'value-adopted': 'a proposer proposed a value that was reported in phase 1',
+    'vote-refused': 'an acceptor rejected a proposal because it had promised a higher ballot',
+    'asked-for-decision': 'a node that had not learned the decision requested it from its peers',
+  },
+  disk: ['promised', 'accepted', 'round'],
+  nodeFields: ['node'],
+  properties: [
+    validity,
+    oneValuePerBallot,
+    oneVote,
+    promiseKept({ promisesOwn: false }),
+    proposalIsSafe,
+    agreement,
+    learnOnlyChosen,
+  ],
+  liveness: [allDecided],
+  warnings: warningsFor,
+  survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
+  ballots: { role: 'proposer', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
+  picture: paxosPicture,
+  bugs: paxosBugs,
+});

@@ -1,0 +1,45 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+
+export const paxosOptions = {
+  proposers: {
+    kind: 'count',
+    default: 2,
+    atLeast: 1,
+    about:
+      'number of nodes that propose a value, starting with the first node; applies only if `nodes` is a single number, not a count per role',
+  },
+  start: {
+    kind: 'durations',
+    default: '0..20ms',
+    about: 'how long a proposer waits after starting or restarting before its first ballot',
+  },
+  timeout: {
+    kind: 'duration',
+    default: '100ms',
+    positive: true,
+    about: 'how long a proposer waits for a quorum of replies before it starts a higher ballot',
+    delaysRecovery: true,
+  },
+  backoff: {
+    kind: 'durations',
+    default: '10..100ms',
+    about: 'how long a preempted proposer waits before it starts a higher ballot',
+  },
+  backoffGrowth: {
+    kind: 'count',
+    default: 8,
+    atLeast: 1,
+    atMost: 100,
+    about:
+      'maximum backoff multiplier; the backoff doubles after each rejection up to this multiple of its initial value, so a value of 1 keeps the backoff constant',
+  },
+  learnTimeout: {
+    kind: 'duration',
+    default: '200ms',
+    positive: true,
+    about: 'interval at which a node that has not learned the decision requests it from its peers',
+    delaysRecovery: true,
+  },
+} as const satisfies Fields;
+
+export type PaxosOptions = ValuesOf<typeof paxosOptions>;

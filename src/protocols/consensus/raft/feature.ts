@@ -1,0 +1,19 @@
+import type { Host } from '../../../sim/node.js';
+import type { RaftOptions } from './options.js';
+import type { Raft } from './raft.js';
+
+/**
+ * Base class for extensions to the algorithm in Figure 2. Each extension has its own state, messages and timers, and
+ * `raft.ts` calls it at the relevant steps.
+ */
+export abstract class Feature {
+  protected readonly raft: Raft;
+  protected readonly host: Host;
+  protected readonly options: RaftOptions;
+
+  constructor(raft: Raft) {
+    this.raft = raft;
+    this.host = raft.host;
+    this.options = raft.options;
+  }
+}

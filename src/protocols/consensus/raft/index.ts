@@ -1,0 +1,122 @@
+import { electionSafety } from '../../../checkers/election-safety.js';
+import { exactlyOnce } from '../../../checkers/exactly-once.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
+import type { Request } from '../../../models/client.js';
+import type { Reconfigure } from '../../../sim/membership.js';
+import type { Message } from '../../../sim/message.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
+import { serviceNeedsTime } from '../../kit/process-options.js';
+import { raftBugs } from './bugs/index.js';
+import type { AppendEntries, RaftMessage } from './messages.js';
+import { type RaftOptions, raftOptions } from './options.js';
+import { raftPicture } from './picture.js';
+import { committedIsDurable } from './properties/committed-is-durable.js';
+import { electedByMajority } from './properties/elected-by-majority.js';
+import { latestConfiguration } from './properties/latest-configuration.js';
+import { leaderAppendOnly } from './properties/leader-append-only.js';
+import { leaderCompleteness } from './properties/leader-completeness.js';
+import { leaseExclusive } from './properties/lease-exclusive.js';
+import { logMatching } from './properties/log-matching.js';
+import { oneChangeAtATime } from './properties/one-change-at-a-time.js';
+import { voteDurability } from './properties/vote-durability.js';
+import { Raft, type RaftTimer } from './raft.js';
+
+/** Warns about option values that are valid, and useful for teaching, but probably unintended. */
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  const { electionTimeout, heartbeat } = options as Pick<RaftOptions, 'electionTimeout' | 'heartbeat'>;
+  const fixed = fixedTimeoutWarnings('electionTimeout', electionTimeout, nodes);
+  if (heartbeat < electionTimeout.min || electionTimeout.max === Number.POSITIVE_INFINITY) return fixed;
+  return [
+    ...fixed,
+    "'heartbeat' is not shorter than 'electionTimeout', so followers will start elections between heartbeats",
+  ];
+}
+
+export const raft = defineProtocol<RaftMessage | Reconfigure | Request, RaftTimer>({
+  name: 'raft',
+  about: 'Leader-based consensus on a replicated log, with randomised election timeouts and majority replication.',
+  source:
+    'Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014; Ongaro, "Consensus: Bridging Theory and Practice", 2014',
+  node: Raft,
+  nodes: 5,
+  heldRoles: ['follower', 'candidate', 'leader', 'idle'],
+  leaderRole: 'leader',
+  options: raftOptions,
+  receives: {
+    RequestVote: true,
+    RequestVoteReply: true,
+    PreVote: true,
+    PreVoteReply: true,
+    AppendEntries: true,
+    AppendEntriesReply: true,
+    InstallSnapshot: true,
+    InstallSnapshotReply: true,
+    TimeoutNow: true,
+    Reconfigure: true,
+    Request: true,
+  },
+  timers: { Election: true, Heartbeat: true, Quorum: true, Transfer: true, CatchUp: true },
+  // By default, model checking covers two competing elections. The remaining timers are explored only on request.
+  exploredTimers: { Heartbeat: 1, Quorum: 0, Transfer: 0, CatchUp: 0 },
+  needsTime: (options) =>
+    options.reads === 'lease' ? 'leases rely on bounded clock drift' : serviceNeedsTime(options),
+  notInGenerator1: ['leaderCheck', 'failoverOnDisconnect', 'serviceTime'],
+  idleMessages: ({ heartbeat }, nodes) => (2 * (nodes - 1) * 1_000_000) / (heartbeat as number),
+  isHeartbeat: (message: Message, type = message.type) =>
+    type === 'AppendEntries' && (message as AppendEntries).entries.length === 0,
+  elections: { candidate: 'candidate', announcement: { type: 'AppendEntries', term: 'term' } },
+  marks: {
+    'split-vote': 'a candidate timed out without a majority and started a new election',
+    'leader-stepped-down': 'a leader saw a higher term and stepped down',
+    'vote-disregarded': 'a server ignored a vote request because it had recently heard from a leader',
+    'quorum-lost': 'a leader stepped down after losing contact with a majority',
+    'leadership-handed-over': 'a leader sent TimeoutNow to transfer leadership to another server',
+    'transfer-aborted': 'a leader aborted a leadership transfer that had not completed within an election timeout',
+    'configuration-appended': 'a leader started a membership change',
+    'configuration-rolled-back': 'a server truncated an uncommitted configuration and reverted to the previous one',
+    'server-caught-up': 'a new server caught up with the leader and was added to the cluster',
+    'catch-up-given-up': 'a new server did not catch up in time and was not added',
+    'leader-removed': 'a leader stepped down because its own removal was committed',
+    'lease-read': 'a leader served a read under its lease, without contacting the followers',
+    'snapshot-taken': 'a server compacted the applied part of its log into a snapshot',
+    'snapshot-installed': 'a lagging follower installed a snapshot from the leader',
+    'log-mismatch': 'a follower rejected AppendEntries because its log did not contain the preceding entry',
+    'log-truncated': "a follower deleted entries that conflicted with the leader's log",
+    'earlier-term-committed': 'entries from earlier terms were committed along with an entry from the current term',
+    'retry-answered': 'a leader responded to a retry from its session table, without appending a new entry',
+    'duplicate-suppressed': 'a command that appeared twice in the log was applied only once',
+  },
+  disk: ['currentTerm', 'votedFor', 'log', 'snapshot'],
+  replicatedLog: 'log',
+  picture: raftPicture,
+  nodeFields: ['votedFor', 'leader', 'members'],
+  properties: [
+    electionSafety,
+    leaderAppendOnly,
+    logMatching,
+    leaderCompleteness,
+    stateMachineSafety,
+    committedIsDurable,
+    voteDurability,
+    electedByMajority,
+    latestConfiguration,
+    oneChangeAtATime,
+    leaseExclusive,
+    linearizable,
+    exactlyOnce,
+  ],
+  liveness: [progress],
+  warnings: warningsFor,
+  survives: [...crashRecovery, 'reconfigure'],
+  // Without both extensions, a partly connected server can hold on to leadership or keep disrupting it.
+  progressDespite: ({ preVote, checkQuorum }) =>
+    preVote && checkQuorum ? ['minority-down', 'link-cut', 'one-way-cut'] : ['minority-down'],
+  cooperates: ['reconfigure'],
+  bugs: raftBugs,
+  workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank', 'txn'],
+});

@@ -1,0 +1,105 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
+import type { ReplicatedOptions } from '../../kit/state-machine.js';
+
+export const raftOptions = {
+  electionTimeout: {
+    kind: 'durations',
+    default: '150..300ms',
+    positive: true,
+    about:
+      'how long a follower waits without hearing from a leader before it starts an election (section 5.2); a new value is sampled for each wait, and ' +
+      'unbounded distributions are clamped to their 0.1st and 99.9th percentiles',
+    delaysRecovery: true,
+  },
+  heartbeat: {
+    kind: 'duration',
+    default: '50ms',
+    positive: true,
+    about: 'interval at which an idle leader sends AppendEntries to its followers',
+  },
+  preVote: {
+    kind: 'flag',
+    default: true,
+    about: 'check that an election can be won before incrementing the term (thesis, section 9.6)',
+  },
+  checkQuorum: {
+    kind: 'flag',
+    default: true,
+    about:
+      'make a leader step down after an election timeout without contact with a majority, and make servers ignore vote requests ' +
+      'while they have a live leader (section 6; thesis, sections 6.2 and 4.2.3)',
+  },
+  reads: {
+    kind: 'choice',
+    of: ['log', 'read-index', 'lease'],
+    default: 'log',
+    about:
+      'how linearizable reads are served: through the log, at a read index confirmed by a majority, or under a leader lease; ' +
+      'leases require checkQuorum and bounded clock drift (thesis, section 6.4)',
+  },
+  clockDrift: {
+    kind: 'drift',
+    default: '1%',
+    atLeast: 0,
+    about: 'assumed bound on clock drift; leases are shortened accordingly (thesis, section 6.4.1)',
+    onlyWith: { reads: ['lease'] },
+  },
+  pipeline: {
+    kind: 'flag',
+    default: false,
+    about: 'send new entries without waiting for the reply to the previous AppendEntries (thesis, section 10.2.2)',
+  },
+  maxInflight: {
+    kind: 'count',
+    default: 16,
+    atLeast: 1,
+    about: 'maximum number of unacknowledged AppendEntries requests per follower when pipelining',
+    onlyWith: { pipeline: [true] },
+  },
+  snapshotEvery: {
+    kind: 'count',
+    default: null,
+    atLeast: 1,
+    about: 'number of applied entries after which a server takes a snapshot and compacts its log (section 7)',
+  },
+  snapshotChunk: {
+    kind: 'count',
+    default: 4096,
+    atLeast: 1,
+    about: 'maximum size of the snapshot chunk in one InstallSnapshot message, in characters',
+  },
+  handOver: {
+    kind: 'flag',
+    default: true,
+    about:
+      'make a removed leader transfer leadership to the most up-to-date server, so that the cluster does not wait for an ' +
+      'election timeout (thesis, section 3.10)',
+  },
+  catchUpRounds: {
+    kind: 'count',
+    default: 10,
+    atLeast: 1,
+    about:
+      'maximum number of catch-up rounds for a new server; the server is added as soon as a round takes less than an ' +
+      'election timeout (thesis, section 4.2.1)',
+  },
+  batch: {
+    kind: 'count',
+    default: 64,
+    atLeast: 1,
+    about: 'maximum number of entries in one AppendEntries message',
+  },
+  leaderCheck: {
+    kind: 'choice',
+    of: ['on-timeout', 'periodic'],
+    default: 'on-timeout',
+    about:
+      'how a follower detects a silent leader: either each heartbeat restarts the election timer, or (as in hashicorp/raft) the follower checks for contact ' +
+      'once per election timeout and refuses to vote until such a check fails',
+  },
+  ...disconnectOption,
+  ...serviceTimeOption,
+} as const satisfies Fields;
+
+export type RaftOptions = ValuesOf<typeof raftOptions> & ReplicatedOptions;

@@ -1,0 +1,22 @@
+import type { PictureDefinition } from '../../kit/picture.js';
+import { colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
+import type { Entry } from './messages.js';
+
+type State = { readonly term: number; readonly commitIndex: number };
+
+export const raftPicture: PictureDefinition<State> = {
+  epochName: 'term',
+  timers: ['Election', 'Heartbeat'],
+  // A follower enters a new term without announcing a role, so the term comes from the status.
+  node: ({ role, status }) => ({
+    text: status!.term === 0 ? role : `${role} · term ${status!.term}`,
+    colour: status!.term,
+  }),
+  message: colouredBy('term'),
+  log: {
+    legend: 'number and colour: term',
+    entry: ({ term, command, members }: Entry) =>
+      entryOfEpoch(term, members === undefined ? describeCommand(command) : `members ${members.join(', ')}`),
+    committed: ({ commitIndex }) => commitIndex,
+  },
+};

@@ -1,0 +1,42 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import { CommittedPrefix } from './committed-prefix.js';
+
+/** Entries are applied and acknowledged only after they commit, so it is enough to check commits. */
+class CommittedIsDurable implements Listener {
+  private readonly context: PropertyContext;
+  private readonly committed: CommittedPrefix;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.committed = context.shared('raft committed prefix', (world) => new CommittedPrefix(world));
+  }
+
+  onCommit(node: NodeId, { index, epoch }: Observations['commit']): void {
+    if (index <= this.committed.length) return;
+    // With zero disk latency, listeners are notified of a write only after the handler returns. By then, the handler
+    // may already have committed the entry.
+    this.committed.onDurable(node);
+    if (index <= this.committed.length) return;
+    const { world } = this.context;
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)} committed up to index ${index} in term ${epoch}, but only ${this.committed.length} ` +
+        'entries are committed, because a quorum did not persist any later entry during the term in which it was created.',
+      world.now(),
+      undefined,
+      index,
+    );
+  }
+}
+
+export const committedIsDurable: PropertyDefinition = {
+  name: 'committed-is-durable',
+  about:
+    'A server commits, applies or acknowledges an entry only after a quorum has persisted that entry, or a later entry, ' +
+    'during the term in which the persisted entry was created.',
+  source: 'Ongaro & Ousterhout 2014, sections 5.3 and 5.4.2, Figure 8',
+  create: (context) => new CommittedIsDurable(context),
+};

@@ -1,0 +1,45 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import { majorityOf } from '../../../kit/quorum.js';
+import { CommittedPrefix } from './committed-prefix.js';
+
+class ElectedByMajority implements Listener {
+  private readonly context: PropertyContext;
+  private readonly committed: CommittedPrefix;
+  /** The votes cast in each term. */
+  private readonly votes = new Map<number, (readonly [voter: NodeId, candidate: NodeId])[]>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.committed = context.shared('raft committed prefix', (world) => new CommittedPrefix(world));
+  }
+
+  onVote(voter: NodeId, { epoch, candidate }: Observations['vote']): void {
+    const votes = this.votes.get(epoch);
+    if (votes === undefined) this.votes.set(epoch, [[voter, candidate]]);
+    else votes.push([voter, candidate]);
+  }
+
+  onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    if (role !== 'leader') return;
+    const { members } = this.committed.configurationsOf(epoch).at(-1)!;
+    const votes = this.votes.get(epoch) ?? [];
+    const voters = members.filter((member) => votes.some(([voter, to]) => voter === member && to === node));
+    if (voters.length >= majorityOf(members.length)) return;
+    const { world } = this.context;
+    const named = voters.length === 0 ? 'no server' : voters.map((voter) => world.nameOf(voter)).join(' and ');
+    this.context.violate(
+      [node, ...voters],
+      `${world.nameOf(node)} became leader of term ${epoch} with votes from ${named}: ${voters.length} of ${members.length} members is not a majority.`,
+    );
+  }
+}
+
+export const electedByMajority: PropertyDefinition = {
+  name: 'elected-by-majority',
+  about: 'Every leader was elected by a majority of the servers in the latest configuration in its log.',
+  source: 'Ongaro & Ousterhout 2014, section 5.2; thesis, section 4.1',
+  create: (context) => new ElectedByMajority(context),
+};

@@ -1,0 +1,47 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { seconds } from '../../../../checkers/wording.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Entry } from '../messages.js';
+import { CommittedPrefix } from './committed-prefix.js';
+
+class LeaderCompleteness implements Listener {
+  private readonly context: PropertyContext;
+  private readonly committed: CommittedPrefix;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.committed = context.shared('raft committed prefix', (world) => new CommittedPrefix(world));
+  }
+
+  /** Given the Log Matching property, it is enough to check the last entry that was committed in an earlier term. */
+  onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    if (role !== 'leader') return;
+    const last = this.committed.lastBefore(epoch);
+    if (last === undefined) return;
+    const { end: index, term, committedIn } = last;
+    const log = this.context.world.diskOf(node).log<Entry>('log');
+    if (index < log.firstIndex || log.at(index)?.term === term) return;
+    const { world } = this.context;
+    const found =
+      log.at(index) === undefined
+        ? `ends at ${log.length}`
+        : `has an entry from term ${log.at(index)!.term} at that index`;
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} without entry ${index} of term ${term}, ` +
+        `which was committed in term ${committedIn}: its log ${found}.`,
+      world.now(),
+      undefined,
+      index,
+    );
+  }
+}
+
+export const leaderCompleteness: PropertyDefinition = {
+  name: 'leader-completeness',
+  about: 'An entry committed in one term is in the log of every leader elected in a later term.',
+  source: 'Ongaro & Ousterhout 2014, Figure 3 and section 5.4',
+  create: (context) => new LeaderCompleteness(context),
+};

@@ -1,0 +1,56 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { seconds } from '../../../../checkers/wording.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../../../sim/message.js';
+
+interface Leadership {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly sinceUs: Microseconds;
+}
+
+/** The property is checked at each election as well as on reads, because a new leader can accept writes immediately. */
+class LeaseExclusive implements Listener {
+  private readonly context: PropertyContext;
+  private latest: Leadership | null = null;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    if (role !== 'leader' || epoch <= (this.latest?.term ?? 0)) return;
+    const { world } = this.context;
+    this.latest = { node, term: epoch, sinceUs: world.now() };
+    const holder = world.servers.find((other) => other !== node && world.statusOf(other)?.lease === true);
+    if (holder !== undefined) this.check(holder, this.latest);
+  }
+
+  onMark(node: NodeId, { name }: Observations['mark']): void {
+    if (name === 'lease-read' && this.latest !== null) this.check(node, this.latest);
+  }
+
+  private check(holder: NodeId, successor: Leadership): void {
+    const { world } = this.context;
+    const { node, term, sinceUs } = successor;
+    const own = world.epochOf(holder);
+    if (own >= term) return;
+    this.context.violate(
+      [holder, node],
+      `${world.nameOf(holder)} can still serve reads under its lease from term ${own}, but ${world.nameOf(node)} has been leader of term ${term} since ${seconds(sinceUs)}.`,
+      world.now(),
+      () => [
+        { node, atUs: sinceUs },
+        { node: holder, atUs: world.now() },
+      ],
+    );
+  }
+}
+
+export const leaseExclusive: PropertyDefinition = {
+  name: 'lease-exclusive',
+  about: 'While a leader holds a read lease, no other server is the leader of a later term.',
+  source: 'Ongaro, thesis 2014, section 6.4.1',
+  create: (context) => new LeaseExclusive(context),
+};

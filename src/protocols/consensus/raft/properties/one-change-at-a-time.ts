@@ -1,0 +1,74 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Entry } from '../messages.js';
+import { CommittedPrefix } from './committed-prefix.js';
+
+class OneChangeAtATime implements Listener {
+  private readonly context: PropertyContext;
+  private readonly committed: CommittedPrefix;
+  /** The latest commit reported by each server. */
+  private readonly commits: Observations['commit'][] = [];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.committed = context.shared('raft committed prefix', (world) => new CommittedPrefix(world));
+  }
+
+  onCommit(node: NodeId, commit: Observations['commit']): void {
+    this.commits[node] = commit;
+  }
+
+  onAppend(node: NodeId, name: string, index: number, entry: unknown): void {
+    const { term, members } = entry as Entry;
+    if (members !== undefined && name === 'log') this.check(node, index, term, members);
+  }
+
+  private check(node: NodeId, index: number, term: number, members: readonly NodeId[]): void {
+    const { world } = this.context;
+    // Only leaders start changes; followers just replicate them.
+    if (world.roleOf(node) !== 'leader' || world.epochOf(node) !== term) return;
+    // If a fault has crashed the node earlier in this handler, its commit was not reported and this entry is discarded.
+    if (world.heldFor(node) === Number.POSITIVE_INFINITY) return;
+    const before = this.committed.configurationsOf(term).at(-2)!;
+    const wrong = this.wrongWith(node, term, before, members);
+    if (wrong === null) return;
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)}, leader of term ${term}, appended a configuration at index ${index} ${wrong}.`,
+      world.now(),
+      undefined,
+      index,
+    );
+  }
+
+  private wrongWith(
+    node: NodeId,
+    term: number,
+    before: { readonly index: number; readonly members: readonly NodeId[] },
+    members: readonly NodeId[],
+  ): string | null {
+    const { world } = this.context;
+    const twice = members.find((member, at) => members.indexOf(member) !== at);
+    if (twice !== undefined) return `that lists ${world.nameOf(twice)} twice`;
+    const differing = [
+      ...members.filter((member) => !before.members.includes(member)),
+      ...before.members.filter((member) => !members.includes(member)),
+    ];
+    if (differing.length !== 1) return `that differs from the previous one by ${differing.length} servers`;
+    const commit = this.commits[node];
+    if (commit === undefined || commit.epoch !== term) return 'before committing an entry in its own term';
+    if (commit.index < before.index)
+      return `before the previous configuration, at index ${before.index}, was committed`;
+    return null;
+  }
+}
+
+export const oneChangeAtATime: PropertyDefinition = {
+  name: 'one-change-at-a-time',
+  about:
+    'A leader adds or removes one server at a time, and only after the previous change and an entry from its own term have committed.',
+  source: 'Ongaro, thesis 2014, section 4.1 and Figure 4.1; Ongaro, raft-dev, 2015',
+  create: (context) => new OneChangeAtATime(context),
+};

@@ -1,0 +1,39 @@
+import type { Cell, Log } from '../../../../sim/disk/disk-types.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { World } from '../../../../sim/world.js';
+import type { Entry } from '../messages.js';
+
+/** The persistent state of a server. */
+export interface ServerDisk {
+  readonly currentTerm: Cell<number>;
+  readonly votedFor: Cell<NodeId | null>;
+  readonly log: Log<Entry>;
+}
+
+/**
+ * Caches handles to each server's persistent state. Properties read that state after every message, so lookups by name
+ * would be slow.
+ */
+export class ServerDisks {
+  private readonly world: World;
+  private readonly disks: ServerDisk[] = [];
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  of(server: NodeId): ServerDisk {
+    return this.disks[server] ?? this.open(server);
+  }
+
+  private open(server: NodeId): ServerDisk {
+    const disk = this.world.diskOf(server);
+    const opened = {
+      currentTerm: disk.cell('currentTerm', 0),
+      votedFor: disk.cell<NodeId | null>('votedFor', null),
+      log: disk.log<Entry>('log'),
+    };
+    this.disks[server] = opened;
+    return opened;
+  }
+}

@@ -1,0 +1,288 @@
+import type { Request } from '../../../models/client.js';
+import type { Reconfigure } from '../../../sim/membership.js';
+import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
+import type { Status } from '../../../sim/world.js';
+import { applyServiceTime } from '../../kit/process-options.js';
+import { BasicRaft } from './basic-raft.js';
+import { CheckQuorum } from './check-quorum.js';
+import { Disconnects } from './disconnects.js';
+import { GracefulStop } from './graceful-stop.js';
+import { MembershipChanges } from './membership.js';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  Entry,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  PreVote,
+  PreVoteReply,
+  RaftMessage,
+  RequestVote,
+  TimeoutNow,
+} from './messages.js';
+import { PeriodicCheck } from './periodic-check.js';
+import { Pipeline } from './pipeline.js';
+import { PreVotes } from './pre-vote.js';
+import { Reads } from './reads.js';
+import { Snapshots } from './snapshots.js';
+import { Transfer } from './transfer.js';
+
+export type RaftTimer = 'Election' | 'Heartbeat' | 'Quorum' | 'Transfer' | 'CatchUp';
+
+/**
+ * Raft with its extensions. Each extension is an object with its own state. This class calls the extensions from the
+ * steps of Figure 2, in the same order as `basic-raft.ts`, and routes their messages and timeouts.
+ */
+export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigure | Request>, Timeouts<RaftTimer> {
+  /** Checks that an election can be won before starting it. */
+  readonly preVotes = new PreVotes(this);
+  /** Makes an isolated leader step down, and protects a healthy leader from disruptive elections. */
+  readonly checkQuorum = new CheckQuorum(this);
+  /** Sends entries without waiting for earlier ones to be acknowledged. */
+  readonly pipeline = new Pipeline(this);
+  /** Serves reads without appending them to the log. */
+  readonly reads = new Reads(this);
+  /** Compacts the log and sends snapshots to lagging followers. */
+  readonly snapshots = new Snapshots(this);
+  /** Transfers leadership to another server. */
+  readonly transfer = new Transfer(this);
+  /** Adds and removes servers. */
+  readonly membership = new MembershipChanges(this);
+  /** Starts an election early if the leader closes its connection. */
+  readonly disconnects = new Disconnects(this);
+  /** Transfers leadership before the process exits. */
+  readonly gracefulStop = new GracefulStop(this);
+  /** Detects a silent leader as hashicorp/raft does. */
+  readonly periodicCheck = new PeriodicCheck(this);
+
+  // === All servers ===========================================================================================================
+
+  override onStart(): void {
+    applyServiceTime(this.host);
+    this.snapshots.start();
+    this.membership.start();
+    this.reads.start();
+    super.onStart();
+  }
+
+  get isMember(): boolean {
+    return this.members.includes(this.id);
+  }
+
+  override termAt(index: number): number {
+    return this.snapshots.termAt(index) ?? super.termAt(index);
+  }
+
+  override append(entry: Entry): void {
+    super.append(entry);
+    this.membership.noteAppended(entry);
+  }
+
+  override truncateFrom(index: number): void {
+    super.truncateFrom(index);
+    this.membership.noteTruncated(index);
+  }
+
+  override applyCommitted(): void {
+    const membersBefore = this.membership.commit();
+    super.applyCommitted();
+    this.reads.answerReady();
+    this.snapshots.takeIfDue();
+    if (membersBefore !== null) this.membership.finishChange(membersBefore);
+    this.membership.beginChange();
+  }
+
+  // === Elections =============================================================================================================
+
+  override electionDelay(): Microseconds {
+    return this.periodicCheck.isFollowing ? this.periodicCheck.delay() : super.electionDelay();
+  }
+
+  override standForElection(): void {
+    if (this.preVotes.areNeeded()) this.preVotes.collect();
+    else super.standForElection();
+  }
+
+  override onRequestVote(from: NodeId, message: RequestVote): void {
+    if (this.checkQuorum.disregards(message)) this.mark('vote-disregarded');
+    else super.onRequestVote(from, message);
+  }
+
+  /**
+   * Returns true if this server heard from a leader within the minimum election timeout. Such a server must not help to
+   * elect a different leader (§6).
+   */
+  heardFromLeaderLately(): boolean {
+    return this.now() - this.heardFromLeaderAt < this.electionTimeout.min || this.periodicCheck.isFollowing;
+  }
+
+  // === Leaders ===============================================================================================================
+
+  override becomeLeader(): void {
+    this.reads.startLeading();
+    super.becomeLeader();
+    this.checkQuorum.startLeading();
+  }
+
+  override stepDown(): void {
+    super.stepDown();
+    this.checkQuorum.stopLeading();
+    this.reads.stopLeading();
+    this.transfer.stopLeading();
+    this.membership.stopLeading();
+    this.gracefulStop.exitIfDone();
+  }
+
+  override startRound(): void {
+    super.startRound();
+    this.reads.noteRound(this.round);
+  }
+
+  override takesCommands(): boolean {
+    return super.takesCommands() && !this.transfer.isUnderWay;
+  }
+
+  /**
+   * An idle server has no election timer to detect a failed leader, so it stops redirecting clients to a leader that it
+   * has not heard from recently.
+   */
+  override knownLeader(): NodeId | null {
+    const isFresh = this.now() - this.heardFromLeaderAt <= this.electionTimeout.max;
+    return this.role === 'idle' && !isFresh ? null : super.knownLeader();
+  }
+
+  override takeCommand(client: NodeId, request: Request): void {
+    if (this.reads.answersWithoutLog(request)) this.reads.read(client, request);
+    else super.takeCommand(client, request);
+  }
+
+  override isPipelined(follower: NodeId): boolean {
+    return this.pipeline.isOpenTo(follower);
+  }
+
+  override sendNewEntries(follower: NodeId): void {
+    if (this.isPipelined(follower)) this.pipeline.sendAhead(follower);
+    else super.sendNewEntries(follower);
+  }
+
+  override mayBeSentEntries(follower: NodeId): boolean {
+    if (!this.isPipelined(follower)) return super.mayBeSentEntries(follower);
+    return this.lacksEntries(follower) && this.pipeline.hasRoomFor(follower);
+  }
+
+  override sendHeartbeat(follower: NodeId): void {
+    if (this.isPipelined(follower)) this.pipeline.sendHeartbeat(follower);
+    else super.sendHeartbeat(follower);
+  }
+
+  override sendAppendEntries(follower: NodeId): number {
+    if (!this.snapshots.isNeededBy(follower)) return super.sendAppendEntries(follower);
+    this.snapshots.sendPiece(follower);
+    return this.progress[follower]!.nextIndex - 1;
+  }
+
+  // === AppendEntries RPC, receiver ===========================================================================================
+
+  override onAppendEntries(from: NodeId, message: AppendEntries): void {
+    if (this.pipeline.isEarly(message)) {
+      this.follow(from);
+      this.pipeline.keep(message);
+      return;
+    }
+    super.onAppendEntries(from, message);
+    this.pipeline.takeNext(from, message.term);
+  }
+
+  override follow(leader: NodeId): void {
+    super.follow(leader);
+    this.preVotes.stopCollecting();
+  }
+
+  /** Entries covered by a snapshot are committed, so they match the log of every leader. */
+  override containsPrevious(prevLogIndex: number, prevLogTerm: number): boolean {
+    // If the snapshot reaches beyond the start of the log, the term of the entry before that start is no longer known.
+    const isCovered = prevLogIndex < this.log.firstIndex && prevLogIndex !== this.snapshots.latest.value?.lastIndex;
+    return isCovered || super.containsPrevious(prevLogIndex, prevLogTerm);
+  }
+
+  // === Leaders: replies ==============================================================================================
+
+  override onAppendEntriesReply(from: NodeId, reply: AppendEntriesReply): void {
+    super.onAppendEntriesReply(from, reply);
+    this.membership.noteAnswer(from, reply);
+  }
+
+  override heardFrom(server: NodeId, round: number): void {
+    super.heardFrom(server, round);
+    this.reads.noteAnswer(server, round);
+  }
+
+  override advanceMatchIndex(follower: NodeId, index: number): boolean {
+    this.pipeline.noteMatch(follower, index);
+    if (!super.advanceMatchIndex(follower, index)) return false;
+    this.transfer.continueWith(follower);
+    this.membership.noteMatch(follower);
+    return this.role === 'leader';
+  }
+
+  override decrementNextIndex(follower: NodeId, refusal: AppendEntriesReply): boolean {
+    return this.isPipelined(follower)
+      ? this.pipeline.startOver(follower, refusal)
+      : super.decrementNextIndex(follower, refusal);
+  }
+
+  // === Messages and timeouts of the extensions =======================================================================
+
+  onPreVote(from: NodeId, message: PreVote): void {
+    this.preVotes.onPreVote(from, message);
+  }
+
+  onPreVoteReply(from: NodeId, reply: PreVoteReply): void {
+    this.preVotes.onPreVoteReply(from, reply);
+  }
+
+  onQuorumTimeout(): void {
+    this.checkQuorum.onQuorumTimeout();
+  }
+
+  onInstallSnapshot(from: NodeId, message: InstallSnapshot): void {
+    this.snapshots.onInstallSnapshot(from, message);
+  }
+
+  onInstallSnapshotReply(from: NodeId, reply: InstallSnapshotReply): void {
+    this.snapshots.onInstallSnapshotReply(from, reply);
+  }
+
+  onTimeoutNow(_from: NodeId, message: TimeoutNow): void {
+    this.transfer.onTimeoutNow(message);
+  }
+
+  onTransferTimeout(): void {
+    this.transfer.onTransferTimeout();
+    this.gracefulStop.exitIfDone();
+  }
+
+  override onShutdownSignal(): void {
+    this.gracefulStop.begin();
+  }
+
+  override onConnectionReset(peer: NodeId): void {
+    this.disconnects.onConnectionReset(peer);
+  }
+
+  onReconfigure(_from: NodeId, message: Reconfigure): void {
+    this.membership.onReconfigure(message);
+  }
+
+  onCatchUpTimeout(): void {
+    this.membership.onCatchUpTimeout();
+  }
+
+  // === Status ========================================================================================================
+
+  /** Adds `lease` while the server holds a lease, and `members` once the membership has changed. */
+  override status(): Status {
+    const lease = this.reads.needsNobody ? { lease: true } : {};
+    return { ...super.status(), ...lease, ...(this.membership.hasChanged ? { members: this.members } : {}) };
+  }
+}

@@ -1,0 +1,64 @@
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Hears } from '../../../../sim/listening/listener.js';
+import type { NodeId } from '../../../../sim/message.js';
+import { compareBallots, isSameBallot } from '../ballot.js';
+import type { Learns } from '../observations.js';
+import { isSameValue, nameOfValue, type Value } from '../vote.js';
+import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
+import { ballotName, momentOf } from './wording.js';
+
+class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
+  private readonly context: PropertyContext;
+  private readonly votes: VotesCast;
+  /** The first value that was learned in each instance. */
+  private readonly learned = new Map<number, Moment & { readonly value: Value }>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+    this.votes.watchChoices(this);
+  }
+
+  valueChosen(vote: CastVote, first: CastVote): void {
+    if (isSameValue(vote.value, first.value)) return;
+    const { world } = this.context;
+    // The proposer of the later ballot should have learned of the other value in phase 1.
+    const later = compareBallots(vote.ballot, first.ballot) > 0 ? vote.ballot : first.ballot;
+    this.context.violate(
+      [first.acceptor, vote.acceptor],
+      `two values were chosen in instance ${vote.slot}: a quorum voted for ${nameOfValue(first.value)} in ` +
+        `${ballotName(world, first.ballot)}, and another for ${nameOfValue(vote.value)} in ${ballotName(world, vote.ballot)}.`,
+      world.now(),
+      () => [...this.votes.proposerOf(later), ...[first, vote].flatMap((each) => this.quorumOf(each)).map(momentOf)],
+      vote.slot,
+    );
+  }
+
+  onPaxosLearn(node: NodeId, { slot, value }: Learns): void {
+    const { world, violate } = this.context;
+    const first = this.learned.get(slot);
+    if (first === undefined) this.learned.set(slot, { node, value, atUs: world.now() });
+    if (first === undefined || isSameValue(first.value, value)) return;
+    violate(
+      [first.node, node],
+      `two values were learned in instance ${slot}: ${nameOfValue(first.value)} by ${world.nameOf(first.node)}, and ` +
+        `${nameOfValue(value)} by ${world.nameOf(node)}.`,
+      world.now(),
+      () => [first, { node, atUs: world.now() }],
+      slot,
+    );
+  }
+
+  /** Returns all votes for the same value in the same ballot. */
+  private quorumOf({ slot, value, ballot }: CastVote): readonly CastVote[] {
+    return this.votes.votesFor(slot, value).filter((vote) => isSameBallot(vote.ballot, ballot));
+  }
+}
+
+export const agreement: PropertyDefinition = {
+  name: 'agreement',
+  about:
+    'At most one value is chosen or learned in each instance. A value is chosen when a quorum votes for it in the same ballot.',
+  source: 'Lamport, "Paxos Made Simple", 2001, section 2.1 ("only a single value is chosen") and P2',
+  create: (context) => new Agreement(context),
+};

@@ -1,0 +1,54 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Hears } from '../../../../sim/listening/listener.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Learns } from '../observations.js';
+import { isSameValue, nameOfValue, type Value } from '../vote.js';
+import { acceptorsOf, VotesCast } from './votes-cast.js';
+import { momentOf } from './wording.js';
+
+class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
+  private readonly context: PropertyContext;
+  private readonly votes: VotesCast;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+  }
+
+  onPaxosLearn(node: NodeId, { slot, value }: Learns): void {
+    if (this.isChosen(slot, value)) return;
+    // The learner's own vote may have completed the quorum.
+    this.votes.castInstantly(node);
+    if (!this.isChosen(slot, value)) this.report(node, slot, value);
+  }
+
+  private report(node: NodeId, slot: number, value: Value): void {
+    const { world } = this.context;
+    const chosen = this.votes.chosenIn(slot);
+    const most = this.votes.mostVotesFor(slot, value);
+    const why =
+      chosen === undefined
+        ? `no ballot has more than ${most} of ${acceptorsOf(world).length} votes for it`
+        : `the chosen value is ${nameOfValue(chosen.value)}`;
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)} learned ${nameOfValue(value)} in instance ${slot}, but ${why}.`,
+      world.now(),
+      () => [...this.votes.votesFor(slot, value).map(momentOf), { node, atUs: world.now() }],
+      slot,
+    );
+  }
+
+  private isChosen(slot: number, value: Value): boolean {
+    const chosen = this.votes.chosenIn(slot);
+    return chosen !== undefined && isSameValue(chosen.value, value);
+  }
+}
+
+export const learnOnlyChosen: PropertyDefinition = {
+  name: 'learn-only-chosen',
+  about: 'A learner learns a value only after it has been chosen.',
+  source:
+    'Lamport, "Paxos Made Simple", 2001, section 2.1. A process "never learns that a value has been chosen unless it actually has been".',
+  create: (context) => new LearnOnlyChosen(context),
+};

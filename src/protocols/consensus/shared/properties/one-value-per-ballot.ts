@@ -1,0 +1,35 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { isSameValue } from '../vote.js';
+import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
+import { describeVote, momentOf } from './wording.js';
+
+class OneValuePerBallot implements VoteWatcher {
+  private readonly context: PropertyContext;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    context.shared('votes cast', (world) => new VotesCast(world)).watchVotes(this);
+  }
+
+  voteCast(vote: CastVote, before: readonly CastVote[]): void {
+    if (before.length > 0 && !isSameValue(before[0]!.value, vote.value)) this.report(before[0]!, vote);
+  }
+
+  private report(first: CastVote, vote: CastVote): void {
+    const { world } = this.context;
+    this.context.violate(
+      [first.acceptor, vote.acceptor],
+      `two values received votes in the same ballot of instance ${vote.slot}: ${describeVote(world, first)}, and ${describeVote(world, vote)}.`,
+      world.now(),
+      () => [first, vote].map(momentOf),
+    );
+  }
+}
+
+export const oneValuePerBallot: PropertyDefinition = {
+  name: 'one-value-per-ballot',
+  about: 'All votes in the same ballot of an instance are for the same value.',
+  source:
+    'Lamport, "Paxos Made Simple", 2001, section 2.2. A proposal consists of a proposal number and a single value.',
+  create: (context) => new OneValuePerBallot(context),
+};

@@ -1,0 +1,76 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import { type Ballot, compareBallots, NO_BALLOT } from '../ballot.js';
+import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
+import { ballotName, describeVote, momentOf } from './wording.js';
+
+/** A message that carries a ballot. */
+type OfBallot = Message & { readonly ballot: Ballot };
+
+class PromiseKept implements Listener, VoteWatcher {
+  private readonly context: PropertyContext;
+  /** The highest ballot that each server has promised, across restarts. */
+  private readonly promised: Ballot[];
+  /** When each server made that promise, and whether the promise was implied by a vote. */
+  private readonly promisedUs: Microseconds[] = [];
+  private readonly byVote: boolean[] = [];
+  /** True if a proposer promises its own ballot implicitly, without a Promise message. */
+  private readonly promisesOwn: boolean;
+
+  constructor(context: PropertyContext, promisesOwn: boolean) {
+    this.context = context;
+    this.promisesOwn = promisesOwn;
+    this.promised = eachOf(context.world.servers, () => NO_BALLOT);
+    context.shared('votes cast', (world) => new VotesCast(world)).watchVotes(this);
+  }
+
+  onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'Promise' && (type !== 'Prepare' || !this.promisesOwn)) return;
+    const { ballot } = message as OfBallot;
+    if (compareBallots(ballot, this.promised[from]!) > 0) this.notePromise(from, ballot, false);
+  }
+
+  private notePromise(server: NodeId, ballot: Ballot, byVote: boolean): void {
+    this.promised[server] = ballot;
+    this.promisedUs[server] = this.context.world.now();
+    this.byVote[server] = byVote;
+  }
+
+  voteCast(vote: CastVote): void {
+    const promised = this.promised[vote.acceptor]!;
+    const order = compareBallots(vote.ballot, promised);
+    // A vote implies a promise. Otherwise, a late vote in a lower ballot would overwrite the higher vote, and the next
+    // proposer would never learn of the higher vote.
+    if (order > 0) this.notePromise(vote.acceptor, vote.ballot, true);
+    if (order < 0) this.report(vote, promised);
+  }
+
+  private report(vote: CastVote, promised: Ballot): void {
+    const { world } = this.context;
+    const earlier = this.byVote[vote.acceptor]! ? 'voted in' : 'promised';
+    this.context.violate(
+      [vote.acceptor],
+      `${describeVote(world, vote)} of instance ${vote.slot}, after it had ${earlier} ${ballotName(world, promised)}.`,
+      world.now(),
+      () => [{ node: vote.acceptor, atUs: this.promisedUs[vote.acceptor]! }, momentOf(vote)],
+    );
+  }
+}
+
+/**
+ * @param promisesOwn true if each proposer is also an acceptor and promises its own ballot without sending itself a
+ * message
+ */
+export function promiseKept({ promisesOwn }: { readonly promisesOwn: boolean }): PropertyDefinition {
+  return {
+    name: 'promise-kept',
+    about:
+      'After an acceptor has promised a ballot or voted in it, it never votes in a lower ballot, even across restarts.',
+    source:
+      'Lamport, "Paxos Made Simple", 2001, P1a and section 2.2: "a promise never again to accept"; Lamport\'s TLA+ specification of Paxos, in which a vote ' +
+      'also raises the promised ballot',
+    create: (context) => new PromiseKept(context, promisesOwn),
+  };
+}

@@ -1,0 +1,90 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../sim/message.js';
+import { majorityOf } from '../../../kit/quorum.js';
+import { type Ballot, compareBallots, epochOf } from '../ballot.js';
+import { isSameValue } from '../vote.js';
+import { acceptorsOf, type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
+import { describeVote, momentOf } from './wording.js';
+
+/**
+ * Checks the first vote in each ballot against the earlier votes of the acceptors that promised the ballot. Those
+ * acceptors can no longer vote in lower ballots, so their earlier votes cannot have changed since they made the
+ * promise.
+ */
+class ProposalIsSafe implements Listener, VoteWatcher {
+  private readonly context: PropertyContext;
+  private readonly votes: VotesCast;
+  private readonly quorum: number;
+  /** The acceptors whose promises have reached the proposer, keyed by encoded ballot. */
+  private readonly promisers = new Map<number, NodeId[]>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.quorum = majorityOf(acceptorsOf(context.world).length);
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+    this.votes.watchVotes(this);
+  }
+
+  onDeliver(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type === 'Promise') this.notePromise(from, epochOf((message as Message & { readonly ballot: Ballot }).ballot));
+  }
+
+  /** A proposer that is also an acceptor promises its own ballot without sending a message. */
+  onVote(node: NodeId, { epoch, candidate }: Observations['vote']): void {
+    if (candidate === node) this.notePromise(node, epoch);
+  }
+
+  private notePromise(acceptor: NodeId, epoch: number): void {
+    const known = this.promisers.get(epoch);
+    if (known === undefined) this.promisers.set(epoch, [acceptor]);
+    else if (!known.includes(acceptor)) known.push(acceptor);
+  }
+
+  voteCast(vote: CastVote, before: readonly CastVote[]): void {
+    if (before.length > 0) return;
+    const promisers = this.promisers.get(epochOf(vote.ballot)) ?? [];
+    if (promisers.length < this.quorum) this.violate(vote, promisers, null);
+    else if (this.votes.hasOtherBallots(vote)) this.checkValue(vote, promisers);
+  }
+
+  /**
+   * Checks that a majority of acceptors promised the ballot, and that the highest-ballot vote reported by that
+   * majority, if any, is for this value.
+   */
+  private checkValue(vote: CastVote, promisers: readonly NodeId[]): void {
+    const latest = promisers.map((acceptor) => this.votes.latestBefore(vote, acceptor));
+    const noneAbove = (bound: CastVote | null) =>
+      latest.filter((each) => each === null || (bound !== null && compareBallots(each.ballot, bound.ballot) <= 0));
+    const isSafe = (bound: CastVote | null) => noneAbove(bound).length >= this.quorum;
+    if (isSafe(null) || latest.some((each) => each !== null && isSameValue(each.value, vote.value) && isSafe(each)))
+      return;
+    const highest = latest.reduce((a, b) =>
+      a === null || (b !== null && compareBallots(b.ballot, a.ballot) > 0) ? b : a,
+    );
+    this.violate(vote, promisers, highest);
+  }
+
+  private violate(vote: CastVote, promisers: readonly NodeId[], ignored: CastVote | null): void {
+    const { world } = this.context;
+    const why =
+      ignored === null
+        ? `only ${promisers.length} of ${acceptorsOf(world).length} acceptors had promised that ballot to its proposer`
+        : `among the acceptors that promised that ballot, ${describeVote(world, ignored)}`;
+    this.context.violate(
+      [vote.acceptor, ...(ignored === null ? [] : [ignored.acceptor])],
+      `${describeVote(world, vote)} of instance ${vote.slot}, but ${why}.`,
+      world.now(),
+      () => [...(ignored === null ? [] : [momentOf(ignored)]), ...this.votes.proposerOf(vote.ballot), momentOf(vote)],
+    );
+  }
+}
+
+export const proposalIsSafe: PropertyDefinition = {
+  name: 'proposal-is-safe',
+  about:
+    'A proposer starts phase 2 only after a majority has promised its ballot. If any of those promises reports a vote, the proposer must propose the value of the vote with the highest ballot.',
+  source: 'Lamport, "Paxos Made Simple", 2001, P2c and section 2.2, phase 2 (a)',
+  create: (context) => new ProposalIsSafe(context),
+};

@@ -1,0 +1,54 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { EXTRA_LOAD_SESSIONS } from '../../../../models/extra-load.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Proposes } from '../observations.js';
+import { nameOfValue, type Value } from '../vote.js';
+import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
+
+class Validity implements Listener, Hears<'paxos:propose', Proposes>, ChoiceWatcher {
+  private readonly context: PropertyContext;
+  private readonly proposed = new Set<string>();
+  /** The latest sequence number invoked in each session. Sequence numbers start at 1. */
+  private readonly latest = new Map<number, number>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    context.shared('votes cast', (world) => new VotesCast(world)).watchChoices(this);
+  }
+
+  onPaxosPropose(_node: NodeId, { value }: Proposes): void {
+    this.proposed.add(value);
+  }
+
+  onInvoke(_client: NodeId, { process, sequence }: Observations['invoke']): void {
+    this.latest.set(process, sequence);
+  }
+
+  valueChosen(vote: CastVote): void {
+    if (this.wasProposed(vote.value)) return;
+    this.context.violate(
+      [vote.acceptor],
+      `${nameOfValue(vote.value)} was chosen in instance ${vote.slot}, but it was never proposed.`,
+    );
+  }
+
+  /**
+   * No-ops come from the protocol itself, and requests injected by a flood have no client, so both always count as
+   * proposed.
+   */
+  private wasProposed(value: Value): boolean {
+    if (value === null) return true;
+    if (typeof value === 'string') return this.proposed.has(value);
+    return value.session >= EXTRA_LOAD_SESSIONS || value.sequence <= (this.latest.get(value.session) ?? 0);
+  }
+}
+
+export const validity: PropertyDefinition = {
+  name: 'validity',
+  about:
+    "Only a value that was proposed can be chosen: a proposer's own value, a client command, or a no-op that fills a gap.",
+  source: 'Lamport, "Paxos Made Simple", 2001, section 2.1: "only a value that has been proposed may be chosen"',
+  create: (context) => new Validity(context),
+};

@@ -1,0 +1,118 @@
+import { conservation } from '../../../checkers/conservation.js';
+import { electionSafety } from '../../../checkers/election-safety.js';
+import { exactlyOnce } from '../../../checkers/exactly-once.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { converged } from '../../../checkers/liveness/converged.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import { orderedSequentialConsistency } from '../../../checkers/ordered-sequential-consistency.js';
+import type { Request } from '../../../models/client.js';
+import type { Message } from '../../../sim/message.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import { serviceNeedsTime } from '../../kit/process-options.js';
+import { zabBugs } from './bugs.js';
+import type { Ping, Pong, ZabMessage } from './messages.js';
+import { type ZabOptions, zabOptions } from './options.js';
+import { zabPicture } from './picture.js';
+import { agreement } from './properties/agreement.js';
+import { committedIsDurable } from './properties/committed-is-durable.js';
+import { epochIsNew } from './properties/epoch-is-new.js';
+import { epochsKept } from './properties/epochs-kept.js';
+import { historyOfEpoch } from './properties/history-of-epoch.js';
+import { integrity } from './properties/integrity.js';
+import { latestOfQuorum } from './properties/latest-of-quorum.js';
+import { primaryIntegrity } from './properties/primary-integrity.js';
+import { primaryOrder } from './properties/primary-order.js';
+import { totalOrder } from './properties/total-order.js';
+import { Zab, type ZabTimer } from './zab.js';
+
+const zabProperties = [
+  integrity,
+  totalOrder,
+  agreement,
+  primaryOrder,
+  primaryIntegrity,
+  committedIsDurable,
+  epochIsNew,
+  epochsKept,
+  historyOfEpoch,
+  latestOfQuorum,
+  electionSafety,
+  linearizable,
+  orderedSequentialConsistency,
+  exactlyOnce,
+];
+
+/** Local reads can be stale, so they are not linearizable. Each client's reads are still monotonic. */
+const promisesOf = (options: Readonly<Record<string, unknown>>): readonly string[] => {
+  const promised = [...zabProperties, conservation];
+  const isLocal = (options as Pick<ZabOptions, 'reads'>).reads === 'local';
+  return promised.filter((property) => !isLocal || property !== linearizable).map(({ name }) => name);
+};
+
+/** Warns about option values that are valid, and useful for teaching, but probably unintended. */
+function warningsFor(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const { tickTime, syncLimit } = options as Pick<ZabOptions, 'tickTime' | 'syncLimit'>;
+  if (tickTime < syncLimit) return [];
+  return ["'tickTime' is not shorter than 'syncLimit', so followers will abandon their leader between pings"];
+}
+
+export const zab = defineProtocol<ZabMessage | Request, ZabTimer>({
+  name: 'zab',
+  about:
+    'ZooKeeper atomic broadcast. The leader of each epoch synchronises a quorum with its history and then broadcasts updates in order.',
+  source:
+    'Junqueira, Reed & Serafini, "Zab: High-performance broadcast for primary-backup systems", 2011, as implemented in ZooKeeper (Zab 1.0)',
+  node: Zab,
+  nodes: 5,
+  heldRoles: ['looking', 'follower', 'prospect', 'leader'],
+  leaderRole: 'leader',
+  options: zabOptions,
+  receives: {
+    Notification: true,
+    FollowerInfo: true,
+    LeaderInfo: true,
+    AckEpoch: true,
+    NewLeader: true,
+    AckNewLeader: true,
+    Propose: true,
+    Ack: true,
+    Commit: true,
+    Ping: true,
+    Pong: true,
+    Forward: true,
+    Sync: true,
+    Synced: true,
+    Request: true,
+  },
+  timers: { Shout: true, Finalize: true, Retry: true, Patience: true, Tick: true },
+  needsTime: serviceNeedsTime,
+  notInGenerator1: ['serviceTime'],
+  idleMessages: ({ tickTime }, nodes) => (2 * (nodes - 1) * 1_000_000) / (tickTime as number),
+  isHeartbeat: (message: Message, type = message.type) =>
+    (type === 'Ping' || type === 'Pong') && (message as Ping | Pong).confirm === 0,
+  elections: { candidate: 'prospect', announcement: { type: 'Commit', term: 'epoch' } },
+  marks: {
+    'quorum-lost': 'a leader or prospective leader stepped down after losing contact with a quorum',
+    'later-epoch-accepted': 'a leader stepped down because a follower had accepted a later epoch',
+    'follower-ahead': 'a prospective leader stepped down because a follower had a more recent history',
+    'history-truncated': 'a follower dropped transactions that were not in the history of the new epoch',
+    'snapshot-sent': 'a leader sent a snapshot to a lagging follower',
+    'snapshot-installed': 'a follower installed a snapshot',
+    'read-waited': 'a server had to catch up before serving a read',
+    'retry-answered': 'a leader responded to a retry from its session table, without a new transaction',
+    'duplicate-suppressed': 'a command that was broadcast twice was applied only once',
+  },
+  disk: ['acceptedEpoch', 'currentEpoch', 'history', 'snapshot'],
+  replicatedLog: 'history',
+  nodeFields: ['leader', 'client'],
+  properties: zabProperties,
+  promises: promisesOf,
+  liveness: [progress, converged],
+  warnings: warningsFor,
+  picture: zabPicture,
+  bugs: zabBugs,
+  survives: crashRecovery,
+  progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],
+  workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],
+});

@@ -1,0 +1,51 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+import { serviceTimeOption } from '../../kit/process-options.js';
+import type { ReplicatedOptions } from '../../kit/state-machine.js';
+
+/** The option names follow ZooKeeper. The default times are much shorter than ZooKeeper's and have different ratios. */
+export const zabOptions = {
+  reads: {
+    kind: 'choice',
+    of: ['sync', 'local'],
+    default: 'sync',
+    about:
+      "how a server serves reads: `sync` first catches up to the leader's commit index, which is linearizable; `local` reads local state, " +
+      'but never a state older than the client has already seen',
+  },
+  tickTime: {
+    kind: 'duration',
+    default: '50ms',
+    positive: true,
+    about: "interval between the leader's pings, and between retransmissions of unacknowledged messages",
+  },
+  syncLimit: {
+    kind: 'duration',
+    default: '200ms',
+    positive: true,
+    about: 'timeout after which a follower abandons a silent leader, and a leader without a quorum steps down',
+    delaysRecovery: true,
+  },
+  initLimit: {
+    kind: 'duration',
+    default: '400ms',
+    positive: true,
+    about: 'time limit for discovery and synchronisation, after which a server starts a new election',
+    delaysRecovery: true,
+  },
+  finalizeWait: {
+    kind: 'duration',
+    default: '15ms',
+    about: 'how long a server waits for a better vote after a quorum has agreed with its current vote',
+    delaysRecovery: true,
+  },
+  batch: { kind: 'count', default: 64, atLeast: 1, about: 'maximum number of transactions in one Propose message' },
+  snapshotEvery: {
+    kind: 'count',
+    default: 0,
+    about:
+      'number of applied transactions after which a server takes a snapshot and compacts its history; 0 disables snapshots',
+  },
+  ...serviceTimeOption,
+} as const satisfies Fields;
+
+export type ZabOptions = ValuesOf<typeof zabOptions> & ReplicatedOptions;

@@ -1,0 +1,14 @@
+import type { PictureDefinition } from '../../kit/picture.js';
+import { colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
+import type { Transaction } from './messages.js';
+
+export const zabPicture: PictureDefinition<{ readonly committed: number }> = {
+  epochName: 'epoch',
+  timers: ['Patience'],
+  message: colouredBy('epoch'),
+  log: {
+    legend: 'number and colour: epoch',
+    entry: ({ epoch, request }: Transaction) => entryOfEpoch(epoch, describeCommand(request)),
+    committed: ({ committed }) => committed,
+  },
+};

@@ -1,0 +1,47 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { Message, NodeId } from '../../../../sim/message.js';
+import { majorityOf } from '../../../kit/quorum.js';
+import type { FollowerInfo } from '../messages.js';
+
+class EpochIsNew implements Listener {
+  private readonly context: PropertyContext;
+  /** The accepted epochs that followers have reported to each server since its latest election began. */
+  private readonly reported = new Map<NodeId, Map<NodeId, number>>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onDeliver(from: NodeId, to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'FollowerInfo') return;
+    const reported = this.reported.get(to) ?? new Map<NodeId, number>();
+    this.reported.set(to, reported);
+    if (!reported.has(from)) reported.set(from, (message as FollowerInfo).acceptedEpoch);
+  }
+
+  onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    const reported = this.reported.get(node);
+    if (role === 'looking') reported?.clear();
+    if (role !== 'prospect') return;
+    const { world } = this.context;
+    const needed = majorityOf(world.servers.length);
+    const earlier = [...(reported ?? [])].filter(([, accepted]) => accepted < epoch);
+    if (earlier.length + 1 >= needed) return;
+    const names = [node, ...earlier.map(([server]) => server)].map((each) => world.nameOf(each)).join(' ');
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)} proposed epoch ${epoch}, which requires ${needed} servers that have accepted only earlier epochs, but it had only ${names}.`,
+    );
+  }
+}
+
+export const epochIsNew: PropertyDefinition = {
+  name: 'epoch-is-new',
+  about:
+    'A server proposes an epoch only after a quorum of servers have reported that they have accepted only earlier epochs.',
+  source:
+    'Junqueira, Reed & Serafini 2011, phase 1. A leader proposes a new epoch (NEWEPOCH) only after a quorum has reported its accepted epochs (CEPOCH).',
+  create: (context) => new EpochIsNew(context),
+};

@@ -1,0 +1,83 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import type { AckEpoch } from '../messages.js';
+
+/** The messages with which a follower acknowledges its leader. */
+const ACKNOWLEDGEMENTS: readonly string[] = ['AckEpoch', 'AckNewLeader', 'Ack', 'Pong'];
+
+/** The latest epoch that a server has promised, and to which leader. */
+interface Promised {
+  readonly epoch: number;
+  readonly leader: NodeId | null;
+  readonly atUs: Microseconds;
+}
+
+class EpochsKept implements Listener {
+  private readonly context: PropertyContext;
+  private readonly promised: Promised[];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.promised = eachOf(context.world.servers, () => ({ epoch: 0, leader: null, atUs: 0 }));
+  }
+
+  onCell(node: NodeId, name: string, value: unknown): void {
+    const { epoch } = this.promised[node]!;
+    if (name !== 'acceptedEpoch' || (value as number) >= epoch) return;
+    this.context.violate(
+      [node],
+      `${this.context.world.nameOf(node)} accepted epoch ${value} after promising epoch ${epoch}.`,
+    );
+  }
+
+  onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {
+    const isPromise = type === 'AckEpoch' && (message as AckEpoch).isNew;
+    // A server that proposes an epoch implicitly promises it to itself.
+    if (!isPromise && type !== 'LeaderInfo' && !ACKNOWLEDGEMENTS.includes(type)) return;
+    const { epoch } = message as AckEpoch;
+    const known = this.promised[from]!;
+    if (epoch < known.epoch) {
+      this.report(from, to, known, `acknowledged epoch ${epoch} to ${this.context.world.nameOf(to)}`);
+    } else if (isPromise || type === 'LeaderInfo') {
+      this.promise(from, to, epoch, isPromise ? to : from);
+    }
+  }
+
+  private promise(from: NodeId, to: NodeId, epoch: number, leader: NodeId): void {
+    const { world } = this.context;
+    const known = this.promised[from]!;
+    if (epoch === known.epoch && leader !== known.leader) {
+      this.report(from, to, known, `promised it to ${world.nameOf(leader)} as well`);
+    }
+    if (epoch > known.epoch) this.promised[from] = { epoch, leader, atUs: world.now() };
+    const { durable } = world.diskOf(from).cell('acceptedEpoch', 0);
+    if (durable >= epoch) return;
+    this.context.violate(
+      [from],
+      `${world.nameOf(from)} promised epoch ${epoch} to ${world.nameOf(leader)} while its durable epoch was ${durable}, so it could promise it again after a crash.`,
+    );
+  }
+
+  private report(from: NodeId, to: NodeId, { epoch, leader, atUs }: Promised, what: string): void {
+    const { world } = this.context;
+    this.context.violate(
+      [from, to],
+      `${world.nameOf(from)} promised epoch ${epoch} to ${leader === from ? 'itself' : world.nameOf(leader!)}, and then ${what}.`,
+      world.now(),
+      () => [
+        { node: from, atUs },
+        { node: from, atUs: world.now() },
+      ],
+    );
+  }
+}
+
+export const epochsKept: PropertyDefinition = {
+  name: 'epochs-kept',
+  about:
+    'A server promises each epoch to only one leader and never acknowledges an earlier epoch afterwards, even across restarts.',
+  source: 'Junqueira, Reed & Serafini 2011, phase 1',
+  create: (context) => new EpochsKept(context),
+};

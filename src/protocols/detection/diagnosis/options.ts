@@ -1,0 +1,35 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+
+export const diagnosisOptions = {
+  model: {
+    kind: 'choice',
+    default: 'pmc',
+    of: ['pmc', 'comparison', 'adaptive'],
+    about:
+      'the diagnosis model: `pmc` finds the set of faulty nodes that explains all test results, `comparison` has each node ' +
+      'compare all outputs itself, and `adaptive` trusts the first node that passes a test',
+  },
+  testers: {
+    kind: 'count',
+    default: null,
+    atLeast: 1,
+    about:
+      'number of testers per node (t), which is also the number of faults tolerated; defaults to the largest minority',
+    onlyWith: { model: ['pmc'] },
+  },
+  round: {
+    kind: 'duration',
+    default: '100ms',
+    positive: true,
+    about: 'interval between test rounds; a round starts whenever the wall clock reaches a multiple of this interval',
+    delaysRecovery: true,
+  },
+  wait: {
+    kind: 'duration',
+    default: '25ms',
+    positive: true,
+    about: 'how long a tester waits for a response before the test fails',
+  },
+} as const satisfies Fields;
+
+export type DiagnosisOptions = ValuesOf<typeof diagnosisOptions>;

@@ -1,0 +1,8 @@
+import type { PictureDefinition } from '../../kit/picture.js';
+import { SuspicionPainter, suspicionLabel } from '../shared/picture.js';
+
+export const diagnosisPicture: PictureDefinition<{ readonly named: readonly string[] }> = {
+  timers: ['Round'],
+  node: ({ status }) => suspicionLabel(status!.named),
+  cluster: () => new SuspicionPainter(),
+};

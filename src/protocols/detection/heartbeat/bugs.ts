@@ -1,0 +1,22 @@
+import type { Microseconds } from '../../../sim/message.js';
+import type { BugDefinition } from '../../kit/definition.js';
+import { HeartbeatDetector } from './heartbeat.js';
+
+/** Uses one fiftieth of the configured `shift`, so many heartbeats are still in flight when their deadline expires. */
+class TimeoutTooShort extends HeartbeatDetector {
+  protected override shift(): Microseconds {
+    return Math.floor(this.options.shift / 50);
+  }
+}
+
+export const heartbeatBugs: readonly BugDefinition[] = [
+  {
+    name: 'timeout-too-short',
+    about:
+      'The timeout is shorter than the period plus the 99th percentile of message delay, so live nodes are suspected repeatedly.',
+    source:
+      'Chen, Toueg & Aguilera 2002, section 5. The shift parameter bounds the message delay that the detector tolerates.',
+    caughtBy: 'eventual-strong-accuracy',
+    node: TimeoutTooShort,
+  },
+];

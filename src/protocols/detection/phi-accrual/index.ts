@@ -1,0 +1,30 @@
+import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
+import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
+import { defineProtocol } from '../../kit/define.js';
+import { AccrualDetector } from '../shared/accrual-detector.js';
+import { detectorPicture } from '../shared/picture.js';
+import { phiAccrualBugs } from './bugs.js';
+import type { Heartbeat } from './messages.js';
+import { phiAccrualOptions } from './options.js';
+import { PhiAccrual } from './phi-accrual.js';
+
+export const phiAccrual = defineProtocol<Heartbeat, 'Beat' | 'Suspicion'>({
+  name: 'phi-accrual',
+  about:
+    'Adaptive failure detector that estimates the distribution of heartbeat intervals and suspects a node when its silence becomes improbable.',
+  source: 'Hayashibara, Défago, Yared & Katayama, "The φ Accrual Failure Detector", 2004',
+  node: PhiAccrual,
+  nodes: 5,
+  options: phiAccrualOptions,
+  receives: { Heartbeat: true },
+  timers: { Beat: true, Suspicion: true },
+  isDetector: true,
+  isHeartbeat: () => true,
+  idleMessages: ({ period }, nodes) => (nodes * (nodes - 1) * 1_000_000) / (period as number),
+  marks: AccrualDetector.marks,
+  nodeFields: ['suspected'],
+  liveness: [strongCompleteness, eventualStrongAccuracy],
+  survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
+  picture: detectorPicture,
+  bugs: phiAccrualBugs,
+});

@@ -1,0 +1,49 @@
+import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
+import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
+import { defineProtocol } from '../../kit/define.js';
+import { detectorPicture } from '../shared/picture.js';
+import { trustedAgain } from '../shared/suspicions.js';
+import { swimBugs } from './bugs.js';
+import type { SwimMessage } from './messages.js';
+import { swimOptions } from './options.js';
+import { incarnationOrder } from './properties/incarnation-order.js';
+import { Swim } from './swim.js';
+
+export const swim = defineProtocol<SwimMessage, 'Period' | 'Direct' | 'Suspicion'>({
+  name: 'swim',
+  about:
+    'Group membership with direct and indirect probes, suspicion and piggybacked gossip. The load per member is independent of the group size.',
+  source:
+    'Das, Gupta & Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002; HashiCorp memberlist',
+  node: Swim,
+  nodes: 5,
+  options: swimOptions,
+  receives: { Ping: true, PingAck: true, PingRequest: true },
+  timers: { Period: true, Direct: true, Suspicion: true },
+  isDetector: true,
+  isHeartbeat: () => true,
+  idleMessages: ({ period }, nodes) => (2 * nodes * 1_000_000) / (period as number),
+  marks: {
+    ...trustedAgain,
+    'suspicion-denied':
+      'a member learned that it was suspected and refuted the suspicion with a higher incarnation number',
+    'heard-of-own-death': 'a live member learned that it had been declared dead',
+    'declared-dead': 'a suspected member did not refute the suspicion in time',
+    'doubted-itself': 'a member lengthened its own timeouts after a failed probe or after being suspected',
+    'answered-indirectly': 'a member missed a direct probe but responded to an indirect one',
+  },
+  nodeFields: ['suspected', 'dead', 'member', 'target'],
+  properties: [incarnationOrder],
+  liveness: [strongCompleteness, eventualStrongAccuracy],
+  // If rejoining is disabled, a member that is declared dead stays dead even if it is running, so accuracy is not
+  // guaranteed.
+  promisesEventually: ({ rejoin }) =>
+    rejoin === true ? [strongCompleteness.name, eventualStrongAccuracy.name] : [strongCompleteness.name],
+  warnings: ({ timeout, period }) =>
+    (timeout as number) < (period as number)
+      ? []
+      : ["'timeout' is not shorter than 'period', so each period will end before indirect probes are sent"],
+  survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
+  picture: detectorPicture,
+  bugs: swimBugs,
+});

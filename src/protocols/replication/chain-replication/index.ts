@@ -1,0 +1,95 @@
+import { exactlyOnce } from '../../../checkers/exactly-once.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { converged } from '../../../checkers/liveness/converged.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
+import type { Request } from '../../../models/client.js';
+import type { Message } from '../../../sim/message.js';
+import { trustedAgain } from '../../detection/shared/suspicions.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import { chainBugs } from './bugs.js';
+import { Master } from './master.js';
+import type { ChainMessage, Update } from './messages.js';
+import { type ChainOptions, chainOptions } from './options.js';
+import { chainPicture } from './picture.js';
+import { decidedByMajority } from './properties/decided-by-majority.js';
+import { heldByAll } from './properties/held-by-all.js';
+import { oneChain } from './properties/one-chain.js';
+import { readLeaseSafety } from './properties/read-lease-safety.js';
+import { updatePropagation } from './properties/update-propagation.js';
+import { ChainServer } from './server.js';
+
+/** Warns about settings that are valid but rarely intended. */
+function warningsFor(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const { pingInterval, deadAfter } = options as Pick<ChainOptions, 'pingInterval' | 'deadAfter'>;
+  if (pingInterval < deadAfter) return [];
+  return ["'deadAfter' is not greater than 'pingInterval', so servers will be declared dead between pings"];
+}
+
+const HEARTBEATS: readonly string[] = ['Ping', 'Membership', 'Decided', 'Position'];
+
+export const chainReplication = defineProtocol<ChainMessage | Request, 'Report' | 'Check'>({
+  name: 'chain-replication',
+  about: 'Updates flow from the head of a chain to the tail, which replies; a master repairs the chain after failures.',
+  source:
+    'van Renesse & Schneider, "Chain Replication for Supporting High Throughput and Availability", 2004; for reads from any server: ' +
+    'Terrace & Freedman, "Object Storage on CRAQ", 2009',
+  node: { replica: ChainServer, master: Master },
+  roles: { replica: 3, master: 1 },
+  countedRole: 'replica',
+  nodes: 4,
+  heldRoles: ['spare', 'head', 'middle', 'tail'],
+  leaderRole: 'head',
+  retractsSuspicions: true,
+  options: chainOptions,
+  receives: {
+    Update: true,
+    Position: true,
+    Ack: true,
+    Forward: true,
+    VersionQuery: true,
+    Version: true,
+    Ping: true,
+    Membership: true,
+    Decided: true,
+    Prepare: true,
+    Prepared: true,
+    Accept: true,
+    Accepted: true,
+    Request: true,
+  },
+  timers: { Report: true, Check: true },
+  idleMessages: ({ pingInterval }, nodes) => (3 * nodes * 1_000_000) / (pingInterval as number),
+  isHeartbeat: (message: Message, type = message.type) =>
+    HEARTBEATS.includes(type) || (type === 'Update' && (message as Update).entries.length === 0),
+  marks: {
+    ...trustedAgain,
+    'server-removed': 'a master learned that an unresponsive server was removed from the chain',
+    'chain-extended': 'a master learned that a server was added as the new tail',
+    'nobody-left': 'no responsive server has the complete history, so the master left the chain unchanged',
+    'history-passed-on': 'a server sent its successor the updates that the successor had missed',
+    'history-truncated': 'a server that had been declared dead discarded updates that no other server has',
+    'version-asked-for': 'a server asked the tail for the latest committed version',
+    'duplicate-suppressed': 'a duplicated update was applied only once',
+  },
+  disk: ['configuration', 'history', 'promised', 'accepted', 'decided'],
+  replicatedLog: 'history',
+  nodeFields: ['chain', 'client', 'node', 'suspected'],
+  properties: [
+    updatePropagation,
+    heldByAll,
+    oneChain,
+    decidedByMajority,
+    readLeaseSafety,
+    stateMachineSafety,
+    linearizable,
+    exactlyOnce,
+  ],
+  liveness: [progress, converged],
+  warnings: warningsFor,
+  survives: crashRecovery,
+  picture: chainPicture,
+  bugs: chainBugs,
+  workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],
+});

@@ -1,0 +1,49 @@
+import type { PropertyContext } from '../../../../checkers/property.js';
+import type { Log } from '../../../../sim/disk/disk-types.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Entry } from '../messages.js';
+
+/** A configuration that a server has entered. */
+export interface Entered {
+  readonly number: number;
+  readonly chain: readonly NodeId[];
+}
+
+/** Base class for the chain properties. It tracks each server's configuration and persisted history. */
+export abstract class Chains implements Pick<Listener, 'onCrash'>, Hears<'chain:entered', Entered> {
+  protected readonly context: PropertyContext;
+  protected readonly entered = new Map<NodeId, Entered>();
+  private readonly histories = new Map<NodeId, Log<Entry>>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onChainEntered(node: NodeId, entered: Entered): void {
+    this.entered.set(node, entered);
+  }
+
+  /**
+   * When a server crashes, it reverts to its last persisted configuration. Other nodes cannot have observed a
+   * configuration that the server had not persisted.
+   */
+  onCrash(node: NodeId): void {
+    const last = this.entered.get(node);
+    if (last === undefined) return;
+    this.entered.set(node, this.context.world.diskOf(node).cell<Entered>('configuration', last).durable);
+  }
+
+  protected historyOf(server: NodeId): Log<Entry> {
+    let history = this.histories.get(server);
+    if (history === undefined) {
+      history = this.context.world.diskOf(server).log<Entry>('history');
+      this.histories.set(server, history);
+    }
+    return history;
+  }
+
+  protected namesOf(nodes: readonly NodeId[]): string {
+    return nodes.map((node) => this.context.world.nameOf(node)).join(' ');
+  }
+}

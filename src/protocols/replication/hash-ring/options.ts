@@ -1,0 +1,55 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+import type { ReplicatedOptions } from '../../kit/state-machine.js';
+
+export const hashRingOptions = {
+  placement: {
+    kind: 'choice',
+    of: ['ring', 'modulo', 'rendezvous'],
+    default: 'ring',
+    about:
+      'how replicas are chosen: the next nodes on a hash ring (Karger), the hash modulo the number of nodes, or rendezvous hashing (Thaler & Ravishankar)',
+  },
+  virtualNodes: {
+    kind: 'count',
+    default: 8,
+    atLeast: 1,
+    atMost: 1000,
+    about: 'number of tokens per node on the ring (V)',
+    onlyWith: { placement: ['ring'] },
+  },
+  replicas: { kind: 'count', default: 3, atLeast: 1, about: 'number of nodes that store each key (N)' },
+  ranges: {
+    kind: 'count',
+    default: 64,
+    atLeast: 1,
+    atMost: 4096,
+    about: 'number of equal ranges in the hash space (Q); data moves one whole range at a time',
+  },
+  copyTime: {
+    kind: 'duration',
+    default: '1ms',
+    about: 'time that a node needs to load the data of one newly assigned range; a node loads one range at a time',
+  },
+  pingInterval: {
+    kind: 'duration',
+    default: '20ms',
+    positive: true,
+    about: 'interval at which nodes ping the coordinator and the coordinator checks whether to rebalance',
+  },
+  deadAfter: {
+    kind: 'duration',
+    default: '100ms',
+    positive: true,
+    about: 'how long the coordinator waits without a heartbeat before it declares a node dead and reassigns its ranges',
+    delaysRecovery: true,
+  },
+  retryTimeout: {
+    alias: 'patience',
+    kind: 'duration',
+    default: '50ms',
+    positive: true,
+    about: 'how long an owner waits for a response before it retransmits a request',
+  },
+} as const satisfies Fields;
+
+export type HashRingOptions = ValuesOf<typeof hashRingOptions> & ReplicatedOptions;

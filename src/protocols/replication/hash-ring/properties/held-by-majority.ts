@@ -1,0 +1,43 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Reply } from '../../../../models/client.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../sim/message.js';
+import { majorityOf } from '../../../kit/quorum.js';
+import { AcknowledgedWrites, layoutOf } from '../acknowledged-writes.js';
+import { rangeOf } from '../placement.js';
+
+class HeldByMajority implements Listener {
+  private readonly context: PropertyContext;
+  private readonly writes: AcknowledgedWrites;
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.writes = AcknowledgedWrites.sharedBy(context);
+  }
+
+  onSend(sender: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'Reply') return;
+    const { session, sequence, result } = message as Reply;
+    const key = result.outcome === 'ok' ? this.writes.keyOf({ session, sequence }) : null;
+    if (key === null) return;
+    const { world } = this.context;
+    const { ranges } = layoutOf(world, sender);
+    // During a handover, the replicas of the previous epoch also count.
+    const { holders, from } = ranges[rangeOf(key, ranges.length)]!;
+    const replicas = Math.min(holders.length, from?.length ?? holders.length);
+    const holding = world.servers.filter((node) => this.writes.isHeldBy(node, key, { session, sequence }, true));
+    if (holding.length >= majorityOf(replicas)) return;
+    const names = holding.map((node) => world.nameOf(node)).join(' ') || 'no node';
+    this.context.violate(
+      [sender],
+      `${world.nameOf(sender)} acknowledged a write to ${key} that is durable on ${names}, which is not a majority of ${replicas} replicas.`,
+    );
+  }
+}
+
+export const heldByMajority: PropertyDefinition = {
+  name: 'held-by-majority',
+  about: 'Every acknowledged write is durable on a majority of the replicas of its key.',
+  source: 'DeCandia et al. 2007, section 4.5: W of N nodes',
+  create: (context) => new HeldByMajority(context),
+};

@@ -1,0 +1,93 @@
+import { progress } from '../../../checkers/liveness/progress.js';
+import { monotonicReads, readYourWrites } from '../../../checkers/session-guarantees.js';
+import type { Request } from '../../../models/client.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import { multiPrimaryBugs } from './bugs.js';
+import { cartWorkload } from './cart.js';
+import { LostUpdates } from './lost-updates.js';
+import type { MultiPrimaryMessage } from './messages.js';
+import { spread } from './metrics.js';
+import { type MultiPrimaryOptions, multiPrimaryOptions } from './options.js';
+import { multiPrimaryPicture } from './picture.js';
+import { acknowledgedIsDurable } from './properties/acknowledged-is-durable.js';
+import { boundedResponseTime } from './properties/bounded-response-time.js';
+import { caughtUp } from './properties/caught-up.js';
+import { causal } from './properties/causal.js';
+import { converges } from './properties/converges.js';
+import { crdtSemantics } from './properties/crdt-semantics.js';
+import { mergeLaws } from './properties/merge-laws.js';
+import { promptDelivery } from './properties/prompt-delivery.js';
+import { versionVectorAccuracy } from './properties/version-vector-accuracy.js';
+import { writesFollowReads } from './properties/writes-follow-reads.js';
+import { Replica } from './replica.js';
+import { stockWorkload } from './stock.js';
+
+/**
+ * Session guarantees hold only if no update is discarded and a write has the same timestamp at every replica. If nodes
+ * assign the timestamps, a delayed write can overwrite a newer write from the same client. Without CRDTs, conflict
+ * resolution discards the updates in the losing version of a counter or cart.
+ */
+function promisesOf(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const { causal: isCausal, clock, resolve } = options as Omit<MultiPrimaryOptions, 'model'>;
+  const sessions = clock === 'client' && resolve === 'crdt' ? [readYourWrites.name, monotonicReads.name] : [];
+  const always = [
+    acknowledgedIsDurable,
+    versionVectorAccuracy,
+    promptDelivery,
+    boundedResponseTime,
+    converges,
+    mergeLaws,
+    crdtSemantics,
+  ].map(({ name }) => name);
+  const times = clock === 'wall' ? [] : [writesFollowReads.name];
+  return [...always, ...(isCausal ? [causal.name] : []), ...times, ...sessions];
+}
+
+export const multiPrimary = defineProtocol<MultiPrimaryMessage | Request, 'Gossip'>({
+  name: 'multi-primary',
+  about:
+    'Every replica accepts updates and propagates them asynchronously; registers, counters and carts eventually converge.',
+  source:
+    'Terry et al., "Managing Update Conflicts in Bayou", 1995; DeCandia et al., "Dynamo", 2007; Shapiro et al., "Conflict-free Replicated Data Types", 2011',
+  node: Replica,
+  nodes: 5,
+  heldRoles: ['primary'],
+  options: multiPrimaryOptions,
+  receives: { Push: true, Digest: true, News: true, Request: true },
+  timers: { Gossip: true },
+  marks: {
+    conflict: 'a node merged two concurrent versions of an object',
+    'caught-up-by-gossip': 'a node received missed updates through gossip',
+    'client-sent-on': 'a node redirected a client because it lacked updates that the client had seen',
+    'duplicate-suppressed': 'a retried update had already been applied',
+    'tombstones-collected': 'a node discarded tombstones that all replicas had seen',
+  },
+  disk: ['objects', 'vector', 'latest', 'arriving'],
+  properties: [
+    acknowledgedIsDurable,
+    versionVectorAccuracy,
+    promptDelivery,
+    boundedResponseTime,
+    causal,
+    converges,
+    mergeLaws,
+    crdtSemantics,
+    writesFollowReads,
+    readYourWrites,
+    monotonicReads,
+  ],
+  promises: promisesOf,
+  liveness: [progress, caughtUp],
+  convergesOn: (world, node) => world.statusOf(node),
+  losses: (world) => new LostUpdates(world),
+  metrics: [spread],
+  isHeartbeat: ({ type }) => type === 'Digest',
+  idleMessages: ({ gossip }, nodes) => (nodes * 1_000_000) / (gossip as MultiPrimaryOptions['gossip']).min,
+  survives: crashRecovery,
+  picture: multiPrimaryPicture,
+  bugs: multiPrimaryBugs,
+  workloads: [cartWorkload, 'register', 'counter', stockWorkload],
+  unsupportedOperations: ['cas'],
+  datesRequests: true,
+});

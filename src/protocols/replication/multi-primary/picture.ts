@@ -1,0 +1,15 @@
+import type { PictureDefinition } from '../../kit/picture.js';
+
+/** The number of keys whose values are shown below a replica. */
+const SHOWN_KEYS = 3;
+
+export const multiPrimaryPicture: PictureDefinition = {
+  timers: ['Gossip'],
+  node({ role, status }) {
+    const { vector: _, ...objects } = status!;
+    const details = Object.entries(objects)
+      .slice(0, SHOWN_KEYS)
+      .map(([key, value]) => `${key} = ${JSON.stringify(value)}`);
+    return { text: role, details, colour: 'accent' };
+  },
+};

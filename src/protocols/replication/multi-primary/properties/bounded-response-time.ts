@@ -1,0 +1,79 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { commandName } from '../../../../checkers/state-machine-safety.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+
+/** A request that a node has received but not yet replied to. */
+interface PendingRequest {
+  readonly session: number;
+  readonly sequence: number;
+  readonly atUs: Microseconds;
+  /**
+   * The number of disk syncs that the node had completed at its first gossip round after the request, or null before
+   * that round.
+   */
+  syncs: number | null;
+}
+
+/** A reply may have to wait for both the disk sync in progress and the following sync. */
+const SYNCS = 3;
+
+/** Checks that a node replies to each request by the end of its next gossip round. */
+class BoundedResponseTime implements Listener {
+  private readonly context: PropertyContext;
+  private readonly open: Map<string, PendingRequest>[];
+  private readonly syncs: number[];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.open = eachOf(context.world.servers, () => new Map());
+    this.syncs = eachOf(context.world.servers, () => 0);
+  }
+
+  onCrash(node: NodeId): void {
+    this.open[node]?.clear();
+  }
+
+  onDeliver(_from: NodeId, to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'Request') return;
+    const { session, sequence } = message as Message & Pick<PendingRequest, 'session' | 'sequence'>;
+    const name = `${session} ${sequence}`;
+    if (!this.open[to]!.has(name)) {
+      this.open[to]!.set(name, { session, sequence, atUs: this.context.world.now(), syncs: null });
+    }
+  }
+
+  onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'Reply') return;
+    const { session, sequence } = message as Message & Pick<PendingRequest, 'session' | 'sequence'>;
+    this.open[from]?.delete(`${session} ${sequence}`);
+  }
+
+  onTimeout(node: NodeId, timer: string): void {
+    if (timer === 'Gossip') for (const asked of this.open[node]!.values()) asked.syncs ??= this.syncs[node]!;
+  }
+
+  onDurable(node: NodeId): void {
+    const { world } = this.context;
+    // A paused node sends its pending replies only when it resumes.
+    if (node >= this.syncs.length || !world.isUp(node)) return;
+    this.syncs[node]! += 1;
+    for (const { session, sequence, atUs, syncs } of this.open[node]!.values()) {
+      if (syncs === null || this.syncs[node]! - syncs < SYNCS) continue;
+      this.context.violate(
+        [node],
+        `${world.nameOf(node)} received ${commandName({ session, sequence })} ${(world.now() - atUs) / 1000} ms ago and has neither replied nor redirected the client.`,
+        world.now(),
+        () => [{ node, atUs }],
+      );
+    }
+  }
+}
+
+export const boundedResponseTime: PropertyDefinition = {
+  name: 'clients-are-answered',
+  about: 'A running node replies to each request, or redirects the client, within one gossip round.',
+  source: 'none published; specific to this implementation',
+  create: (context) => new BoundedResponseTime(context),
+};

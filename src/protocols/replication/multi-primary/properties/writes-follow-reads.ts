@@ -1,0 +1,75 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { canonicalText } from '../../../../models/json.js';
+import type { Json } from '../../../../models/model.js';
+import type { Hears, Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { TakenUpdate } from '../update-log.js';
+
+/** The maximum number of values whose timestamps are remembered. The oldest values are evicted first. */
+const REMEMBERED = 1000;
+
+/**
+ * Compares the timestamp of each write with those of the values that its client has read or written under the same key.
+ */
+class WritesFollowReads implements Pick<Listener, 'onInvoke' | 'onOk'>, Hears<'takes:update', TakenUpdate> {
+  private readonly context: PropertyContext;
+  /** The pending operation of each session. */
+  private readonly open = new Map<number, Observations['invoke']>();
+  /** The highest timestamp that each session has observed for each key. */
+  private readonly known = new Map<string, number>();
+  /**
+   * The earliest timestamp with which each value was written to each key. If several nodes accepted a write, the client
+   * may have seen only the earliest copy.
+   */
+  private readonly times = new Map<string, number>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onInvoke(_client: NodeId, operation: Observations['invoke']): void {
+    this.open.set(operation.process, operation);
+  }
+
+  onTakesUpdate(node: NodeId, { session, sequence, operation, time }: TakenUpdate): void {
+    if (this.context.model?.name !== 'register') return;
+    const { key } = operation;
+    const name = nameOf(key, operation.value);
+    if (this.times.size === REMEMBERED) this.times.delete(this.times.keys().next().value!);
+    this.times.set(name, Math.min(time, this.times.get(name) ?? time));
+    const known = this.known.get(`${session} ${key}`);
+    // An operation that the client abandoned may be applied late with its old timestamp.
+    if (known === undefined || time > known || this.open.get(session)?.sequence !== sequence) return;
+    const { world } = this.context;
+    const now = { node, atUs: world.now() };
+    this.context.violate(
+      [node],
+      `${world.nameOf(node)} gave a write to ${key} the timestamp ${time}, but the client had already seen timestamp ${known}, so the new write is treated as older.`,
+      now.atUs,
+      () => [now],
+    );
+  }
+
+  onOk(_client: NodeId, { process, value }: Observations['ok']): void {
+    const { f, key, value: asked } = this.open.get(process)!;
+    // Even after an operation has completed, a node that received an earlier attempt may apply it again.
+    this.open.delete(process);
+    const time = this.times.get(nameOf(key, f === 'read' ? value : asked));
+    if (time === undefined) return;
+    const name = `${process} ${key}`;
+    this.known.set(name, Math.max(time, this.known.get(name) ?? time));
+  }
+}
+
+function nameOf(key: string, value: unknown): string {
+  return `${key} ${canonicalText((value ?? null) as Json)}`;
+}
+
+export const writesFollowReads: PropertyDefinition = {
+  name: 'writes-follow-reads',
+  about:
+    'A write to a register gets a higher timestamp than any value that its client has read or written in that register.',
+  source: 'Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994',
+  create: (context) => new WritesFollowReads(context),
+};

@@ -1,0 +1,165 @@
+import { conservation } from '../../../checkers/conservation.js';
+import { exactlyOnce } from '../../../checkers/exactly-once.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
+import type { Request } from '../../../models/client.js';
+import type { Message } from '../../../sim/message.js';
+import { trustedAgain } from '../../detection/shared/suspicions.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { serviceNeedsTime } from '../../kit/process-options.js';
+import { primaryBackupBugs } from './bugs.js';
+import type { PrimaryBackupMessage, Replicate } from './messages.js';
+import { type PrimaryBackupOptions, primaryBackupOptions } from './options.js';
+import { primaryBackupPicture } from './picture.js';
+import { acknowledgedSurvives } from './properties/acknowledged-survives.js';
+import { promoteOnlyCurrent } from './properties/promote-only-current.js';
+import { singlePrimary } from './properties/single-primary.js';
+import { Replica } from './replica.js';
+import { ViewService } from './view-service.js';
+
+const primaryBackupProperties = [
+  singlePrimary,
+  promoteOnlyCurrent,
+  acknowledgedSurvives,
+  stateMachineSafety,
+  linearizable,
+  exactlyOnce,
+];
+
+/**
+ * Returns the properties that a configuration guarantees. Reads are linearizable only if no update is lost.
+ * Asynchronous mode can lose updates, and no property is guaranteed if fencing is disabled.
+ */
+const promisesOf = (options: Readonly<Record<string, unknown>>): readonly string[] => {
+  const { mode, fencing, uncleanElection } = options as Pick<
+    PrimaryBackupOptions,
+    'mode' | 'fencing' | 'uncleanElection'
+  >;
+  if (!fencing) return [];
+  if (mode === 'asynchronous' || uncleanElection) return [singlePrimary.name];
+  return [...primaryBackupProperties, conservation].map(({ name }) => name);
+};
+
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  const { mode, acks, backups, detector, deadAfter, pingInterval, failback, minInSync, demoteAfter } = options as Omit<
+    PrimaryBackupOptions,
+    'model'
+  >;
+  const cases: readonly (readonly [boolean, string])[] = [
+    [
+      mode === 'semi-synchronous' && acks > backups,
+      "'acks' is greater than 'backups', so the primary waits for all backups, as in synchronous mode",
+    ],
+    [
+      detector !== 'phi-accrual' && deadAfter <= pingInterval,
+      "'deadAfter' is not longer than 'pingInterval', so replicas will be declared dead between pings",
+    ],
+    [failback && backups === 0, "'failback' needs at least one backup, or the first replica can never catch up"],
+    [
+      mode !== 'asynchronous' && minInSync > Math.min(backups + 1, nodes ?? minInSync),
+      "'minInSync' is above the number of replicas that a view can have, so every update is rejected. Lower it, or raise 'backups' and 'nodes'",
+    ],
+    [
+      demoteAfter != null && demoteAfter <= pingInterval,
+      "'demoteAfter' is not above 'pingInterval', so the primary demotes itself between two pings",
+    ],
+    [
+      demoteAfter != null && detector === 'heartbeat' && demoteAfter > deadAfter,
+      "'demoteAfter' is above 'deadAfter', so a new primary can be appointed before the old one demotes itself",
+    ],
+  ];
+  return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
+}
+
+export const primaryBackup = defineProtocol<
+  PrimaryBackupMessage | Request,
+  'Report' | 'Resend' | 'Check' | 'ViewElection' | 'ViewHeartbeat'
+>({
+  name: 'primary-backup',
+  about: 'A primary orders all updates and replicates them to its backups. A view service appoints the primary.',
+  source:
+    'Budhiraja, Marzullo, Schneider & Toueg, "The Primary-Backup Approach", 1993. The view service follows the classic design used in distributed systems courses.',
+  node: { replica: Replica, 'view-service': ViewService },
+  roles: { replica: 3, 'view-service': 1 },
+  countedRole: 'replica',
+  appointingRole: 'view-service',
+  nodes: 4,
+  heldRoles: ['backup', 'primary'],
+  leaderRole: 'primary',
+  singleLeader: true,
+  retractsSuspicions: true,
+  options: primaryBackupOptions,
+  receives: {
+    Ping: true,
+    View: true,
+    Replicate: true,
+    ReplicateAck: true,
+    Transfer: true,
+    PingRequest: true,
+    PingAck: true,
+    ViewSync: true,
+    ViewSyncAck: true,
+    Request: true,
+  },
+  timers: { Report: true, Resend: true, Check: true, ViewElection: true, ViewHeartbeat: true },
+  needsTime: (options) =>
+    options.demoteAfter == null ? serviceNeedsTime(options) : "'demoteAfter' relies on a deadline",
+  notInGenerator1: [
+    'minInSync',
+    'uncleanElection',
+    'demoteAfter',
+    'watch',
+    'viewElectionTimeout',
+    'failoverOnDisconnect',
+    'serviceTime',
+    'ViewSync',
+    'ViewSyncAck',
+    'primary-demoted-itself',
+    'too-few-in-sync',
+    'unclean-election',
+    'view-leader-elected',
+  ],
+  idleMessages: ({ pingInterval }, nodes) => (nodes * 1_000_000) / (pingInterval as number),
+  isHeartbeat: (message: Message) =>
+    message.type === 'Ping' ||
+    message.type === 'View' ||
+    message.type === 'ViewSync' ||
+    message.type === 'ViewSyncAck' ||
+    (message.type === 'Replicate' && (message as Replicate).entries.length === 0),
+  marks: {
+    ...trustedAgain,
+    'primary-replaced': 'the view service appointed a new primary or reappointed the previous one',
+    'primary-stepped-down': 'a primary learned that it had been deposed',
+    'primary-demoted-itself': 'a primary stopped serving because the view service did not respond within `demoteAfter`',
+    'too-few-in-sync': 'a primary rejected a request because its view had fewer than `minInSync` replicas',
+    'unclean-election':
+      'the view service allowed out-of-date replicas to be promoted because no in-sync backup was available',
+    'view-leader-elected': 'a member of a replicated view service became its leader',
+    'fenced-off': 'a replica rejected an update from an earlier view',
+    'no-successor':
+      'the primary was suspected but could not be replaced, because no up-to-date backup was alive or the view was unacknowledged',
+    'gap-found':
+      'a backup detected a gap between its log and the entries that it received, and reported its log position',
+    'state-transferred': 'a replica installed a complete state transfer',
+    'transfer-finished': 'the primary completed a state transfer to a replica',
+    'log-truncated': 'a replica dropped updates that its new primary did not have',
+    'applied-updates-lost': 'a replica dropped updates that it had already applied and that may have been acknowledged',
+    'read-under-lease': 'a primary served a read locally under its lease',
+    'duplicate-suppressed': 'an update that appeared twice in the log was applied only once',
+    'reached-through-others': 'the view service reached a silent replica through an indirect ping',
+  },
+  disk: ['view', 'log'],
+  replicatedLog: 'log',
+  nodeFields: ['primary', 'backups', 'deposed', 'joining', 'synced', 'suspected', 'target'],
+  properties: primaryBackupProperties,
+  promises: promisesOf,
+  liveness: [progress],
+  warnings: warningsFor,
+  survives: crashRecovery,
+  picture: primaryBackupPicture,
+  bugs: primaryBackupBugs,
+  workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],
+});

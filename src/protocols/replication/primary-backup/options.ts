@@ -1,0 +1,140 @@
+import type { Fields, ValuesOf } from '../../../options/fields.js';
+import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
+import type { ReplicatedOptions } from '../../kit/state-machine.js';
+
+export const primaryBackupOptions = {
+  mode: {
+    kind: 'choice',
+    default: 'synchronous',
+    of: ['synchronous', 'semi-synchronous', 'asynchronous'],
+    about:
+      'how many backups must acknowledge an update before the primary responds: all of them, the number given by `acks`, or none',
+  },
+  acks: {
+    kind: 'count',
+    default: 1,
+    atLeast: 1,
+    about: 'number of backups that must store an update in semi-synchronous mode',
+    onlyWith: { mode: ['semi-synchronous'] },
+  },
+  backups: {
+    kind: 'count',
+    default: 2,
+    atLeast: 0,
+    about: 'maximum number of backups in a view; any other replicas are spares',
+  },
+  fencing: {
+    kind: 'flag',
+    default: true,
+    about: 'make replicas reject messages from views older than the latest one they have seen',
+  },
+  lease: {
+    kind: 'duration',
+    default: '0',
+    about:
+      'duration of the lease under which the primary serves reads locally; if it is 0, reads are replicated like updates',
+  },
+  clockBound: {
+    kind: 'drift',
+    default: '1%',
+    atLeast: 0,
+    about:
+      'assumed bound on clock drift, which the primary and the view service both use as a safety margin for leases',
+  },
+  detector: {
+    kind: 'choice',
+    default: 'heartbeat',
+    of: ['heartbeat', 'phi-accrual', 'swim'],
+    about:
+      'failure detector of the view service: a fixed timeout (`deadAfter`), φ accrual over ping intervals, or a timeout followed by indirect pings',
+  },
+  pingInterval: {
+    kind: 'duration',
+    default: '20ms',
+    positive: true,
+    about: 'interval at which replicas ping the view service',
+  },
+  deadAfter: {
+    kind: 'duration',
+    default: '100ms',
+    positive: true,
+    about: 'timeout after which the heartbeat and swim detectors suspect a silent replica',
+    onlyWith: { detector: ['heartbeat', 'swim'] },
+    delaysRecovery: true,
+  },
+  threshold: {
+    kind: 'number',
+    default: 8,
+    atLeast: 0.5,
+    atMost: 300,
+    about: 'φ threshold at which the phi-accrual detector suspects a replica',
+    onlyWith: { detector: ['phi-accrual'] },
+  },
+  window: {
+    kind: 'count',
+    default: 200,
+    atLeast: 2,
+    about: 'number of ping intervals that the phi-accrual detector keeps',
+    onlyWith: { detector: ['phi-accrual'] },
+  },
+  minDeviation: {
+    kind: 'duration',
+    default: '5ms',
+    positive: true,
+    about: 'lower bound on the standard deviation used by the phi-accrual detector',
+    onlyWith: { detector: ['phi-accrual'] },
+  },
+  failback: {
+    kind: 'flag',
+    default: false,
+    about: 'make the first replica the primary again as soon as it has caught up as a backup',
+  },
+  failbackPause: {
+    kind: 'duration',
+    default: '1s',
+    about: 'minimum time between a change of primary and the next failback',
+    onlyWith: { failback: [true] },
+  },
+  batch: {
+    kind: 'count',
+    default: 64,
+    atLeast: 1,
+    about: 'maximum number of entries in one Replicate or Transfer message',
+  },
+  minInSync: {
+    kind: 'count',
+    default: 1,
+    atLeast: 1,
+    about:
+      'minimum number of replicas in a view, including the primary; with fewer replicas, the primary rejects requests and commits nothing',
+    onlyWith: { mode: ['synchronous', 'semi-synchronous'] },
+  },
+  uncleanElection: {
+    kind: 'flag',
+    default: false,
+    about: 'promote an out-of-date replica if no in-sync backup is available, which can lose acknowledged updates',
+  },
+  demoteAfter: {
+    kind: 'duration',
+    default: null,
+    positive: true,
+    about:
+      'how long the primary keeps serving without a response from the view service before it demotes itself, measured from when it sent the last acknowledged ping',
+  },
+  watch: {
+    kind: 'flag',
+    default: false,
+    about: 'make the view service and the replicas report changes immediately instead of waiting for the next ping',
+  },
+  viewElectionTimeout: {
+    kind: 'durations',
+    default: '150..300ms',
+    positive: true,
+    about: 'election timeout of the view service, if it is replicated on more than one node',
+    delaysRecovery: true,
+  },
+  ...disconnectOption,
+  ...serviceTimeOption,
+} as const satisfies Fields;
+
+export type PrimaryBackupOptions = ValuesOf<typeof primaryBackupOptions> & ReplicatedOptions;

@@ -1,0 +1,36 @@
+import type { Moment, PropertyDefinition } from '../../../../checkers/property.js';
+import { commandName } from '../../../../checkers/state-machine-safety.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import { AcknowledgedUpdates } from './acknowledged-updates.js';
+
+/** Checks the disk of the most recent primary at the end of the run. */
+class AcknowledgedSurvives extends AcknowledgedUpdates {
+  private last: (Moment & { readonly epoch: number }) | null = null;
+
+  onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    if (role === 'primary' && (this.last === null || epoch > this.last.epoch))
+      this.last = { node, epoch, atUs: this.context.world.now() };
+  }
+
+  onEnd(): void {
+    if (this.last === null) return;
+    const { node, epoch, atUs } = this.last;
+    const missing = this.missingOn(node);
+    if (missing === null) return;
+    const what = missing.count === 1 ? 'an acknowledged update is' : `${missing.count} acknowledged updates are`;
+    this.context.violate(
+      [node],
+      `${what} lost: ${this.context.world.nameOf(node)}, the primary of view ${epoch}, does not have ${commandName(missing.first)}.`,
+      this.context.world.now(),
+      () => [missing.first.acknowledgement, { node, atUs }],
+    );
+  }
+}
+
+export const acknowledgedSurvives: PropertyDefinition = {
+  name: 'acknowledged-survives',
+  about: 'At the end of the run, the most recent primary has every acknowledged update.',
+  source: 'Budhiraja, Marzullo, Schneider & Toueg 1993, Pb4',
+  create: (context) => new AcknowledgedSurvives(context),
+};

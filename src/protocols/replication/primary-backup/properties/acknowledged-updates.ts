@@ -1,0 +1,47 @@
+import type { Moment, PropertyContext } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { NodeId } from '../../../../sim/message.js';
+import type { Entry } from '../messages.js';
+
+interface Command {
+  readonly session: number;
+  readonly sequence: number;
+  /** The client that received the acknowledgement, and when. */
+  readonly acknowledgement: Moment;
+}
+
+/** Tracks the updates that were acknowledged to clients and looks for them in the replicas' logs. */
+export abstract class AcknowledgedUpdates implements Listener {
+  protected readonly context: PropertyContext;
+  /** The operation in progress in each session. */
+  private readonly open = new Map<number, string>();
+  private readonly acknowledged: Command[] = [];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onInvoke(_client: NodeId, { process, f }: Observations['invoke']): void {
+    this.open.set(process, f);
+  }
+
+  onOk(client: NodeId, { process, sequence }: Observations['ok']): void {
+    const operation = this.context.model?.operations[this.open.get(process)!];
+    if (operation?.readOnly !== false) return;
+    const acknowledgement = { node: client, atUs: this.context.world.now() };
+    this.acknowledged.push({ session: process, sequence, acknowledgement });
+  }
+
+  /** Returns the number of acknowledged updates that are missing from a replica's log, and the first such update. */
+  protected missingOn(node: NodeId): { readonly first: Command; readonly count: number } | null {
+    const log = this.context.world.diskOf(node).log<Entry>('log');
+    const held = new Set<string>();
+    for (let index = log.firstIndex; index <= log.length; index += 1) {
+      const { session, sequence } = log.at(index)!.command;
+      held.add(`${session} ${sequence}`);
+    }
+    const missing = this.acknowledged.filter(({ session, sequence }) => !held.has(`${session} ${sequence}`));
+    return missing.length === 0 ? null : { first: missing[0]!, count: missing.length };
+  }
+}

@@ -1,0 +1,51 @@
+import type { Microseconds } from '../../../sim/message.js';
+import type { Host } from '../../../sim/node.js';
+import type { PrimaryBackupOptions } from './options.js';
+
+/**
+ * The number of times per `pingInterval` that a primary retries an unanswered ping, so that a single lost message does
+ * not cause a demotion.
+ */
+const RETRIES = 3;
+
+/**
+ * Implements the `demoteAfter` option. A replica acts as primary only while the view service responds to its pings, as
+ * with Patroni's leader lock.
+ */
+export class SelfDemotion {
+  private readonly host: Host;
+  private readonly options: PrimaryBackupOptions;
+  /**
+   * The send time of the latest ping that received a response. The view service received that ping later, so the
+   * primary's deadline expires before the view service's timeout.
+   */
+  private renewedAt: Microseconds = Number.NEGATIVE_INFINITY;
+
+  constructor(host: Host) {
+    this.host = host;
+    this.options = host.options as PrimaryBackupOptions;
+  }
+
+  private get remaining(): Microseconds {
+    const { demoteAfter } = this.options;
+    return demoteAfter == null ? Number.POSITIVE_INFINITY : this.renewedAt + demoteAfter - this.host.now();
+  }
+
+  get isDue(): boolean {
+    return this.remaining <= 0;
+  }
+
+  /** The time until a primary pings again if its last ping stays unanswered. */
+  get retryDelay(): Microseconds {
+    const { demoteAfter, pingInterval } = this.options;
+    return demoteAfter == null ? pingInterval : Math.min(Math.ceil(pingInterval / RETRIES), this.remaining);
+  }
+
+  /** Records a response to a ping. The next ping is then sent at the normal interval. */
+  renew(sentUs: Microseconds): void {
+    if (this.options.demoteAfter == null || sentUs <= this.renewedAt) return;
+    this.renewedAt = sentUs;
+    const untilNext = sentUs + this.options.pingInterval - this.host.now();
+    this.host.setTimer('Report', Math.max(0, Math.min(untilNext, this.remaining)));
+  }
+}

@@ -1,0 +1,108 @@
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import type { Request } from '../../../models/client.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { AcknowledgedWrites } from './acknowledged-writes.js';
+import { quorumBugs } from './bugs.js';
+import type { QuorumMessage } from './messages.js';
+import { type QuorumOptions, quorumOptions } from './options.js';
+import { quorumPicture } from './picture.js';
+import { handedOver } from './properties/handed-over.js';
+import { heldByQuorum } from './properties/held-by-quorum.js';
+import { hintedHandoffRetry } from './properties/hinted-handoff-retry.js';
+import { oneClaimPerWrite } from './properties/one-claim-per-write.js';
+import { oneVersionPerWrite } from './properties/one-version-per-write.js';
+import { realTimeVersionOrder } from './properties/real-time-version-order.js';
+import { repaired } from './properties/repaired.js';
+import { repliesAreDurable } from './properties/replies-are-durable.js';
+import { uniqueOperationIds } from './properties/unique-operation-ids.js';
+import { versionsOnlyGrow } from './properties/versions-only-grow.js';
+import { Replica } from './replica.js';
+
+/**
+ * Sloppy quorums need not overlap, so they guarantee only that acknowledged writes are stored. Otherwise, a register is
+ * linearizable if read and write quorums overlap and reads write back their results.
+ */
+function promisesOf(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const { replicas, read, write, writeBack, sloppy } = options as QuorumOptions;
+  const meets = !sloppy && read + write > replicas;
+  const atomic = meets && writeBack ? [linearizable.name] : [];
+  return [
+    uniqueOperationIds.name,
+    oneClaimPerWrite.name,
+    ...(meets ? [realTimeVersionOrder.name] : []),
+    ...(sloppy ? [hintedHandoffRetry.name] : [oneVersionPerWrite.name]),
+    repliesAreDurable.name,
+    versionsOnlyGrow.name,
+    heldByQuorum.name,
+    ...atomic,
+  ];
+}
+
+/** If read and write quorums overlap, every read finds the newest version and can repair stale replicas. */
+function promisedInTime(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const { replicas, read, write, writeBack, sloppy } = options as QuorumOptions;
+  if (sloppy) return [progress.name, handedOver.name];
+  return read + write > replicas && !writeBack ? [progress.name, repaired.name] : [progress.name];
+}
+
+function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  const { replicas, read, write, sloppy } = options as QuorumOptions;
+  const cases: readonly (readonly [boolean, string])[] = [
+    [read + write <= replicas, "'read' + 'write' is not greater than 'replicas', so a read may miss the latest write"],
+    [Math.max(read, write) > replicas, "'read' or 'write' exceeds 'replicas', so operations wait for all replicas"],
+    [
+      sloppy && nodes !== null && nodes <= replicas,
+      "'sloppy' has no effect if every node is a replica, because there are no fallback nodes",
+    ],
+  ];
+  return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
+}
+
+export const quorumReplication = defineProtocol<QuorumMessage | Request, 'Patience' | 'HandOff'>({
+  name: 'quorum-replication',
+  about:
+    'Leaderless registers: any node coordinates an operation by querying a read quorum and updating a write quorum.',
+  source:
+    'Attiya, Bar-Noy & Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995; Lynch & Shvartsman 1997; Gifford 1979; DeCandia et al., "Dynamo", 2007',
+  node: Replica,
+  nodes: 5,
+  heldRoles: ['replica'],
+  options: quorumOptions,
+  receives: { Query: true, Held: true, Store: true, Stored: true, HandOff: true, HandedOff: true, Request: true },
+  timers: { Patience: true, HandOff: true },
+  marks: {
+    'written-back': 'a read wrote its result back to a write quorum before returning it',
+    repaired: 'a completed read sent a newer version to a stale replica',
+    'write-finished': 'a node completed a write that a different coordinator had started',
+    'outcome-unknown':
+      'a node reported an unknown outcome for a write because its original coordinator had crashed or was unreachable',
+    'stood-in': 'a fallback node stored a hint for an unresponsive replica',
+    'handed-off': 'a replica received a hinted write from a fallback node',
+  },
+  disk: ['registers', 'claims', 'hints'],
+  nodeFields: ['coordinator', 'inPlaceOf', 'replica'],
+  properties: [
+    uniqueOperationIds,
+    oneClaimPerWrite,
+    realTimeVersionOrder,
+    oneVersionPerWrite,
+    repliesAreDurable,
+    versionsOnlyGrow,
+    heldByQuorum,
+    hintedHandoffRetry,
+    linearizable,
+  ],
+  promises: promisesOf,
+  liveness: [progress, handedOver, repaired],
+  promisesEventually: promisedInTime,
+  warnings: warningsFor,
+  losses: (world) => new AcknowledgedWrites(world),
+  survives: crashRecovery,
+  picture: quorumPicture,
+  bugs: quorumBugs,
+  workloads: ['register'],
+  unsupportedOperations: ['cas'],
+});

@@ -1,0 +1,11 @@
+import { hashOf } from '../../../sim/hash.js';
+import type { NodeId } from '../../../sim/message.js';
+
+/**
+ * Returns all nodes in preference order for a key. The first N are its replicas, and the rest are fallback nodes
+ * (DeCandia et al. 2007).
+ */
+export function preferenceList(key: string, nodes: readonly NodeId[]): readonly NodeId[] {
+  const first = hashOf(key) % nodes.length;
+  return [...nodes.slice(first), ...nodes.slice(0, first)];
+}

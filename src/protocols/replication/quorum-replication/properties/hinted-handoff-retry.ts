@@ -1,0 +1,69 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { eachOf } from '../../../../sim/each-of.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../../sim/message.js';
+import type { QuorumOptions } from '../options.js';
+import type { Hint } from '../replica.js';
+
+/** Checks that every node with stored hints keeps attempting to deliver them. */
+class HintedHandoffRetry implements Listener {
+  private readonly context: PropertyContext;
+  /**
+   * The time at which each node last attempted a handoff or stored its first hint, or null if the node has no hints.
+   */
+  private readonly sinceUs: (Microseconds | null)[];
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.sinceUs = eachOf(context.world.servers, () => null);
+  }
+
+  onTimeout(node: NodeId, timer: string): void {
+    if (timer === 'HandOff') this.resetTimer(node);
+  }
+
+  onMap(node: NodeId, name: string): void {
+    if (name === 'hints' && (this.sinceUs[node] === null || this.hintsOf(node).size === 0)) this.resetTimer(node);
+  }
+
+  onRestart(node: NodeId): void {
+    if (node < this.sinceUs.length) this.resetTimer(node);
+  }
+
+  onResume(node: NodeId): void {
+    if (node < this.sinceUs.length) this.resetTimer(node);
+  }
+
+  private resetTimer(node: NodeId): void {
+    this.sinceUs[node] = this.hintsOf(node).size === 0 ? null : this.context.world.now();
+  }
+
+  private hintsOf(node: NodeId) {
+    return this.context.world.diskOf(node).map<Hint>('hints');
+  }
+
+  onDeliver(_from: NodeId, to: NodeId): void {
+    const sinceUs = this.sinceUs[to] ?? null;
+    if (sinceUs === null) return;
+    const { world, options } = this.context;
+    const waitedUs = world.now() - sinceUs;
+    // Allow twice the retry interval, because the node's clock may run slow.
+    if (waitedUs <= 2 * (options as QuorumOptions).retryTimeout) return;
+    const hints = this.hintsOf(to);
+    const [name] = hints.keys();
+    const { key, replica } = hints.get(name!)!;
+    this.context.violate(
+      [to, replica],
+      `${world.nameOf(to)} holds a hint of ${key} for ${world.nameOf(replica)}, but has not tried to deliver it for ${waitedUs / 1000} ms.`,
+      world.now(),
+      () => [{ node: to, atUs: world.now() }],
+    );
+  }
+}
+
+export const hintedHandoffRetry: PropertyDefinition = {
+  name: 'keeps-offering',
+  about: 'A fallback node keeps trying to deliver its hints, even after a restart.',
+  source: 'DeCandia et al., "Dynamo: Amazon\'s Highly Available Key-value Store", 2007: hinted handoff',
+  create: (context) => new HintedHandoffRetry(context),
+};

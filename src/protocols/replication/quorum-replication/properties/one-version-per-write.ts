@@ -1,0 +1,94 @@
+import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { commandName } from '../../../../checkers/state-machine-safety.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Message, NodeId } from '../../../../sim/message.js';
+import { majorityOf } from '../../../kit/quorum.js';
+import type { Claim, Store } from '../messages.js';
+import type { QuorumOptions } from '../options.js';
+import type { Entry } from '../versions.js';
+
+/** A two-way mapping between the version numbers and sequence numbers of one session's writes to one key. */
+interface Writes {
+  readonly sequences: Map<number, number>;
+  readonly numbers: Map<number, number>;
+}
+
+/**
+ * Checks that a write's version is chosen only by the coordinator that was granted that right, and that writes and
+ * versions correspond one to one.
+ */
+class OneVersionPerWrite implements Listener {
+  private readonly context: PropertyContext;
+  private readonly writes = new Map<string | number, Map<number, Writes>>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    if (type !== 'Store') return;
+    const { key, operation, entry } = message as Store;
+    const { session, sequence, number } = entry;
+    if (this.writesOf(key, session).numbers.get(sequence) === number) return;
+    this.note(from, key, entry);
+    const { world, options } = this.context;
+    const needed = majorityOf(Math.min((options as QuorumOptions).replicas, world.servers.length));
+    const leaving = world.servers.filter((node) => {
+      const claim = world.diskOf(node).map<Claim, number>('claims').get(session);
+      // If the session has started a later write, the replica has overwritten its claim record, so assume that the
+      // replica granted the claim to this coordinator.
+      if (claim === undefined || claim.sequence !== sequence) return (claim?.sequence ?? 0) > sequence;
+      return claim.coordinator === from && claim.operation === operation;
+    });
+    if (leaving.length >= needed) return;
+    this.report(
+      from,
+      `${world.nameOf(from)} chose version ${number} of ${key} for ${commandName({ session, sequence })} with claims from only ${leaving.length} of the required ${needed} replicas.`,
+    );
+  }
+
+  onMap(node: NodeId, name: string, key: string | number, value: unknown): void {
+    if (name === 'registers' && value !== undefined) this.note(node, key, value as Entry);
+  }
+
+  private note(node: NodeId, key: string | number, { number, session, sequence }: Entry): void {
+    const { sequences, numbers } = this.writesOf(key, session);
+    const write = commandName({ session, sequence });
+    const known = numbers.get(sequence) ?? number;
+    const earlier = sequences.get(number) ?? sequence;
+    numbers.set(sequence, known);
+    sequences.set(number, earlier);
+    const { world } = this.context;
+    if (known !== number) {
+      this.report(
+        node,
+        `${write} is version ${known} of ${key}, but ${world.nameOf(node)} has it as version ${number}.`,
+      );
+    }
+    if (earlier !== sequence) {
+      const other = commandName({ session, sequence: earlier });
+      this.report(node, `${write} and ${other} are both version ${number} of ${key}.`);
+    }
+  }
+
+  private writesOf(key: string | number, session: number): Writes {
+    const sessions = this.writes.get(key) ?? new Map<number, Writes>();
+    this.writes.set(key, sessions);
+    const writes = sessions.get(session) ?? { sequences: new Map(), numbers: new Map() };
+    sessions.set(session, writes);
+    return writes;
+  }
+
+  private report(node: NodeId, message: string): void {
+    const now: Moment = { node, atUs: this.context.world.now() };
+    this.context.violate([node], message, now.atUs, () => [now]);
+  }
+}
+
+export const oneVersionPerWrite: PropertyDefinition = {
+  name: 'one-version-per-write',
+  about:
+    'Each write has exactly one version, regardless of how often it is retried. A coordinator may choose that version only if a majority of the replicas has granted it the right to do so.',
+  source: 'Lynch & Shvartsman, "Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts", 1997',
+  create: (context) => new OneVersionPerWrite(context),
+};

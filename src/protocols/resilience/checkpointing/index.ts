@@ -1,0 +1,96 @@
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import type { Request } from '../../../models/client.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
+import { defineProtocol } from '../../kit/define.js';
+import type { Surroundings } from '../../kit/definition.js';
+import { checkpointingBugs } from './bugs.js';
+import type { CheckpointingMessage } from './messages.js';
+import { checkpointingMetrics } from './metrics.js';
+import { type CheckpointingOptions, checkpointingOptions } from './options.js';
+import { paymentsWorkload } from './payments.js';
+import { checkpointingPicture } from './picture.js';
+import { consistentCut } from './properties/consistent-cut.js';
+import { moneyConserved } from './properties/money-conserved.js';
+import { outputOnce } from './properties/output-once.js';
+import { paymentsArrive } from './properties/payments-arrive.js';
+import { RecoveringProcess } from './recovery.js';
+
+/** With uncoordinated checkpoints, any work can be rolled back, so the protocol gives clients no guarantees. */
+function promisesOf({ method }: Readonly<Record<string, unknown>>): readonly string[] {
+  const always = [consistentCut.name, moneyConserved.name];
+  return method === 'uncoordinated' ? always : [...always, outputOnce.name, linearizable.name];
+}
+
+/**
+ * Each checkpoint costs four messages per ordered pair of processes: a Marker message, a Saved message and an
+ * acknowledgement of each.
+ */
+function idleMessagesOf(options: Readonly<Record<string, unknown>>, nodes: number): number {
+  const { method, interval, save } = options as CheckpointingOptions;
+  return method === 'coordinated' ? (4 * nodes * (nodes - 1) * 1_000_000) / (interval.mean + save.mean) : 0;
+}
+
+function warningsFor(options: Readonly<Record<string, unknown>>, { eventually }: Surroundings): readonly string[] {
+  const { method, interval, save } = options as CheckpointingOptions;
+  // A request that arrives while a checkpoint is being saved waits for both that checkpoint and the following
+  // checkpoint.
+  const answerUs = method === 'logging' ? save.mean : interval.mean + 2 * save.mean;
+  const delays = [
+    [progress.name, answerUs, method === 'logging' ? 'while a process saves a checkpoint' : 'for the next checkpoint'],
+    [paymentsArrive.name, save.mean, 'while a process saves a checkpoint'],
+  ] as const;
+  const tooLate = delays.flatMap(([name, delayUs, what]) => {
+    const withinUs = eventually[name];
+    if (withinUs === undefined || delayUs < withinUs) return [];
+    const [delay, within] = [delayUs, withinUs].map((us) => `${Math.ceil(us / 1000) / 1000}s`);
+    const remedy = `{ ${name}: true, within: ${Math.ceil((11 * delayUs) / 10_000_000)}s, after: settle }`;
+    return `'${name}' must hold within ${within}, but may have to wait ${delay} ${what}; raise the limit, for example with '${remedy}' in 'expect.eventually'`;
+  });
+  if (save.mean < interval.mean) return tooLate;
+  return ["'save' is not less than 'interval', so processes spend more time checkpointing than working", ...tooLate];
+}
+
+export const checkpointing = defineProtocol<CheckpointingMessage | Request, 'Checkpoint' | 'Save' | 'Load' | 'Retry'>({
+  name: 'checkpointing',
+  about: 'Processes exchange payments and take checkpoints. After a crash, they roll back without losing any money.',
+  source:
+    'Chandy & Lamport, "Distributed Snapshots: Determining Global States of Distributed Systems", 1985; Elnozahy, Alvisi, Wang & Johnson, "A Survey of Rollback-Recovery Protocols in Message-Passing Systems", 2002',
+  node: RecoveringProcess,
+  nodes: 3,
+  heldRoles: ['running', 'saving', 'recovering'],
+  options: checkpointingOptions,
+  warnings: warningsFor,
+  receives: {
+    Payment: true,
+    Marker: true,
+    Saved: true,
+    Confirm: true,
+    Recover: true,
+    Stopped: true,
+    Restore: true,
+    Restored: true,
+    Request: true,
+  },
+  timers: { Checkpoint: true, Save: true, Load: true, Retry: true },
+  marks: {
+    'payment-under-way': 'a checkpoint recorded a payment that was in flight',
+    'unfinished-checkpoint-dropped':
+      'a process discarded a checkpoint because other processes had not saved the corresponding checkpoint',
+    domino: "a process rolled back past its latest checkpoint because of another process's rollback",
+    'recovery-taken-over': 'a process abandoned the recovery that it was leading and joined a more recent recovery',
+    'old-message-refused': 'a process rejected a message that was sent before the last rollback',
+    'duplicate-suppressed': 'a retried payment was made only once',
+  },
+  disk: ['epoch', 'checkpoints', 'inputs'],
+  idleMessages: idleMessagesOf,
+  nodeFields: ['from', 'to'],
+  properties: [consistentCut, moneyConserved, outputOnce, linearizable],
+  promises: promisesOf,
+  liveness: [progress, paymentsArrive],
+  metrics: [checkpointingMetrics],
+  survives: crashRecovery,
+  picture: checkpointingPicture,
+  bugs: checkpointingBugs,
+  workloads: [paymentsWorkload],
+});

@@ -1,0 +1,72 @@
+import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import type { Reply } from '../../../../models/client.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import type { Observations } from '../../../../sim/listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
+import type { LoadBalancerOptions } from '../options.js';
+
+interface CachedAddress {
+  readonly balancer: NodeId;
+  readonly sinceUs: Microseconds;
+}
+
+class DnsTtl implements Listener {
+  private readonly context: PropertyContext;
+  private readonly ttl: Microseconds;
+  /** The address that each DNS node has cached for each client. */
+  private readonly cached = new Map<NodeId, Map<NodeId, CachedAddress>>();
+  private readonly unhealthy = new Map<NodeId, Set<NodeId>>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    this.ttl = (context.options as unknown as LoadBalancerOptions).ttl;
+  }
+
+  onSend(from: NodeId, client: NodeId, message: Message, type = message.type): void {
+    const { world } = this.context;
+    if (type !== 'Reply' || !world.plays(from, 'dns')) return;
+    const { result } = message as Reply;
+    const balancer = (result.outcome === 'redirect' ? result.hint : null) as NodeId | null;
+    const all = this.cached.get(from) ?? new Map<NodeId, CachedAddress>();
+    this.cached.set(from, all);
+    const before = all.get(client);
+    const isKept = before !== undefined && world.now() - before.sinceUs < this.ttl;
+    if (balancer !== null && isKept && before.balancer === balancer) return;
+    if (balancer === null || isKept) {
+      this.report(from, client, 'a different address before the TTL of its cached address had expired');
+      return;
+    }
+    const ill = this.unhealthy.get(from) ?? new Set();
+    const isAnyHealthy = world.servers.some((node) => world.plays(node, 'balancer') && !ill.has(node));
+    if (ill.has(balancer) && isAnyHealthy) {
+      this.report(from, client, `the address of ${world.nameOf(balancer)}, which is failing its health checks`);
+    }
+    all.set(client, { balancer, sinceUs: world.now() });
+  }
+
+  private report(dns: NodeId, client: NodeId, what: string): void {
+    const { world } = this.context;
+    this.context.violate([dns, client], `${world.nameOf(dns)} gave ${world.nameOf(client)} ${what}.`);
+  }
+
+  onSuspect(node: NodeId, { suspect }: Observations['suspect']): void {
+    this.unhealthy.set(node, (this.unhealthy.get(node) ?? new Set()).add(suspect));
+  }
+
+  onTrust(node: NodeId, { trusted }: Observations['trust']): void {
+    this.unhealthy.get(node)?.delete(trusted);
+  }
+
+  onCrash(node: NodeId): void {
+    this.cached.delete(node);
+    this.unhealthy.delete(node);
+  }
+}
+
+export const dnsTtl: PropertyDefinition = {
+  name: 'address-kept',
+  about:
+    'A client keeps the address that DNS returned until the TTL expires, and then receives the address of a healthy balancer.',
+  source: 'Mockapetris, RFC 1034, "Domain Names: Concepts and Facilities", 1987, section 3.6: TTL',
+  create: (context) => new DnsTtl(context),
+};

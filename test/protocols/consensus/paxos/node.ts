@@ -1,0 +1,81 @@
+import type { PaxosMessage } from '../../../../src/protocols/consensus/paxos/messages.js';
+import { Paxos } from '../../../../src/protocols/consensus/paxos/paxos.js';
+import type { Ballot } from '../../../../src/protocols/consensus/shared/ballot.js';
+import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
+import type { Message, NodeId } from '../../../../src/sim/message.js';
+import { constant, uniform } from '../../../../src/sim/random/distributions.js';
+import type { Status } from '../../../../src/sim/world.js';
+import { FakeHost } from '../../fake-host.js';
+
+const OPTIONS = {
+  proposers: 2,
+  start: constant(1000),
+  timeout: 100_000,
+  backoff: uniform(10_000, 100_000),
+  backoffGrowth: 8,
+  learnTimeout: 200_000,
+};
+
+export function id(node: number): NodeId {
+  return node as NodeId;
+}
+
+export function ballot(round: number, node: number): Ballot {
+  return { round, node: id(node) };
+}
+
+/** Proposer n1 of five, which a test drives one event at a time. Its disk syncs immediately. */
+export class PaxosNode {
+  readonly disk = new NodeDisk(true);
+  host!: FakeHost;
+  paxos!: Paxos;
+  private readonly self: number;
+  private readonly options: typeof OPTIONS;
+
+  constructor(self = 0, given: Partial<typeof OPTIONS> = {}) {
+    this.self = self;
+    this.options = { ...OPTIONS, ...given };
+    this.restart();
+  }
+
+  /** Restarts the process with the same disk. */
+  restart(): this {
+    const nodes = [0, 1, 2, 3, 4].map(id);
+    this.host = new FakeHost({
+      id: id(this.self),
+      nodes,
+      options: this.options,
+      roles: { proposer: nodes.slice(0, this.options.proposers) },
+      disk: this.disk,
+    });
+    this.paxos = new Paxos(this.host);
+    this.paxos.onStart();
+    return this;
+  }
+
+  receive(from: number, message: PaxosMessage): this {
+    const handlers = this.paxos as unknown as Record<string, (from: NodeId, message: PaxosMessage) => void>;
+    handlers[`on${message.type}`]!(id(from), message);
+    return this;
+  }
+
+  /** Returns the messages of one type sent since the last call. */
+  taken<T extends Message>(type: T['type']): T[] {
+    return this.host.sent.splice(0).flatMap(({ message }) => (message.type === type ? [message as T] : []));
+  }
+
+  /** Delivers promises for the first ballot from n1, n2 and n3, which report the given votes. */
+  promisedBy(votes: readonly (readonly [Ballot, string] | null)[]): this {
+    this.paxos.onProposeTimeout();
+    const mine = this.status.ballot as Ballot;
+    votes.forEach((vote, from) => {
+      const accepted = vote === null ? null : { ballot: vote[0], value: vote[1] };
+      this.receive(from, { type: 'Promise', ballot: mine, accepted });
+    });
+    return this;
+  }
+
+  get status(): Status {
+    return this.paxos.status();
+  }
+}

@@ -1,0 +1,249 @@
+import { describe, expect, it } from 'vitest';
+import type { PropertyDefinition } from '../../../../src/checkers/property.js';
+import { type Ballot, epochOf } from '../../../../src/protocols/consensus/shared/ballot.js';
+import { agreement } from '../../../../src/protocols/consensus/shared/properties/agreement.js';
+import { learnOnlyChosen } from '../../../../src/protocols/consensus/shared/properties/learn-only-chosen.js';
+import { oneValuePerBallot } from '../../../../src/protocols/consensus/shared/properties/one-value-per-ballot.js';
+import { oneVote } from '../../../../src/protocols/consensus/shared/properties/one-vote.js';
+import { promiseKept } from '../../../../src/protocols/consensus/shared/properties/promise-kept.js';
+import { proposalIsSafe } from '../../../../src/protocols/consensus/shared/properties/proposal-is-safe.js';
+import { validity } from '../../../../src/protocols/consensus/shared/properties/validity.js';
+import type { Value, Vote } from '../../../../src/protocols/consensus/shared/vote.js';
+import type { Message } from '../../../../src/sim/message.js';
+import { FakeWorld, id, Trial } from '../../../checkers/fake-world.js';
+
+const ballot = (round: number, node: number): Ballot => ({ round, node: id(node) });
+const command = (sequence: number) =>
+  ({ type: 'Request', session: 7, sequence, operation: { f: 'read', key: 'x1', value: null } }) as const;
+
+/** Checks a property against five acceptors whose votes the test controls. */
+class Acceptors extends Trial {
+  constructor(property: PropertyDefinition) {
+    super(property, new FakeWorld({ servers: 5 }));
+  }
+
+  /** Writes a vote that is not durable yet. */
+  writes(node: number, slot: number, [round, of]: readonly [number, number], value: Value): this {
+    const vote: Vote = { ballot: ballot(round, of), value };
+    this.world.diskOf(id(node)).map<Vote, number>('accepted').set(slot, vote);
+    return this.tell('onMap', id(node), 'accepted', slot, vote);
+  }
+
+  votes(node: number, slot: number, of: readonly [number, number], value: Value): this {
+    this.writes(node, slot, of, value);
+    this.world.sync(node);
+    return this.tell('onDurable', id(node), 1, true);
+  }
+
+  sends(node: number, type: string, [round, of]: readonly [number, number]): this {
+    return this.tell('onSend', id(node), id(of), { type, ballot: ballot(round, of) } as Message);
+  }
+
+  gets(node: number, type: string, [round, of]: readonly [number, number]): this {
+    return this.tell('onDeliver', id(node), id(of), { type, ballot: ballot(round, of) } as Message);
+  }
+
+  invokes(sequence: number): this {
+    return this.tell('onInvoke', id(5), { process: 7, sequence, f: 'read', key: 'x1', value: null });
+  }
+
+  /** Sends a protocol-specific observation to the property. */
+  hears(feed: string, node: number, observation: object): this {
+    for (const listener of this.listeners) {
+      (listener as Record<string, ((node: number, observation: object) => void) | undefined>)[feed]?.(
+        node,
+        observation,
+      );
+    }
+    return this;
+  }
+
+  learns(node: number, slot: number, value: Value): this {
+    return this.hears('onPaxosLearn', node, { kind: 'paxos:learn', slot, value });
+  }
+}
+
+describe('agreement', () => {
+  it('is violated by quorums for two values in different ballots', () => {
+    const run = new Acceptors(agreement);
+    for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], 'a');
+    for (const node of [2, 3, 4]) run.votes(node, 1, [2, 1], 'b');
+    expect(run.messages).toEqual([
+      'two values were chosen in instance 1: a quorum voted for a in ballot (1, n1), and another for b in ballot (2, n2).',
+    ]);
+  });
+
+  it('holds for the same value in a later ballot, a different value in another slot, and votes spread over ballots', () => {
+    const run = new Acceptors(agreement);
+    for (const node of [0, 1, 2])
+      run.votes(node, 1, [1, 0], 'a').votes(node, 1, [2, 1], 'a').votes(node, 2, [2, 1], 'b');
+    run.votes(3, 1, [3, 2], 'b').votes(4, 1, [4, 3], 'b').votes(0, 1, [5, 4], 'b');
+    expect(run.messages).toEqual([]);
+  });
+
+  it('counts a repeated vote once, and ignores a vote lost in a crash', () => {
+    const run = new Acceptors(agreement);
+    for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], 'a');
+    run.votes(3, 1, [2, 1], 'b').votes(3, 1, [2, 1], 'b').votes(4, 1, [2, 1], 'b');
+    run.writes(0, 1, [2, 1], 'b').tell('onCrash', id(0), { lostWrites: 1 }).tell('onDurable', id(0), 1, true);
+    expect(run.messages).toEqual([]);
+  });
+
+  it('counts a vote that survives a torn write', () => {
+    const run = new Acceptors(agreement);
+    for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], 'a');
+    run.votes(3, 1, [2, 1], 'b').votes(4, 1, [2, 1], 'b');
+    run.writes(0, 1, [2, 1], 'b').writes(0, 2, [2, 1], 'c').tell('onCrash', id(0), { lostWrites: 1 });
+    expect(run.messages).toHaveLength(1);
+  });
+});
+
+describe('one-value-per-ballot and one-vote', () => {
+  it('both reject an acceptor that votes for two values in one ballot', () => {
+    for (const property of [oneValuePerBallot, oneVote]) {
+      const run = new Acceptors(property).votes(0, 1, [1, 0], 'a').votes(0, 1, [1, 0], 'b');
+      expect(run.violations[0]!.nodes).toContain(0);
+    }
+  });
+
+  it('only the first rejects two acceptors that vote for different values', () => {
+    const two = (property: PropertyDefinition) =>
+      new Acceptors(property).votes(0, 1, [1, 0], 'a').votes(1, 1, [1, 0], 'b').messages;
+    expect(two(oneVote)).toEqual([]);
+    expect(two(oneValuePerBallot)).toEqual([
+      'two values received votes in the same ballot of instance 1: n1 voted for a in ballot (1, n1), and n2 voted for b in ballot (1, n1).',
+    ]);
+  });
+
+  it('allow a repeated vote, and a different value in another ballot or slot', () => {
+    for (const property of [oneValuePerBallot, oneVote]) {
+      const run = new Acceptors(property).votes(0, 1, [1, 0], command(1)).votes(0, 1, [1, 0], command(1));
+      run.votes(0, 1, [1, 1], command(2)).votes(0, 2, [1, 0], command(2)).votes(1, 2, [1, 0], command(2));
+      expect(run.messages).toEqual([]);
+    }
+  });
+});
+
+describe('promise-kept', () => {
+  const plain = promiseKept({ promisesOwn: false });
+
+  it('is violated by a vote below a promise, regardless of intervening events', () => {
+    const run = new Acceptors(plain).sends(0, 'Promise', [2, 1]);
+    run.tell('onCrash', id(0), { lostWrites: 0 }).votes(0, 1, [1, 4], 'a');
+    expect(run.messages).toEqual([
+      'n1 voted for a in ballot (1, n5) of instance 1, after it had promised ballot (2, n2).',
+    ]);
+  });
+
+  it('compares rounds before nodes, and allows equal or higher ballots and votes by other acceptors', () => {
+    const run = new Acceptors(plain).sends(0, 'Promise', [2, 3]).votes(0, 1, [2, 3], 'a').votes(0, 1, [3, 0], 'a');
+    run.votes(1, 1, [1, 0], 'a');
+    expect(run.messages).toEqual([]);
+    expect(run.votes(0, 1, [2, 2], 'a').messages).toHaveLength(1);
+  });
+
+  it('treats starting a ballot as a promise only if the protocol does', () => {
+    const begun = (promisesOwn: boolean) =>
+      new Acceptors(promiseKept({ promisesOwn })).sends(0, 'Prepare', [2, 0]).votes(0, 1, [1, 1], 'a').messages.length;
+    expect([begun(false), begun(true)]).toEqual([0, 1]);
+  });
+});
+
+describe('proposal-is-safe', () => {
+  /** Delivers promises for a ballot to its proposer. */
+  const promised = (run: Acceptors, of: readonly [number, number], acceptors: readonly number[]) => {
+    for (const acceptor of acceptors) run.gets(acceptor, 'Promise', of);
+    return run;
+  };
+
+  it('is violated by votes in a ballot without promises from a majority', () => {
+    const run = promised(new Acceptors(proposalIsSafe), [1, 0], [0, 1, 1]).votes(0, 1, [1, 0], 'a');
+    expect(run.messages).toEqual([
+      'n1 voted for a in ballot (1, n1) of instance 1, but only 2 of 5 acceptors had promised that ballot to its proposer.',
+    ]);
+  });
+
+  it('is violated by a value that is not the latest vote in any majority of the promises', () => {
+    const run = promised(new Acceptors(proposalIsSafe), [1, 0], [0, 1, 2]).votes(0, 1, [1, 0], 'a');
+    promised(run, [2, 1], [0, 1, 2]).votes(1, 1, [2, 1], 'b');
+    expect(run.messages).toEqual([
+      'n2 voted for b in ballot (2, n2) of instance 1, but among the acceptors that promised that ballot, n1 voted for a in ballot (1, n1).',
+    ]);
+  });
+
+  it('holds for the latest value in some majority, or for any value if that majority has not voted', () => {
+    const run = promised(new Acceptors(proposalIsSafe), [1, 0], [0, 1, 2]).votes(0, 1, [1, 0], 'a');
+    promised(run, [2, 1], [1, 2, 3]).votes(1, 1, [2, 1], 'b');
+    promised(run, [3, 2], [0, 1, 2]).votes(2, 1, [3, 2], 'b');
+    promised(run, [4, 3], [0, 1, 2, 3]).votes(2, 1, [4, 3], 'b').votes(2, 2, [4, 3], 'c');
+    expect(run.messages).toEqual([]);
+  });
+
+  it('counts the promise of a proposer that is also an acceptor', () => {
+    const run = promised(new Acceptors(proposalIsSafe), [1, 0], [1, 2]);
+    run.tell('onVote', id(3), { epoch: epochOf(ballot(1, 0)), candidate: id(0) });
+    expect(run.votes(1, 1, [1, 0], 'a').messages).toHaveLength(1);
+    const own = promised(new Acceptors(proposalIsSafe), [1, 0], [1, 2]);
+    own.tell('onVote', id(0), { epoch: epochOf(ballot(1, 0)), candidate: id(0) });
+    expect(own.votes(1, 1, [1, 0], 'a').messages).toEqual([]);
+  });
+});
+
+describe('learn-only-chosen', () => {
+  it('is violated by a value whose majority of votes is spread over several ballots', () => {
+    const run = new Acceptors(learnOnlyChosen)
+      .votes(0, 1, [1, 0], 'a')
+      .votes(1, 1, [1, 0], 'a')
+      .votes(2, 1, [2, 1], 'a');
+    expect(run.learns(3, 1, 'a').messages).toEqual([
+      'n4 learned a in instance 1, but no ballot has more than 2 of 5 votes for it.',
+    ]);
+  });
+
+  it('is violated by a value other than the chosen one', () => {
+    const run = new Acceptors(learnOnlyChosen);
+    for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], null);
+    expect(run.learns(3, 1, command(1)).messages).toEqual([
+      'n4 learned command 1 of session 7 in instance 1, but the chosen value is a no-op.',
+    ]);
+  });
+
+  it('holds once the last vote of a quorum is durable, and not before', () => {
+    const run = new Acceptors(learnOnlyChosen)
+      .votes(0, 1, [1, 0], 'a')
+      .votes(1, 1, [1, 0], 'a')
+      .writes(2, 1, [1, 0], 'a');
+    expect(run.learns(3, 1, 'a').messages).toHaveLength(1);
+    run.world.sync(2);
+    expect(run.tell('onDurable', id(2), 1, true).learns(3, 1, 'a').messages).toHaveLength(1);
+  });
+
+  it('counts a vote cast in the same handler when the disk has no latency', () => {
+    const run = new Acceptors(learnOnlyChosen)
+      .votes(0, 1, [1, 0], 'a')
+      .votes(1, 1, [1, 0], 'a')
+      .writes(2, 1, [1, 0], 'a');
+    run.world.sync(2);
+    expect(run.learns(2, 1, 'a').messages).toEqual([]);
+  });
+});
+
+describe('validity', () => {
+  const chosen = (run: Acceptors, value: Value) => {
+    for (const node of [0, 1, 2]) run.votes(node, 1, [1, 0], value);
+    return run.messages;
+  };
+
+  it('is violated if a value that was never proposed is chosen', () => {
+    expect(chosen(new Acceptors(validity), 'a')).toEqual(['a was chosen in instance 1, but it was never proposed.']);
+    const other = new Acceptors(validity).invokes(1);
+    expect(chosen(other, command(2))).toHaveLength(1);
+  });
+
+  it("holds for a proposer's value, a client's command and a no-op", () => {
+    const proposed = new Acceptors(validity).hears('onPaxosPropose', 1, { kind: 'paxos:propose', value: 'a' });
+    expect(chosen(proposed, 'a')).toEqual([]);
+    expect(chosen(new Acceptors(validity).invokes(2), command(2))).toEqual([]);
+    expect(chosen(new Acceptors(validity), null)).toEqual([]);
+  });
+});

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { hardCase } from '../../../runner/scenario-of.js';
+
+it('may trust a node that stops lying only for the duration of its test', () => {
+  const { result } = hardCase(
+    1,
+    'protocol: { use: diagnosis, model: adaptive }',
+    'nodes: 3',
+    'network: { latency: 1ms }',
+    'run: { for: 2s, settle: 1s }',
+    'faults:',
+    '  - { at: 100ms, byzantine: n2, lie: true, for: 600500us }',
+    '  - { at: 701500us, byzantine: n2, lie: true, for: 1s }',
+  );
+  expect(result.marks).toContain('trusted-again');
+  expect(result.violations).toEqual([]);
+});

@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { HeartbeatDetector } from '../../../../src/protocols/detection/heartbeat/heartbeat.js';
+import type { NodeId } from '../../../../src/sim/message.js';
+import { FakeHost } from '../../fake-host.js';
+
+const [own, other] = [0 as NodeId, 1 as NodeId];
+
+/** Node n1 of two, with a 100 ms period and a 30 ms shift. */
+function detector(mode: 'push' | 'ping' = 'push') {
+  const host = new FakeHost({ id: own, nodes: [own, other], options: { period: 100_000, shift: 30_000, mode } });
+  const node = new HeartbeatDetector(host);
+  node.onStart();
+  const at = (ms: number, what: () => void) => {
+    host.time = ms * 1000;
+    what();
+    return node.status().suspected;
+  };
+  return { host, node, at };
+}
+
+/** Chen, Toueg & Aguilera 2002, Figure 6. */
+describe('NFD-S', () => {
+  it('checks heartbeat i one shift after it was due', () => {
+    const { host, node, at } = detector();
+    expect(host.timers.get('Freshness')).toBe(30_000);
+    at(12, () => node.onHeartbeat(other, { type: 'Heartbeat', number: 0 }));
+    expect(at(30, () => node.onFreshnessTimeout())).toEqual([]);
+    expect(host.timers.get('Freshness')).toBe(100_000);
+    expect(at(130, () => node.onFreshnessTimeout())).toEqual([1]);
+  });
+
+  it('restores trust on a fresh heartbeat but not on a stale one', () => {
+    const { node, at } = detector();
+    at(30, () => node.onFreshnessTimeout());
+    at(130, () => node.onFreshnessTimeout());
+    expect(at(140, () => node.onHeartbeat(other, { type: 'Heartbeat', number: 0 }))).toEqual([1]);
+    expect(at(150, () => node.onHeartbeat(other, { type: 'Heartbeat', number: 1 }))).toEqual([]);
+  });
+
+  it('does not extend the deadline after a late heartbeat', () => {
+    const { node, at } = detector();
+    at(29, () => node.onHeartbeat(other, { type: 'Heartbeat', number: 0 }));
+    expect(at(30, () => node.onFreshnessTimeout())).toEqual([]);
+    expect(at(130, () => node.onFreshnessTimeout())).toEqual([1]);
+  });
+
+  it('skips freshness points that passed during a pause', () => {
+    const { node, host, at } = detector();
+    at(10, () => node.onHeartbeat(other, { type: 'Heartbeat', number: 0 }));
+    expect(at(950, () => node.onFreshnessTimeout())).toEqual([]);
+    // The next freshness point is checked normally: heartbeat 9 was due at 900 ms.
+    expect(host.timers.get('Freshness')).toBe(0);
+    expect(at(950, () => node.onFreshnessTimeout())).toEqual([1]);
+  });
+
+  it('pings on its local clock and treats the reply as a heartbeat', () => {
+    const { host, node, at } = detector('ping');
+    at(0, () => node.onBeatTimeout());
+    expect(host.sent.map(({ message }) => message)).toEqual([{ type: 'Ping', number: 0 }]);
+    at(20, () => node.onPingAck(other, { type: 'PingAck', number: 0 }));
+    expect(at(30, () => node.onFreshnessTimeout())).toEqual([]);
+  });
+});

@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import type { PingRequest, View } from '../../../../src/protocols/replication/primary-backup/messages.js';
+import { NodeDisk } from '../../../../src/sim/disk/node-disk.js';
+import { id, type Options, ServiceByHand } from './by-hand.js';
+
+const dead = (given: Options = {}) => new ServiceByHand(given).settled().silence(120, 1, 2);
+
+describe('the next view', () => {
+  it('includes a backup as soon as the primary reports that it has caught up', () => {
+    const service = new ServiceByHand()
+      .ping(0, 1)
+      .ping(1, 1)
+      .ping(0, 1, { acknowledges: true, synced: [id(1)] });
+    expect(service.view).toEqual({ number: 2, primary: 0, backups: [1] });
+  });
+
+  it('waits until the primary has acknowledged the current one', () => {
+    const service = new ServiceByHand()
+      .ping(0, 1)
+      .ping(1, 1)
+      .ping(0, 1, { acknowledges: true, synced: [id(1)] });
+    service.silence(200, 1);
+    expect(service.view).toEqual({ number: 2, primary: 0, backups: [1] });
+  });
+
+  it('excludes a dead backup', () => {
+    expect(new ServiceByHand().settled().silence(120, 0, 1).view).toEqual({ number: 3, primary: 0, backups: [1] });
+  });
+
+  it('survives a crash of the view service', () => {
+    const disk = new NodeDisk(true);
+    new ServiceByHand({}, disk).settled();
+    expect(new ServiceByHand({}, disk).view).toEqual({ number: 2, primary: 0, backups: [1, 2] });
+  });
+});
+
+describe('a failed primary', () => {
+  it('is first replaced by a view with no primary', () => {
+    expect(dead().view).toEqual({ number: 3, primary: null, backups: [1, 2] });
+  });
+
+  it('is replaced by the most up-to-date replica that has seen that view', () => {
+    const service = dead().ping(1, 2, { position: { view: 2, length: 9 } });
+    expect(service.view.primary).toBeNull();
+    expect(service.ping(2, 3, { position: { view: 2, length: 7 } }).view).toEqual({
+      number: 4,
+      primary: 2,
+      backups: [],
+    });
+  });
+
+  it('is replaced in semi-synchronous mode only when enough replicas have reported to cover every acknowledged update', () => {
+    const service = dead({ mode: 'semi-synchronous', acks: 1 }).ping(1, 3, { position: { view: 2, length: 7 } });
+    expect(service.view.primary).toBeNull();
+    expect(service.ping(2, 3, { position: { view: 2, length: 9 } }).view.primary).toBe(2);
+  });
+
+  it('is not replaced by a replica that was not a backup in an acknowledged view', () => {
+    const service = new ServiceByHand({ backups: 1 }).ping(0, 1).ping(1, 1).ping(2, 1);
+    service.ping(0, 1, { acknowledges: true, synced: [id(1)] }).ping(0, 2, { acknowledges: true });
+    service.silence(200, 2);
+    expect(service.view).toEqual({ number: 2, primary: 0, backups: [1] });
+    expect(service.marked('no-successor')).toBe(true);
+  });
+
+  it('is not replaced before its lease expires', () => {
+    const service = new ServiceByHand({ lease: 200_000 }).settled().ping(0, 2).silence(120, 1, 2).silence(60, 1, 2);
+    expect(service.view).toMatchObject({ number: 3, primary: null });
+    expect(service.silence(40, 1, 2).view.primary).toBe(1);
+  });
+});
+
+describe('failback', () => {
+  it('deposes a healthy primary once the first replica is its backup', () => {
+    const service = dead({ failback: true, failbackPause: 0 }).ping(1, 3).ping(1, 4, { acknowledges: true });
+    expect(service.view).toMatchObject({ number: 4, primary: 1 });
+    service
+      .ping(0, 4)
+      .ping(1, 4, { acknowledges: true, synced: [id(0)] })
+      .ping(1, 5, { acknowledges: true });
+    // A replica that has not seen this view may miss the next ones too.
+    expect(service.view).toMatchObject({ number: 5, primary: 1 });
+    expect(service.ping(0, 5).view).toMatchObject({ number: 6, primary: null, backups: [0] });
+    // The service waits for the old primary, which may be the only replica with the latest updates.
+    expect(service.ping(0, 6).view.primary).toBeNull();
+    expect(service.ping(1, 6).view).toMatchObject({ number: 7, primary: 0 });
+  });
+});
+
+describe('the failure detector of the view service', () => {
+  it('tries indirect pings before it suspects a replica, with swim', () => {
+    const service = new ServiceByHand({ detector: 'swim' }).settled().silence(120, 1, 2);
+    expect(service.taken<PingRequest>('PingRequest')).toEqual([1, 2].map(() => ({ type: 'PingRequest', target: 0 })));
+    service.receive(1, { type: 'PingAck', target: id(0) }).silence(60, 1, 2);
+    expect(service.view).toMatchObject({ number: 2, primary: 0 });
+    expect(service.silence(240, 1, 2).view).toMatchObject({ number: 3, primary: null });
+  });
+
+  it('is faster than a fixed timeout for regular pings, with phi-accrual', () => {
+    const service = new ServiceByHand({ detector: 'phi-accrual' }).settled().silence(400, 0, 1, 2).silence(60, 1, 2);
+    expect(service.view).toMatchObject({ number: 3, primary: null });
+  });
+
+  it('does not count its own pause as silence from the replicas', () => {
+    const service = new ServiceByHand().settled();
+    service.host.time += 500_000;
+    service.server.onCheckTimeout();
+    expect(service.view).toMatchObject({ number: 2, primary: 0 });
+  });
+});
+
+it('replies to each ping with the current view', () => {
+  const service = new ServiceByHand().settled().ping(1, 2, { sentUs: 7 });
+  expect(service.taken<View>('View', 1)).toEqual([
+    { type: 'View', number: 2, primary: 0, backups: [1, 2], joining: [], sentUs: 7, lease: 0 },
+  ]);
+});
