@@ -57,9 +57,9 @@ const together = {
     ],
   ],
   // A worker that runs a built-in protocol does not need `reporting`.
-  simulation: ['runner/run', 'runner/determinism', 'jobs/seeds/seeds-job'],
+  simulation: ['runner/run', 'runner/checks/determinism', 'jobs/seeds/seeds-job'],
   reporting: [
-    'runner/sweep',
+    'runner/sweep/sweep',
     'report/terminal/default-report',
     'report/reporters/registry',
     'report/counterexample/format-timeline',

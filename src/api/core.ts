@@ -6,9 +6,10 @@ export type { Moment, PropertyContext, PropertyDefinition, Violation } from '../
 export { TransactionLog } from '../checkers/transactions/index.js';
 export { type AsyncSource, defineAsync } from '../hosts/async/define.js';
 export type { AsyncNode, AsyncResult, CallOptions } from '../hosts/async/guest/api.js';
-export type { BallotsDefinition } from '../metrics/ballots.js';
-export type { ElectionsDefinition } from '../metrics/elections.js';
-export type { Losses } from '../metrics/lost-writes.js';
+export type { Losses } from '../metrics/availability/lost-writes.js';
+export type { Outages } from '../metrics/availability/outages.js';
+export type { Service } from '../metrics/availability/service.js';
+export type { ElectionsDefinition } from '../metrics/leadership/elections.js';
 export type { MeasuredEpisode } from '../metrics/measured-episode.js';
 export type {
   MeasuredProtocol,
@@ -20,10 +21,9 @@ export type {
   Sample,
   Samples,
 } from '../metrics/metric.js';
-export type { Outages } from '../metrics/outages.js';
-export type { Service } from '../metrics/service.js';
+export type { BallotsDefinition } from '../metrics/protocol/ballots.js';
+export type { TransactionsDefinition } from '../metrics/protocol/transactions.js';
 export type { Statistics, Unit } from '../metrics/statistics/statistics.js';
-export type { TransactionsDefinition } from '../metrics/transactions.js';
 export type { Operation, Reply, Request, Result } from '../models/client.js';
 export type { Effect, FirstInFirstOut, Growth, Json, Model, OperationDefinition } from '../models/model.js';
 export { models } from '../models/registry.js';
@@ -48,12 +48,12 @@ export { type Numbered, Retransmitter, Unanswered } from '../protocols/kit/retra
 export { emptyState, type ReplicatedOptions, type ReplicatedState } from '../protocols/kit/state-machine.js';
 export { type Painter, plainPainter, type ReportOptions } from '../report/index.js';
 export type * from '../runner/result.js';
-export { Sweep } from '../runner/sweep.js';
+export { Sweep } from '../runner/sweep/sweep.js';
 export type * from '../scenario/scenario.js';
 export type { Problem } from '../scenario/text/problem.js';
+export type { Liar, Lie } from '../sim/byzantine.js';
 export type { DiskDamage } from '../sim/disk/disk-health.js';
 export type { Cell, Disk, DiskMap, Log } from '../sim/disk/disk-types.js';
-export type { Liar, Lie } from '../sim/lies.js';
 export type { CustomFeed, DropReason, FaultEffect, Feeds, Hears, Listener } from '../sim/listening/listener.js';
 export type {
   CustomObservation,
@@ -64,11 +64,11 @@ export type {
 export type { MembershipChange, Reconfigure } from '../sim/membership.js';
 export type { Handlers, Message, Microseconds, NodeId, Timeouts } from '../sim/message.js';
 export { type Host, Node, type Process } from '../sim/node.js';
+export type { Capacity } from '../sim/process/work.js';
 export type { Distribution } from '../sim/random/distribution.js';
 export type { ReplicatedLogs } from '../sim/replicated-logs.js';
 export type { Signed } from '../sim/signatures.js';
 export { Tally } from '../sim/tally.js';
-export type { Capacity } from '../sim/work.js';
 export type { Status, World } from '../sim/world.js';
 export { version } from '../version.js';
 export type { History, HistoryEvent } from '../workloads/history.js';

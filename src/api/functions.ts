@@ -7,7 +7,7 @@ import { withReconciledProtocol } from '../protocols/kit/aliases.js';
 import * as quorum from '../protocols/kit/quorum.js';
 import * as replica from '../protocols/kit/state-machine.js';
 import * as report from '../report/index.js';
-import * as determinism from '../runner/determinism.js';
+import * as determinism from '../runner/checks/determinism.js';
 import * as runs from '../runner/run.js';
 import * as scenarios from '../scenario/index.js';
 import type { Scenario } from '../scenario/scenario.js';

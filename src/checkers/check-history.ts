@@ -1,5 +1,5 @@
 import type { Model } from '../models/model.js';
-import { whoIs } from '../text/who-is.js';
+import { whoIs } from '../text/process-names.js';
 import type { History, HistoryEvent } from '../workloads/history.js';
 import type { Condition, ConditionOptions } from './conditions/condition.js';
 import { conditions, dedicatedConditions } from './conditions/registry.js';

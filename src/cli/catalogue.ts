@@ -13,7 +13,7 @@ import { protocols as ours } from '../protocols/registry.js';
 import { reporters } from '../report/index.js';
 import type { Shapes } from '../scenario/fields/shape.js';
 import { SCENARIO_FIELDS } from '../scenario/fields/table.js';
-import { sentence } from '../scenario/reference/leaf-schema.js';
+import { sentence } from '../text/display.js';
 import { displayName, withKind } from '../text/names.js';
 import { workloads } from '../workloads/registry.js';
 import { glossary, synonyms } from './glossary.js';

@@ -1,18 +1,15 @@
-import { idleProperties, misspelledCallbacks } from '../runner/idle-checks.js';
+import { idleProperties, misspelledCallbacks } from '../runner/checks/idle-checks.js';
+import { needsHistory } from '../runner/checks/unsuccessful-operations.js';
 import type { InTurns } from '../runner/turns.js';
-import { needsHistory } from '../runner/unsuccessful-operations.js';
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
 import type { Observation } from '../sim/listening/observation.js';
-import { type BudgetLevel, budgetLevels } from './budget-levels.js';
-import { NEVER } from './budgets.js';
-import { READS_HISTORY } from './client-histories.js';
 import { exploredScenario } from './explored-scenario.js';
-import { Observers } from './observers.js';
 import { outOfScope } from './out-of-scope.js';
-import { type Method, Pass } from './pass.js';
-import { type PlayedRun, playSchedule, ScheduleMismatch } from './play.js';
-import type { Question } from './question.js';
-import { Divergence } from './replay.js';
+import { Observers } from './properties/property-listeners.js';
+import { watchingTime } from './properties/time-watch.js';
+import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
+import { Divergence } from './replay/replay.js';
+import { type Schedule, scheduledSteps } from './replay/schedule.js';
 import {
   type Coverage,
   type ExplorationResult,
@@ -20,14 +17,17 @@ import {
   type FoundRun,
   type PartCovered,
 } from './result.js';
-import { type Schedule, scheduledSteps } from './schedule.js';
-import type { Finding } from './search.js';
-import { watchingTime } from './time-watch.js';
+import { type Method, Pass } from './search/bounded-search.js';
+import { type BudgetLevel, budgetLevels } from './search/budget-levels.js';
+import { NEVER } from './search/budgets.js';
+import type { Finding } from './search/search.js';
+import type { Question } from './search/search-goal.js';
+import { validate } from './search/validation.js';
+import { READS_HISTORY } from './state/client-histories.js';
 import { Unexplorable } from './unexplorable.js';
-import { validate } from './validation.js';
 
-export { type Question, twoLeaders } from './question.js';
 export type { Coverage, ExplorationResult, FoundRun, PartCovered } from './result.js';
+export { type Question, twoLeaders } from './search/search-goal.js';
 
 /**
  * The maximum number of states for a preliminary search, which is a search that uses smaller budgets or a different

@@ -2,7 +2,7 @@ import type { PropertyContext, PropertyDefinition } from '../checkers/property.j
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
 import type { NodeId } from '../sim/message.js';
 import { constant } from '../sim/random/distributions.js';
-import type { Schedule } from './schedule.js';
+import type { Schedule } from './replay/schedule.js';
 
 /** The time between two steps of a replayed schedule, in microseconds. */
 export const STEP_US = 1000;

@@ -1,9 +1,9 @@
 import type { Verdict } from '../runner/result.js';
 import type { ExplorePlan } from '../scenario/scenario.js';
-import type { PlayedRun } from './play.js';
-import type { Question } from './question.js';
-import type { Schedule } from './schedule.js';
-import type { Finding } from './search.js';
+import type { PlayedRun } from './replay/play.js';
+import type { Schedule } from './replay/schedule.js';
+import type { Finding } from './search/search.js';
+import type { Question } from './search/search-goal.js';
 
 /** The search coverage that was achieved for a subset of the possible runs. */
 export interface PartCovered {

@@ -1,9 +1,9 @@
 import type { Field, ValuesOf } from '../options/fields.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Interception } from '../sim/network/message-types.js';
+import type { Release } from '../sim/process/release.js';
 import type { Draws } from '../sim/random/draws.js';
 import type { RandomStream } from '../sim/random/random.js';
-import type { Release } from '../sim/release.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Episode } from './episode.js';
 import type { FaultEntry, SubjectKind } from './fault.js';

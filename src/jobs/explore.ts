@@ -1,7 +1,7 @@
 import { type Coverage, Exploration, type FoundRun, type Question } from '../explorer/exploration.js';
 import { scheduledScenario } from '../explorer/explored-scenario.js';
-import { playSchedule, ScheduleMismatch } from '../explorer/play.js';
-import type { Schedule } from '../explorer/schedule.js';
+import { playSchedule, ScheduleMismatch } from '../explorer/replay/play.js';
+import type { Schedule } from '../explorer/replay/schedule.js';
 import { Unexplorable } from '../explorer/unexplorable.js';
 import { UsageError } from '../options/usage-error.js';
 import type { SeedRun } from '../runner/run.js';

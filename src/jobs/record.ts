@@ -1,7 +1,7 @@
-import { WATCH_LIMITS } from '../runner/mutation-watch.js';
+import { runUserCode } from '../runner/checks/custom-run.js';
+import { WATCH_LIMITS } from '../runner/checks/mutation-watch.js';
 import type { RunViolation } from '../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../runner/run.js';
-import { runUserCode } from '../runner/user-code.js';
 import { presentable } from '../sim/plain-data.js';
 import type { Job } from './job.js';
 

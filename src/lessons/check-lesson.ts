@@ -1,5 +1,5 @@
 import { takenOverScenario } from '../explorer/explored-scenario.js';
-import { checkedProperties } from '../runner/observers.js';
+import { checkedProperties } from '../runner/checks/observers.js';
 import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.js';
 import { examine } from './examine.js';
 import { type Exercise, type Lesson, type Puzzle, type Step, solved } from './lesson.js';

@@ -2,7 +2,7 @@ import { eachSeed } from '../jobs/seeds/seeds.js';
 import { diagnosticText } from '../report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
-import { Sweep } from '../runner/sweep.js';
+import { Sweep } from '../runner/sweep/sweep.js';
 import { commandVerdict, isVacuousPass } from '../runner/verdict.js';
 import { countSeeds } from '../scenario/sections/seeds.js';
 import { scenariosOf } from './witness.js';

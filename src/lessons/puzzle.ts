@@ -1,5 +1,5 @@
-import { CommandError, HandsOnSession } from '../explorer/hands-on.js';
-import type { Position } from '../explorer/position.js';
+import { CommandError, HandsOnSession } from '../explorer/interactive/hands-on.js';
+import type { Position } from '../explorer/interactive/position.js';
 import { contentOf } from '../report/counterexample/message-fields.js';
 import { notationOf } from '../report/counterexample/notation.js';
 import { hitInWords } from '../report/faults-in-words.js';

@@ -2,7 +2,7 @@ import { describeTrace } from '../report/counterexample/counterexample.js';
 import type { Notation } from '../report/counterexample/notation.js';
 import type { RunRecord, RunResult, ScenarioResult } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
-import { resultOfSeed } from '../runner/sweep.js';
+import { resultOfSeed } from '../runner/sweep/sweep.js';
 import { defaultRegistry } from '../scenario/default-registry.js';
 import { loadScenarios } from '../scenario/load.js';
 import type { Scenario } from '../scenario/scenario.js';

@@ -1,5 +1,5 @@
 import type { ExplorationResult, FoundRun, PartCovered, Question } from '../explorer/exploration.js';
-import type { Schedule } from '../explorer/schedule.js';
+import type { Schedule } from '../explorer/replay/schedule.js';
 import type { RunResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { formatTimeline } from './counterexample/format-timeline.js';

@@ -3,7 +3,7 @@ import { verbOfSection } from '../faults/traits.js';
 import { namesFrom } from './answers.js';
 import type { Scenario } from './scenario.js';
 import type { Cast, Reading } from './sections/cast.js';
-import { unknownLie, type VerbPart } from './sections/fault-entry.js';
+import { unknownLie, type VerbPart } from './sections/faults/fault-entry.js';
 import { asMap } from './text/section.js';
 import { type Tree, valueAt } from './text/tree.js';
 

@@ -90,3 +90,9 @@ export function widthOf(text: string): number {
 export function isWide(character: string): boolean {
   return wide.test(character);
 }
+
+/** Formats a description as a sentence. */
+export function sentence(text: string): string {
+  const capital = `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
+  return /[.…]$/.test(capital) ? capital : `${capital}.`;
+}

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { scenarioSchema } from '../../scripts/reference/json-schema.js';
+import { scenarioReference } from '../../scripts/reference/reference.js';
 import type { LivenessProperty } from '../../src/checkers/liveness/property.js';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { catalogue } from '../../src/cli/catalogue.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import { scenarioSchema } from '../../src/scenario/reference/json-schema.js';
-import { scenarioReference } from '../../src/scenario/reference/reference.js';
 
 /** A property that is met if some node restarts in the window. */
 const comeback: LivenessProperty = {

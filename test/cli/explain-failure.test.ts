@@ -3,7 +3,7 @@ import { explainJob } from '../../src/jobs/explain/explain-failure.js';
 import { failureOf } from '../../src/jobs/explain/failure.js';
 import { subjectOf } from '../../src/jobs/subject.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 
 test('a failure is explained first without its decisive fault, and then with it', () => {

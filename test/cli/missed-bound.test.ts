@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { explainMissedBound, whatWasMissed } from '../../src/jobs/explain/missed-bound.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 
 /** Returns the explanation of a bound that one seed missed. */

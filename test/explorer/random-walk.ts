@@ -1,10 +1,10 @@
-import { CRASH, FINISH_SYNC, RESTART } from '../../src/explorer/action.js';
 import { exploredScenario } from '../../src/explorer/explored-scenario.js';
-import { HandlerRunner } from '../../src/explorer/handler-runner.js';
-import type { Transition } from '../../src/explorer/local-state.js';
-import { playSchedule } from '../../src/explorer/play.js';
-import { scheduledSteps } from '../../src/explorer/schedule.js';
-import type { PathStep } from '../../src/explorer/system.js';
+import { playSchedule } from '../../src/explorer/replay/play.js';
+import { scheduledSteps } from '../../src/explorer/replay/schedule.js';
+import { CRASH, FINISH_SYNC, RESTART } from '../../src/explorer/search/action.js';
+import type { PathStep } from '../../src/explorer/search/system.js';
+import { HandlerRunner } from '../../src/explorer/state/handler-runner.js';
+import type { Transition } from '../../src/explorer/state/local-state.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import type { Status } from '../../src/sim/world.js';

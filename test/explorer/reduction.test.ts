@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Budgets } from '../../src/explorer/budgets.js';
 import { exploredScenario } from '../../src/explorer/explored-scenario.js';
-import { HandlerRunner } from '../../src/explorer/handler-runner.js';
-import { Observers } from '../../src/explorer/observers.js';
-import { StepSearch } from '../../src/explorer/step-search.js';
+import { Observers } from '../../src/explorer/properties/property-listeners.js';
+import { Budgets } from '../../src/explorer/search/budgets.js';
+import { StepSearch } from '../../src/explorer/search/step-search.js';
+import { HandlerRunner } from '../../src/explorer/state/handler-runner.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 

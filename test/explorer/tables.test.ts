@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Draws, HIGH, LOW } from '../../src/explorer/draws.js';
-import { KeySet, PairTable } from '../../src/explorer/tables.js';
+import { KeySet, PairTable } from '../../src/explorer/search/tables.js';
+import { Draws, HIGH, LOW } from '../../src/explorer/state/draws.js';
 import { randomStream } from '../../src/sim/random/random.js';
 
 describe('tables', () => {

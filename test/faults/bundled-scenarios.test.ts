@@ -4,10 +4,10 @@ import { faults } from '../../src/faults/registry.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { TRIGGER_EVENTS } from '../../src/scenario/sections/fault-table.js';
+import { TRIGGER_EVENTS } from '../../src/scenario/sections/faults/fault-table.js';
 
 const scenarios = ['scenarios/faults', 'scenarios/operations'].flatMap((folder) =>
   readdirSync(folder)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { reportDocument } from '../../src/report/reporters/json-report.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import { version } from '../../src/version.js';
 

@@ -6,7 +6,7 @@ import { defineProtocol } from '../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { defaultReport, jsonReport, plainPainter } from '../../src/report/index.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Listener } from '../../src/sim/listening/listener.js';
 import { type Host, Node } from '../../src/sim/node.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BallotCount } from '../../src/metrics/ballots.js';
+import { BallotCount } from '../../src/metrics/protocol/ballots.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
 
 function counting(): { readonly world: FakeWorld; readonly count: BallotCount } {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { impactsOf } from '../../src/metrics/fault-impact.js';
+import { impactsOf } from '../../src/metrics/availability/fault-impact.js';
+import { Outages } from '../../src/metrics/availability/outages.js';
+import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
-import { Outages } from '../../src/metrics/outages.js';
-import { Service } from '../../src/metrics/service.js';
 import { runSeed } from '../../src/runner/run.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
 import { id } from '../checkers/fake-world.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FalseSuspicionTime } from '../../src/metrics/false-suspicion-time.js';
+import { FalseSuspicionTime } from '../../src/metrics/protocol/false-suspicion-time.js';
 import type { NodeId } from '../../src/sim/message.js';
 
 const [a, b] = [0, 1] as unknown as [NodeId, NodeId];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { goodputRecovery } from '../../src/metrics/goodput-recovery.js';
+import { goodputRecovery } from '../../src/metrics/availability/goodput-recovery.js';
+import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
 import type { MeasuredRun, MetricsContext } from '../../src/metrics/metric.js';
-import { Service } from '../../src/metrics/service.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
 import { episode, operation } from './runs.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Episode } from '../../src/faults/episode.js';
-import { LeadershipLog } from '../../src/metrics/leadership-log.js';
-import { type LeadershipLoss, LeadershipWatch } from '../../src/metrics/leadership-watch.js';
-import { EpisodeLog } from '../../src/runner/episode-log.js';
-import { PermanentFailures } from '../../src/runner/permanent-failures.js';
+import { LeadershipLog } from '../../src/metrics/leadership/leadership-log.js';
+import { type LeadershipLoss, LeadershipWatch } from '../../src/metrics/leadership/leadership-watch.js';
+import { PermanentFailures } from '../../src/runner/liveness/permanent-failures.js';
+import { EpisodeLog } from '../../src/runner/recording/episode-log.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
 
 function setting(servers = 5, standing = false) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Outages } from '../../src/metrics/outages.js';
-import { Service } from '../../src/metrics/service.js';
+import { Outages } from '../../src/metrics/availability/outages.js';
+import { Service } from '../../src/metrics/availability/service.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
 import { id } from '../checkers/fake-world.js';
 import { episode, operation } from './runs.js';

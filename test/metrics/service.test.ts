@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
-import { Service } from '../../src/metrics/service.js';
 import { answeredAt, episode, operation } from './runs.js';
 
 const END = 10_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TransactionMeter } from '../../src/metrics/transactions.js';
+import { TransactionMeter } from '../../src/metrics/protocol/transactions.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
 
 const PARTICIPANT = id(1);

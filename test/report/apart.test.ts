@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { shortenedApart } from '../../src/text/apart.js';
+import { shortenedApart } from '../../src/text/shorten.js';
 
 it('different long strings stay different when shortened', () => {
   const long = (middle: string) => `${'a'.repeat(100)}${middle}${'b'.repeat(100)}`;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { waitsOf } from '../../src/report/diagnosis/waits.js';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 
 it('the recovery phases of a detector end at detection', () => {

@@ -1,7 +1,5 @@
 import type { Unit } from '../../src/metrics/statistics/statistics.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
-import { diagnosticsOf } from '../../src/runner/diagnostics.js';
-import { Evidence } from '../../src/runner/evidence/evidence.js';
 import type {
   ExpectationResult,
   RunResult,
@@ -10,6 +8,8 @@ import type {
   ScenarioResult,
   TraceRow,
 } from '../../src/runner/result.js';
+import { diagnosticsOf } from '../../src/runner/sweep/diagnostics.js';
+import { Evidence } from '../../src/runner/sweep/evidence.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Distribution } from '../../src/sim/random/distribution.js';
 import { statisticsOf } from '../metrics/one-by-one.js';

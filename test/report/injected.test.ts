@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defaultReport, plainPainter } from '../../src/report/index.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 
 function report(faults: string, seeds: number, verbose: boolean): string {

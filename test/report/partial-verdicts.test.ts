@@ -7,7 +7,7 @@ import { markdown } from '../../src/report/reporters/markdown.js';
 import { ndjson } from '../../src/report/reporters/ndjson.js';
 import type { Reporter } from '../../src/report/reporters/reporter.js';
 import { runSeed } from '../../src/runner/run.js';
-import { resultOfSeed } from '../../src/runner/sweep.js';
+import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 
 function oneSeed(bound: string) {

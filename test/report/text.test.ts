@@ -14,8 +14,8 @@ import {
   widthOf,
   wrap,
 } from '../../src/report/terminal/text.js';
-import { CalmAnswers } from '../../src/runner/evidence/calm.js';
 import type { RunResult } from '../../src/runner/result.js';
+import { CalmAnswers } from '../../src/runner/sweep/calm.js';
 import { harmless, jsonText, visibleLines } from '../../src/text/display.js';
 import { runOf } from './fixtures.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { hardCase, scenariosOf } from './scenario-of.js';
 
 /** Returns the detection time per fault in milliseconds, or null if the fault was not detected. */

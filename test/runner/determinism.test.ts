@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findDivergence } from '../../src/runner/determinism.js';
+import { findDivergence } from '../../src/runner/checks/determinism.js';
 import { runSeed } from '../../src/runner/run.js';
 import { Beating, beatingWith } from './faulty-protocol.js';
 import { scenarioOf } from './scenario-of.js';

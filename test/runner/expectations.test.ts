@@ -3,7 +3,7 @@ import type { PropertyDefinition } from '../../src/checkers/property.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import type { ExpectationResult, ScenarioResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { Beating, beatingWith } from './faulty-protocol.js';
 import { scenarioOf } from './scenario-of.js';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { MessageNumbers } from '../../src/runner/message-numbers.js';
+import { MessageNumbers } from '../../src/runner/recording/message-numbers.js';
 
 const messages = Array.from({ length: 60 }, () => ({ type: 'Note' }));
 

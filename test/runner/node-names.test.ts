@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NodeNames } from '../../src/runner/node-names.js';
+import { NodeNames } from '../../src/runner/recording/node-names.js';
 import { freezeDeep } from '../../src/sim/plain-data.js';
 import type { World } from '../../src/sim/world.js';
 

@@ -3,7 +3,7 @@ import { Collector } from '../../src/jobs/seeds/collector.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { defaultReport } from '../../src/report/terminal/default-report.js';
 import { runSeed } from '../../src/runner/run.js';
-import { MemoryStore } from '../../src/runner/sweep.js';
+import { MemoryStore } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry } from '../../src/scenario/default-registry.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatTimeline, plainPainter } from '../../src/report/index.js';
-import { ROWS_OF_A_RUN, ROWS_OF_A_STORY, TraceRecorder } from '../../src/runner/trace-recorder.js';
+import { ROWS_OF_A_RUN, ROWS_OF_A_STORY, TraceRecorder } from '../../src/runner/recording/trace-recorder.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
 
 /** A leader is elected, then a timer expires every microsecond. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyDefinition } from '../../src/checkers/property.js';
-import { WATCH_LIMITS } from '../../src/runner/mutation-watch.js';
+import { runUserCode } from '../../src/runner/checks/custom-run.js';
+import { WATCH_LIMITS } from '../../src/runner/checks/mutation-watch.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
-import { runUserCode } from '../../src/runner/user-code.js';
 import { defaultRegistry } from '../../src/scenario/index.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { type Beat, Beating, beatingWith } from './faulty-protocol.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry } from '../../src/scenario/default-registry.js';
 import { loadScenarios } from '../../src/scenario/load.js';
 

@@ -15,8 +15,8 @@ import {
   LINK_FIELDS,
   RETRY_FIELDS,
 } from '../../src/scenario/fields/table.js';
-import { NEMESIS_FIELDS, TRIGGER_EVENTS } from '../../src/scenario/sections/fault-table.js';
-import { subjectsOf } from '../../src/scenario/sections/trigger.js';
+import { NEMESIS_FIELDS, TRIGGER_EVENTS } from '../../src/scenario/sections/faults/fault-table.js';
+import { subjectsOf } from '../../src/scenario/sections/faults/trigger.js';
 
 type Text = fc.Arbitrary<string>;
 

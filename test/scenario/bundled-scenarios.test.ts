@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { defaultRegistry, formatProblem, loadScenarios } from '../../src/scenario/index.js';
-import { scenarioSchema } from '../../src/scenario/reference/json-schema.js';
 import { accepts } from './accepts.js';
 
 const files = readdirSync('scenarios', { recursive: true })

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { scenarioSchema } from '../../scripts/reference/json-schema.js';
+import { scenarioReference } from '../../scripts/reference/reference.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import { scenarioSchema } from '../../src/scenario/reference/json-schema.js';
-import { scenarioReference } from '../../src/scenario/reference/reference.js';
 import { metricBlocks, propertyBlocks, protocolBlocks, withBlocks } from '../docs/generated-blocks.js';
 import { aliasBlocks, cliBlocks } from '../docs/reference-blocks.js';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import { scenarioSchema } from '../../src/scenario/reference/json-schema.js';
 import { accepts } from './accepts.js';
 import { scenarioTexts } from './arbitrary.js';
 import { load, MINIMAL, registry } from './fixtures.js';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 
 /** Returns the verdict of each variant of a planning scenario, using the file's own seeds. */

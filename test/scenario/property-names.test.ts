@@ -6,7 +6,7 @@ import { uniqueOperationIds } from '../../src/protocols/replication/quorum-repli
 import { scenarioDocument } from '../../src/report/reporters/json-report.js';
 import { junitReport } from '../../src/report/reporters/junit.js';
 import { runSeed } from '../../src/runner/run.js';
-import { Sweep } from '../../src/runner/sweep.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { DISPLAY_NAMES } from '../../src/text/names.js';
 import { scenarioOf, scenariosOf } from '../runner/scenario-of.js';
 

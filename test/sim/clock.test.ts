@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { NodeClock } from '../../src/sim/clock.js';
+import { NodeClock } from '../../src/sim/time/clock.js';
 
 const drift = fc.double({ min: -0.5, max: 1, noNaN: true });
 const time = fc.integer({ min: 0, max: 1_000_000_000 });

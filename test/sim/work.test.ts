@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Capacity } from '../../src/sim/work.js';
+import type { Capacity } from '../../src/sim/process/work.js';
 import { id, type Script, Stage } from './harness.js';
 
 interface Job {

@@ -5,7 +5,11 @@ import { blank, directoryOf, type Finding, lineAt, type Source } from './source.
 const observations = [
   ...['src/sim/', 'src/report/counterexample/', 'src/report/diagnosis/'],
   ...['src/report/narration/', 'src/report/traces/sequence.ts'],
-  ...['src/runner/trace-recorder.ts', 'src/scenario/sections/trigger.ts', 'src/jobs/hunt/one-off-faults.ts'],
+  ...[
+    'src/runner/recording/trace-recorder.ts',
+    'src/scenario/sections/faults/trigger.ts',
+    'src/jobs/hunt/one-off-faults.ts',
+  ],
 ];
 
 /** The files that describe the next step of a schedule. */

@@ -1,7 +1,7 @@
 import { SuspicionPainter } from '../../src/protocols/detection/shared/picture.js';
 import type { MessageLabel, PictureDefinition, PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { protocols } from '../../src/protocols/registry.js';
-import { NodeNames } from '../../src/runner/node-names.js';
+import { NodeNames } from '../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Simulation } from '../../src/sim/simulation.js';

@@ -1,5 +1,5 @@
 import type { EntryLabel, NodeLabel, PicturedNode } from '../../src/protocols/kit/picture.js';
-import type { NodeNames } from '../../src/runner/node-names.js';
+import type { NodeNames } from '../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { StoredHandle } from '../../src/sim/disk/journal.js';
 import { StoredCell } from '../../src/sim/disk/stored-cell.js';

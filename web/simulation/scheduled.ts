@@ -1,9 +1,9 @@
 import { scheduledScenario } from '../../src/explorer/explored-scenario.js';
-import { Player } from '../../src/explorer/play.js';
+import { Player } from '../../src/explorer/replay/play.js';
 import type { ScheduleFile } from '../../src/report/page/opening.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { replayFileCommand } from '../../src/report/reproduce.js';
-import { resultOfSeed } from '../../src/runner/sweep.js';
+import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { type Recorded, Recorder } from './record.js';
 

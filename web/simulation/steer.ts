@@ -1,4 +1,4 @@
-import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/hands-on.js';
+import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/interactive/hands-on.js';
 import { artifactOf } from '../../src/platform/formats/artifact-document.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';
@@ -6,7 +6,7 @@ import { notationOf } from '../../src/report/counterexample/notation.js';
 import { hitInWords } from '../../src/report/faults-in-words.js';
 import { inNotation } from '../../src/report/hands-on.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
-import { resultOfSeed } from '../../src/runner/sweep.js';
+import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Film } from '../film.js';
 import type { Steered, SteerRequest } from '../hands-on/steered.js';

@@ -1,6 +1,6 @@
 import { isRecord } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import { type Condition, fails, momentOf, passes, undecided } from './condition.js';
 import { operationsOf } from './operations.js';
 

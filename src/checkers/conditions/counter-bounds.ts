@@ -1,4 +1,4 @@
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import type { History, HistoryEvent } from '../../workloads/history.js';
 import { type Condition, type ConditionResult, fails, momentOf, passes, undecided } from './condition.js';
 import { type ClientOperation, ofKey, operationsByKey } from './operations.js';

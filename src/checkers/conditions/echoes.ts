@@ -1,6 +1,6 @@
 import { echoModel } from '../../models/echo.js';
 import { canonicalText, isRecord } from '../../models/json.js';
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import { type Condition, fails, passes, undecided } from './condition.js';
 import { operationsOf } from './operations.js';
 

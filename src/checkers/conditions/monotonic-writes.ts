@@ -1,5 +1,5 @@
 import { canonicalText, isArray } from '../../models/json.js';
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import type { History } from '../../workloads/history.js';
 import { checkKeys, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.js';
 import { type Condition, momentOf } from './condition.js';

@@ -1,9 +1,9 @@
 import type { Json, Model } from '../../models/model.js';
 import { scramble } from '../linearizability/hash-json.js';
 import { Kinds } from '../linearizability/kinds.js';
+import { Visited } from '../linearizability/search/visited.js';
+import { zobristKeys } from '../linearizability/search/zobrist.js';
 import { ILLEGAL, Transitions } from '../linearizability/transitions.js';
-import { Visited } from '../linearizability/visited.js';
-import { zobristKeys } from '../linearizability/zobrist.js';
 import type { ClientOperation } from './operations.js';
 
 /** The approximate memory limit of the search, in bytes. */

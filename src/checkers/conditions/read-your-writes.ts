@@ -1,5 +1,5 @@
 import type { Model } from '../../models/model.js';
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import type { History } from '../../workloads/history.js';
 import { checkReads, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.js';
 import { type Condition, momentOf } from './condition.js';

@@ -1,4 +1,4 @@
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import type { History } from '../../workloads/history.js';
 import { checkLinearizability } from '../linearizability/index.js';
 import { say } from './by-key.js';

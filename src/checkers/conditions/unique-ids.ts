@@ -1,6 +1,6 @@
 import { canonicalText } from '../../models/json.js';
 import { uniqueIdsModel } from '../../models/unique-ids.js';
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import { type Condition, fails, passes, undecided } from './condition.js';
 import { type ClientOperation, operationsOf } from './operations.js';
 

@@ -1,5 +1,5 @@
 export { checkLinearizability } from './check.js';
-export { failedWriteOf } from './failed-write.js';
+export { failedWriteOf } from './explanation/failed-write.js';
 export { MalformedHistory } from './malformed.js';
 export type {
   LinearizabilityOptions,

@@ -4,7 +4,7 @@ import { Kinds } from './kinds.js';
 import { MalformedHistory } from './malformed.js';
 import { type Pairing, pairOperations } from './pairing.js';
 import type { LinearizabilityOptions } from './result.js';
-import { WordBlock } from './word-block.js';
+import { WordBlock } from './search/word-block.js';
 
 /** The sentinel for a missing operation. */
 export const NOTHING = -1;

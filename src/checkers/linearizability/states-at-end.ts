@@ -1,8 +1,8 @@
-import { DepthFirst } from './depth-first.js';
-import { hasNoOrder } from './has-no-order.js';
+import { hasNoOrder } from './explanation/has-no-order.js';
 import type { ObjectHistory } from './object-history.js';
-import { STATES_KEPT } from './search.js';
-import { SearchPortfolio } from './search-portfolio.js';
+import { DepthFirst } from './search/depth-first.js';
+import { STATES_KEPT } from './search/search.js';
+import { SearchPortfolio } from './search/search-portfolio.js';
 import { ILLEGAL, type Transitions } from './transitions.js';
 
 /**

@@ -3,7 +3,7 @@ import type { FirstInFirstOut, Json, Model } from '../../models/model.js';
 import { collectionStates } from './collections/index.js';
 import { Interner } from './interner.js';
 import type { Kind } from './kinds.js';
-import { readableStates } from './readable.js';
+import { readableStates } from './search/readable.js';
 import { ILLEGAL, type States } from './states.js';
 
 export { ILLEGAL };

@@ -1,4 +1,4 @@
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import { seconds } from '../wording.js';
 import type { CycleEdge } from './cycles.js';
 import { PROCESS, REALTIME, RW, RW_IN_TIME, WR, WW, WW_UNSURE } from './digraph.js';

@@ -1,6 +1,6 @@
 import type { CheckOptions, CheckProgress } from '../../jobs/check-history/options.js';
 import { checkHistories } from '../../platform/operations/check-history.js';
-import { worstOf } from '../../report/histories/several.js';
+import { worstOf } from '../../report/histories/combined-report.js';
 import { writeCheckReports } from '../checking/check-output.js';
 import type { GlobalFlags } from '../common-options.js';
 import { codeOf, type ExitCode, exitCode } from '../exit-code.js';

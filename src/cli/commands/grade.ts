@@ -2,7 +2,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { type GradeOptions, grade } from '../../platform/labs/grade.js';
 import { gradeFormats } from '../../report/grades/formats.js';
 import { plainPainter } from '../../report/painter.js';
-import { usual } from '../../report/reporters/usual.js';
+import { usual } from '../../report/reporters/default-text.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';

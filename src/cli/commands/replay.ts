@@ -12,7 +12,7 @@ import { formatSummary } from '../../report/narration/summary.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { RunResult, RunViolation, TraceRow } from '../../runner/result.js';
-import { resultOfSeed } from '../../runner/sweep.js';
+import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { version } from '../../version.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';

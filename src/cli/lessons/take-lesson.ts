@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import { COMMANDS } from '../../explorer/hands-on.js';
+import { COMMANDS } from '../../explorer/interactive/hands-on.js';
 import { type Block, momentsIn } from '../../lessons/blocks.js';
 import { examine } from '../../lessons/examine.js';
 import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved } from '../../lessons/lesson.js';

@@ -1,4 +1,4 @@
-import { SILENT } from '../../sim/lies.js';
+import { SILENT } from '../../sim/byzantine.js';
 import { defineFault } from '../definition.js';
 import { block } from './cuts.js';
 

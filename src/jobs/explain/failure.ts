@@ -1,6 +1,6 @@
 import type { FailureDetail } from '../../report/index.js';
-import type { FirstFailure } from '../../runner/evidence/evidence.js';
 import type { ScenarioResult } from '../../runner/result.js';
+import type { FirstFailure } from '../../runner/sweep/evidence.js';
 import { type Missed, whatWasMissed } from './missed-bound.js';
 
 /** A description of a scenario's failure, as plain data. */

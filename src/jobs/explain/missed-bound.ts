@@ -8,9 +8,9 @@ import {
   outageInWords,
   sampleSentence,
 } from '../../report/index.js';
-import { isOutside } from '../../runner/evidence/bounds.js';
 import type { RunResult, RunViolation, Sample, ScenarioResult, TraceRow } from '../../runner/result.js';
 import { runSeed } from '../../runner/run.js';
+import { isOutside } from '../../runner/sweep/bounds.js';
 import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
 
 type Explanation = Pick<FailureDetail, 'timeline' | 'example'>;

@@ -1,7 +1,7 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
-import { noSuccessfulOperation } from '../../runner/diagnostics.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
+import { noSuccessfulOperation } from '../../runner/sweep/diagnostics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Document } from '../../scenario/text/document.js';
 import { isAboutLateReplies } from '../../workloads/late-replies.js';

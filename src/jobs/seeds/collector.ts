@@ -1,5 +1,5 @@
 import type { Diagnostic, RunResult, ScenarioResult } from '../../runner/result.js';
-import { type RunStore, Sweep } from '../../runner/sweep.js';
+import { type RunStore, Sweep } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { SeedOutcome } from './run-one.js';

@@ -1,9 +1,9 @@
-import { type Divergence, findDivergenceInTurns } from '../../runner/determinism.js';
-import { WATCH_LIMITS } from '../../runner/mutation-watch.js';
+import { runUserCode } from '../../runner/checks/custom-run.js';
+import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
+import { WATCH_LIMITS } from '../../runner/checks/mutation-watch.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInTurns, type SeedRun } from '../../runner/run.js';
 import type { InTurns } from '../../runner/turns.js';
-import { runUserCode } from '../../runner/user-code.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 /** How each seed of a sweep is run. */

@@ -2,7 +2,7 @@ import type { Subject } from '../../jobs/subject.js';
 import { plainPainter } from '../../report/painter.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { MemoryStore, Sweep } from '../../runner/sweep.js';
+import { MemoryStore, Sweep } from '../../runner/sweep/sweep.js';
 import { hasCounterexample } from '../../runner/verdict.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { parseChanges } from '../load/changes.js';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { MetricRevisions } from '../../metrics/metric.js';
-import { LATENCY } from '../../metrics/operation-latency.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import type { Identity } from './identity.js';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { ReportedRun, ReportedScenario } from '../../jobs/compare/series.js';
-import { LATENCY } from '../../metrics/operation-latency.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
 import { protocolsNamedIn } from '../load/protocols.js';

@@ -7,7 +7,7 @@ import { MOST_RECORDED_ROWS, type RecordedRun } from '../../report/page/recorded
 import { replayFileCommand, reproduceCommand } from '../../report/reproduce.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { SeedRun } from '../../runner/run.js';
-import { resultOfSeed } from '../../runner/sweep.js';
+import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { jsonLines } from './json-lines.js';
 import { readTrace, settingOfTrace } from './trace-file.js';

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import type { Changes, Subject } from '../../jobs/subject.js';
-import { LATENCY } from '../../metrics/operation-latency.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { Sweep } from '../../runner/sweep.js';
+import { Sweep } from '../../runner/sweep/sweep.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
 import { identityOf, type Origin } from './identity.js';
 import { count, parseDocument } from './read-document.js';

@@ -1,7 +1,7 @@
 import { levels, sessionLevels } from '../../checkers/transactions/levels.js';
 import { partition } from '../../faults/verbs/cuts.js';
 import { topologies } from '../../hosts/programs/topologies.js';
-import { maelstromNames as metrics } from '../../metrics/maelstrom.js';
+import { maelstromNames as metrics } from '../../metrics/protocol/maelstrom.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import { generators } from '../../workloads/maelstrom/generators.js';

@@ -8,8 +8,8 @@ import { type AskedModel, checkOf, inferModel } from '../../jobs/check-history/m
 import { reportOf } from '../../jobs/check-history/operations-check.js';
 import type { CheckHooks, CheckOptions } from '../../jobs/check-history/options.js';
 import { UsageError } from '../../options/usage-error.js';
+import { historiesReport, worstOf } from '../../report/histories/combined-report.js';
 import { Excerpt } from '../../report/histories/index.js';
-import { historiesReport, worstOf } from '../../report/histories/several.js';
 import { uncheckedHistory } from '../../report/histories/unchecked.js';
 import { plainPainter } from '../../report/painter.js';
 import type { CheckReport, HistoryVerdict } from '../../report/reporters/reporter.js';

@@ -1,10 +1,10 @@
 import { eachSeed, seedsInWords, selectSeeds } from '../../jobs/seeds/seeds.js';
 import type { Subject } from '../../jobs/subject.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { type MetricRevisions, revisedBetween, revisionsOf } from '../../metrics/metric.js';
-import { LATENCY } from '../../metrics/operation-latency.js';
 import { UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
-import { Sweep } from '../../runner/sweep.js';
+import { Sweep } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { version } from '../../version.js';

@@ -1,7 +1,7 @@
 import type { FailureDetail } from '../../report/failure.js';
 import { plainPainter } from '../../report/painter.js';
+import { usual } from '../../report/reporters/default-text.js';
 import { skippedDocument } from '../../report/reporters/json-report.js';
-import { usual } from '../../report/reporters/usual.js';
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import { gatedVerdict, hasCounterexample } from '../../runner/verdict.js';
 import { version } from '../../version.js';

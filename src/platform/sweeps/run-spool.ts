@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
 import type { RunResult } from '../../runner/result.js';
-import type { RunStore } from '../../runner/sweep.js';
+import type { RunStore } from '../../runner/sweep/sweep.js';
 import { OutputError, writeAll } from '../files/write-all.js';
 
 /** Text is buffered up to about this length before it is written. */

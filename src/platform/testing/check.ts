@@ -5,7 +5,7 @@ import { jsonReport } from '../../report/reporters/json.js';
 import { skippedLines } from '../../report/skipped.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { MemoryStore } from '../../runner/sweep.js';
+import { MemoryStore } from '../../runner/sweep/sweep.js';
 import { commandVerdict, hasCounterexample } from '../../runner/verdict.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';

@@ -1,5 +1,5 @@
-import type { FiredEntry } from '../../runner/evidence/evidence.js';
 import type { ScenarioResult } from '../../runner/result.js';
+import type { FiredEntry } from '../../runner/sweep/evidence.js';
 import { episodeInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
 import { duration, number } from '../quantities.js';

@@ -1,11 +1,11 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
 import type { LinearizabilityViolation, Witness } from '../../checkers/linearizability/index.js';
-import { shortenedApart } from '../../text/apart.js';
+import { shortenedApart } from '../../text/shorten.js';
 import type { Painter } from '../painter.js';
 import { hang, left, plural, printable, stack, widest, wrap } from '../terminal/text.js';
 import { type CheckedHistory, verdictOf, withLines } from './checked-history.js';
 import { labelOf, shortNames, timeDiagram } from './diagram.js';
-import { drawnOperations } from './drawn.js';
+import { drawnOperations } from './diagram-operations.js';
 
 export interface HistoryReportOptions {
   readonly painter: Painter;

@@ -1,4 +1,4 @@
-import { shortenedApart } from '../../text/apart.js';
+import { shortenedApart } from '../../text/shorten.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import type { Painter } from '../painter.js';
 import { cut, left, printable, widest } from '../terminal/text.js';

@@ -1,4 +1,4 @@
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import type { History, HistoryEvent } from '../../workloads/history.js';
 
 /**

@@ -6,8 +6,8 @@ export {
   verdictOf,
   withLines,
 } from './checked-history.js';
+export { historiesReport, worstOf } from './combined-report.js';
 export { type HistoryReportOptions, historyReport } from './default-report.js';
 export { Excerpt } from './excerpt.js';
 export { historyDocument } from './json-report.js';
 export { type HistoryPicture, pictureOf } from './picture.js';
-export { historiesReport, worstOf } from './several.js';

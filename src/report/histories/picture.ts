@@ -1,5 +1,5 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
-import { whoIs } from '../../text/who-is.js';
+import { whoIs } from '../../text/process-names.js';
 import type { History, HistoryEvent } from '../../workloads/history.js';
 import { printable } from '../terminal/text.js';
 import { labelOf } from './diagram.js';

@@ -1,4 +1,4 @@
-import type { Schedule } from '../../explorer/schedule.js';
+import type { Schedule } from '../../explorer/replay/schedule.js';
 import type { Lesson } from '../../lessons/lesson.js';
 import type { ComparisonPage } from '../comparison/page.js';
 import type { CheckVerdict } from '../histories/checked-history.js';

@@ -1,7 +1,7 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { gatedVerdict } from '../../runner/verdict.js';
 import { jsonText } from '../../text/display.js';
-import { worstOf } from '../histories/several.js';
+import { worstOf } from '../histories/combined-report.js';
 import {
   commandDocument,
   headDocument,

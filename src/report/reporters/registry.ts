@@ -1,4 +1,5 @@
 import { csv } from './csv.js';
+import { usual } from './default-text.js';
 import { github } from './github.js';
 import { html } from './html.js';
 import { json } from './json.js';
@@ -6,7 +7,6 @@ import { junit } from './junit.js';
 import { markdown } from './markdown.js';
 import { ndjson } from './ndjson.js';
 import type { Reporter } from './reporter.js';
-import { usual } from './usual.js';
 import { verbose } from './verbose.js';
 
 /** The reporters that `--reporter` accepts, in display order. The first reporter is the default. */

@@ -1,5 +1,5 @@
-import { shortened } from '../../text/apart.js';
 import { printable } from '../../text/display.js';
+import { shortened } from '../../text/shorten.js';
 import { type Arrow, cutNote, type Item, seconds, sequenceOf } from './sequence.js';
 import type { TraceFormat } from './trace-format.js';
 

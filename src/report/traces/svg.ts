@@ -1,5 +1,5 @@
-import { shortened } from '../../text/apart.js';
 import { printable, widthOf } from '../../text/display.js';
+import { shortened } from '../../text/shorten.js';
 import type { Tone } from '../counterexample/timeline.js';
 import { type Arrow, type Item, type Sequence, seconds, sequenceOf } from './sequence.js';
 import type { TraceFormat } from './trace-format.js';

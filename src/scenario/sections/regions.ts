@@ -5,7 +5,7 @@ import type { LinkRule } from '../scenario.js';
 import { asMap, unknownName } from '../text/section.js';
 import { described, type MapTree, type Tree } from '../text/tree.js';
 import type { Reading, Regions } from './cast.js';
-import { SELECTOR_NAMES } from './target.js';
+import { SELECTOR_NAMES } from './faults/target.js';
 
 /** The nodes and clients that can be assigned to a region. */
 export interface Inhabitants {

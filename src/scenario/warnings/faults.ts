@@ -2,7 +2,7 @@ import type { FaultEntry, Target } from '../../faults/fault.js';
 import { faultOf, isLasting } from '../../faults/traits.js';
 import type { Scenario } from '../scenario.js';
 import { drawnFrom } from '../sections/cast.js';
-import type { VerbPart } from '../sections/fault-entry.js';
+import type { VerbPart } from '../sections/faults/fault-entry.js';
 import type { Problems } from '../text/problem.js';
 import { valueAt } from '../text/tree.js';
 

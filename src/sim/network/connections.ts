@@ -1,8 +1,8 @@
 import type { Core } from '../core.js';
 import { DISCONNECT, SimulationEvent } from '../events/event.js';
-import type { Executor } from '../executor.js';
 import type { Listener } from '../listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
+import type { Executor } from '../process/executor.js';
 
 /** The delay before a node detects that a connection has broken (200 ms). */
 export const DISCONNECT_TIMEOUT: Microseconds = 200_000;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { DepthFirst } from '../../../src/checkers/linearizability/depth-first.js';
-import { Frontier } from '../../../src/checkers/linearizability/frontier.js';
 import { checkLinearizability } from '../../../src/checkers/linearizability/index.js';
 import { type ObjectHistory, prepareHistory } from '../../../src/checkers/linearizability/object-history.js';
-import { Refinement } from '../../../src/checkers/linearizability/refinement.js';
-import type { Search } from '../../../src/checkers/linearizability/search.js';
+import { DepthFirst } from '../../../src/checkers/linearizability/search/depth-first.js';
+import { Frontier } from '../../../src/checkers/linearizability/search/frontier.js';
+import { Refinement } from '../../../src/checkers/linearizability/search/refinement.js';
+import type { Search } from '../../../src/checkers/linearizability/search/search.js';
 import { Transitions } from '../../../src/checkers/linearizability/transitions.js';
 import type { Model } from '../../../src/models/model.js';
 import { models } from '../../../src/models/registry.js';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { DepthFirst } from '../../../src/checkers/linearizability/depth-first.js';
-import { Frontier } from '../../../src/checkers/linearizability/frontier.js';
 import { checkLinearizability } from '../../../src/checkers/linearizability/index.js';
 import { prepareHistory } from '../../../src/checkers/linearizability/object-history.js';
-import { Refinement } from '../../../src/checkers/linearizability/refinement.js';
+import { DepthFirst } from '../../../src/checkers/linearizability/search/depth-first.js';
+import { Frontier } from '../../../src/checkers/linearizability/search/frontier.js';
+import { Refinement } from '../../../src/checkers/linearizability/search/refinement.js';
 import { Transitions } from '../../../src/checkers/linearizability/transitions.js';
 import type { Model } from '../../../src/models/model.js';
 import { modelNamed, models } from '../../../src/models/registry.js';

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decode, encode } from '../../../src/hosts/async/data.js';
 import { defineAsync } from '../../../src/hosts/async/define.js';
-import { Sweep } from '../../../src/runner/sweep.js';
+import { Sweep } from '../../../src/runner/sweep/sweep.js';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
 

@@ -12,7 +12,7 @@ import { spaceTime } from '../../../src/report/diagnosis/space-time.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { seedsOf } from '../../../src/report/terminal/verdict.js';
 import { runSeed } from '../../../src/runner/run.js';
-import { resultOfSeed } from '../../../src/runner/sweep.js';
+import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
 import type { FakeProgram } from '../../protocols/programs/fake-program.js';
 import { fieldsOf, loadTest } from './command-line.js';
 

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { runOne } from '../../../src/jobs/seeds/run-one.js';
 import { loadSource } from '../../../src/platform/load/load.js';
-import { findDivergenceInTurns } from '../../../src/runner/determinism.js';
+import { findDivergenceInTurns } from '../../../src/runner/checks/determinism.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 
-vi.mock('../../../src/runner/determinism.js', () => ({
+vi.mock('../../../src/runner/checks/determinism.js', () => ({
   findDivergenceInTurns: vi.fn(function* () {
     yield 'events';
     return null;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { timelineRows } from '../../../src/report/counterexample/format-timeline.js';
 import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { captionsOf } from '../../../src/report/narration/captions.js';
-import { NodeNames } from '../../../src/runner/node-names.js';
+import { NodeNames } from '../../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../../src/runner/result.js';
 import { Run } from '../../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';

@@ -1,0 +1,122 @@
+import type { LivenessProperty } from '../../src/checkers/liveness/property.js';
+import { livenessOf } from '../../src/checkers/liveness/registry.js';
+import { worldMarks } from '../../src/faults/world-marks.js';
+import { type Metric, metricsIn } from '../../src/metrics/metric.js';
+import { PERCENTILE_PATTERN } from '../../src/metrics/statistics/statistics.js';
+import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { DURATION, RATE, SHARE } from '../../src/scenario/fields/quantity.js';
+import { findWorkload, type Registry } from '../../src/scenario/registry.js';
+import { STATISTIC_PATTERN, STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
+import { displayName } from '../../src/text/names.js';
+import { type JsonSchema, leafSchema, quantitySchema, reference, sentence } from './leaf-schema.js';
+import type { SpecialSchemas } from './map-schema.js';
+
+/** Returns the schemas for `expect`. Names are restricted to those of the protocol, if one is given. */
+export function expectSchemas(registry: Registry, protocol: ProtocolDefinition | null): SpecialSchemas {
+  const safety = protocol === null ? null : safetyOf(protocol, registry);
+  const liveness = livenessOf(protocol ?? {});
+  const violable =
+    safety === null ? null : { ...safety, ...Object.fromEntries(liveness.map(({ name }) => [name, ''])) };
+  const withAll =
+    safety === null ? null : { all: 'all properties that the protocol and its workload guarantee', ...safety };
+  return {
+    properties: namesSchema(violable),
+    'properties-or-all': { anyOf: [{ const: 'all' }, namesSchema(withAll)] },
+    marks: namesSchema(protocol === null ? null : { ...protocol.marks, ...worldMarks }),
+    eventually: { type: 'array', items: eventuallySchema(liveness, registry, protocol === null) },
+    ...(protocol === null ? { metrics: metricsSchema(metricsKnownTo(registry)) } : {}),
+  };
+}
+
+function safetyOf({ properties, workloads }: ProtocolDefinition, registry: Registry): Readonly<Record<string, string>> {
+  const own = properties.flatMap(({ name, about }) => spellings(name).map((each) => [each, about] as const));
+  const history = workloads.flatMap((name) => findWorkload(registry, name)?.properties ?? []);
+  const generic = [...registry.properties, ...history].map((name) => [name, ''] as const);
+  return { ...Object.fromEntries(generic), ...Object.fromEntries(own) };
+}
+
+/** Returns the schema for a list of names, each with a description. */
+function namesSchema(names: Readonly<Record<string, string>> | null): JsonSchema {
+  if (names === null) return { type: 'array', items: { type: 'string' } };
+  const items = Object.entries(names).map(([name, about]) =>
+    about === '' ? { const: name } : { const: name, description: sentence(about) },
+  );
+  return { type: 'array', uniqueItems: true, ...(items.length === 0 ? { maxItems: 0 } : { items: { anyOf: items } }) };
+}
+
+function eventuallySchema(liveness: readonly LivenessProperty[], { faults }: Registry, open: boolean): JsonSchema {
+  const properties = liveness.map(
+    ({ name, value = true, about }) => [name, { const: value, description: sentence(about) }] as const,
+  );
+  const edges = faults.flatMap(({ verb }) => [verb, `${verb}.start`, `${verb}.end`]);
+  const map = {
+    type: 'object',
+    properties: {
+      ...Object.fromEntries(properties),
+      within: leafSchema({ kind: 'duration', about: 'time bound', default: '2s' }),
+      after: {
+        description: 'The event from which the time bound is measured.',
+        enum: ['settle', 'start', 'anytime', ...edges],
+        default: 'settle',
+      },
+    },
+    additionalProperties: open ? { const: true } : false,
+  };
+  return { anyOf: [map, open ? { type: 'string' } : { enum: liveness.map(({ name }) => name) }] };
+}
+
+function metricsSchema(metrics: readonly Metric[]): JsonSchema {
+  const entries = metrics.flatMap((metric) =>
+    spellings(metric.name).flatMap((name) =>
+      ['', ...STATISTICS.map((statistic) => `.${statistic}`)].map((suffix) => [
+        `${name}${suffix}`,
+        reference(`metric-${metric.name}`),
+      ]),
+    ),
+  );
+  // A protocol file may define its own metrics.
+  const own = { type: 'object', properties: { atMost: {}, atLeast: {} }, additionalProperties: false };
+  const percentiles = metrics.map(({ name }) => [
+    `^(${spellings(name).join('|')})\\.(?!(${STATISTICS.join('|')})$)${PERCENTILE_PATTERN}$`,
+    reference(`metric-${name}`),
+  ]);
+  return {
+    type: 'object',
+    properties: Object.fromEntries(entries),
+    patternProperties: Object.fromEntries(percentiles),
+    additionalProperties: own,
+  };
+}
+
+/** Restricts `expect.metrics` to the known metric names. The restriction applies only to built-in protocols. */
+export function knownMetricsSchema(registry: Registry): JsonSchema {
+  const names = metricsKnownTo(registry).flatMap(({ name }) => spellings(name));
+  const pattern = `^(${names.join('|')})(\\.${STATISTIC_PATTERN})?$`;
+  return { properties: { metrics: { propertyNames: { pattern } } } };
+}
+
+/** Returns the schema of the bounds for each metric. A metric without bounds is reported but not checked. */
+export function metricDefinitions(registry: Registry): JsonSchema {
+  return Object.fromEntries(metricsKnownTo(registry).map((metric) => [`metric-${metric.name}`, boundsSchema(metric)]));
+}
+
+/** Returns the common metrics and the protocol-specific ones. */
+function metricsKnownTo({ metrics, protocols }: Registry): readonly Metric[] {
+  return [...metrics, ...metricsIn(protocols.flatMap((protocol) => protocol.metrics ?? []))];
+}
+
+function boundsSchema({ unit, about }: Metric): JsonSchema {
+  const quantity = { ms: DURATION, share: SHARE, '1/s': RATE, count: null }[unit];
+  const bound = quantity === null ? { type: 'number', minimum: 0 } : quantitySchema(quantity);
+  return {
+    type: 'object',
+    description: sentence(about),
+    properties: { atMost: bound, atLeast: bound },
+    additionalProperties: false,
+  };
+}
+
+/** Returns the name of a property or metric, together with its alias if it has one. */
+function spellings(key: string): readonly string[] {
+  return [...new Set([displayName(key), key])];
+}

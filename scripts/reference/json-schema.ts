@@ -1,0 +1,186 @@
+import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { presets } from '../../src/protocols/presets/index.js';
+import type { Preset } from '../../src/protocols/presets/preset.js';
+import { DURATION } from '../../src/scenario/fields/quantity.js';
+import { SCENARIO_FIELDS } from '../../src/scenario/fields/table.js';
+import type { Registry } from '../../src/scenario/registry.js';
+import { ASKED } from '../../src/scenario/sections/clients.js';
+import { MOST } from '../../src/scenario/sections/explore.js';
+import { TAG_PATTERN } from '../../src/scenario/sections/labels.js';
+import { expectSchemas, knownMetricsSchema, metricDefinitions } from './expect-schema.js';
+import { faultDefinitions, faultSchemas } from './fault-schema.js';
+import { type JsonSchema, quantityDefinitions, sentence, spreadSchema } from './leaf-schema.js';
+import { mapSchema, type SpecialSchemas } from './map-schema.js';
+
+/** Returns the JSON Schema for scenario files, which editors use for completion and documentation. */
+export function scenarioSchema(registry: Registry): JsonSchema {
+  const specials: SpecialSchemas = {
+    ...plainSchemas(registry),
+    ...faultSchemas(registry),
+    ...expectSchemas(registry, null),
+  };
+  return {
+    $schema: 'http://json-schema.org/draft-07/schema#',
+    title: 'splitbrain scenario',
+    description: 'A scenario defines a protocol, its environment, the faults to inject and the properties to check.',
+    ...mapSchema(SCENARIO_FIELDS, specials),
+    required: ['scenario'],
+    allOf: [
+      { anyOf: [{ required: ['protocol'], properties: { protocol: NAMED_PROTOCOL } }, having('extends')] },
+      ...registry.protocols.map((protocol) => protocolConditions(protocol, registry)),
+      {
+        if: {
+          properties: { protocol: using({ enum: registry.protocols.map(({ name }) => name) }) },
+          required: ['protocol'],
+        },
+        // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
+        then: { properties: { expect: knownMetricsSchema(registry) } },
+      },
+    ],
+    definitions: { ...quantityDefinitions(), ...faultDefinitions(registry), ...metricDefinitions(registry) },
+  };
+}
+
+function plainSchemas({ protocols, workloads }: Registry): SpecialSchemas {
+  const seedRange = {
+    anyOf: [
+      { type: 'string', pattern: '^[0-9]+ *\\.\\. *[0-9]+$' },
+      { type: 'integer', minimum: 0 },
+    ],
+  };
+  return {
+    name: { type: 'string', pattern: '^[a-z0-9]+(-[a-z0-9]+)*$' },
+    extends: { type: ['string', 'null'] },
+    tags: { anyOf: [TAG, { type: 'array', items: TAG }, { type: 'null' }] },
+    skip: { anyOf: [{ type: 'boolean' }, { type: ['string', 'null'] }] },
+    protocol: {
+      anyOf: [
+        { enum: protocols.map(({ name }) => name) },
+        FILE,
+        ...protocols.map(protocolSchema),
+        ...presets.flatMap((preset) =>
+          protocols.filter(({ name }) => name === preset.protocol).map((protocol) => presetSchema(preset, protocol)),
+        ),
+        { type: 'object', properties: { use: FILE }, required: ['use'] },
+        ASYNC_PROGRAMS,
+        // Options for an inherited protocol.
+        { type: 'object', propertyNames: { not: { enum: ['use', 'preset'] } } },
+      ],
+    },
+    nodes: {
+      anyOf: [
+        { type: 'integer', minimum: 1, maximum: 1000 },
+        { type: 'object', additionalProperties: { type: 'integer', minimum: 0 } },
+      ],
+    },
+    regions: {
+      type: 'object',
+      additionalProperties: { anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' }, minItems: 1 }] },
+    },
+    servers: { anyOf: [{ enum: ASKED }, { type: 'array', items: { type: 'string' }, minItems: 1 }] },
+    'node-options': { type: 'object', additionalProperties: { type: 'object' } },
+    'region-latencies': {
+      anyOf: [
+        spreadSchema(DURATION),
+        { type: 'object', additionalProperties: { type: 'object', additionalProperties: spreadSchema(DURATION) } },
+      ],
+    },
+    seeds: { anyOf: [...seedRange.anyOf, { type: 'array', items: seedRange, minItems: 1 }] },
+    'number-or-any': { anyOf: [FIRINGS, { const: 'any' }] },
+    changes: { type: 'array', items: { type: 'object', minProperties: 1, maxProperties: 1 } },
+    firings: { anyOf: [FIRINGS, { type: 'object', additionalProperties: FIRINGS }] },
+    commands: { type: 'array', items: { type: 'array', items: { type: 'object', minProperties: 1 } } },
+    workload: { anyOf: [{ enum: workloads.map(({ name }) => name) }, { type: 'string' }] },
+    mix: {
+      type: 'object',
+      properties: Object.fromEntries(
+        workloads.flatMap(({ model }) => Object.entries(model.operations)).map(weightSchema),
+      ),
+      additionalProperties: { type: 'number', minimum: 0 },
+    },
+    'link-ends': {
+      anyOf: [{ const: 'any' }, { type: 'string' }, { type: 'array', items: { type: 'string' }, minItems: 1 }],
+    },
+    bug: { type: ['string', 'null'] },
+    variants: { type: 'object', additionalProperties: { type: 'object' } },
+    matrix: { type: 'object', additionalProperties: { type: 'array', minItems: 1 } },
+  };
+}
+
+function having(field: string): JsonSchema {
+  return { type: 'object', properties: { [field]: {} }, required: [field] };
+}
+
+const NAMED_PROTOCOL = { anyOf: [{ type: 'string' }, having('use'), having('preset')] };
+
+const TAG = { anyOf: [{ type: 'string', pattern: TAG_PATTERN }, { type: 'number' }] };
+
+const FIRINGS = { type: 'integer', minimum: 0, maximum: MOST };
+
+const FILE = { type: 'string', pattern: '^\\.{0,2}/|\\.[cm]?[jt]s$' };
+
+const ASYNC_PROGRAMS = {
+  type: 'object',
+  description: 'Nodes are async TypeScript or JavaScript programs.',
+  properties: {
+    main: { anyOf: [{ type: 'string' }, { type: 'object', additionalProperties: { type: 'string' } }] },
+    replace: { type: 'object', additionalProperties: { type: ['string', 'null'] } },
+    options: { type: 'object' },
+  },
+  required: ['main'],
+  additionalProperties: false,
+};
+
+function weightSchema([name, { about }]: [string, { readonly about: string }]): [string, JsonSchema] {
+  return [name, { description: sentence(about), type: 'number', minimum: 0 }];
+}
+
+function protocolSchema({ name, about, options }: ProtocolDefinition): JsonSchema {
+  const { properties } = mapSchema(options, {});
+  return {
+    type: 'object',
+    description: sentence(about),
+    properties: { use: { const: name }, ...(properties as JsonSchema) },
+    required: ['use'],
+    additionalProperties: false,
+  };
+}
+
+function presetSchema({ name, about, settings }: Preset, protocol: ProtocolDefinition): JsonSchema {
+  const { properties } = mapSchema({ ...protocol.options, ...settings }, {});
+  return {
+    type: 'object',
+    description: sentence(about),
+    properties: { preset: { const: name }, use: { const: protocol.name }, ...(properties as JsonSchema) },
+    required: ['preset'],
+    additionalProperties: false,
+  };
+}
+
+/** An empty `enum` is invalid and makes editors reject the whole schema, so use `false` instead. */
+function oneOf(names: readonly string[]): JsonSchema | false {
+  return names.length === 0 ? false : { enum: names };
+}
+
+/** Matches both the short and the long form of `protocol:`. */
+function using(name: JsonSchema): JsonSchema {
+  return { anyOf: [name, { type: 'object', properties: { use: name }, required: ['use'] }] };
+}
+
+/** Restricts bugs, roles, workloads, properties and marks to those of the selected protocol. */
+function protocolConditions(protocol: ProtocolDefinition, registry: Registry): JsonSchema {
+  const { roles = {}, bugs, workloads } = protocol;
+  const specials = expectSchemas(registry, protocol);
+  const expect = mapSchema(SCENARIO_FIELDS.expect.fields, specials);
+  const names = Object.keys(roles);
+  const count = { type: 'integer' };
+  const nodes = names.length === 0 ? count : { anyOf: [count, { type: 'object', propertyNames: oneOf(names) }] };
+  const clients = { properties: { workload: oneOf(workloads) } };
+  return {
+    if: { properties: { protocol: using({ const: protocol.name }) }, required: ['protocol'] },
+    // biome-ignore lint/suspicious/noThenProperty: a keyword of JSON Schema
+    then: {
+      properties: { bug: { enum: ['none', null, ...bugs.map(({ name }) => name)] }, nodes, clients, expect },
+    },
+  };
+}

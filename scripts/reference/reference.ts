@@ -1,0 +1,231 @@
+import { livenessProperties } from '../../src/checkers/liveness/registry.js';
+import type { FaultDefinition } from '../../src/faults/definition.js';
+import { groupShapes } from '../../src/faults/groups.js';
+import { worldMarks } from '../../src/faults/world-marks.js';
+import { DISTRIBUTION_MAPS } from '../../src/scenario/fields/distribution-map.js';
+import { expectation } from '../../src/scenario/fields/leaf.js';
+import type { Shape, Shapes, SpecialName } from '../../src/scenario/fields/shape.js';
+import { SCENARIO_FIELDS } from '../../src/scenario/fields/table.js';
+import type { Registry } from '../../src/scenario/registry.js';
+import {
+  NEMESIS_FIELDS,
+  NEMESIS_NETWORK_FIELDS,
+  TIMING_FIELDS,
+  TRIGGER_EVENTS,
+  TRIGGER_FIELDS,
+} from '../../src/scenario/sections/faults/fault-table.js';
+import { worst } from '../../src/scenario/sections/faults/mixes.js';
+import { OBSERVATION_KINDS } from '../../src/scenario/sections/faults/trigger.js';
+import { STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
+import { isLeaf } from '../../src/scenario/text/section.js';
+import { displayName } from '../../src/text/names.js';
+import { sentence } from './leaf-schema.js';
+import {
+  EXPECTATION_NOTES,
+  NEMESIS_NOTES,
+  OPENING_NOTES,
+  TARGET_NOTES,
+  TRIGGER_NOTES,
+  VALUE_NOTES,
+  VARIANT_NOTES,
+} from './reference-notes.js';
+
+/** Generates the scenario reference page, in Markdown, from the validator's field tables. */
+export function scenarioReference(registry: Registry): string {
+  return [
+    ...OPENING_NOTES,
+    ...VALUE_NOTES,
+    table(
+      ['distribution', 'meaning'],
+      Object.entries(DISTRIBUTION_MAPS).map(([name, { about, parameters }]) => [
+        `\`{ ${name}: ${example(name, parameters)} }\``,
+        about,
+      ]),
+    ),
+    '## Top-level fields',
+    fieldTable(SCENARIO_FIELDS),
+    ...sections(SCENARIO_FIELDS),
+    '## Faults',
+    'Each entry of `faults` has one timing (`at` or `when`) and one fault verb. Modifiers go at the same level as the verb.',
+    fieldTable(TIMING_FIELDS),
+    ...TARGET_NOTES,
+    ...registry.faults.flatMap(faultSection),
+    '### Partition shapes',
+    table(
+      ['shape', 'meaning'],
+      Object.entries(groupShapes).map(([name, { about }]) => [`\`${name}\``, about]),
+    ),
+    'Groups are chosen from the replicas or participants. A coordinator or view service joins one of the two sides, but stays fully connected in ' +
+      '`bridge` and in `majorities-ring`.',
+    '## Triggers (`when`)',
+    table(
+      ['event', 'fires'],
+      Object.entries(TRIGGER_EVENTS).map(([name, { about }]) => [`\`${name}\``, about]),
+    ),
+    fieldTable(TRIGGER_FIELDS),
+    ...TRIGGER_NOTES.map((note) => note.replace('OBSERVED', code(OBSERVATION_KINDS))),
+    '## Nemesis',
+    'A nemesis injects random faults. Its value is `default`, `hostile`, a list of entries, or `{ swarm: true, network: { … }, faults: [ … ] }`. Entries are like those of `faults`, but use these timing fields:',
+    fieldTable(NEMESIS_FIELDS),
+    '`network` degrades all links until the settle phase begins, and can be used with or without `faults`. Each seed picks a level between ' +
+      'zero and these limits:',
+    fieldTable(NEMESIS_NETWORK_FIELDS),
+    ...NEMESIS_NOTES,
+    `\`\`\`yaml\nnemesis:\n${registry.faults
+      .map(({ usually }) => (usually === undefined ? '' : `  - ${usually}\n`))
+      .join('')}\`\`\``,
+    'The `hostile` nemesis injects the faults of the `default` nemesis, sets `swarm: true`, and adds further faults. The added faults target the leader and special nodes such as a view service, and they can fire at any disk write. These are the added faults ' +
+      `for ${registry.protocols[0]!.name}:`,
+    `\`\`\`yaml\nnemesis:\n${worst(registry.protocols[0]!, registry.faults)
+      .map((entry) => `  - ${entry}\n`)
+      .join('')}\`\`\``,
+    '## Expectations',
+    ...EXPECTATION_NOTES,
+    livenessTable(),
+    'Some [protocols](#protocols) define further liveness properties.',
+    "`sometimes` and `never` accept the marks listed on the protocol's page, and the following marks, which any run can reach:",
+    table(
+      ['mark', 'reached when'],
+      Object.entries(worldMarks).map(([name, about]) => [`\`${name}\``, about]),
+    ),
+    `The available statistics of a metric are ${STATISTICS.map((name) => `\`${name}\``).join(', ')}, or any other percentile (\`p1\`, \`p95\`, \`p99.9\`). If you name no statistic, every sample must satisfy the bound.`,
+    table(
+      ['metric', 'unit', 'meaning'],
+      registry.metrics.map(({ name, unit, about }) => [`\`${displayName(name)}\``, unit, about]),
+    ),
+    '## Workloads',
+    table(
+      ['workload', 'meaning', 'operations'],
+      registry.workloads.map(({ name, about, model }) => [
+        `\`${name}\``,
+        about,
+        Object.keys(model.operations).join(', '),
+      ]),
+    ),
+    ...VARIANT_NOTES,
+    '## Protocols',
+    "Each protocol's page lists its options, roles, messages, properties, marks and planted bugs.",
+    registry.protocols.map(({ name }) => `[\`${name}\`](../protocols/${name}.md)`).join(', '),
+  ]
+    .filter((block) => block !== '')
+    .join('\n\n')
+    .concat('\n');
+}
+
+function example(name: string, parameters: readonly string[]): string {
+  if (name === 'constant') return '5ms';
+  if (name === 'uniform') return '[2ms, 10ms]';
+  return `{ ${parameters.map((parameter, index) => `${parameter}: ${index === 0 ? '5ms' : '20ms'}`).join(', ')} }`;
+}
+
+function sections(fields: Shapes, parent = ''): readonly string[] {
+  return Object.entries(fields).flatMap(([name, shape]) => {
+    if (shape.kind !== 'section' && shape.kind !== 'list') return [];
+    const path = `${parent}${name}`;
+    const short = shape.kind === 'section' && shape.shorthand ? `A scalar value sets \`${shape.shorthand}\`.` : '';
+    return [
+      `### \`${path}\``,
+      sentence(shape.about),
+      short,
+      fieldTable(shape.fields, shape.kind === 'list'),
+      ...sections(shape.fields, `${path}.`),
+    ];
+  });
+}
+
+/** Formats a table of fields. If `inherits` is set, omitted fields take their value from the enclosing section. */
+function fieldTable(fields: Shapes, inherits = false): string {
+  const rows = Object.entries(fields).map(([name, shape]) => [
+    `\`${name}\``,
+    meaning(shape),
+    takes(shape),
+    inherits && isLeaf(shape) ? 'as above' : preset(shape),
+  ]);
+  return table(['field', 'meaning', 'takes', 'default'], rows);
+}
+
+function meaning({ about }: Shape): string {
+  return about;
+}
+
+function takes(shape: Shape): string {
+  if (shape.kind === 'special') return SPECIAL_EXAMPLES[shape.special];
+  if (!isLeaf(shape)) return shape.kind === 'list' ? 'a list of maps' : 'a map';
+  const spread = shape.kind === 'durations' || shape.kind === 'drifts' ? ', a range or a distribution' : '';
+  return `${expectation(shape)}${spread}`;
+}
+
+/** Describes the accepted values of fields that have a dedicated parser. */
+const SPECIAL_EXAMPLES: Readonly<Record<SpecialName, string>> = {
+  name: 'a name such as `raft-leader-crash`',
+  extends: 'a path relative to this file, or a bundled scenario',
+  tags: '`[smoke, slow]`',
+  skip: '`true`, or the reason',
+  protocol: '`raft`, or `{ use: raft, heartbeat: 50ms }`',
+  nodes: '`5`, or `{ coordinator: 1, participant: 3 }`',
+  regions: '`{ east: [n1, n2], west: [n3, c1] }`',
+  'region-latencies': '`40..60ms`, or `{ east: { west: 40ms, asia: 150ms }, west: { asia: 90ms } }`',
+  options: '`{ heartbeat: 20ms }`',
+  'node-options': '`{ n2: { heartbeat: 20ms } }`',
+  node: '`n2`',
+  addresses: '`{ n2: n4 }`',
+  servers: '`sticky`, `any`, `nearest`, or `[n1, n2]`',
+  seeds: '`1..200`',
+  'number-or-any': '`2`, or `any`',
+  changes: '`[{ remove: n3 }, { add: n4 }]`',
+  firings: '`2`, or `{ Election: 2, Heartbeat: 0 }`',
+  commands: '`[[{ write: 1 }], [{ read: x1 }]]`',
+  workload: 'a workload name (see below)',
+  mix: '`{ read: 3, write: 1 }`',
+  'link-ends': '`n1`, `[n2, c1]`, a fixed role, or `any`',
+  faults: 'a list of entries (see below)',
+  nemesis: 'a list of entries, `{ swarm: true, faults: [ … ] }`, `hostile` or `default`',
+  bug: 'the name of a planted bug',
+  properties: 'a list of properties',
+  'properties-or-all': 'a list of properties, or `all`',
+  marks: 'a list of coverage marks',
+  eventually: '`[{ progress: true, within: 1s, after: settle }]`',
+  metrics: '`{ recovery-time.p99: { atMost: 900ms } }`',
+  variants: '`{ lossy: { network.loss: 5% } }`',
+  matrix: '`{ nodes: [3, 5] }`',
+  target: 'a target',
+  trigger: '`{ send: RequestVote, nth: 2 }`',
+  'for-or-forever': 'a duration such as 20ms, a range, a distribution, or `forever`',
+  between: '`[1s, 9s]`',
+};
+
+function preset(shape: Shape): string {
+  if (shape.kind === 'special' && shape.required) return 'required';
+  if (shape.default === null) return '';
+  return isLeaf(shape) ? `\`${shape.default}\`` : shape.default;
+}
+
+function faultSection(fault: FaultDefinition): readonly string[] {
+  const { verb, about, modifiers, momentary, momentaryWith = [] } = fault;
+  const moment = momentary ? 'This fault is instantaneous and does not accept `for`.' : '';
+  const sometimes =
+    momentaryWith.length === 0 ? '' : `The fault is instantaneous if it uses \`${momentaryWith.join('`, `')}\`.`;
+  return [
+    `### \`${verb}\``,
+    [sentence(about), moment, sometimes].filter((text) => text !== '').join(' '),
+    `\`\`\`yaml\n- ${fault.example}\n\`\`\``,
+    Object.keys(modifiers).length === 0 ? '' : fieldTable(modifiers),
+  ];
+}
+
+function livenessTable(): string {
+  return table(
+    ['eventually', 'condition'],
+    livenessProperties.map(({ name, value = 'true', about }) => [`\`${name}: ${value}\``, about]),
+  );
+}
+
+function code(names: readonly string[]): string {
+  return names.map((one) => `\`${one}\``).join(', ') || 'none';
+}
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[]): string =>
+    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+  return [line(head), `|${head.map(() => '---|').join('')}`, ...rows.map(line)].join('\n');
+}

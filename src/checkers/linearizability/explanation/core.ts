@@ -1,0 +1,195 @@
+import { isArray } from '../../../models/json.js';
+import type { Json, Model } from '../../../models/model.js';
+import { register } from '../../../models/register.js';
+import { Interner } from '../interner.js';
+import type { Kind, Kinds } from '../kinds.js';
+import { NOTHING, type ObjectHistory } from '../object-history.js';
+import { SearchPortfolio } from '../search/search-portfolio.js';
+import { Transitions } from '../transitions.js';
+import { hasNoOrder } from './has-no-order.js';
+import { restrict } from './restrict.js';
+
+/**
+ * The step budgets for the whole minimization and for a single trial. Both budgets grow with the length of the history,
+ * so that a long history can still be traversed.
+ */
+const BUDGET = 500_000;
+const BUDGET_OF_ENTRY = 100;
+const TRIAL_BUDGET = 50_000;
+const TRIAL_BUDGET_OF_ENTRY = 10;
+
+/** A minimal counterexample is computed only if the history has at most this many calls and returns. */
+const LONGEST = 2 ** 20;
+
+/**
+ * The number of operations that the first trial keeps in addition to the failing operation, and the factor by which
+ * later trials increase that number.
+ */
+const FIRST_TRIED = 2;
+const MORE_TRIED = 3;
+
+/**
+ * Finds a minimal set of operations that conflict regardless of what all others did, and returns their event indexes.
+ *
+ * Freeing an operation allows it to take effect at any time or never (a freed read is ignored). This only adds
+ * linearizations, so if the history still fails, the operation is not needed. The search first finds a sufficient set,
+ * starting with the latest operations on the same value. It then removes chunks of decreasing size, as in delta
+ * debugging (Zeller & Hildebrandt 2002). When the budget runs out, the remaining operations are kept, which affects
+ * only the length of the report.
+ *
+ * @param entry the position of the return that cannot be linearized
+ * @param named the return event of the operation that the violation message mentions. It is freed last, so that the
+ * message and the core describe the same conflict.
+ */
+export function coreOf(
+  model: Model,
+  kinds: Kinds,
+  object: ObjectHistory,
+  entry: number,
+  named: number | null,
+): number[] {
+  const trials = new Trials(model, kinds, object, entry + 1);
+  const failing = ~object.entries[entry]!;
+  const isNamed = (operation: number) => object.completion[operation] === named;
+  const fixed = [...trials.candidates.filter(isNamed), failing];
+  // Each trial takes time proportional to the length of the history, so very long histories are not minimized.
+  if (object.entries.length > LONGEST) return [];
+  let bound = enough(trials, failing, fixed);
+  for (let size = Math.ceil(bound.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    bound = withoutChunks(bound, size, trials, fixed);
+  }
+  const needed = fixed.length > 1 && trials.fails([...bound, failing]) ? [failing] : fixed;
+  return eventsOf(object, [...bound, ...needed]);
+}
+
+/** Returns the event indexes of the given operations, in order. */
+export function eventsOf(object: ObjectHistory, operations: readonly number[]): number[] {
+  const events = operations.flatMap((operation) => [object.source[operation]!, object.completion[operation]!]);
+  return events.filter((event) => event >= 0).sort((left, right) => left - right);
+}
+
+/**
+ * Returns a set of operations that is sufficient to cause the violation. The operations are listed in invocation order.
+ */
+function enough(trials: Trials, failing: number, fixed: readonly number[]): readonly number[] {
+  const all = trials.candidates.filter((operation) => !fixed.includes(operation));
+  const latest = [...all].reverse();
+  const tried = [
+    ...latest.filter((each) => trials.areAlike(each, failing)),
+    ...latest.filter((each) => !trials.areAlike(each, failing)),
+  ];
+  for (let count = FIRST_TRIED; count < all.length && trials.budget > 0; count *= MORE_TRIED) {
+    const some = tried.slice(0, count).sort((left, right) => left - right);
+    if (trials.fails([...some, ...fixed])) return some;
+  }
+  return all;
+}
+
+/**
+ * Tries to remove each chunk of operations of the given size, starting with the oldest chunk. A chunk is removed if the
+ * history is still not linearizable without it.
+ */
+function withoutChunks(
+  bound: readonly number[],
+  size: number,
+  trials: Trials,
+  fixed: readonly number[],
+): readonly number[] {
+  let kept = bound;
+  for (let from = 0; from < kept.length && trials.budget > 0; ) {
+    const rest = [...kept.slice(0, from), ...kept.slice(from + size)];
+    if (trials.fails([...rest, ...fixed])) kept = rest;
+    else from += size;
+  }
+  return kept;
+}
+
+/**
+ * Runs trial checks on a prefix of an object's history. Each trial keeps a chosen set of operations unchanged and lets
+ * all other operations take effect at any time or not at all (see `coreOf`).
+ */
+class Trials {
+  /** The operations in the prefix that constrain the order, in invocation order. */
+  readonly candidates: readonly number[];
+  /** The number of steps remaining for further trials. */
+  budget: number;
+  private readonly object: ObjectHistory;
+  private readonly kinds: readonly Kind[];
+  private readonly length: number;
+  private readonly transitions: Transitions;
+  /** For each operation, the ID of the operation kind to use when its result is treated as unknown. */
+  private readonly freeKind: Int32Array;
+  /** For each operation kind, the IDs of the values that it involves. */
+  private readonly values: readonly (readonly number[])[];
+  /** True for a register, where a write replaces the entire state. */
+  private readonly holdsOneValue: boolean;
+
+  constructor(model: Model, kinds: Kinds, object: ObjectHistory, length: number) {
+    this.object = object;
+    this.kinds = kinds.list;
+    this.length = length;
+    this.budget = BUDGET + BUDGET_OF_ENTRY * length;
+    this.freeKind = Int32Array.from(object.kind, (kind) => {
+      const { operation } = kinds.list[kind]!;
+      return kinds.done(operation.f, operation.key, operation.value as Json, undefined);
+    });
+    this.transitions = new Transitions(model, kinds.list, true);
+    this.holdsOneValue = model.apply === register.apply;
+    const numbers = new Interner();
+    this.values = kinds.list.map(({ operation, returned, expectation, preserves }) => {
+      const asked = (operation.value ?? null) as Json;
+      const given =
+        preserves && expectation === 'returned' ? [] : isArray(asked) && operation.f === 'cas' ? asked : [asked];
+      return [...given, ...(expectation === 'returned' ? [returned] : [])].map((value) => numbers.idOf(value));
+    });
+    const { preserves } = this.transitions;
+    this.candidates = Array.from(object.entries.subarray(0, length)).filter((entry) => {
+      return entry >= 0 && (object.returnAt[entry]! < length || preserves[object.kind[entry]!] === 0);
+    });
+  }
+
+  /** Returns true if two operations involve the same value. */
+  areAlike(one: number, other: number): boolean {
+    const values = this.valuesOf(other);
+    return this.valuesOf(one).some((value) => values.includes(value));
+  }
+
+  private valuesOf(operation: number): readonly number[] {
+    return this.values[this.object.kind[operation]!]!;
+  }
+
+  /**
+   * Builds the `free` array for `restrict`. An unconstrained register write is omitted if no other operation needs its
+   * value, because otherwise thousands of such writes would be tried at every position.
+   */
+  private freeWithout(bound: readonly number[]): Uint8Array {
+    const { object, transitions, kinds } = this;
+    const free = new Uint8Array(object.operations).fill(1);
+    for (const operation of bound) free[operation] = 0;
+    if (!this.holdsOneValue || bound.some((each) => kinds[object.kind[each]!]!.expectation === 'refused')) return free;
+    const wanted = new Set<number>();
+    for (let operation = 0; operation < object.operations; operation++) {
+      const kind = object.kind[operation]!;
+      const needsValue =
+        transitions.overwrites[kind] === 0 && (free[operation] === 0 || transitions.preserves[kind] === 0);
+      if (needsValue) for (const value of this.valuesOf(operation)) wanted.add(value);
+    }
+    for (let operation = 0; operation < object.operations; operation++) {
+      if (free[operation] === 0 || transitions.overwrites[object.kind[operation]!] === 0) continue;
+      if (!this.valuesOf(operation).some((value) => wanted.has(value))) free[operation] = 2;
+    }
+    return free;
+  }
+
+  fails(bound: readonly number[]): boolean {
+    const { object, length, freeKind, transitions } = this;
+    const free = this.freeWithout(bound);
+    const { preserves } = transitions;
+    const weakened = restrict(object, { length, free, freeKind, preserves, without: NOTHING, unforeseen: NOTHING });
+    const portfolio = new SearchPortfolio(weakened, transitions, false);
+    const hasFailed = hasNoOrder(portfolio, TRIAL_BUDGET + TRIAL_BUDGET_OF_ENTRY * length);
+    // Setting up a trial costs about one step per history event, and that cost dominates if the search ends quickly.
+    this.budget -= portfolio.steps + length;
+    return hasFailed;
+  }
+}

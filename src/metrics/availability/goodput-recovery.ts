@@ -1,0 +1,62 @@
+import type { Microseconds } from '../../sim/message.js';
+import { defineMetrics, type MeasuredRun, type Samples } from '../metric.js';
+
+/**
+ * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
+ * `answers` responses normally take.
+ */
+const HEALTHY = { share: 0.75, answers: 300 };
+
+export const goodputRecovery = defineMetrics(
+  {
+    goodput: {
+      unit: '1/s',
+      about:
+        'The rate of successful operations in a run, counting only operations that completed within one client timeout.',
+      moreIsBetter: true,
+      words: ['goodput', 'in-time', 'useful'],
+      isDetail: true,
+    },
+    aftermath: {
+      unit: 'ms',
+      about: "Per run: time from the last fault's end until goodput stays at 75 % of its earlier level.",
+      words: ['metastable', 'lingering', 'well-again'],
+      isDetail: true,
+    },
+  },
+  () => ({
+    samples: (run) => {
+      if (!run.service.hasOperations) return {};
+      const inTime = answersInTime(run);
+      return { goodput: [(inTime.length * 1_000_000) / run.endUs], aftermath: recoveryOf(run, inTime) };
+    },
+  }),
+);
+
+function answersInTime({ service, attemptUs }: MeasuredRun): readonly Microseconds[] {
+  return service.answered
+    .filter(({ outcome, invokedUs, endedUs }) => outcome === 'ok' && endedUs! - invokedUs <= attemptUs)
+    .map(({ endedUs }) => endedUs!);
+}
+
+/**
+ * There is no sample if too few operations precede the first fault to give a baseline, or too few follow the last
+ * fault.
+ */
+function recoveryOf({ episodes, service }: MeasuredRun, answers: readonly Microseconds[]): Samples {
+  const firstFaultUs = Math.min(...episodes.map(({ startUs }) => startUs));
+  const overUs = Math.max(...episodes.map(({ endUs }) => endUs ?? Number.POSITIVE_INFINITY));
+  const before = answers.findIndex((answerUs) => answerUs >= firstFaultUs);
+  if (episodes.length === 0 || before < HEALTHY.answers) return [];
+  const usualUs = ((answers[before - 1]! - answers[0]!) / (before - 1)) * HEALTHY.answers;
+  const askedUntilUs = service.askedUntil;
+  if (askedUntilUs - overUs < usualUs) return [];
+  const enough = HEALTHY.answers * HEALTHY.share;
+  let next = answers.findIndex((answerUs) => answerUs >= overUs);
+  let healthyUs = overUs;
+  for (let fromUs = overUs; ; fromUs = answers[next]!, next += 1) {
+    const untilUs = next === -1 ? undefined : answers[next + enough - 1];
+    if (untilUs === undefined) return [askedUntilUs - fromUs > usualUs ? null : healthyUs - overUs];
+    if (untilUs - fromUs > usualUs) healthyUs = answers[next]!;
+  }
+}

@@ -1,0 +1,54 @@
+import type { Listener } from '../../sim/listening/listener.js';
+import type { NodeId } from '../../sim/message.js';
+import { AppliedCommands } from '../../workloads/applied-commands.js';
+import { leadershipLogOf } from '../leadership/leadership-log.js';
+import { defineMetrics, type MetricsContext } from '../metric.js';
+
+/** Counts, at the end of a run, the acknowledged commands that can no longer be read. */
+export interface Losses extends Listener {
+  countLost(commands: readonly { readonly process: number; readonly sequence: number }[]): number;
+}
+
+export const lostWrites = defineMetrics(
+  {
+    'lost-writes': {
+      unit: 'count',
+      about:
+        'The number of acknowledged writes in a run that no live replica holds, or that were overwritten by an earlier write.',
+      revision: 2,
+      words: ['lost', 'loss', 'rpo'],
+    },
+  },
+  (context) => {
+    const { model, protocol } = context;
+    const applied = AppliedCommands.sharedBy(context);
+    const losses = protocol.losses && context.shared('losses', protocol.losses);
+    const leadership = leadershipLogOf(context);
+    return {
+      samples({ service }) {
+        if (!service.hasOperations) return {};
+        const writes = service.answered.filter(
+          ({ outcome, f }) => outcome === 'ok' && !(model?.operations[f]?.readOnly ?? true),
+        );
+        if (losses !== undefined) return { 'lost-writes': [losses.countLost(writes)] };
+        // If no server reports the commands that it applies, lost writes cannot be counted.
+        if (!applied.hasApplications && writes.length > 0) return {};
+        const leader = protocol.replicatedLog === null ? null : leadership.holder();
+        const storedBy = (node: NodeId, fromIndex: number) => entriesOf(context, node, fromIndex);
+        return { 'lost-writes': [applied.countLost(writes, { leader, storedBy })] };
+      },
+    };
+  },
+);
+
+function* entriesOf({ world, protocol }: MetricsContext, node: NodeId, fromIndex: number): Iterable<unknown> {
+  const disk = world.diskOf(node);
+  if (protocol.replicatedLog !== null) {
+    const log = disk.log(protocol.replicatedLog);
+    for (let index = Math.max(fromIndex, log.firstIndex); index <= log.length; index += 1) yield log.at(index);
+  }
+  if (protocol.acceptedMap !== undefined) {
+    const accepted = disk.map<unknown, number>(protocol.acceptedMap);
+    for (const index of accepted.keys()) if (index >= fromIndex) yield accepted.get(index);
+  }
+}

@@ -1,0 +1,207 @@
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { MeasuredProtocol, MetricsContext } from '../metric.js';
+
+interface Entry {
+  readonly timeUs: Microseconds;
+  readonly node: NodeId;
+  readonly epoch: number;
+}
+
+interface Suspicion {
+  readonly timeUs: Microseconds;
+  readonly suspect: NodeId;
+}
+
+/**
+ * A suspicion held by an observer that is disconnected. The suspicion counts as a failure detection once the observer
+ * is reconnected.
+ */
+interface Unheard {
+  readonly observer: NodeId;
+  readonly suspect: NodeId;
+}
+
+/** A node that cannot make progress for this long counts as disabled, even if no other node detects it. */
+const LONG: Microseconds = 2_000_000;
+
+/** The run's shared leadership log. */
+export function leadershipLogOf({ protocol, shared }: MetricsContext): LeadershipLog {
+  const {
+    leaderRole = null,
+    isDetector = false,
+    retractsSuspicions = false,
+    singleLeader = false,
+    singleRoles,
+  } = protocol;
+  const appointer = singleLeader ? (protocol.appointingRole ?? singleRoles?.[0] ?? null) : null;
+  return shared(
+    'leadership-log',
+    (world) => new LeadershipLog(world, leaderRole, isDetector || retractsSuspicions, appointer),
+  );
+}
+
+/**
+ * Whether nodes compete for leadership. Nodes do not compete for a fixed role, such as coordinator, and several nodes
+ * may hold such a role.
+ */
+export function isContested({ leaderRole = null, roles }: Pick<MeasuredProtocol, 'leaderRole' | 'roles'>): boolean {
+  return leaderRole !== null && roles?.[leaderRole] === undefined;
+}
+
+/** Records leader changes and suspicions, and determines which nodes are able to lead. */
+export class LeadershipLog implements Listener {
+  readonly entries: Entry[] = [];
+  readonly suspicions: Suspicion[] = [];
+  /** The highest epoch that has had a leader. */
+  latestEpoch = 0;
+  private readonly world: World;
+  private readonly leaderRole: string | null;
+  /** Whether suspicions persist until they are retracted. */
+  private readonly standing: boolean;
+  /** The role that appoints the leader; null if the members elect it. */
+  private readonly appointer: string | null;
+  private unheard: Unheard[] = [];
+
+  /** @param standing whether observers report when they retract a suspicion */
+  constructor(world: World, leaderRole: string | null, standing = false, appointer: string | null = null) {
+    this.world = world;
+    this.leaderRole = leaderRole;
+    this.standing = standing;
+    this.appointer = appointer;
+  }
+
+  onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    if (role !== this.leaderRole) return;
+    this.entries.push({ timeUs: this.world.now(), node, epoch });
+    this.latestEpoch = Math.max(epoch, this.latestEpoch);
+  }
+
+  onSuspect(observer: NodeId, { suspect }: Observations['suspect']): void {
+    if (this.counts(observer, suspect)) this.suspicions.push({ timeUs: this.world.now(), suspect });
+    else if (this.standing) this.unheard.push({ observer, suspect });
+  }
+
+  /** Records that a leader stepped down because it noticed that it could not make progress. */
+  holderGaveUp(node: NodeId): void {
+    this.suspicions.push({ timeUs: this.world.now(), suspect: node });
+  }
+
+  onTrust(observer: NodeId, { trusted }: Observations['trust']): void {
+    this.unheard = this.unheard.filter((one) => one.observer !== observer || one.suspect !== trusted);
+  }
+
+  onCrash(node: NodeId): void {
+    this.unheard = this.unheard.filter(({ observer }) => observer !== node);
+  }
+
+  /** Re-evaluates the suspicions of disconnected observers after links have healed. */
+  lookAgain(): void {
+    for (const { observer, suspect } of this.unheard.splice(0)) this.onSuspect(observer, { suspect });
+  }
+
+  /**
+   * Returns true if a suspicion counts as a failure detection. A suspicion does not count if the observer is completely
+   * isolated, or is in the same minority partition as the suspected node.
+   */
+  counts(observer: NodeId, suspect: NodeId): boolean {
+    const { world } = this;
+    if (world.heldFor(suspect) > 0 || !this.isDisabled(suspect)) return true;
+    const together = !this.isCutOff(observer, suspect) && this.isDisabled(observer);
+    return !together && world.servers.some((other) => other !== observer && this.roundTrip(observer, other) < LONG);
+  }
+
+  /** Whether faults prevent the observer from hearing the other node. */
+  isCutOff(observer: NodeId, other: NodeId): boolean {
+    return this.silence(other, observer) >= LONG;
+  }
+
+  /**
+   * A protocol without a leader role is a failure detector. For a failure detector, suspecting a node because of a
+   * faulty link is a false positive.
+   */
+  private silence(from: NodeId, to: NodeId): Microseconds {
+    if (this.leaderRole !== null) return this.world.silentFor(from, to);
+    return this.world.isBlocked(from, to) ? Number.POSITIVE_INFINITY : 0;
+  }
+
+  /** How long faults delay a round trip between two nodes. */
+  private roundTrip(one: NodeId, other: NodeId): Microseconds {
+    return this.silence(one, other) + this.silence(other, one);
+  }
+
+  /** Returns the first time, at or after `fromUs`, at which a node was suspected, or null if it never was. */
+  firstSuspicionOf(node: NodeId, fromUs: Microseconds): Microseconds | null {
+    return this.suspicions.find(({ timeUs, suspect }) => timeUs >= fromUs && suspect === node)?.timeUs ?? null;
+  }
+
+  /**
+   * Returns the first time, at or after `fromUs`, at which a leader with a higher epoch was elected, or null if none
+   * was.
+   */
+  firstEntryAbove(epoch: number, fromUs: Microseconds): Microseconds | null {
+    return this.entries.find((entry) => entry.timeUs >= fromUs && entry.epoch > epoch)?.timeUs ?? null;
+  }
+
+  /** The nodes in the leader role that are not down, including paused and deposed leaders. */
+  holders(): readonly NodeId[] {
+    const { world, leaderRole } = this;
+    return world.servers.filter((node) => world.roleOf(node) === leaderRole && !world.isDown(node));
+  }
+
+  /** The current leader with the highest epoch. */
+  holder(): NodeId | null {
+    let best: NodeId | null = null;
+    for (const node of this.holders()) {
+      if (best === null || this.world.epochOf(node) > this.world.epochOf(best)) best = node;
+    }
+    return best;
+  }
+
+  /** Whether the node is unable to run, or to reach a majority, for a long time. */
+  isDisabled(node: NodeId): boolean {
+    return this.outFor(node) >= LONG;
+  }
+
+  /** Returns how long faults will block a node's progress, or Infinity if it is blocked until a fault ends. */
+  outFor(node: NodeId): Microseconds {
+    const own = this.world.heldFor(node);
+    const others = this.neededBy(node);
+    const needed = Math.floor(others.length / 2) + 1;
+    const waits: Microseconds[] = [];
+    let ready = 0;
+    for (const other of others) {
+      const wait = this.waitFor(node, other);
+      if (wait === 0) ready += 1;
+      else waits.push(wait);
+      if (ready === needed) return own;
+    }
+    waits.sort((a, b) => a - b);
+    return Math.max(own, waits[needed - ready - 1]!);
+  }
+
+  /**
+   * Returns the nodes among which a leader needs a majority. For an elected leader, the result is all members. For an
+   * appointed leader, the result is the members that the appointing node can still reach.
+   */
+  private neededBy(node: NodeId): readonly NodeId[] {
+    const { members } = this.world;
+    if (this.appointer === null) return members;
+    const appointer = members.find(
+      (member) => this.world.roleOf(member) === this.appointer && this.world.heldFor(member) === 0,
+    );
+    if (appointer === undefined) return members;
+    const known = members.filter((member) => member === appointer || this.waitFor(appointer, member) < LONG);
+    return known.includes(node) ? known : members;
+  }
+
+  /** How long a node must wait for a response from another node. */
+  waitFor(node: NodeId, other: NodeId): Microseconds {
+    if (node === other) return 0;
+    const way = this.roundTrip(node, other);
+    // A failure detector needs no quorum, so crashed peers do not disable it.
+    return this.leaderRole === null ? way : Math.max(way, this.world.heldFor(other));
+  }
+}

@@ -1,0 +1,66 @@
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import { defineMetrics, type Meter } from '../metric.js';
+import { isContested } from './leadership-log.js';
+
+export const splitBrain = defineMetrics(
+  {
+    'split-brain-time': {
+      unit: 'ms',
+      about: 'The total time in a run during which two or more running nodes each believed that they were the leader.',
+      words: ['brain'],
+      appliesTo: isContested,
+      isDetail: (measured) => measured['split-brain-time']!.max === 0,
+    },
+  },
+  ({ world, protocol }) => new LeadershipOverlap(world, protocol.leaderRole ?? null),
+);
+
+/** Measures how long two or more servers were in the leader role. Paused and crashed servers do not count. */
+class LeadershipOverlap implements Listener, Meter {
+  private readonly world: World;
+  private readonly leaderRole: string | null;
+  private readonly acting = new Set<NodeId>();
+  private changedUs: Microseconds = 0;
+  private overlapUs: Microseconds = 0;
+
+  constructor(world: World, leaderRole: string | null) {
+    this.world = world;
+    this.leaderRole = leaderRole;
+  }
+
+  onRole(node: NodeId, { role }: Observations['role']): void {
+    this.note(node, role === this.leaderRole);
+  }
+
+  onCrash(node: NodeId): void {
+    this.note(node, false);
+  }
+
+  onPause(node: NodeId): void {
+    this.note(node, false);
+  }
+
+  onResume(node: NodeId): void {
+    this.note(node, this.world.roleOf(node) === this.leaderRole);
+  }
+
+  private note(node: NodeId, acts: boolean): void {
+    this.addUp();
+    if (acts) this.acting.add(node);
+    else this.acting.delete(node);
+  }
+
+  private addUp(): void {
+    const now = this.world.now();
+    if (this.acting.size > 1) this.overlapUs += now - this.changedUs;
+    this.changedUs = now;
+  }
+
+  samples() {
+    this.addUp();
+    return { 'split-brain-time': [this.overlapUs] };
+  }
+}

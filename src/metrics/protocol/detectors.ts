@@ -1,0 +1,186 @@
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { MeasuredProtocol } from '../metric.js';
+import { defineMetrics, ifAny, type MeasuredRun, type Meter } from '../metric.js';
+import { type MessageCount, messageCountOf } from './cost.js';
+import { FalseSuspicionTime } from './false-suspicion-time.js';
+
+const appliesTo = ({ isDetector }: MeasuredProtocol) => isDetector === true;
+
+/** Quality of service and cost of failure detectors. */
+export const detectors = defineMetrics(
+  {
+    'mistake-rate': {
+      unit: '1/s',
+      about: 'The number of false suspicions per second for each pair of running nodes, averaged over the run (λ_M).',
+      words: ['mistakes'],
+      appliesTo,
+    },
+    'mistake-duration': {
+      unit: 'ms',
+      about:
+        'Per false suspicion before the settle phase: time until the suspicion is retracted or either node crashes (T_M).',
+      appliesTo,
+    },
+    'mistake-recurrence': {
+      unit: 'ms',
+      about:
+        'Per false suspicion before the settle phase: time until the same node next falsely suspects the same peer (T_MR).',
+      moreIsBetter: true,
+      appliesTo,
+    },
+    'query-accuracy': {
+      unit: 'share',
+      about: "The fraction of a run's time during which a node does not suspect a running peer (P_A).",
+      moreIsBetter: true,
+      words: ['accuracy'],
+      appliesTo,
+    },
+    'message-rate': {
+      unit: '1/s',
+      about: 'The average number of messages that each node sends per second in a run.',
+      appliesTo,
+    },
+  },
+  (context) => new DetectorQuality(context.world, messageCountOf(context)),
+);
+
+/** A false suspicion. */
+interface Mistake {
+  readonly sinceUs: Microseconds;
+  /** The time at which the suspicion was retracted or either node crashed, or null if the suspicion is still held. */
+  endUs: Microseconds | null;
+  /** The time of this observer's next false suspicion of the same node, or null if there has been none yet. */
+  nextUs: Microseconds | null;
+  /** True if either node crashed before the next false suspicion, so there is no recurrence time. */
+  cutOff: boolean;
+}
+
+/**
+ * Measures the accuracy of a failure detector over all pairs of servers (Chen, Toueg & Aguilera 2002, section 2.2). As
+ * in that paper, a "mistake" is a false positive: a suspicion of a node that has not crashed. Paused and partitioned
+ * nodes do not count as crashed.
+ */
+class DetectorQuality implements Listener, Meter {
+  private readonly mistakes: Mistake[] = [];
+  private readonly world: World;
+  private readonly cost: MessageCount;
+  /** The latest false suspicion for each pair of nodes. */
+  private readonly last = new Map<number, Mistake>();
+  private readonly up: Set<NodeId>;
+  private changedUs: Microseconds = 0;
+  private pairTimeUs = 0;
+  private readonly wrong = new FalseSuspicionTime();
+
+  constructor(world: World, cost: MessageCount) {
+    this.world = world;
+    this.cost = cost;
+    this.up = new Set(world.servers);
+  }
+
+  private pair(observer: NodeId, subject: NodeId): number {
+    return observer * this.world.servers.length + subject;
+  }
+
+  onSuspect(observer: NodeId, { suspect }: Observations['suspect']): void {
+    const sinceUs = this.world.now();
+    const isUp = !this.world.isDown(suspect) && !this.world.isLying(suspect);
+    this.wrong.suspects(observer, suspect, isUp, sinceUs);
+    if (!isUp) return;
+    const pair = this.pair(observer, suspect);
+    const before = this.last.get(pair);
+    if (before !== undefined) before.nextUs = sinceUs;
+    const mistake = { sinceUs, endUs: null, nextUs: null, cutOff: false };
+    this.last.set(pair, mistake);
+    this.mistakes.push(mistake);
+  }
+
+  onTrust(observer: NodeId, { trusted }: Observations['trust']): void {
+    this.wrong.trusts(observer, trusted, this.world.now());
+    const mistake = this.last.get(this.pair(observer, trusted));
+    if (mistake !== undefined) this.close(mistake);
+  }
+
+  onCrash(node: NodeId): void {
+    if (!this.up.has(node)) return;
+    this.addPairTime();
+    this.up.delete(node);
+    this.wrong.crashes(node, this.world.now());
+    for (const other of this.world.servers) {
+      for (const pair of [this.pair(node, other), this.pair(other, node)]) {
+        const mistake = this.last.get(pair);
+        if (mistake === undefined) continue;
+        this.close(mistake);
+        mistake.cutOff = true;
+        this.last.delete(pair);
+      }
+    }
+  }
+
+  onRestart(node: NodeId): void {
+    if (node >= this.world.servers.length) return;
+    this.addPairTime();
+    this.up.add(node);
+    this.wrong.restarts(node, this.world.now());
+  }
+
+  onEnd(): void {
+    this.addPairTime();
+    this.wrong.runEnds(this.world.now());
+  }
+
+  private close(mistake: Mistake): void {
+    mistake.endUs ??= this.world.now();
+  }
+
+  private addPairTime(): void {
+    const now = this.world.now();
+    this.pairTimeUs += this.up.size * (this.up.size - 1) * (now - this.changedUs);
+    this.changedUs = now;
+  }
+
+  samples({ settleUs, endUs }: MeasuredRun) {
+    return {
+      'mistake-rate': ifAny(this.mistakeRate),
+      'mistake-duration': this.durations(settleUs),
+      'mistake-recurrence': this.recurrences(settleUs),
+      'query-accuracy': ifAny(this.queryAccuracy),
+      'message-rate': [(this.cost.messages * 1_000_000) / (this.world.servers.length * endUs)],
+    };
+  }
+
+  /**
+   * The mistake rate λ_M, in false suspicions per second per pair of nodes. The rate is null if no two nodes were ever
+   * up at the same time.
+   */
+  private get mistakeRate(): number | null {
+    return this.pairTimeUs === 0 ? null : (this.mistakes.length * 1_000_000) / this.pairTimeUs;
+  }
+
+  /** The query accuracy P_A: the fraction of time during which an observer does not suspect a live node. */
+  private get queryAccuracy(): number | null {
+    return this.pairTimeUs === 0 ? null : 1 - this.wrong.totalUs / this.pairTimeUs;
+  }
+
+  /**
+   * Returns the duration T_M of each false suspicion that started before a given time. A duration is null if the run
+   * ended before the suspicion did.
+   */
+  private durations(beforeUs: Microseconds): readonly (number | null)[] {
+    return this.mistakes
+      .filter(({ sinceUs }) => sinceUs < beforeUs)
+      .map(({ sinceUs, endUs }) => (endUs === null ? null : endUs - sinceUs));
+  }
+
+  /**
+   * Returns the recurrence time T_MR of each false suspicion that started before a given time. A recurrence time is
+   * null if the run ended before the next false suspicion.
+   */
+  private recurrences(beforeUs: Microseconds): readonly (number | null)[] {
+    return this.mistakes
+      .filter(({ sinceUs, nextUs, cutOff }) => sinceUs < beforeUs && (nextUs !== null || !cutOff))
+      .map(({ sinceUs, nextUs }) => (nextUs === null ? null : nextUs - sinceUs));
+  }
+}

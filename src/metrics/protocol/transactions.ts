@@ -1,0 +1,308 @@
+import type { Hears, Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { MeasuredProtocol } from '../metric.js';
+import { defineMetrics, ifAny, type Meter } from '../metric.js';
+
+const appliesTo = ({ transactions }: MeasuredProtocol) => transactions !== undefined;
+
+/** The phases, blocking and cost of distributed transactions. */
+export const transactions = defineMetrics(
+  {
+    'transaction-time': {
+      unit: 'ms',
+      about: "Per committed transaction: time from the client's call until the last participant commits.",
+      words: ['transaction', 'transactions'],
+      appliesTo,
+    },
+    'transaction-time.request': {
+      unit: 'ms',
+      about: 'The portion of the transaction time before the coordinator starts the transaction.',
+      appliesTo,
+    },
+    'transaction-time.execute': {
+      unit: 'ms',
+      about: 'The portion of the transaction time in which participants take locks and do their work.',
+      appliesTo,
+    },
+    'transaction-time.decide': {
+      unit: 'ms',
+      about: 'The portion of the transaction time from the start of the commit protocol to the decision.',
+      appliesTo,
+    },
+    'transaction-time.commit': {
+      unit: 'ms',
+      about: 'The portion of the transaction time from the decision until the last participant commits.',
+      words: ['commit'],
+      appliesTo,
+    },
+    'blocked-time': {
+      unit: 'ms',
+      about: 'Per in-doubt participant: time from its first request for the decision until it decides.',
+      words: ['blocked', 'blocking'],
+      appliesTo,
+    },
+    'lock-hold-time': {
+      unit: 'ms',
+      about: 'Per participant and transaction: time from acquiring the first lock until the locks are released.',
+      words: ['lock', 'locks'],
+      appliesTo,
+    },
+    'messages-per-transaction': {
+      unit: 'count',
+      about:
+        'The number of commit-protocol messages in a run, excluding acknowledgements, divided by the number of committed transactions.',
+      appliesTo,
+    },
+    'acknowledgements-per-transaction': {
+      unit: 'count',
+      about:
+        'The number of messages in a run that acknowledge a decision, divided by the number of committed transactions.',
+      appliesTo,
+    },
+    'forced-writes-to-decide': {
+      unit: 'count',
+      about:
+        'The average number of forced log writes for a committed transaction in a run, up to and including the write of the decision.',
+      appliesTo,
+    },
+    'forced-writes-per-transaction': {
+      unit: 'count',
+      about: 'The total number of forced log writes in a run, divided by the number of committed transactions.',
+      appliesTo,
+    },
+  },
+  ({ world, protocol }) => new TransactionMeter(world, protocol.transactions!),
+);
+
+/** Describes a commit protocol's messages, for the transaction metrics. */
+export interface TransactionsDefinition {
+  /**
+   * The message types that are used to reach and announce the decision, excluding those for executing the transaction.
+   */
+  readonly messages: readonly string[];
+  /** The message types that only allow a coordinator to forget a transaction. */
+  readonly acknowledgements: readonly string[];
+}
+
+interface OfTransaction {
+  readonly transaction: string;
+}
+
+/** A committed transaction that every participant has finished. */
+export interface MeasuredTransaction {
+  readonly invokedUs: Microseconds;
+  /** The time at which the coordinator started the transaction. */
+  readonly begunUs: Microseconds;
+  /** When all work was done and the commit protocol started. */
+  readonly committingUs: Microseconds;
+  /** The time at which the coordinator decided the outcome. */
+  readonly decidedUs: Microseconds;
+  /** When the last participant committed. */
+  readonly finishedUs: Microseconds;
+  readonly messages: number;
+  readonly acknowledgements: number;
+  readonly forcedWrites: number;
+  /** The number of forced log writes up to and including the decision record. */
+  readonly forcedToDecide: number;
+}
+
+type Progress = { -readonly [K in keyof MeasuredTransaction]: MeasuredTransaction[K] | null } & {
+  coordinator: NodeId;
+  /** Participants that are prepared and have not finished. */
+  open: NodeId[];
+};
+
+/** A start time for each transaction. */
+type Since = Map<string, Microseconds>;
+
+/** Tracks each transaction from the client's call to the last participant's commit, and counts its cost. */
+export class TransactionMeter
+  implements
+    Listener,
+    Meter,
+    Hears<
+      | 'transaction:begun'
+      | 'transaction:committing'
+      | 'transaction:doubted'
+      | 'transaction:locked'
+      | 'transaction:unlocked',
+      OfTransaction
+    >,
+    Hears<'transaction:decided', OfTransaction & { readonly outcome: string }>
+{
+  private readonly world: World;
+  /** The counter that each message type contributes to. */
+  private readonly counts: ReadonlyMap<string, 'messages' | 'acknowledgements'>;
+  /** Invocation times, by process and sequence number. */
+  private readonly invoked = new Map<number, Microseconds[]>();
+  private readonly transactions = new Map<string, Progress>();
+  /** The time since which each node has been in doubt about each transaction. */
+  private readonly doubted: Since[];
+  /** The value of `doubted` at the node's last restart. */
+  private readonly doubtedBefore: Since[];
+  private readonly locked: Since[];
+  private readonly blockedUs: number[] = [];
+  private readonly heldUs: number[] = [];
+
+  constructor(world: World, { messages = [], acknowledgements = [] }: Partial<TransactionsDefinition>) {
+    this.world = world;
+    this.counts = new Map([
+      ...messages.map((type) => [type, 'messages'] as const),
+      ...acknowledgements.map((type) => [type, 'acknowledgements'] as const),
+    ]);
+    this.doubted = world.servers.map(() => new Map());
+    this.doubtedBefore = world.servers.map(() => new Map());
+    this.locked = world.servers.map(() => new Map());
+  }
+
+  onInvoke(_client: NodeId, { process, sequence }: Observations['invoke']): void {
+    const invoked = this.invoked.get(process) ?? [];
+    if (invoked.length === 0) this.invoked.set(process, invoked);
+    invoked[sequence] = this.world.now();
+  }
+
+  onTransactionBegun(
+    coordinator: NodeId,
+    { transaction, session, sequence }: OfTransaction & { readonly session?: number; readonly sequence?: number },
+  ): void {
+    this.transactions.set(transaction, {
+      coordinator,
+      open: [],
+      invokedUs: this.invoked.get(session ?? -1)?.[sequence ?? -1] ?? null,
+      begunUs: this.world.now(),
+      committingUs: null,
+      decidedUs: null,
+      finishedUs: null,
+      messages: 0,
+      acknowledgements: 0,
+      forcedWrites: 0,
+      forcedToDecide: null,
+    });
+  }
+
+  onTransactionCommitting(_node: NodeId, { transaction }: OfTransaction): void {
+    const progress = this.transactions.get(transaction);
+    if (progress !== undefined) progress.committingUs ??= this.world.now();
+  }
+
+  onSend(_from: NodeId, _to: NodeId, message: Message, type = message.type): void {
+    const count = this.counts.get(type);
+    if (count === undefined) return;
+    const progress = this.transactions.get((message as Message & OfTransaction).transaction);
+    if (progress === undefined) return;
+    if (count === 'messages') progress.messages! += 1;
+    else progress.acknowledgements! += 1;
+  }
+
+  onAppend(node: NodeId, _name: string, _index: number, entry: unknown, forced?: boolean): void {
+    const { transaction, record } = entry as OfTransaction & { readonly record: string };
+    const progress = this.transactions.get(transaction);
+    if (progress === undefined) return;
+    if (forced === true) progress.forcedWrites! += 1;
+    const opens = record === 'prepared' || record === 'committed-alone';
+    if (opens && !progress.open.includes(node)) progress.open.push(node);
+  }
+
+  onTransactionDecided(node: NodeId, { transaction, outcome }: OfTransaction & { readonly outcome: string }): void {
+    this.end(this.doubted[node]!, this.blockedUs, transaction);
+    const progress = this.transactions.get(transaction);
+    if (progress === undefined) return;
+    if (outcome !== 'commit') {
+      this.transactions.delete(transaction);
+    } else if (node === progress.coordinator) {
+      progress.decidedUs ??= this.world.now();
+      progress.forcedToDecide ??= progress.forcedWrites;
+    } else {
+      progress.open = progress.open.filter((other) => other !== node);
+    }
+    // If all participants are read-only, or a sole participant made the decision, no participant waits for the
+    // coordinator.
+    if (progress.decidedUs !== null && progress.open.length === 0) progress.finishedUs ??= this.world.now();
+  }
+
+  onTransactionDoubted(node: NodeId, { transaction }: OfTransaction): void {
+    const doubted = this.doubted[node]!;
+    if (doubted.has(transaction)) return;
+    doubted.set(transaction, this.doubtedBefore[node]!.get(transaction) ?? this.world.now());
+  }
+
+  onTransactionLocked(node: NodeId, { transaction }: OfTransaction): void {
+    this.locked[node]!.set(transaction, this.world.now());
+  }
+
+  onTransactionUnlocked(node: NodeId, { transaction }: OfTransaction): void {
+    this.end(this.locked[node]!, this.heldUs, transaction);
+  }
+
+  /** A crash releases all of the node's locks. An in-doubt participant reacquires its locks when it restarts. */
+  onCrash(node: NodeId): void {
+    this.locked[node]?.clear();
+  }
+
+  /** A restarted node reports the in-doubt transactions in its log again. A vote that was not yet durable is lost. */
+  onRestart(node: NodeId): void {
+    if (this.doubted[node] === undefined) return;
+    this.doubtedBefore[node] = this.doubted[node];
+    this.doubted[node] = new Map();
+  }
+
+  private end(since: Since, ended: number[], transaction: string): void {
+    const from = since.get(transaction);
+    if (from === undefined) return;
+    since.delete(transaction);
+    ended.push(this.world.now() - from);
+  }
+
+  samples() {
+    const finished = this.finished();
+    const each = (quantity: (transaction: MeasuredTransaction) => number) => finished.map(quantity);
+    const mean = (quantity: (transaction: MeasuredTransaction) => number) =>
+      ifAny(finished.length === 0 ? null : finished.reduce((sum, one) => sum + quantity(one), 0) / finished.length);
+    return {
+      'transaction-time': each(({ invokedUs, finishedUs }) => finishedUs - invokedUs),
+      'transaction-time.request': each(({ invokedUs, begunUs }) => begunUs - invokedUs),
+      'transaction-time.execute': each(({ begunUs, committingUs }) => committingUs - begunUs),
+      'transaction-time.decide': each(({ committingUs, decidedUs }) => decidedUs - committingUs),
+      'transaction-time.commit': each(({ decidedUs, finishedUs }) => finishedUs - decidedUs),
+      'blocked-time': this.blockedTimes(),
+      'lock-hold-time': this.lockTimes(),
+      'messages-per-transaction': mean(({ messages }) => messages),
+      'acknowledgements-per-transaction': mean(({ acknowledgements }) => acknowledgements),
+      'forced-writes-to-decide': mean(({ forcedToDecide }) => forcedToDecide),
+      'forced-writes-per-transaction': mean(({ forcedWrites }) => forcedWrites),
+    };
+  }
+
+  /** The committed transactions that all participants have finished. */
+  private finished(): readonly MeasuredTransaction[] {
+    return [...this.transactions.values()].filter(isFinished);
+  }
+
+  /**
+   * Returns how long each in-doubt participant waited after requesting the decision. The value is null for a
+   * participant that is still waiting.
+   */
+  blockedTimes(): readonly (number | null)[] {
+    const stillBlocked = this.doubted.flatMap((doubted) => [...doubted.keys()]);
+    return [...this.blockedUs, ...stillBlocked.map(() => null)];
+  }
+
+  /**
+   * How long participants held locks; null if an in-doubt participant still holds them. Transactions that are still
+   * executing are excluded.
+   */
+  lockTimes(): readonly (number | null)[] {
+    const stuck = this.locked.flatMap((locked, node) =>
+      [...locked.keys()].filter((transaction) => this.doubted[node]!.has(transaction)),
+    );
+    return [...this.heldUs, ...stuck.map(() => null)];
+  }
+}
+
+function isFinished(progress: Progress): progress is Progress & MeasuredTransaction {
+  const { invokedUs, begunUs, committingUs, decidedUs, finishedUs, forcedToDecide, open } = progress;
+  const isMeasured = invokedUs !== null && begunUs !== null && committingUs !== null && forcedToDecide !== null;
+  return open.length === 0 && isMeasured && decidedUs !== null && finishedUs !== null;
+}

@@ -1,0 +1,249 @@
+import { findLiveness } from '../../checkers/liveness/registry.js';
+import { NOT_SIMULATED } from '../../hosts/async/not-simulated.js';
+import { isOnlyShown } from '../../metrics/statistics/bounds.js';
+import { wilsonInterval } from '../../metrics/statistics/intervals.js';
+import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
+import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
+import type { ExpectationResult, Statistics } from '../result.js';
+import type { Evidence } from '../sweep/evidence.js';
+
+interface Case {
+  readonly scenario: Scenario;
+  readonly evidence: Evidence;
+  readonly metrics: Readonly<Record<string, Statistics>>;
+  /** True if only some seeds ran. An unmet expectation that depends on all seeds then gets no verdict. */
+  readonly seedsArePartial: boolean;
+}
+
+/** Checks every expectation of a scenario against its runs, in file order. */
+export function checkExpectations(all: Case): readonly ExpectationResult[] {
+  const { always, eventually, sometimes, never, violated, metrics } = all.scenario.expect;
+  // A property that is expected to be violated is not also required to hold.
+  const isControl = (name: string) => violated.some(({ property }) => property === name);
+  // A run that reached a limit of the simulator ended early, so it cannot show that something does not happen.
+  const undecidedIf =
+    (...verdicts: readonly string[]) =>
+    (result: ExpectationResult): ExpectationResult =>
+      all.evidence.undecided.has(NOT_SIMULATED) && verdicts.includes(result.verdict)
+        ? { ...result, verdict: 'inconclusive', detail: 'not decided: a run ended early' }
+        : result;
+  return [
+    ...always.map((expectation) => checkAlways(all, expectation)),
+    ...eventually.flatMap((expectation, index) =>
+      isControl(expectation.property) ? [] : [checkEventually(all, expectation, index)],
+    ),
+    ...sometimes.map(({ mark, position }) => checkSometimes(all, mark, position)).map(undecidedIf('fail')),
+    ...never.map(({ mark, position }) => checkNever(all, mark, position)).map(undecidedIf('pass')),
+    ...violated.map(({ property, position }) => checkViolated(all, property, position)).map(undecidedIf('fail')),
+    ...metrics.map((expectation, index) => checkMetric(all, expectation, index)).map(undecidedIf('pass', 'fail')),
+  ];
+}
+
+/**
+ * Checks the expectations of a sweep that stopped because its time budget ran out. If the completed seeds do not meet
+ * an expectation, its result is inconclusive, because the remaining seeds might have met it.
+ */
+export function checkOutOfTime(all: Case): readonly ExpectationResult[] {
+  const ifComplete = checkExpectations({ ...all, seedsArePartial: false });
+  return checkExpectations({ ...all, seedsArePartial: true }).map((result, index) => {
+    if (result.verdict === ifComplete[index]!.verdict) return result;
+    return { ...result, verdict: 'inconclusive', detail: `undecided when the time budget ran out: ${result.detail}` };
+  });
+}
+
+/**
+ * Checks the expectations against one seed that the user selected. If the seed misses a bound on a percentile or a mean,
+ * the result is inconclusive: the seed is evidence against the bound, but only all seeds can decide it.
+ */
+export function checkOneSeed(all: Case): readonly ExpectationResult[] {
+  return checkExpectations(all).map((result) => {
+    if (result.kind !== 'metric' || result.verdict !== 'not-judged' || result.firstSeed === null) return result;
+    return {
+      ...result,
+      verdict: 'inconclusive',
+      detail: `${result.detail} in this seed; only all seeds can decide it`,
+    };
+  });
+}
+
+function checkAlways(
+  { scenario, evidence, seedsArePartial }: Case,
+  { property: name, isJudged, position }: Scenario['expect']['always'][number],
+): ExpectationResult {
+  const broken = evidence.violated.get(name);
+  const undecided = evidence.undecided.get(name);
+  const common = { kind: 'always', name, line: lineOf(position) } as const;
+  if (!isJudged) {
+    const detail = `cannot be checked for ${scenario.protocol.name} in this scenario`;
+    return { ...common, verdict: 'inconclusive', detail, firstSeed: null };
+  }
+  if (broken !== undefined) {
+    return { ...common, verdict: 'fail', detail: `violated in ${seedCount(broken.seeds)}`, firstSeed: broken.first };
+  }
+  if (undecided !== undefined) {
+    const detail = `not decided in ${seedCount(undecided.seeds)}: ${undecided.why}`;
+    return { ...common, verdict: 'inconclusive', detail, firstSeed: undecided.first };
+  }
+  const idle = evidence.idle.get(name);
+  if (idle?.seeds === evidence.runs) return { ...common, ...nothingToCheck(idle.why, seedsArePartial, position) };
+  return { ...common, verdict: 'pass', detail: '', firstSeed: null };
+}
+
+/**
+ * Handles a property for which no relevant event occurred. The scenario's result is inconclusive only if the scenario
+ * lists the expectation explicitly and all seeds have run.
+ */
+function nothingToCheck(why: string, seedsArePartial: boolean, position: Position | null) {
+  if (seedsArePartial || position === null) return { verdict: 'not-judged', detail: why, firstSeed: null } as const;
+  return { verdict: 'inconclusive', detail: `nothing to check: ${why}`, firstSeed: null } as const;
+}
+
+function checkEventually(all: Case, expectation: EventuallyExpectation, index: number): ExpectationResult {
+  const { scenario, evidence, seedsArePartial } = all;
+  const common = { kind: 'eventually', name: expectation.property, line: lineOf(expectation.position) } as const;
+  const windows = evidence.windows[index];
+  if (windows !== undefined && windows.late.seeds > 0) {
+    const detail = `not in ${seedCount(windows.late.seeds)}`;
+    return { ...common, verdict: 'fail', detail, firstSeed: windows.late.first };
+  }
+  if (windows !== undefined && windows.slowest !== null) {
+    const { tookUs, seed } = windows.slowest;
+    return { ...common, verdict: 'pass', detail: `slowest ${inMilliseconds(tookUs)}, seed ${seed}`, firstSeed: null };
+  }
+  const why = findLiveness(expectation.property, scenario.protocol)?.whyIdle;
+  if (why !== undefined) return { ...common, ...nothingToCheck(why, seedsArePartial, expectation.position) };
+  const { after, withinUs } = expectation;
+  const isCut = after.kind === 'settle' && withinUs > scenario.run.settleUs;
+  const lacksFault = after.kind === 'fault' && ![...evidence.fired.values()].some(({ verb }) => verb === after.verb);
+  const detail = isCut
+    ? 'not reached by the end of settle, which ends before this bound'
+    : `nothing to check: ${lacksFault ? `no '${after.verb}' fault fired` : 'no window contains an operation'}`;
+  return { ...common, verdict: seedsArePartial ? 'not-judged' : 'inconclusive', detail, firstSeed: null };
+}
+
+function checkSometimes(all: Case, name: string, position: Position | null) {
+  const { evidence, seedsArePartial } = all;
+  const reached = evidence.marks.get(name);
+  const common = { kind: 'sometimes', name, line: lineOf(position) } as const;
+  if (reached !== undefined) {
+    const detail = `in ${reached.seeds} of ${seedCount(evidence.runs)}`;
+    return { ...common, verdict: 'pass', detail, firstSeed: reached.first } as const;
+  }
+  const detail = inTooFew(all);
+  return { ...common, verdict: seedsArePartial ? 'not-judged' : 'fail', detail, firstSeed: null } as const;
+}
+
+function checkNever({ evidence }: Case, name: string, position: Position | null): ExpectationResult {
+  const reached = evidence.marks.get(name);
+  const common = { kind: 'never', name, line: lineOf(position) } as const;
+  const all = seedCount(evidence.runs);
+  if (reached === undefined) return { ...common, verdict: 'pass', detail: inNoneOf(evidence.runs), firstSeed: null };
+  return { ...common, verdict: 'fail', detail: `in ${reached.seeds} of ${all}`, firstSeed: reached.first };
+}
+
+function checkViolated(all: Case, name: string, position: Position | null) {
+  const { evidence, seedsArePartial } = all;
+  const violated = evidence.violated.get(name);
+  const common = { kind: 'violated', name, line: lineOf(position) } as const;
+  if (violated !== undefined) {
+    const detail = `in ${violated.seeds} of ${seedCount(evidence.runs)}, first in seed ${violated.first}`;
+    return { ...common, verdict: 'pass', detail, firstSeed: violated.first } as const;
+  }
+  const detail = inTooFew(all);
+  return { ...common, verdict: seedsArePartial ? 'not-judged' : 'fail', detail, firstSeed: null } as const;
+}
+
+function checkMetric(all: Case, expectation: MetricExpectation, index: number): ExpectationResult {
+  const { evidence, metrics, seedsArePartial } = all;
+  const { name, metric, stat, atMost, atLeast, position } = expectation;
+  const common = { kind: 'metric', name, line: lineOf(position) } as const;
+  const statistics = metrics[metric];
+  const statistic = (which: NonNullable<typeof stat>): number => {
+    const percent = percentOf(which);
+    if (percent === null) return statistics![which as 'min' | 'mean' | 'max']!;
+    return percentileOf(evidence.samples.of(metric).counted(), percent, statistics!.unit);
+  };
+  if (isOnlyShown(expectation)) {
+    const detail = statistics === undefined ? 'no samples' : figureOf(statistics, stat && statistic(stat));
+    return { ...common, verdict: 'not-judged', detail, firstSeed: null };
+  }
+  if (statistics === undefined) {
+    return {
+      ...common,
+      verdict: seedsArePartial ? 'not-judged' : 'inconclusive',
+      detail: 'no samples',
+      firstSeed: null,
+    };
+  }
+  // If the expectation names no statistic, the bound applies to every sample.
+  const highest = statistic(stat ?? 'max');
+  const lowest = statistic(stat ?? 'min');
+  const tooHigh = atMost !== null && highest > atMost;
+  const tooLow = atLeast !== null && lowest < atLeast;
+  const said = tooHigh || atLeast === null ? highest : lowest;
+  const detail = measured(said, statistics);
+  if (!tooHigh && !tooLow) return { ...common, verdict: 'pass', detail, firstSeed: null };
+  // If the bound applies to the worst sample, running more seeds cannot reverse a failure.
+  const decides = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
+  const isOpen = seedsArePartial && !(decides && evidence.samples.hasSettledOn(metric));
+  return { ...common, verdict: isOpen ? 'not-judged' : 'fail', detail, firstSeed: evidence.firstOutside(index) };
+}
+
+/** Formats the statistic, or the range of all samples. */
+function figureOf(statistics: Statistics, value: number | null): string {
+  if (value !== null) return measured(value, statistics);
+  const [lowest, highest] = [measured(statistics.min, statistics), measured(statistics.max, statistics)];
+  return lowest === highest ? lowest : `${lowest} to ${highest}`;
+}
+
+function measured(value: number | null, { censored, count, unit }: Statistics): string {
+  if (value === null) return 'no samples';
+  if (value !== Number.POSITIVE_INFINITY) return inUnit(value, unit);
+  return `${NOT_REACHED} (${censored} of ${count})`;
+}
+
+function lineOf(position: Position | null): number | null {
+  return position?.line ?? null;
+}
+
+/**
+ * Describes an event that occurred in no seed. The event may still be possible, so the description includes the Wilson
+ * upper bound on its probability, rounded up.
+ */
+function inNoneOf(seeds: number): string {
+  const most = Math.ceil(wilsonInterval(0, seeds).high * 1_000) / 10;
+  return `in none of ${seedCount(seeds)}${seeds > 1 ? `: in at most ${most} % of all` : ''}`;
+}
+
+/** A rare event may not occur unless all the scenario's seeds are run. */
+function inTooFew({ scenario, evidence, seedsArePartial }: Case): string {
+  const own = countSeeds(scenario.run.seeds);
+  const remedy = seedsArePartial || own <= evidence.runs ? '' : `; the scenario asks for ${own}`;
+  return `${inNoneOf(evidence.runs)}${remedy}`;
+}
+
+function seedCount(seeds: number): string {
+  return seeds === 1 ? '1 seed' : `${seeds} seeds`;
+}
+
+function inMilliseconds(timeUs: number): string {
+  return inUnit(timeUs / 1000, 'ms');
+}
+
+/** Formats a value with three significant digits. JSON reports have full precision. */
+function inUnit(value: number, unit: Statistics['unit']): string {
+  if (unit === 'ms') return inTimeUnit(value);
+  return unit === 'share' ? `${Number((value * 100).toPrecision(4))} %` : String(threeDigits(value));
+}
+
+/** Uses minutes or hours for long times. */
+function inTimeUnit(milliseconds: number): string {
+  const size = Math.abs(milliseconds);
+  if (size < 100_000) return `${threeDigits(milliseconds)} ms`;
+  return size < 36_000_000 ? `${threeDigits(milliseconds / 60_000)} min` : `${threeDigits(milliseconds / 3_600_000)} h`;
+}
+
+function threeDigits(value: number): number {
+  return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+}

@@ -1,0 +1,160 @@
+import { SuspicionWatch } from '../../checkers/liveness/suspicions.js';
+import type { PropertyDefinition } from '../../checkers/property.js';
+import { genericProperties } from '../../checkers/registry.js';
+import { EffectWatch, expectedEffects } from '../../faults/effects.js';
+import type { FaultWatcher } from '../../faults/injector.js';
+import { faultOf } from '../../faults/traits.js';
+import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
+import { leadershipLogOf } from '../../metrics/leadership/leadership-log.js';
+import { type LeadershipWatch, leadershipWatchOf } from '../../metrics/leadership/leadership-watch.js';
+import type { MetricsContext } from '../../metrics/metric.js';
+import type { Model } from '../../models/model.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import { ReplicatedLogs } from '../../sim/replicated-logs.js';
+import type { World } from '../../sim/world.js';
+import { HistoryRecorder } from '../../workloads/history-recorder.js';
+import { FloodWatch } from '../extra-load.js';
+import { LivenessWatch } from '../liveness/liveness.js';
+import { PermanentFailures } from '../liveness/permanent-failures.js';
+import { RemainingWorld } from '../liveness/surviving-cluster.js';
+import { EpisodeLog } from '../recording/episode-log.js';
+import { Measurement } from '../recording/measure.js';
+import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
+import { replicasOf } from '../replicas.js';
+import { DefinitionWatch } from './definition-watch.js';
+import { ignoringByzantine } from './ignoring-byzantine.js';
+import { needsHistory, unsuccessfulOperations } from './unsuccessful-operations.js';
+import { PropertyChecker } from './violations.js';
+
+/** All observers of a run. */
+export interface Observers {
+  readonly judge: PropertyChecker;
+  readonly history: HistoryRecorder;
+  readonly liveness: LivenessWatch;
+  readonly measurement: Measurement;
+  /** This field is null if the protocol has no leader role. */
+  readonly watch: LeadershipWatch | null;
+  readonly redundancy: ReplicatedLogs | null;
+  readonly episodes: EpisodeLog;
+  readonly marks: MarkSet;
+  readonly definition: DefinitionWatch;
+  readonly worldMarks: WorldMarks;
+  readonly effects: EffectWatch;
+  readonly trace: TraceRecorder | null;
+  readonly listeners: readonly Listener[];
+  readonly watchers: readonly FaultWatcher[];
+}
+
+export function observersOf(
+  scenario: Scenario,
+  world: World,
+  record: boolean | TraceWindow,
+  { strict = false, withoutMetrics = false } = {},
+): Observers {
+  const { protocol, clients } = scenario;
+  const history = new HistoryRecorder(world);
+  const model = clients.workload?.model ?? null;
+  const judge = new PropertyChecker(
+    checkedProperties(scenario),
+    { world, model, leaderRole: protocol.leaderRole, options: scenario.options, history },
+    record !== false,
+  );
+  const permanentFailures = new PermanentFailures(world);
+  const liveness = new LivenessWatch(world, new RemainingWorld(world, permanentFailures), scenario, judge);
+  const isDetector = protocol.isDetector === true;
+  const shared: MetricsContext['shared'] = (name, create) => judge.shared(name, create);
+  const fail = (message: string) =>
+    judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: world.now() });
+  const measurement = new Measurement({ world, protocol, model, shared }, fail, withoutMetrics);
+  const leadership = leadershipLogOf(measurement.context);
+  const watch = leadershipWatchOf(measurement.context);
+  const redundancy =
+    protocol.replicatedLog === null || withoutMetrics
+      ? null
+      : new ReplicatedLogs(world, protocol.replicatedLog, replicasOf(scenario, world));
+  const suspicions = isDetector || protocol.retractsSuspicions === true ? new SuspicionWatch(world) : null;
+  const episodes = new EpisodeLog(world, permanentFailures, leadership, watch, redundancy, suspicions, isDetector);
+  const marks = new MarkSet();
+  const definition = new DefinitionWatch(world, protocol);
+  const worldMarks = new WorldMarks();
+  const effects = new EffectWatch((node) => world.isDown(node), protocol.runsPrograms);
+  const window = typeof record === 'object' ? record : null;
+  const bodyOf = protocol.clientBodies?.(scenario.options, model);
+  const trace = record === false ? null : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf);
+  const honest = (listener: Listener) => (mayLie(scenario) ? ignoringByzantine(listener, world) : listener);
+  const listeners: Listener[] = [
+    history,
+    marks,
+    definition,
+    worldMarks,
+    ...[...liveness.listeners, ...judge.listeners, ...measurement.listeners].map(honest),
+  ];
+  if (scenario.faults.some((entry) => expectedEffects(entry) !== null)) listeners.push(effects);
+  if (redundancy !== null) listeners.push(honest(redundancy));
+  if (suspicions !== null) listeners.push(honest(suspicions));
+  if (asksFor(scenario, 'extra-request-handled')) listeners.push(new FloodWatch(worldMarks.names));
+  if (protocol.runsPrograms && model !== null && needsHistory(scenario)) {
+    listeners.push({ onEnd: () => requireSuccesses(history, model, judge) });
+  }
+  if (trace !== null) listeners.unshift(trace);
+  // `permanentFailures` must be notified first, because the other watchers query it.
+  const watchers = [permanentFailures, ...(trace === null ? [] : [trace]), episodes, liveness, worldMarks, effects];
+  return {
+    judge,
+    history,
+    liveness,
+    measurement,
+    watch,
+    redundancy,
+    episodes,
+    marks,
+    definition,
+    worldMarks,
+    effects,
+    trace,
+    listeners,
+    watchers,
+  };
+}
+
+function requireSuccesses(history: HistoryRecorder, model: Model, judge: PropertyChecker): void {
+  const why = judge.violations.length === 0 ? unsuccessfulOperations(history.operations, model) : null;
+  if (why !== null) judge.inconclusive.push({ property: 'history', why, isVacuous: true });
+}
+
+/** Returns true if any fault in a scenario can make nodes Byzantine. */
+function mayLie({ faults, nemesis }: Scenario): boolean {
+  return [...faults, ...(nemesis?.entries ?? [])].some(
+    (entry) => (faultOf(entry).lies?.(entry.modifiers) ?? []).length > 0,
+  );
+}
+
+/** Whether a scenario lists a coverage mark under `sometimes` or `never`. */
+export function asksFor({ expect }: Scenario, mark: WorldMark): boolean {
+  return [...expect.sometimes, ...expect.never].some((expectation) => expectation.mark === mark);
+}
+
+/** Returns the safety properties that a scenario expects to hold or to be violated. */
+export function checkedProperties({ protocol, expect }: Scenario): readonly PropertyDefinition[] {
+  const always = expect.always.filter(({ isJudged }) => isJudged);
+  const names = new Set([...always, ...expect.violated].map(({ property }) => property));
+  const called = (name: string) => (property: PropertyDefinition) => property.name === name;
+  const watched = new Set(expect.eventually.map(({ property }) => property));
+  return [...names].flatMap((name) => {
+    const property = protocol.properties.find(called(name)) ?? genericProperties.find(called(name));
+    if (property !== undefined) return [property];
+    // A liveness property that is expected to be violated is checked by its monitor.
+    if (watched.has(name)) return [];
+    throw new Error(`${protocol.name} has no property called ${name}`);
+  });
+}
+
+/** The coverage marks that the run reached. */
+class MarkSet implements Listener {
+  readonly names = new Set<string>();
+
+  onMark(_node: unknown, { name }: { readonly name: string }): void {
+    this.names.add(name);
+  }
+}

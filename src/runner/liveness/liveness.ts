@@ -1,0 +1,248 @@
+import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
+import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
+import { findLiveness } from '../../checkers/liveness/registry.js';
+import { seconds } from '../../checkers/wording.js';
+import type { Episode } from '../../faults/episode.js';
+import type { FaultWatcher } from '../../faults/injector.js';
+import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { LinkOptions } from '../../sim/network/link.js';
+import { ReplicatedLogs } from '../../sim/replicated-logs.js';
+import type { World } from '../../sim/world.js';
+import type { PropertyChecker } from '../checks/violations.js';
+import { replicasOf } from '../replicas.js';
+
+interface OpenWindow extends Window {
+  readonly expectation: number;
+  /**
+   * The fault whose start or end opened this liveness window, or null if the window opened at the start of the run or
+   * of the settle phase.
+   */
+  readonly episode: Episode | null;
+}
+
+/**
+ * Opens the time windows in which a run's `eventually` expectations must be met, and checks each window when it ends.
+ */
+export class LivenessWatch implements FaultWatcher {
+  /** The monitors and the listeners that they depend on. */
+  readonly listeners: readonly Listener[];
+  /**
+   * For each expectation, the time taken to satisfy it in each window, or null for a window in which it was not
+   * satisfied.
+   */
+  readonly outcomes: readonly (number | null)[][];
+  private readonly properties: readonly LivenessProperty[];
+  private readonly monitors: readonly LivenessMonitor[];
+  private readonly world: World;
+  private readonly expectations: readonly EventuallyExpectation[];
+  private readonly judge: PropertyChecker;
+  /** The end of the next window, or Infinity if none is open. */
+  nextEnd: Microseconds = Number.POSITIVE_INFINITY;
+  private open: OpenWindow[] = [];
+  /** The windows in the settle phase whose conditions were satisfied and must continue to hold. */
+  private readonly met: { readonly window: OpenWindow; readonly outcome: number }[] = [];
+  private count = 0;
+
+  /**
+   * @param remaining a view of the cluster that excludes permanently failed nodes, because liveness properties do not
+   * apply to them
+   */
+  constructor(world: World, remaining: World, scenario: Scenario, judge: PropertyChecker) {
+    this.world = world;
+    this.expectations = scenario.expect.eventually;
+    this.judge = judge;
+    const logs: ReplicatedLogs[] = [];
+    const { protocol } = scenario;
+    const { convergesOn, leaderRole = null } = protocol;
+    const context: LivenessContext = {
+      world,
+      remaining,
+      leaderRole,
+      office: leaderRole,
+      losesMessages: losesMessages(scenario),
+      clientsGoOn: scenario.clients.count > 0 && scenario.clients.untilUs === null,
+      model: scenario.clients.workload?.model ?? null,
+      held: convergesOn === undefined ? null : (node) => convergesOn(world, node),
+      replicatedLogs() {
+        if (protocol.replicatedLog === null) throw new Error(`${protocol.name} names no replicatedLog`);
+        const watched = new ReplicatedLogs(world, protocol.replicatedLog, replicasOf(scenario, world));
+        logs.push(watched);
+        return watched;
+      },
+    };
+    this.properties = this.expectations.map((expectation) => propertyOf(expectation, scenario));
+    this.monitors = this.properties.map((property) => validMonitor(property.name, property.create(context), judge));
+    this.listeners = [...logs, ...this.monitors, { onEnd: () => this.checkOpenWindows() }];
+    this.outcomes = this.expectations.map(() => []);
+  }
+
+  runStarts(): void {
+    this.openWindows((after) => after.kind === 'start' || after.kind === 'anytime', null);
+  }
+
+  settleStarts(): void {
+    this.openWindows((after) => after.kind === 'settle', null);
+  }
+
+  faultStarted(episode: Episode): void {
+    // The liveness window that a fault opened is discarded if another fault starts before the window ends.
+    this.keepOpen((window) => window.episode === null || window.episode === episode);
+    this.openWindows((after) => isEdge(after, episode, 'start'), episode);
+  }
+
+  faultEnded(episode: Episode): void {
+    this.openWindows((after) => isEdge(after, episode, 'end'), episode);
+  }
+
+  private openWindows(opens: (after: EventuallyExpectation['after']) => boolean, episode: Episode | null): void {
+    this.expectations.forEach(({ after }, expectation) => {
+      if (opens(after)) this.openWindow(expectation, this.world.now(), episode);
+    });
+  }
+
+  private openWindow(expectation: number, fromUs: Microseconds, episode: Episode | null): void {
+    const toUs = fromUs + this.expectations[expectation]!.withinUs;
+    const window = { id: this.count, fromUs, toUs, expectation, episode };
+    this.count += 1;
+    this.open.push(window);
+    this.nextEnd = Math.min(this.nextEnd, toUs);
+    this.monitors[expectation]!.begin(window);
+  }
+
+  /** Checks the liveness windows that have already ended. */
+  checkEnded(now: Microseconds): void {
+    const ended = this.open.filter(({ toUs }) => toUs <= now);
+    this.keepOpen(({ toUs }) => toUs > now);
+    for (const window of ended) {
+      const { after, withinUs } = this.expectations[window.expectation]!;
+      const isLate = this.checkWindow(window);
+      // A window that was extended already has a successor. One violation is enough, so a late window gets none.
+      const isExtended = window.toUs > window.fromUs + withinUs;
+      if (after.kind === 'anytime' && !isExtended && !isLate) this.openWindow(window.expectation, window.toUs, null);
+    }
+  }
+
+  private keepOpen(stays: (window: OpenWindow) => boolean): void {
+    this.open = this.open.filter(stays);
+    this.nextEnd = this.open.reduce((earliest, { toUs }) => Math.min(earliest, toUs), Number.POSITIVE_INFINITY);
+  }
+
+  /** Returns true if the window's condition was not satisfied in time. */
+  private checkWindow(window: OpenWindow): boolean {
+    const outcome = this.outcomeOf(window);
+    if (outcome.kind === 'idle') return false;
+    if (outcome.kind === 'pending') {
+      this.open.push({ ...window, toUs: outcome.untilUs });
+      this.nextEnd = Math.min(this.nextEnd, outcome.untilUs);
+      return false;
+    }
+    if (outcome.kind === 'met') {
+      this.noteMet(window, outcome.tookUs);
+      return false;
+    }
+    this.outcomes[window.expectation]!.push(null);
+    this.record(window, outcome, window.toUs);
+    return true;
+  }
+
+  /**
+   * Validates the outcome, because a monitor from a protocol file can return any value. An invalid outcome fails the
+   * run.
+   */
+  private outcomeOf(window: OpenWindow): WindowOutcome {
+    const outcome = this.monitors[window.expectation]!.end(window);
+    if (isOutcome(outcome, window)) return outcome;
+    const { property } = this.expectations[window.expectation]!;
+    const expected =
+      "{ kind: 'met', tookUs }, { kind: 'late', nodes, message }, { kind: 'pending', untilUs } or { kind: 'idle' }";
+    const message = `end() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
+    this.judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
+    return { kind: 'idle' };
+  }
+
+  private noteMet(window: OpenWindow, tookUs: Microseconds): void {
+    const outcomes = this.outcomes[window.expectation]!;
+    outcomes.push(tookUs);
+    const isAfterSettle = this.expectations[window.expectation]!.after.kind === 'settle';
+    if (isAfterSettle && this.monitors[window.expectation]!.stillHolds !== undefined) {
+      this.met.push({ window, outcome: outcomes.length - 1 });
+    }
+  }
+
+  /**
+   * Checks the liveness windows that were still open at the end of the run. The check of such a window can pass, but
+   * cannot fail.
+   */
+  private checkOpenWindows(): void {
+    for (const window of this.open) {
+      const outcome = this.outcomeOf(window);
+      if (outcome.kind === 'met') this.noteMet(window, outcome.tookUs);
+    }
+    this.checkStability();
+  }
+
+  /** Checks that stable conditions still hold at the end of the run. */
+  private checkStability(): void {
+    for (const { window, outcome } of this.met) {
+      const lasting = this.monitors[window.expectation]!.stillHolds!(window);
+      if (lasting.kind !== 'late') continue;
+      this.outcomes[window.expectation]![outcome] = null;
+      this.record(window, lasting, this.world.now());
+    }
+  }
+
+  private record(window: OpenWindow, outcome: WindowOutcome & { kind: 'late' }, atUs: Microseconds): void {
+    const { withinUs, after } = this.expectations[window.expectation]!;
+    const { name, awaitsNoMessage } = this.properties[window.expectation]!;
+    const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
+    const since = after.kind === 'anytime' ? seconds(window.fromUs) : `${event} (${seconds(window.fromUs)})`;
+    this.judge.record({
+      property: name,
+      kind: 'liveness',
+      nodes: outcome.nodes,
+      message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}`,
+      atUs,
+      evidence: () => outcome.evidence ?? [],
+      ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
+    });
+  }
+}
+
+function isOutcome(outcome: WindowOutcome | undefined, { toUs }: Window): boolean {
+  if (outcome?.kind === 'met') return Number.isFinite(outcome.tookUs);
+  if (outcome?.kind === 'late') return Array.isArray(outcome.nodes) && typeof outcome.message === 'string';
+  return outcome?.kind === 'idle' || (outcome?.kind === 'pending' && outcome.untilUs > toUs);
+}
+
+function isEdge(after: EventuallyExpectation['after'], { entry }: Episode, edge: 'start' | 'end'): boolean {
+  return after.kind === 'fault' && after.verb === entry.verb && after.edge === edge;
+}
+
+/**
+ * Returns the monitor if it is valid. Otherwise, this function fails the run and returns a monitor that does nothing.
+ */
+function validMonitor(
+  name: string,
+  monitor: Partial<LivenessMonitor> | undefined,
+  judge: PropertyChecker,
+): LivenessMonitor {
+  if (typeof monitor?.begin === 'function' && typeof monitor.end === 'function') return monitor as LivenessMonitor;
+  const message = `the monitor ${name} could not begin: its create() must return an object with begin(window) and end(window)`;
+  judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: 0 });
+  return { begin: () => {}, end: () => ({ kind: 'idle' }) };
+}
+
+function propertyOf({ property: name }: EventuallyExpectation, { protocol }: Scenario): LivenessProperty {
+  const property = findLiveness(name, protocol);
+  if (property === null) throw new Error(`${protocol.name} has no liveness property called '${name}'`);
+  return property;
+}
+
+/** Whether messages are lost until the end of the run, because of the network settings or a permanent fault. */
+function losesMessages({ network, faults }: Scenario): boolean {
+  const lasting = faults.filter(({ subject, lasts }) => subject.kind === 'link' && lasts === 'forever');
+  const losses = lasting.map(({ modifiers }) => modifiers as Pick<LinkOptions, 'loss' | 'corrupt'>);
+  return [network, ...network.links, ...losses].some(({ loss, corrupt }) => (loss ?? 0) + (corrupt ?? 0) > 0);
+}

@@ -1,0 +1,311 @@
+import type { Episode } from '../../faults/episode.js';
+import type { FaultWatcher } from '../../faults/injector.js';
+import type { DropReason, FaultEffect, Listener } from '../../sim/listening/listener.js';
+import type { Observation } from '../../sim/listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../../sim/message.js';
+import type { Interception } from '../../sim/network/message-types.js';
+import type { World } from '../../sim/world.js';
+import type { Intercepted, TraceRow } from '../result.js';
+import { MessageNumbers } from './message-numbers.js';
+import { NodeNames } from './node-names.js';
+
+/** The observation fields that hold a node ID. */
+const NODE_FIELDS = ['suspect', 'trusted', 'candidate', 'members', 'disconnected'];
+
+/**
+ * The fields of a trace row that may hold large protocol data. Node IDs in these fields are converted to names only
+ * when the trace is read.
+ */
+const LARGE = ['message', 'entry', 'value'] as const;
+
+/**
+ * The fields that every trace row has. If an observation has a field with one of these names, that field is moved under
+ * `observed`.
+ */
+const OWN_FIELDS: ReadonlySet<string> = new Set(['timeUs', 'kind', 'node', 'observed']);
+
+/**
+ * The kinds of trace rows that are never discarded. Such rows are rare, and a counterexample may depend on one that was
+ * recorded much earlier.
+ */
+const LASTING: ReadonlySet<string> = new Set([
+  ...['fault', 'settle', 'role', 'configuration'],
+  ...['crash', 'restart', 'pause', 'resume', 'corruption', 'disk-failure'],
+]);
+
+/**
+ * A run that produces fewer trace rows than this limit is recorded in full. For most protocols, the limit corresponds
+ * to at least a minute of virtual time.
+ */
+export const ROWS_OF_A_RUN = 400_000;
+/**
+ * The number of discardable trace rows that are kept before the time of interest when a run is too long to record in
+ * full.
+ */
+export const ROWS_OF_A_STORY = 100_000;
+
+/** Limits the recording of a long run to the events that lead up to a given time. */
+export interface TraceWindow {
+  readonly untilUs: Microseconds;
+}
+
+type Row = { -readonly [K in keyof TraceRow]: TraceRow[K] };
+
+/**
+ * A lazily built trace row for an observation. Copying objects of many different shapes is slow, so the copy is
+ * deferred until the trace is read.
+ */
+class Reported implements TraceRow {
+  readonly [field: string]: unknown;
+  readonly timeUs: Microseconds;
+  readonly kind: string;
+  readonly node: string;
+  readonly observation: Observation;
+
+  constructor(timeUs: Microseconds, node: string, observation: Observation) {
+    this.timeUs = timeUs;
+    this.kind = observation.kind;
+    this.node = node;
+    this.observation = observation;
+  }
+}
+
+/** Records every event of a run, with node names instead of IDs. */
+export class TraceRecorder implements Listener, FaultWatcher {
+  private readonly world: World;
+  private readonly names: NodeNames;
+  private kept: Row[] = [];
+  private readonly window: TraceWindow | null;
+  /** When the trace reaches this number of rows, old rows are discarded. */
+  private fullAt: number;
+  /** Whether any trace rows have been discarded. */
+  private isCut = false;
+  /** The number of trace rows whose node IDs have been converted to names. */
+  private named = 0;
+  /** Message IDs by receiver. */
+  private readonly numbers = new Map<NodeId, MessageNumbers>();
+  /** Whether messages and writes are frozen before listeners see them. */
+  private readonly isStrict: boolean;
+  private sent = 0;
+  /** The original of the altered message that a Byzantine node is about to send. */
+  private altered: Message | null = null;
+  private readonly bodyOf: ((message: Message) => object | undefined) | undefined;
+
+  /**
+   * @param window null to keep every row
+   * @param bodyOf the result of the protocol's `clientBodies`
+   */
+  constructor(
+    world: World,
+    nodeFields: readonly string[],
+    window: TraceWindow | null = null,
+    isStrict = false,
+    bodyOf?: (message: Message) => object | undefined,
+  ) {
+    this.bodyOf = bodyOf;
+    this.isStrict = isStrict;
+    this.window = window;
+    this.fullAt = window === null ? Number.POSITIVE_INFINITY : ROWS_OF_A_RUN;
+    this.world = world;
+    this.names = new NodeNames(world, [...NODE_FIELDS, ...nodeFields]);
+  }
+
+  get rows(): readonly TraceRow[] {
+    if (this.isCut) this.forget(this.window!);
+    for (; this.named < this.kept.length; this.named += 1) {
+      const kept = this.kept[this.named]!;
+      const row = kept instanceof Reported ? this.toRow(kept) : kept;
+      this.kept[this.named] = row;
+      for (const field of LARGE) {
+        const value = row[field];
+        if (typeof value === 'object' && Object.isFrozen(value)) row[field] = this.names.within(value);
+      }
+    }
+    return this.kept;
+  }
+
+  private keepRow(row: Row): void {
+    this.kept.push(row);
+    if (this.kept.length >= this.fullAt) this.forget(this.window!);
+  }
+
+  private forget({ untilUs }: TraceWindow): void {
+    this.isCut = true;
+    const { kept } = this;
+    const passing = kept.filter(({ kind, timeUs }) => !LASTING.has(kind) && timeUs <= untilUs);
+    const first = passing[Math.max(0, passing.length - ROWS_OF_A_STORY)];
+    const from = first === undefined ? kept.length : kept.indexOf(first);
+    this.kept = kept.filter(({ kind, timeUs }, index) => LASTING.has(kind) || (index >= from && timeUs <= untilUs));
+    this.fullAt = this.kept.length + ROWS_OF_A_STORY;
+    const oldest = this.kept.find(({ kind }) => kind === 'send')?.['id'] ?? this.sent;
+    for (const numbers of this.numbers.values()) numbers.forgetBefore(oldest as number);
+    this.named = 0;
+    this.names.forget();
+  }
+
+  /** Copies mutable data now. Frozen data is converted only when the trace is read. */
+  private keep(value: unknown): unknown {
+    return this.isStrict || Object.isFrozen(value) ? value : this.names.within(value);
+  }
+
+  onObservation(node: NodeId, observation: Observation): void {
+    const row = new Reported(this.world.now(), this.world.nameOf(node), observation);
+    this.keepRow(mayChange(observation) ? this.toRow(row) : row);
+  }
+
+  private toRow({ timeUs, kind, node, observation }: Reported): Row {
+    const row: Row = { timeUs, kind, node };
+    const fields = observation as unknown as Record<string, unknown>;
+    const observed: Record<string, unknown> = {};
+    for (const field of Object.keys(fields)) {
+      if (field === 'kind') continue;
+      const isTaken = OWN_FIELDS.has(field);
+      (isTaken ? observed : row)[field] = this.names.of(field, fields[field]);
+      if (isTaken) row['observed'] = observed;
+    }
+    return row;
+  }
+
+  onSend(from: NodeId, to: NodeId, message: Message): void {
+    this.sent += 1;
+    let known = this.numbers.get(to);
+    if (known === undefined) {
+      known = new MessageNumbers();
+      this.numbers.set(to, known);
+    }
+    known.add(message, this.sent);
+    const row = this.messageRow('send', from, from, to, message, this.sent);
+    const { altered } = this;
+    this.altered = null;
+    this.keepRow(altered === null ? row : { ...row, original: this.names.within(altered) });
+  }
+
+  onFaultEffect(_effect: FaultEffect, original?: Message): void {
+    // Any other effect that precedes the send means that a crash has discarded the altered message.
+    this.altered = original ?? null;
+  }
+
+  onDeliver(from: NodeId, to: NodeId, message: Message): void {
+    this.keepRow(this.messageRow('deliver', to, from, to, message, this.numbers.get(to)?.of(message)));
+  }
+
+  onDrop(from: NodeId, to: NodeId, message: Message, reason: DropReason): void {
+    const id = this.numbers.get(to)?.of(message);
+    this.keepRow({ ...this.messageRow('drop', to, from, to, message, id), reason });
+  }
+
+  onTimeout(node: NodeId, timer: string): void {
+    this.keepRow({ timeUs: this.world.now(), kind: 'timeout', node: this.world.nameOf(node), timer });
+  }
+
+  onCell(node: NodeId, name: string, written: unknown): void {
+    const value = this.names.of(name, written);
+    this.keepRow({ timeUs: this.world.now(), kind: 'cell', node: this.world.nameOf(node), name, value });
+  }
+
+  onAppend(node: NodeId, name: string, index: number, written: unknown): void {
+    const entry = this.keep(written);
+    this.keepRow({ timeUs: this.world.now(), kind: 'append', node: this.world.nameOf(node), name, index, entry });
+  }
+
+  onTruncate(node: NodeId, name: string, length: number): void {
+    this.keepRow({ timeUs: this.world.now(), kind: 'truncate', node: this.world.nameOf(node), name, length });
+  }
+
+  onCompact(node: NodeId, name: string, firstKept: number): void {
+    this.keepRow({ timeUs: this.world.now(), kind: 'compact', node: this.world.nameOf(node), name, firstKept });
+  }
+
+  onMap(node: NodeId, name: string, key: string | number, written: unknown): void {
+    this.keepRow({
+      timeUs: this.world.now(),
+      kind: 'map',
+      node: this.world.nameOf(node),
+      name,
+      key: String(key),
+      value: this.keep(written),
+    });
+  }
+
+  onDurable(node: NodeId, writes: number): void {
+    this.keepRow({ timeUs: this.world.now(), kind: 'durable', node: this.world.nameOf(node), writes });
+  }
+
+  onStderr(node: NodeId, text: string): void {
+    const name = this.world.nameOf(node);
+    this.keepRow({ timeUs: this.world.now(), kind: 'console:output', node: name, text, stream: 'stderr' });
+  }
+
+  faultStarts(episode: Episode): void {
+    this.addFault('start', episode);
+  }
+
+  faultEnded(episode: Episode): void {
+    this.addFault('end', episode);
+  }
+
+  messageIntercepted({ id, entry }: Episode, from: NodeId, to: NodeId, message: Message, fate: Interception): void {
+    if (entry.subject.kind !== 'message') return;
+    const { action } = entry.subject;
+    const intercepted: Intercepted = {
+      from: this.world.nameOf(from),
+      to: this.world.nameOf(to),
+      message: this.names.within(message) as Message,
+      action,
+      delayUs: action === 'delay' ? fate.extraDelay : 0,
+    };
+    for (const phase of ['start', 'end']) {
+      const row = this.kept.findLast((row) => row.kind === 'fault' && row['fault'] === id && row['phase'] === phase);
+      if (row !== undefined) row['intercepted'] = intercepted;
+    }
+  }
+
+  settleStarts(): void {
+    this.keepRow({ timeUs: this.world.now(), kind: 'settle', node: null });
+  }
+
+  private addFault(phase: 'start' | 'end', { id, entry, nodes, cut }: Episode): void {
+    const names = nodes.map((node) => this.world.nameOf(node));
+    const pairs = cut.map(([from, to]) => [this.world.nameOf(from), this.world.nameOf(to)]);
+    this.keepRow({
+      timeUs: this.world.now(),
+      kind: 'fault',
+      node: null,
+      phase,
+      fault: id,
+      entry: entry.path,
+      verb: entry.verb,
+      nodes: names,
+      cut: pairs,
+    });
+  }
+
+  private messageRow(
+    kind: string,
+    node: NodeId,
+    from: NodeId,
+    to: NodeId,
+    message: Message,
+    id: number | undefined,
+  ): TraceRow {
+    const body = this.bodyOf?.(message);
+    return {
+      timeUs: this.world.now(),
+      kind,
+      node: this.world.nameOf(node),
+      id,
+      from: this.world.nameOf(from),
+      to: this.world.nameOf(to),
+      message: this.keep(body === undefined ? message : { ...message, body }),
+    };
+  }
+}
+
+/** Whether a field holds data that its node may modify later. */
+function mayChange(observation: Observation): boolean {
+  for (const field in observation) {
+    const value: unknown = observation[field as keyof Observation];
+    if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) return true;
+  }
+  return false;
+}

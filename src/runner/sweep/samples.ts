@@ -1,0 +1,78 @@
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
+import { RECOVERY_TIME } from '../../metrics/availability/recovery.js';
+import type { Metric } from '../../metrics/metric.js';
+import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
+import type { RunResult } from '../result.js';
+import { entryOf } from './tally.js';
+
+/** The placeholder fault name for samples that apply to the whole run rather than to a fault. */
+const RUN = '';
+
+/** The samples of all runs, by metric and fault entry. */
+export class Samples {
+  private readonly byMetric = new Map<string, Map<string, SampleCounts>>();
+  /** For each metric alias, the metrics that it can resolve to. */
+  private readonly cases: ReadonlyMap<string, readonly string[]>;
+
+  /** @param metrics the metrics that apply to the protocol */
+  constructor(metrics: readonly Metric[]) {
+    this.cases = new Map(metrics.flatMap(({ name, firstOf }) => (firstOf === undefined ? [] : [[name, firstOf]])));
+  }
+
+  add({ faults, metrics, latencies }: RunResult): void {
+    for (const [metric, samples] of Object.entries(metrics)) {
+      // Skip aliases, because stored results also list their samples under the metric that the alias resolved to.
+      if (this.cases.has(metric)) continue;
+      const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
+      for (const { value, fault } of samples) {
+        const entry = fault === null ? RUN : (faults.find(({ id }) => id === fault)?.entry ?? RUN);
+        entryOf(byEntry, entry, () => new SampleCounts()).add(value);
+      }
+    }
+    if (latencies.length > 0) this.ofRuns(LATENCY).addMany(latencies);
+  }
+
+  /** Returns the samples of a metric that are not attributed to a fault. */
+  ofRuns(metric: string): SampleCounts {
+    const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
+    return entryOf(byEntry, RUN, () => new SampleCounts());
+  }
+
+  /** Names of the metrics that were measured, including those without a sample. */
+  get metrics(): readonly string[] {
+    const derived = [...this.cases.keys()].filter((name) => this.meaningOf(name) !== name);
+    return [...derived, ...this.byMetric.keys()];
+  }
+
+  /** The metric that the alias `recovery-time` resolves to, or null if none of its candidates has samples. */
+  get recoveryCase(): string | null {
+    const meaning = this.meaningOf(RECOVERY_TIME);
+    return meaning === RECOVERY_TIME ? null : meaning;
+  }
+
+  /**
+   * Resolves a metric name, based on all seeds. An alias resolves to the first of its underlying metrics that has
+   * samples. Otherwise, the name resolves to itself.
+   */
+  meaningOf(metric: string): string {
+    return this.cases.get(metric)?.find((name) => (this.byMetric.get(name)?.size ?? 0) > 0) ?? metric;
+  }
+
+  /** Returns true if running more seeds cannot change which metric a name resolves to. */
+  hasSettledOn(metric: string): boolean {
+    const cases = this.cases.get(metric);
+    return cases === undefined || this.meaningOf(metric) === cases[0];
+  }
+
+  /** Returns the samples of a metric, optionally only those of some fault entries. */
+  of(metric: string, entries?: ReadonlySet<string>): SampleCounts {
+    const byEntry = [...(this.byMetric.get(this.meaningOf(metric)) ?? [])];
+    return together(
+      byEntry.filter(([entry]) => entries === undefined || entries.has(entry)).map(([, counts]) => counts),
+    );
+  }
+
+  compact(): void {
+    for (const byEntry of this.byMetric.values()) for (const counts of byEntry.values()) counts.compact();
+  }
+}

@@ -1,0 +1,140 @@
+import { withReconciledProtocol } from '../../protocols/kit/aliases.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { checkExpectations, checkOneSeed, checkOutOfTime } from '../checks/expectations.js';
+import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
+import { scenarioVerdict } from '../verdict.js';
+import { diagnosticsOf } from './diagnostics.js';
+import { Evidence } from './evidence.js';
+
+/**
+ * Stores the runs of a sweep for reports that list every run. An implementation may keep them in memory, write them to
+ * a file, or discard them.
+ */
+export interface RunStore extends Iterable<RunResult> {
+  add(run: RunResult): void;
+}
+
+export interface SweepOptions {
+  /** Only some of the scenario's seeds run, so expectations that depend on all seeds are not decided. */
+  readonly seedsArePartial: boolean;
+  /** The default keeps runs in memory. */
+  readonly store?: RunStore;
+  /** If true, any warning causes the scenario to fail. */
+  readonly denyWarnings?: boolean;
+}
+
+export interface SeedPlan {
+  readonly planned: number;
+  readonly fewerWillDo: boolean;
+  /**
+   * The reason that only some seeds run. This field is set if the remaining seeds will not be merged in later.
+   * Expectations that need the remaining seeds then stay unchecked.
+   */
+  readonly limitedBy?: 'seed' | 'time-budget' | undefined;
+}
+
+/** Collects the runs of one scenario in seed order and checks its expectations over all of them. */
+export class Sweep {
+  readonly evidence: Evidence;
+  private readonly scenario: Scenario;
+  private readonly options: SweepOptions;
+  private readonly store: RunStore;
+  private readonly reported: Diagnostic[] = [];
+
+  constructor(scenario: Scenario, options: SweepOptions) {
+    if (scenario?.protocol === undefined || typeof options !== 'object')
+      throw new TypeError(
+        'new Sweep(scenario, options): expected a scenario, as loadScenarios gives it, and { seedsArePartial }',
+      );
+    this.scenario = withReconciledProtocol(scenario);
+    this.options = options;
+    this.store = options.store ?? new MemoryStore();
+    this.evidence = new Evidence(this.scenario);
+  }
+
+  add(result: RunResult): void {
+    this.evidence.add(result);
+    this.store.add(result);
+  }
+
+  /** Records a problem that the runs themselves do not show, such as lost seeds. */
+  report(diagnostic: Diagnostic): void {
+    this.reported.push(diagnostic);
+  }
+
+  /**
+   * @param seedsArePartial overrides the option if the sweep ended early
+   * @param plan the number of planned seeds, and whether the seeds that ran are enough for a verdict
+   */
+  finish(seedsArePartial = this.options.seedsArePartial, plan: SeedPlan | null = null): ScenarioResult {
+    const { scenario, evidence } = this;
+    evidence.samples.compact();
+    const { runs, verdicts } = evidence;
+    const metrics = statisticsByMetric(evidence);
+    // If no seed ran, there is nothing to report about faults and expectations.
+    const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence);
+    const isOutOfTime = plan?.limitedBy === 'time-budget';
+    const check = isOutOfTime ? checkOutOfTime : plan?.limitedBy === 'seed' ? checkOneSeed : checkExpectations;
+    const expectations = runs === 0 ? [] : check({ scenario, evidence, metrics, seedsArePartial });
+    const planned = plan?.planned ?? runs;
+    const seeds = {
+      planned,
+      run: runs,
+      passed: verdicts.pass.seeds,
+      failed: verdicts.fail.seeds,
+      inconclusive: verdicts.inconclusive.seeds,
+    };
+    const facts = { scenario, seeds, expectations, neverFired, evidence };
+    const diagnostics = diagnosticsOf(facts, {
+      seedsArePartial: seedsArePartial && !isOutOfTime,
+      isOneSeed: plan?.limitedBy === 'seed',
+      fewerWillDo: plan?.fewerWillDo ?? false,
+      denyWarnings: this.options.denyWarnings ?? false,
+      reported: this.reported,
+    });
+    const verdict = scenarioVerdict({ seeds, expectations, diagnostics });
+    return { ...facts, verdict, diagnostics, metrics, marks: countMarks(evidence), runs: this.store };
+  }
+}
+
+export class MemoryStore implements RunStore {
+  private readonly runs: RunResult[] = [];
+
+  add(run: RunResult): void {
+    this.runs.push(run);
+  }
+
+  [Symbol.iterator](): Iterator<RunResult> {
+    return this.runs[Symbol.iterator]();
+  }
+}
+
+/**
+ * Returns the fault entries that never fired in any seed. Nemesis entries fire at random, so they are included only if
+ * none of them fired.
+ */
+function silentEntries({ faults, nemesis }: Scenario, { fired }: Evidence): readonly string[] {
+  const scripted = faults.map(({ path }) => path).filter((path) => !fired.has(path));
+  const random = nemesis?.entries.map(({ path }) => path) ?? [];
+  return random.some((path) => fired.has(path)) ? scripted : [...scripted, ...random];
+}
+
+function statisticsByMetric({ metrics, samples }: Evidence): Record<string, Statistics> {
+  const measured = metrics.map(({ name, unit }) => [name, samples.of(name).statistics(unit)] as const);
+  return Object.fromEntries(measured.filter(([, { count }]) => count > 0));
+}
+
+function countMarks({ marks }: Evidence): Record<string, number> {
+  const counts = [...marks].map(([mark, { seeds }]) => [mark, seeds] as const);
+  return Object.fromEntries(counts.sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/**
+ * Returns the result of a scenario for a single seed. Unlike the run's own verdict, this result also covers metric
+ * bounds and coverage marks.
+ */
+export function resultOfSeed(scenario: Scenario, run: RunResult): ScenarioResult {
+  const sweep = new Sweep(scenario, { seedsArePartial: true });
+  sweep.add(run);
+  return sweep.finish(true, { planned: 1, fewerWillDo: false, limitedBy: 'seed' });
+}

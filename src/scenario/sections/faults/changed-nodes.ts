@@ -1,0 +1,27 @@
+import type { Registry } from '../../registry.js';
+import { type MapTree, type Tree, valueAt } from '../../text/tree.js';
+
+/** The nodes that membership changes add or remove. Any entry of `faults` or `nemesis` can target these nodes. */
+export interface ChangedNodes {
+  readonly joining: readonly string[];
+  readonly leaving: readonly string[];
+}
+
+export function changedNodes(faults: Tree | null, nemesis: Tree | null, registry: Registry): ChangedNodes {
+  const entries = [...entriesOf(faults), ...entriesOf(nemesis)];
+  const maps = entries.filter((entry): entry is MapTree => entry.kind === 'map');
+  const verbs = registry.faults.filter(({ subject }) => subject === 'membership').map(({ verb }) => verb);
+  const changes = maps.flatMap((map) => verbs.map((verb) => valueAt(map, verb)));
+  const named = (change: 'add' | 'remove') =>
+    changes.flatMap((each) => {
+      const node = each?.kind === 'map' ? valueAt(each, change) : null;
+      return node?.kind === 'scalar' && typeof node.value === 'string' ? [node.text] : [];
+    });
+  return { joining: named('add'), leaving: named('remove') };
+}
+
+/** Returns the entries of a list. A nemesis may nest its list under `faults`. */
+function entriesOf(section: Tree | null): readonly Tree[] {
+  if (section?.kind === 'map') return entriesOf(valueAt(section, 'faults'));
+  return section?.kind === 'list' ? section.items : [];
+}

@@ -1,0 +1,326 @@
+import type { FaultDefinition } from '../../../faults/definition.js';
+import type { FaultEntry, FaultSubject } from '../../../faults/fault.js';
+import { isMomentary } from '../../../faults/traits.js';
+import { suggestName, synonymOf } from '../../../options/synonyms.js';
+import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { Distribution } from '../../../sim/random/distribution.js';
+import { constant } from '../../../sim/random/distributions.js';
+import { readLeaf } from '../../fields/leaf.js';
+import { findFault } from '../../registry.js';
+import { didYouMean } from '../../text/problem.js';
+import { asMap, listed, readGiven, unknownField, unknownName } from '../../text/section.js';
+import { entryOf, type MapEntry, type MapTree, type Tree, textOf, valueAt, withEntry } from '../../text/tree.js';
+import type { Cast, Reading } from '../cast.js';
+import type { ChangedNodes } from './changed-nodes.js';
+import { exampleFor, isMisplaced } from './fault-hints.js';
+import { readSubject } from './fault-subject.js';
+import { MATCH_FIELDS, TIMING_FIELDS, TRIGGER_FIELDS } from './fault-table.js';
+import { readPart } from './release.js';
+import type { TargetContext } from './target.js';
+import { partiesOf, readTrigger } from './trigger.js';
+
+/** A placeholder that lets parsing continue after an invalid timing. */
+const NO_TIMING: FaultEntry['timing'] = { kind: 'at', at: constant(0) };
+
+/**
+ * The parts that entries of `faults` and `nemesis` have in common: the fault type (verb), its target (subject) and its
+ * modifiers.
+ */
+export interface VerbPart {
+  readonly definition: FaultDefinition;
+  readonly verbEntry: MapEntry;
+  readonly subject: FaultSubject;
+  readonly modifiers: Readonly<Record<string, unknown>>;
+  readonly momentary: boolean;
+}
+
+export interface EntryContext extends Reading, ChangedNodes {
+  readonly cast: Cast | null;
+  readonly forUs: number;
+}
+
+/** Reads one entry of `faults`. Reports an error and returns null if the entry names no fault type. */
+export function readFaultEntry(
+  tree: Tree,
+  index: number,
+  context: EntryContext,
+): { entry: FaultEntry; verb: VerbPart } | null {
+  const written = asMap(tree, 'faults', context.problems, 'an entry such as { at: 2s, crash: leader, for: 4s }');
+  if (written === null) return null;
+  const map = withWholeTrigger(written, context);
+  const verb = readVerb(map, Object.keys(TIMING_FIELDS), context);
+  const timing = readTiming(map, verb, context);
+  if (verb === null) return null;
+  const entry: FaultEntry = {
+    path: `faults[${index}]`,
+    verb: verb.definition.verb,
+    subject: verb.subject,
+    modifiers: verb.modifiers,
+    timing,
+    lasts: readLasts(map, verb, context),
+  };
+  return { entry, verb };
+}
+
+/** Moves `nth`, `every` and `delay` from the entry into `when`, unless the fault has a modifier with the same name. */
+function withWholeTrigger(map: MapTree, { registry }: EntryContext): MapTree {
+  const when = entryOf(map, 'when');
+  if (when?.value.kind !== 'map') return map;
+  const inside = when.value.entries;
+  const own = map.entries.flatMap(({ key }) => Object.keys(findFault(registry, key)?.modifiers ?? {}));
+  const belongs = ({ key }: MapEntry) => {
+    return Object.hasOwn(MATCH_FIELDS, key) && !own.includes(key) && !inside.some((entry) => entry.key === key);
+  };
+  const value = { ...when.value, entries: [...inside, ...map.entries.filter(belongs)] };
+  return withEntry({ ...map, entries: map.entries.filter((entry) => !belongs(entry)) }, { ...when, value });
+}
+
+/**
+ * Finds the fault type of an entry and reads the fault's subject and modifiers. `timing` lists the other fields that
+ * the entry may have.
+ */
+export function readVerb(map: MapTree, timing: readonly string[], context: EntryContext): VerbPart | null {
+  const { problems, registry } = context;
+  const verbs = verbsIn(map, context);
+  const [verbEntry, second] = verbs;
+  if (second !== undefined) {
+    const suggestion = 'Split it into two entries.';
+    problems.error(second.keySpan, `two faults in one entry: '${verbEntry?.key}' and '${second.key}'`, { suggestion });
+  }
+  const found = verbEntry === undefined ? null : findFault(registry, verbEntry.key);
+  if (verbEntry === undefined || found === null) {
+    missingVerb(map, timing, context);
+    return null;
+  }
+  const definition = found.lies === undefined ? found : withLies(found, context.cast?.protocol.lies ?? {});
+  checkEntryKeys(map, timing, definition, context);
+  const when = valueAt(map, 'when');
+  const parties = partiesOf(when);
+  const isRefused = textOf(valueAt(map, 'expected')) === 'refused';
+  const target: TargetContext = {
+    ...{ ...context, verb: definition.verb, clients: definition.clients === true },
+    ...{ parties, isRefused },
+  };
+  const subject = readSubject(verbEntry.value, definition, target);
+  if (subject.kind === 'message' && parties?.message !== true) {
+    const expected = "'when: { send: … }' or 'when: { deliver: … }' in the same entry";
+    problems.error(verbEntry.keySpan, `'${definition.verb}' needs a trigger that matches a message`, { expected });
+  }
+  const delay = subject.kind === 'message' && when?.kind === 'map' ? entryOf(when, 'delay') : null;
+  if (delay !== null) {
+    const suggestion = "Did you mean 'message: { delay: 300ms }'?";
+    problems.error(delay.keySpan, `the trigger of a '${definition.verb}' fault cannot have a delay`, { suggestion });
+  }
+  const modifiers = readModifiers(map, verbEntry, definition, timing, context);
+  const { protocol } = context.cast ?? {};
+  const lack = protocol === undefined ? null : lackOf(protocol, definition, subject, modifiers);
+  if (lack !== null) problems.error(verbEntry.keySpan, lack.message, { expected: lack.expected });
+  return { definition, verbEntry, subject, modifiers, momentary: isMomentary(definition, modifiers) };
+}
+
+/**
+ * Returns the keys that name a fault type. The same key can name a fault type, as in `slow: n1, by: 10x`, or modify a
+ * different fault, as in `disk: n1, slow: 10x`.
+ */
+function verbsIn(map: MapTree, { registry }: EntryContext): readonly MapEntry[] {
+  const faults = map.entries.flatMap((entry) => findFault(registry, entry.key) ?? []);
+  const isModifier = (name: string) => faults.some(({ modifiers }) => Object.hasOwn(modifiers, name));
+  return map.entries.filter(({ key }) => faults.some(({ verb }) => verb === key) && !isModifier(key));
+}
+
+/** Adds the protocol's custom Byzantine behaviours to the fault's modifiers. */
+function withLies(definition: FaultDefinition, lies: NonNullable<ProtocolDefinition['lies']>): FaultDefinition {
+  const own = Object.keys(lies).map(
+    (name) => [name, { kind: 'flag', about: 'a Byzantine behaviour', default: null }] as const,
+  );
+  return { ...definition, modifiers: { ...Object.fromEntries(own), ...definition.modifiers } };
+}
+
+/** Returns the first Byzantine behaviour in a fault that the protocol does not define, if any. */
+export function unknownLie(
+  { lies = {} }: ProtocolDefinition,
+  definition: FaultDefinition,
+  modifiers: Readonly<Record<string, unknown>>,
+): string | undefined {
+  return definition.lies?.(modifiers).find((name) => !Object.hasOwn(lies, name));
+}
+
+/** Returns the reason why a protocol does not support a fault, or null if it does. */
+function lackOf(
+  protocol: ProtocolDefinition,
+  definition: FaultDefinition,
+  subject: FaultSubject,
+  modifiers: Readonly<Record<string, unknown>>,
+): { readonly message: string; readonly expected: string } | null {
+  const { name, cooperates, receives, leaderRole } = protocol;
+  const { verb, needsProtocol } = definition;
+  if (definition.lies !== undefined) {
+    const lie = unknownLie(protocol, definition, modifiers);
+    if (lie === undefined) return null;
+    const expected = `silent, or a definition with lies: { ${lie}: (message, to, liar) => … }`;
+    return { message: `${name} does not define the Byzantine behaviour '${lie}'`, expected };
+  }
+  if (needsProtocol !== true) return null;
+  if (!cooperates.includes(verb)) {
+    const message = `'${verb}' requires protocol support, which ${name} does not provide`;
+    return { message, expected: `a different fault, or a definition with cooperates: ['${verb}']` };
+  }
+  if (subject.kind !== 'membership') return null;
+  if (receives.Reconfigure !== true) {
+    const message = `'${verb}' sends the message Reconfigure, which ${name} does not handle`;
+    return { message, expected: 'receives: { Reconfigure: true } in its definition, and onReconfigure in its nodes' };
+  }
+  if (subject.change !== 'transfer' || leaderRole !== null) return null;
+  return { message: `'transfer' transfers leadership, but ${name} has no leader`, expected: 'add or remove' };
+}
+
+/** Reports an entry that names no fault type. An unknown key in such an entry is probably a misspelled fault type. */
+function missingVerb(map: MapTree, timing: readonly string[], { problems, registry }: EntryContext): void {
+  const verbs = registry.faults.map(({ verb }) => verb);
+  const modifiers = registry.faults.flatMap((fault) => Object.keys(fault.modifiers));
+  const unknown = map.entries.filter(({ key }) => !timing.includes(key) && !modifiers.includes(key));
+  const example = exampleFor(map, timing, verbs);
+  if (example !== null) {
+    problems.error(example.span, example.message, { suggestion: `Did you mean '${example.entry}'?` });
+    return;
+  }
+  if (unknown.length === 0) {
+    problems.error(map.span, 'this entry has no fault', { expected: listed(verbs) });
+    return;
+  }
+  const meant = unknown.find(({ key }) => suggestName(key, verbs) !== null) ?? unknown[0];
+  for (const { key, keySpan } of unknown) {
+    if (key === meant?.key) unknownName('fault', key, keySpan, verbs, problems);
+    else if (!isMisplaced(key, keySpan, timing, problems)) unknownField(key, keySpan, timing, 'this entry', problems);
+  }
+}
+
+function checkEntryKeys(
+  map: MapTree,
+  timing: readonly string[],
+  definition: FaultDefinition,
+  context: EntryContext,
+): void {
+  const { problems, registry } = context;
+  const own = Object.keys(definition.modifiers);
+  const isTriggered = valueAt(map, 'when') !== null;
+  for (const { key, keySpan } of map.entries) {
+    if (timing.includes(key) || own.includes(key) || findFault(registry, key) !== null) continue;
+    if (isTriggered && Object.hasOwn(TRIGGER_FIELDS, key)) {
+      problems.error(keySpan, `'${key}' describes the event, but is outside 'when'`, {
+        suggestion: `Move it into 'when', as in 'when: { …, ${key}: … }'.`,
+      });
+      continue;
+    }
+    if (isMisplaced(key, keySpan, timing, problems)) continue;
+    if (key === 'count' && definition.subject === 'target') {
+      problems.error(keySpan, `unknown field 'count' in an entry with '${definition.verb}'`, {
+        suggestion: `The target selects the number of nodes, as in '${definition.verb}: { any: 2 }' or '{ any: 2, of: ROLE }'.`,
+      });
+      continue;
+    }
+    const owners = registry.faults.filter(({ modifiers }) => Object.hasOwn(modifiers, key)).map(({ verb }) => verb);
+    if (owners.length === 0) {
+      unknownField(key, keySpan, [...own, ...timing], `an entry with '${definition.verb}'`, problems);
+      continue;
+    }
+    const expected = own.length === 0 ? null : listed(own);
+    const message = `'${key}' does not apply to '${definition.verb}'; it applies to ${owners.join(', ')}`;
+    problems.error(keySpan, message, { expected, suggestion: didYouMean(synonymOf(key, [...own, ...timing])) });
+  }
+}
+
+/** In a nemesis entry, timing fields take precedence over modifiers with the same name. */
+function readModifiers(
+  map: MapTree,
+  verbEntry: MapEntry,
+  definition: FaultDefinition,
+  timing: readonly string[],
+  context: EntryContext,
+) {
+  const { problems } = context;
+  const names = Object.keys(definition.modifiers).filter((name) => !timing.includes(name));
+  const mine = { ...map, entries: map.entries.filter(({ key }) => names.includes(key)) };
+  const given: Readonly<Record<string, unknown>> = readGiven(mine, definition.modifiers, definition.verb, problems);
+  const set = mine.entries.filter(({ value }) => !(value.kind === 'scalar' && value.value === false));
+  if (definition.needs !== undefined && set.length === 0) {
+    const expected = `${definition.needs === 'one' ? 'one' : 'at least one'} of ${names.join(', ')}`;
+    problems.error(verbEntry.keySpan, `'${definition.verb}' requires a modifier`, { expected });
+  }
+  if (definition.needs === 'one' && set[1] !== undefined) {
+    const message = `'${set[0]?.key}' and '${set[1].key}' in one entry`;
+    problems.error(set[1].keySpan, message, { suggestion: 'Split it into two entries.' });
+  }
+  const parts = Object.entries(given).map(([name, value]) => {
+    const modifier = definition.modifiers[name]!;
+    return [name, modifier.kind === 'special' ? readPart(value as Tree, modifier.special, context) : value] as const;
+  });
+  return Object.fromEntries(parts.filter(([, value]) => value !== null));
+}
+
+function readTiming(map: MapTree, verb: VerbPart | null, context: EntryContext): FaultEntry['timing'] {
+  const { problems, forUs } = context;
+  const [at, when] = [entryOf(map, 'at'), entryOf(map, 'when')];
+  if (at === null && when === null) {
+    problems.error(verb?.verbEntry.keySpan ?? map.span, 'this entry has no timing', {
+      expected: "'at: 2s' or a 'when' trigger in the same entry",
+    });
+  }
+  if (at !== null && when !== null) {
+    const later = at.keySpan.start > when.keySpan.start ? at : when;
+    problems.error(later.keySpan, "two timings in one entry: 'at' and 'when'");
+  }
+  const trigger = when === null ? null : readTrigger(when.value, context);
+  const start = at === null ? null : readDistributionLeaf(at.value, TIMING_FIELDS.at, context);
+  if (at !== null && start !== null && latest(start) > forUs) {
+    const message = `this fault starts after the run's fault phase, which ends at ${seconds(forUs)}`;
+    problems.error(at.value.span, message, { suggestion: "Start it earlier, or raise 'run.for'." });
+  } else if (at !== null && start !== null && start.min >= forUs) {
+    problems.warning(at.value.span, 'this fault starts at the end of the fault phase, so it ends immediately');
+  }
+  if (trigger !== null) return { kind: 'when', trigger };
+  return start === null ? NO_TIMING : { kind: 'at', at: start };
+}
+
+/**
+ * Returns the maximum of a distribution. For an unbounded distribution, the minimum is returned instead, because some
+ * samples may still fall within the run.
+ */
+export function latest({ min, max }: Distribution): number {
+  return Number.isFinite(max) ? max : min;
+}
+
+function seconds(durationUs: number): string {
+  return `${durationUs / 1_000_000}s`;
+}
+
+/** Reads the duration of a fault. Returns null if it is omitted or the fault is instantaneous. */
+export function readLasts(
+  map: MapTree,
+  { momentary, verbEntry }: VerbPart,
+  context: EntryContext,
+): FaultEntry['lasts'] {
+  const lasts = entryOf(map, 'for');
+  if (lasts === null) return null;
+  if (momentary) {
+    context.problems.error(lasts.keySpan, `'${verbEntry.key}' is instantaneous here and does not accept 'for'`);
+    return null;
+  }
+  if (lasts.value.kind === 'scalar' && typeof lasts.value.value === 'string' && /^[a-z]{3,}$/i.test(lasts.value.text)) {
+    if (lasts.value.text === 'forever') return 'forever';
+    context.problems.error(lasts.value.span, `'${lasts.value.text}' is not a duration`, {
+      expected: 'a duration such as 4s, or forever',
+      suggestion: didYouMean(suggestName(lasts.value.text, ['forever'])),
+    });
+    return null;
+  }
+  return readDistributionLeaf(lasts.value, { kind: 'durations', about: '', default: null }, context);
+}
+
+function readDistributionLeaf(
+  tree: Tree,
+  leaf: { readonly kind: 'durations'; readonly about: string; readonly default: null },
+  { problems }: EntryContext,
+): Distribution | null {
+  return (readLeaf(tree, leaf, problems) as Distribution | undefined) ?? null;
+}

@@ -1,0 +1,95 @@
+import type { Shapes } from '../../fields/shape.js';
+
+/** The timing fields of an entry of `faults`. */
+export const TIMING_FIELDS = {
+  at: { kind: 'durations', about: 'start time, sampled per seed', default: null },
+  when: { kind: 'special', special: 'trigger', about: 'the event that triggers the fault', default: null },
+  for: {
+    kind: 'special',
+    special: 'for-or-forever',
+    about: 'duration, sampled per seed; a fault that lasts forever does not end when the settle phase begins',
+    default: 'until the settle phase',
+  },
+} as const satisfies Shapes;
+
+/**
+ * The fields that select which matching event fires the fault and how long the fault is delayed. These fields may
+ * appear inside `when` or next to it.
+ */
+export const MATCH_FIELDS = {
+  nth: { kind: 'count', about: 'fire at the nth matching event, counting from 1', default: 1, atLeast: 1 },
+  every: { kind: 'flag', about: 'fire at every matching event', default: false },
+  delay: { kind: 'duration', about: 'delay between the event and the fault', default: '0' },
+} as const satisfies Shapes;
+
+/** The fields of `when`. */
+export const TRIGGER_FIELDS = {
+  from: { kind: 'special', special: 'target', about: 'the sender', default: 'any' },
+  to: { kind: 'special', special: 'target', about: 'the receiver', default: 'any' },
+  node: { kind: 'special', special: 'target', about: 'the node that observes or writes', default: 'any' },
+  ...MATCH_FIELDS,
+} as const satisfies Shapes;
+
+/** The events that `when` accepts, and the filters that each supports. */
+export const TRIGGER_EVENTS = {
+  send: { about: 'when a message of this type is about to be sent', beside: ['from', 'to'] },
+  deliver: { about: 'before a message of this type is handled', beside: ['from', 'to'] },
+  observe: { about: 'when a node reports an observation of this kind or enters this role', beside: ['node'] },
+  mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },
+  write: { about: 'after a handler writes to this cell, log or map, before the write is durable', beside: ['node'] },
+  durable: { about: 'when a write to this cell, log or map becomes durable', beside: ['node'] },
+} as const;
+
+/** Limits on how much a nemesis degrades all links. Each seed picks values between zero and these limits. */
+export const NEMESIS_NETWORK_FIELDS = {
+  jitter: { kind: 'duration', about: 'additional message delay', default: '50ms' },
+  loss: { kind: 'share', about: 'percentage of messages that are lost', default: '5%' },
+  duplicate: { kind: 'share', about: 'percentage of messages that are delivered twice', default: '5%' },
+} as const satisfies Shapes;
+
+/** The timing fields of an entry of `nemesis`. */
+export const NEMESIS_FIELDS = {
+  every: {
+    kind: 'duration',
+    about: 'mean interval between faults, exponentially distributed',
+    default: null,
+    positive: true,
+  },
+  gap: {
+    kind: 'durations',
+    about:
+      'pause between the end of one fault and the start of the next, sampled per fault; an alternative to `every`. The first fault starts at once',
+    default: null,
+  },
+  times: { kind: 'count', about: 'total number of faults; an alternative to `every`', default: null, atLeast: 1 },
+  when: {
+    kind: 'special',
+    special: 'trigger',
+    about: 'the events at which the fault may fire; an alternative to `every`',
+    default: null,
+  },
+  chance: {
+    kind: 'share',
+    about: 'probability that the fault fires at each event that matches the `when` trigger',
+    default: null,
+  },
+  for: {
+    kind: 'special',
+    special: 'for-or-forever',
+    about: 'duration, sampled per fault; a fault that lasts forever does not end when the settle phase begins',
+    default: 'until the settle phase',
+  },
+  between: {
+    kind: 'special',
+    special: 'between',
+    about: 'the interval in which faults may start; the second time may be `end`, which stands for `run.for`',
+    default: 'the whole run',
+  },
+  keep: {
+    kind: 'choice',
+    about: 'never take down or isolate more than a minority of the nodes at once',
+    default: null,
+    of: ['majority'],
+  },
+  max: { kind: 'count', about: 'maximum number of concurrent faults from this entry', default: null, atLeast: 1 },
+} as const satisfies Shapes;

@@ -1,0 +1,66 @@
+import type { Groups, Target } from '../../../faults/fault.js';
+import { groupShapes } from '../../../faults/groups.js';
+import { unknownName } from '../../text/section.js';
+import { described, type ListTree, type Tree } from '../../text/tree.js';
+import { readTarget, type TargetContext } from './target.js';
+
+type ShapeName = keyof typeof groupShapes;
+
+const SHAPES = Object.keys(groupShapes) as readonly ShapeName[];
+const NO_GROUPS: Groups = { kind: 'shape', shape: 'halves' };
+
+/**
+ * Reads the groups of a partition, given either as a list such as `[[n1, n2], [n3, n4, n5]]` or as the name of a
+ * partition shape.
+ */
+export function readGroups(tree: Tree, context: TargetContext): Groups {
+  const { problems } = context;
+  const expected = `groups such as [[n1, n2], [n3, n4, n5]], or one of ${SHAPES.join(', ')}`;
+  if (tree.kind === 'scalar' && typeof tree.value === 'string') {
+    const shape = SHAPES.find((name) => name === tree.text);
+    if (shape !== undefined) return { kind: 'shape', shape };
+    unknownName('partition shape', tree.text, tree.span, SHAPES, problems);
+    return NO_GROUPS;
+  }
+  if (tree.kind !== 'list') {
+    problems.error(tree.span, `${described(tree)} is not a partition`, { expected });
+    return NO_GROUPS;
+  }
+  if (tree.items.length < 2) {
+    problems.error(tree.span, 'a partition needs at least two groups', { expected });
+    return NO_GROUPS;
+  }
+  const groups = tree.items.map((item) => readGroup(item, context));
+  checkOnce(tree.items, context);
+  warnOfLoners(tree, context);
+  return { kind: 'groups', groups };
+}
+
+function readGroup(tree: Tree, context: TargetContext): readonly Target[] {
+  if (tree.kind !== 'list') return [readTarget(tree, context)];
+  if (tree.items.length === 0) context.problems.error(tree.span, 'this group is empty');
+  return tree.items.map((item) => readTarget(item, context));
+}
+
+/**
+ * Warns about `[n1, n2]`, which looks like one group but defines two single-node groups. All other nodes can still
+ * reach both nodes.
+ */
+function warnOfLoners(tree: ListTree, { problems, cast }: TargetContext): void {
+  const names = tree.items.flatMap((item) => (item.kind === 'scalar' && /\d$/.test(item.text) ? item.text : []));
+  if (names.length < tree.items.length || cast === null || cast.servers.length <= names.length) return;
+  const message = 'these nodes are partitioned only from each other, because unlisted nodes stay connected';
+  const suggestion = `To partition them from all other nodes, write [[${names.join(', ')}], [all]].`;
+  problems.warning(tree.span, message, { suggestion });
+}
+
+/** Checks that no node is listed in two groups, because such a node would be partitioned from itself. */
+function checkOnce(groups: readonly Tree[], { problems }: TargetContext): void {
+  const seen = new Set<string>();
+  const members = groups.flatMap((group) => (group.kind === 'list' ? group.items : [group]));
+  for (const member of members) {
+    if (member.kind !== 'scalar' || !/\d$/.test(member.text)) continue;
+    if (seen.has(member.text)) problems.error(member.span, `'${member.text}' is in this partition twice`);
+    seen.add(member.text);
+  }
+}

@@ -1,0 +1,96 @@
+import type { Modifier, NamedParts } from '../../../faults/definition.js';
+import { asMap, readGiven, unknownName } from '../../text/section.js';
+import { described, type Tree, valueAt } from '../../text/tree.js';
+import type { Cast, Reading } from '../cast.js';
+import { readProgram } from '../programs.js';
+import { readBug } from '../protocol.js';
+
+type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
+
+/**
+ * Reads a fault modifier that refers to the protocol or its nodes. Returns null if it is invalid or the protocol is
+ * unknown.
+ */
+export function readPart(
+  tree: Tree,
+  special: Special,
+  context: Reading & { readonly cast: Cast | null },
+): NamedParts[Special] | null {
+  const { cast, problems } = context;
+  if (cast === null) return null;
+  switch (special) {
+    case 'options':
+      return readOptions(tree, cast, context);
+    case 'bug':
+      return readBug(tree, cast, context);
+    case 'node':
+      return readNode(tree, cast, context);
+    case 'addresses': {
+      const entries = asMap(tree, 'addresses', problems, 'a map such as { n2: n4 }')?.entries ?? [];
+      for (const { key, keySpan } of entries) checkNode(key, keySpan, cast, context);
+      return Object.fromEntries(
+        entries.flatMap(({ key, value }) => {
+          const node = readNode(value, cast, context);
+          return node === null ? [] : [[key, node]];
+        }),
+      );
+    }
+  }
+}
+
+/** Reads protocol options without applying defaults. For external programs, `run` selects a different program. */
+export function readOptions(
+  tree: Tree,
+  { protocol }: Pick<Cast, 'protocol'>,
+  reading: Reading,
+): Readonly<Record<string, unknown>> | null {
+  const { problems } = reading;
+  const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
+  if (map === null) return null;
+  const run = protocol.runsPrograms ? valueAt(map, 'run') : null;
+  const others = run === null ? map : { ...map, entries: map.entries.filter(({ key }) => key !== 'run') };
+  const options = readGiven(others, protocol.options, protocol.name, problems);
+  return run === null ? options : { ...options, run: readProgram(run, map, reading) };
+}
+
+/**
+ * Reads the field `options`, such as `{ n2: { heartbeat: 500ms } }`. `groups` lists the members of each fixed role and
+ * region.
+ */
+export function readNodeOptions(
+  tree: Tree | null,
+  cast: Cast,
+  groups: Readonly<Record<string, readonly string[]>>,
+  reading: Reading,
+): Readonly<Record<string, Readonly<Record<string, unknown>>>> {
+  const { problems } = reading;
+  const names = cast.servers.map(({ name }) => name);
+  const nodes: Record<string, Readonly<Record<string, unknown>>> = {};
+  for (const { key, keySpan, value } of asMap(tree, 'options', problems)?.entries ?? []) {
+    if (Object.hasOwn(cast.protocol.options, key) && !names.includes(key)) {
+      const expected = `a node here, as in '${names[0]}: { ${key}: … }'; to set it for all nodes, put it under 'protocol'`;
+      problems.error(keySpan, `'${key}' is an option of ${cast.protocol.name}`, { expected });
+      continue;
+    }
+    const members = names.includes(key) ? [key] : (groups[key]?.filter((name) => names.includes(name)) ?? []);
+    if (members.length === 0) unknownName('node', key, keySpan, [...names, ...Object.keys(groups)], problems);
+    const options = readOptions(value, cast, reading);
+    for (const name of members) nodes[name] = { ...nodes[name], ...options };
+  }
+  return nodes;
+}
+
+function readNode(tree: Tree, cast: Cast, reading: Reading): string | null {
+  if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
+    reading.problems.error(tree.span, `${described(tree)} is not a node name`, { expected: 'a node such as n2' });
+    return null;
+  }
+  return checkNode(tree.text, tree.span, cast, reading) ? tree.text : null;
+}
+
+function checkNode(name: string, span: Tree['span'], { servers }: Cast, { problems }: Reading): boolean {
+  const names = servers.map((server) => server.name);
+  if (names.includes(name)) return true;
+  unknownName('node', name, span, names, problems);
+  return false;
+}

@@ -1,0 +1,179 @@
+import type { Target } from '../../../faults/fault.js';
+import { suggestName } from '../../../options/synonyms.js';
+import { readLeaf } from '../../fields/leaf.js';
+import { didYouMean, type Problems } from '../../text/problem.js';
+import { checkKeys, listed, unknownName } from '../../text/section.js';
+import { described, type MapTree, type ScalarTree, shortened, type Tree, valueAt } from '../../text/tree.js';
+import { type Cast, drawnFrom, kindsOf, rolesOf, rolesPlayed } from '../cast.js';
+
+/**
+ * Static information about a trigger event: whether it is a message, and whether its sender or receiver is a client.
+ */
+export interface EventParties {
+  readonly message: boolean;
+  readonly sender: 'node' | 'client';
+  readonly receiver: 'node' | 'client';
+}
+
+/** The context that determines which targets are valid. */
+export interface TargetContext {
+  /** The scenario's participants, or null if the protocol is unknown, in which case any name is accepted. */
+  readonly cast: Cast | null;
+  readonly problems: Problems;
+  /** The name of the fault, used in error messages. */
+  readonly verb: string;
+  readonly clients: boolean;
+  /** The sender and receiver of the trigger event, or null if the fault has no trigger. */
+  readonly parties: EventParties | null;
+  /** True if the target is an endpoint of a link. */
+  readonly isEnd?: boolean;
+  /** True if the protocol is expected to reject this operator command. */
+  readonly isRefused?: boolean;
+  /** Nodes that `reconfigure` adds. */
+  readonly joining: readonly string[];
+  /** Nodes that `reconfigure` removes. */
+  readonly leaving: readonly string[];
+}
+
+const SELECTORS: Readonly<Record<string, Target>> = {
+  any: { kind: 'any', count: 1, of: null },
+  all: { kind: 'all', of: null },
+  minority: { kind: 'minority' },
+  majority: { kind: 'majority' },
+};
+
+/** The selectors that every target accepts. Error messages, the schema and the reference use this list. */
+export const SELECTOR_NAMES = Object.keys(SELECTORS);
+
+/** A placeholder that lets parsing continue after an invalid target. */
+export const SOME_TARGET: Target = SELECTORS.any!;
+
+/** Reads a node, a client, a role, a region, a selector, or a list of these, and reports any errors. */
+export function readTarget(tree: Tree, context: TargetContext): Target {
+  if (tree.kind === 'scalar') return readWord(tree, context);
+  if (tree.kind === 'map') return readSelectorMap(tree, context);
+  if (tree.items.length === 0) context.problems.error(tree.span, 'this list of targets is empty', { expected: WANTED });
+  return { kind: 'list', targets: tree.items.map((item) => readTarget(item, context)) };
+}
+
+const WANTED = 'a node, a role, a region, any, all, minority, majority, { any: 2 }, or a list of these';
+
+function readWord(tree: ScalarTree, context: TargetContext): Target {
+  const { cast, problems, parties, joining } = context;
+  const word = tree.text;
+  if (typeof tree.value !== 'string') {
+    problems.error(tree.span, `${described(tree)} is not a valid target`, { expected: WANTED });
+    return SOME_TARGET;
+  }
+  if (word === 'sender' || word === 'receiver') return readParty(tree, word, context);
+  if (joining.includes(word) || cast === null || cast.servers.some(({ name }) => name === word)) {
+    return Object.hasOwn(SELECTORS, word) ? SELECTORS[word]! : { kind: 'node', name: word };
+  }
+  if (Object.hasOwn(SELECTORS, word)) {
+    if (word === 'minority' && joining.length === 0 && drawnFrom(cast).length < 3) {
+      problems.warning(tree.span, `a minority of ${drawnFrom(cast).length} nodes is empty, so this fault never fires`);
+    }
+    if (word === 'any' && context.isEnd) {
+      const message = "'any' means one random node here, but every node in 'when' and 'network.links'";
+      problems.warning(tree.span, message, { suggestion: "Write '{ any: 1 }' for one node, or 'all' for every node." });
+    }
+    return SELECTORS[word]!;
+  }
+  if (rolesOf(cast).includes(word))
+    return { kind: 'role', role: word, ...(context.verb !== 'when' && isShared(word, cast) && { isShared: true }) };
+  if (Object.hasOwn(cast.regions, word)) return { kind: 'region', region: word, clients: context.clients };
+  if (cast.clients.includes(word)) return readClient(tree, context);
+  const names = [...cast.servers.map(({ name }) => name), ...kindsOf(cast), ...SELECTOR_NAMES];
+  const every = parties !== null ? [...names, 'sender', 'receiver'] : names;
+  unknownTarget(tree, context.clients ? [...every, ...cast.clients] : every, cast, problems);
+  return SOME_TARGET;
+}
+
+/** Whether several nodes can hold a role at the same time. */
+function isShared(role: string, cast: Cast): boolean {
+  if (role === cast.protocol.leaderRole) return false;
+  const holders = cast.servers.filter((server, index) => rolesPlayed(cast, server, index).includes(role)).length;
+  // A role that is not fixed can be held by every node except the leader.
+  return (holders || drawnFrom(cast).length - (cast.protocol.leaderRole === null ? 0 : 1)) > 1;
+}
+
+function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, problems: Problems): void {
+  const [, count, noun] = /^(\d+) +(\S+)$/.exec(tree.text) ?? [];
+  if (noun !== undefined) {
+    const role = suggestName(noun, kindsOf(cast));
+    const suggestion = didYouMean(`{ any: ${count}${role === null ? '' : `, of: ${role}`} }`);
+    problems.error(tree.span, `unknown node or role '${shortened(tree.text)}'`, { suggestion });
+    return;
+  }
+  const close = suggestName(tree.text, names);
+  const looksLikeNode = /^[a-z]+\d+$/.test(tree.text);
+  if (!looksLikeNode) {
+    unknownName('node or role', tree.text, tree.span, names, problems);
+    return;
+  }
+  const servers = cast.servers.map(({ name }) => name);
+  const expected = `one of ${kindsOf(cast).join(', ')} or a node: ${rangeOf(servers)}`;
+  const suggestion = didYouMean(close !== null && !/\d$/.test(close) ? close : null);
+  problems.error(tree.span, `unknown node '${shortened(tree.text)}'`, { expected, suggestion });
+}
+
+function rangeOf(names: readonly string[]): string {
+  return names.length <= 6 ? names.join(', ') : `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`;
+}
+
+function readParty(tree: ScalarTree, party: 'sender' | 'receiver', context: TargetContext): Target {
+  const { parties, clients, verb, problems } = context;
+  if (parties === null) {
+    problems.error(tree.span, `there is no ${party} here`, {
+      expected: "a 'when' trigger, because 'sender' and 'receiver' refer to its event",
+    });
+  } else if (parties[party] === 'client' && !clients) {
+    problems.error(tree.span, `this ${party} is a client, but ${verb} applies only to nodes`);
+  }
+  return { kind: 'party', party };
+}
+
+function readClient(tree: ScalarTree, { clients, verb, problems }: TargetContext): Target {
+  if (!clients) problems.error(tree.span, `'${tree.text}' is a client, but ${verb} applies only to nodes`);
+  return { kind: 'node', name: tree.text };
+}
+
+/** Reads a selector map, such as `{ any: 2 }`, `{ any: 2, of: follower }` or `{ all: follower }`. */
+function readSelectorMap(map: MapTree, context: TargetContext): Target {
+  const { problems } = context;
+  const [any, all] = [valueAt(map, 'any'), valueAt(map, 'all')];
+  if (any !== null && all === null) {
+    checkKeys(map, ['any', 'of'], 'this target', problems);
+    const of = valueAt(map, 'of');
+    const role = of === null ? null : readRole(of, context);
+    return { kind: 'any', count: readAnyCount(any, role, context), of: role };
+  }
+  if (all !== null && any === null) {
+    checkKeys(map, ['all'], 'this target', problems);
+    return { kind: 'all', of: readRole(all, context) };
+  }
+  problems.error(map.span, 'this map is not a valid target', {
+    expected: '{ any: 2 }, { any: 2, of: follower } or { all: follower }',
+  });
+  return SOME_TARGET;
+}
+
+function readAnyCount(tree: Tree, role: string | null, { cast, problems }: TargetContext): number {
+  const count = readLeaf(tree, { kind: 'count', about: '', default: null, atLeast: 1 }, problems);
+  if (typeof count !== 'number') return 1;
+  const most = cast === null ? Number.POSITIVE_INFINITY : drawnFrom(cast).length;
+  if (role === null && count > most) problems.error(tree.span, `there are only ${most} nodes to choose from`);
+  return count;
+}
+
+function readRole(tree: Tree, { cast, problems }: TargetContext): string | null {
+  if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
+    const expected = cast === null ? 'a role' : listed(kindsOf(cast));
+    problems.error(tree.span, `${described(tree)} is not a role`, { expected });
+    return null;
+  }
+  if (cast !== null && !kindsOf(cast).includes(tree.text)) {
+    unknownName('role', tree.text, tree.span, kindsOf(cast), problems);
+  }
+  return tree.text;
+}

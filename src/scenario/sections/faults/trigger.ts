@@ -1,0 +1,144 @@
+import type { Target, Trigger } from '../../../faults/fault.js';
+import { suggestName } from '../../../options/synonyms.js';
+import type { Problems } from '../../text/problem.js';
+import { didYouMean } from '../../text/problem.js';
+import { asMap, listed, readSection, unknownName } from '../../text/section.js';
+import { described, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
+import type { Cast } from '../cast.js';
+import { MATCH_FIELDS, TRIGGER_EVENTS, TRIGGER_FIELDS } from './fault-table.js';
+import { type EventParties, readTarget, type TargetContext } from './target.js';
+
+type EventName = keyof typeof TRIGGER_EVENTS;
+const EVENTS = Object.keys(TRIGGER_EVENTS) as readonly EventName[];
+
+/** The built-in kinds of observation. The name of a custom kind contains a colon. */
+export const OBSERVATION_KINDS = [
+  'role',
+  'suspect',
+  'trust',
+  'vote',
+  'commit',
+  'apply',
+  'restore',
+  'mark',
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+] as const;
+
+/**
+ * Reads a trigger such as `when: { send: RequestVote, from: candidate, nth: 2 }`. Reports an error and returns null if
+ * it has no event.
+ */
+export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'clients' | 'parties'>): Trigger | null {
+  const context: TargetContext = { ...entry, verb: 'when', clients: true, parties: null };
+  const { problems } = context;
+  const map = asMap(tree, 'when', problems);
+  const event = map === null ? null : eventOf(map, problems);
+  if (map === null || event === null) return null;
+  const rest = { ...map, entries: map.entries.filter(({ key }) => key !== event.key) };
+  const beside: readonly string[] = TRIGGER_EVENTS[event.key].beside;
+  const { from, to, node, nth, every, delay } = readSection(rest, fieldsBeside(beside), 'when', problems);
+  const everyNth = every && rest.entries.find(({ key }) => key === 'nth');
+  if (everyNth) problems.error(everyNth.keySpan, "'nth' and 'every' are mutually exclusive");
+  const who = (party: Tree | null | undefined): Target | null => (party == null ? null : readParty(party, context));
+  const subject = readSubject(event.key, event.value, context);
+  // An external program stores all its keys in one map.
+  const { runsPrograms = false, disk = [] } = context.cast?.protocol ?? {};
+  const isKey = runsPrograms && (event.key === 'write' || event.key === 'durable') && !disk.includes(subject);
+  return {
+    event: event.key,
+    subject,
+    ...(isKey && { isKey }),
+    from: who(from),
+    to: who(to),
+    node: who(node),
+    nth,
+    every,
+    delayUs: delay,
+  };
+}
+
+/** Infers the sender and receiver of a trigger event. Only clients send requests and receive replies. */
+export function partiesOf(when: Tree | null): EventParties | null {
+  if (when === null) return null;
+  const message = when.kind === 'map' ? (valueAt(when, 'send') ?? valueAt(when, 'deliver')) : null;
+  const type = textOf(message);
+  return {
+    message: message !== null,
+    sender: type === 'Request' ? 'client' : 'node',
+    receiver: type === 'Reply' ? 'client' : 'node',
+  };
+}
+
+/** An event has one sender and one receiver, so selectors that choose several nodes are invalid. */
+function readParty(tree: Tree, context: TargetContext): Target {
+  const target = readTarget(tree, { ...context, clients: true });
+  if (target.kind === 'minority' || target.kind === 'majority' || (target.kind === 'any' && target.count > 1)) {
+    const expected = 'a node, a client, a role, any, { any: 1, of: follower }, or a list of these';
+    context.problems.error(tree.span, 'this selector chooses several nodes, but an event filter matches one node', {
+      expected,
+    });
+  }
+  return target;
+}
+
+/** Returns the trigger fields that are valid for this event. */
+function fieldsBeside(beside: readonly string[]): typeof TRIGGER_FIELDS {
+  const fields = Object.entries(TRIGGER_FIELDS).filter(
+    ([name]) => Object.hasOwn(MATCH_FIELDS, name) || beside.includes(name),
+  );
+  return Object.fromEntries(fields) as unknown as typeof TRIGGER_FIELDS;
+}
+
+function eventOf(map: MapTree, problems: Problems): (MapEntry & { readonly key: EventName }) | null {
+  const events = map.entries.filter((entry): entry is MapEntry & { key: EventName } =>
+    (EVENTS as readonly string[]).includes(entry.key),
+  );
+  if (events[1] !== undefined) {
+    problems.error(events[1].keySpan, `two events in one 'when': ${events[0]?.key} and ${events[1].key}`);
+  }
+  if (events[0] === undefined) {
+    const unknown = map.entries.filter(({ key }) => !Object.hasOwn(TRIGGER_FIELDS, key));
+    const [meant = null] = unknown.flatMap(({ key }) => suggestName(key, EVENTS) ?? []);
+    problems.error(map.span, "this 'when' has no event", { expected: listed(EVENTS), suggestion: didYouMean(meant) });
+  }
+  return events[0] ?? null;
+}
+
+function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetContext): string {
+  if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
+    problems.error(tree.span, `${described(tree)} is not a name that '${event}' can match`);
+    return '';
+  }
+  const known = cast === null ? null : subjectsOf(event, cast);
+  const own = cast?.protocol.runsPrograms ? event !== 'observe' : event === 'observe' && tree.text.includes(':');
+  if (known !== null && !own && !isUndeclared(event, cast!) && !known.names.includes(tree.text)) {
+    unknownName(known.kind, tree.text, tree.span, known.names, problems);
+  }
+  return tree.text;
+}
+
+/**
+ * Returns true if the names that this event can match cannot be validated. Async programs do not declare their message
+ * types, and they do not have to declare their coverage marks.
+ */
+function isUndeclared(event: EventName, { protocol: { asyncPrograms, marks } }: Cast): boolean {
+  const isOpen = event === 'send' || event === 'deliver' || (event === 'mark' && Object.keys(marks).length === 0);
+  return asyncPrograms !== undefined && isOpen;
+}
+
+export function subjectsOf(
+  event: EventName,
+  { protocol }: Pick<Cast, 'protocol'>,
+): { readonly kind: string; readonly names: readonly string[] } {
+  if (event === 'send' || event === 'deliver') {
+    return { kind: 'message type', names: [...new Set([...Object.keys(protocol.receives), 'Request', 'Reply'])] };
+  }
+  if (event === 'observe') {
+    return { kind: 'observation', names: [...new Set([...OBSERVATION_KINDS, ...protocol.heldRoles])] };
+  }
+  if (event === 'mark') return { kind: 'mark', names: Object.keys(protocol.marks) };
+  return { kind: 'cell, log or map', names: protocol.disk };
+}

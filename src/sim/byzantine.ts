@@ -1,0 +1,91 @@
+import type { Core } from './core.js';
+import type { Message, Microseconds, NodeId } from './message.js';
+import type { Machine } from './process/machine.js';
+import { type RandomStream, randomStream } from './random/random.js';
+import type { Signatures, Signed } from './signatures.js';
+
+/** The capabilities of a Byzantine node that are available to a `Lie`. */
+export interface Liar {
+  readonly id: NodeId;
+  /** The other servers. */
+  readonly peers: readonly NodeId[];
+  /** Returns a uniform random number in [0, 1) from a stream reserved for Byzantine behavior. */
+  random(): number;
+  /** Signs arbitrary content, but only with the node's own key. */
+  sign<Content>(content: Content): Signed<Content>;
+}
+
+/**
+ * A Byzantine behavior. The function returns the message to send in place of the original, or null to send nothing. The
+ * function must not mutate the original message, which other nodes may also receive.
+ */
+export type Lie<Sent extends Message = Message> = (message: Sent, to: NodeId, liar: Liar) => Message | null;
+
+/** The Byzantine behavior that every protocol supports: the node receives messages but sends none. */
+export const SILENT = 'silent';
+
+/**
+ * The state of a Byzantine node. `names` lists its active behaviors, with one entry per fault that enabled a behavior.
+ */
+interface Lying {
+  readonly liar: Liar;
+  readonly names: string[];
+  sinceUs: Microseconds;
+}
+
+/** Injects Byzantine faults by rewriting outgoing messages. The sending node is unaware of the change. */
+export class Lies {
+  private readonly core: Core;
+  private readonly seed: string;
+  private readonly servers: readonly NodeId[];
+  private readonly signatures: Signatures;
+  private readonly lying = new Map<NodeId, Lying>();
+
+  constructor(core: Core, seed: string, servers: readonly NodeId[], signatures: Signatures) {
+    this.core = core;
+    this.seed = seed;
+    this.servers = servers;
+    this.signatures = signatures;
+  }
+
+  begin(node: NodeId, names: readonly string[]): void {
+    const machine = this.core.machines[node]!;
+    if (names.some((name) => name !== SILENT)) machine.hasLied = true;
+    const known = this.lying.get(node) ?? { liar: this.liarOf(machine), names: [], sinceUs: 0 };
+    if (known.names.length === 0) known.sinceUs = this.core.time;
+    known.names.push(...names);
+    this.lying.set(node, known);
+    this.core.setByzantine(true);
+  }
+
+  end(node: NodeId, names: readonly string[]): void {
+    const active = this.lying.get(node)!.names;
+    for (const name of names) active.splice(active.indexOf(name), 1);
+    this.core.setByzantine([...this.lying.values()].some((lying) => lying.names.length > 0));
+  }
+
+  /** Returns the time at which the node became Byzantine, or null if it is not Byzantine now. */
+  lyingSince(node: NodeId): Microseconds | null {
+    const lying = this.lying.get(node);
+    return lying === undefined || lying.names.length === 0 ? null : lying.sinceUs;
+  }
+
+  private liarOf({ id, name }: Machine): Liar {
+    const random: RandomStream = randomStream(this.seed, `lies of ${name}`);
+    const peers = this.servers.filter((node) => node !== id);
+    return { id, peers, random, sign: (content) => this.signatures.sign(id, content) };
+  }
+
+  /** Applies the sender's Byzantine behaviors, if any, and returns the message that is actually sent. */
+  rewrite(from: NodeId, to: NodeId, message: Message): Message | null {
+    const lying = this.lying.get(from);
+    if (lying === undefined || from === to) return message;
+    let sent: Message | null = message;
+    for (const name of lying.names) {
+      if (sent !== null)
+        sent = name === SILENT ? null : this.core.machines[from]!.plan.lies![name]!(sent, to, lying.liar);
+    }
+    if (sent !== message) this.core.tookEffect('lie-told', sent === null ? undefined : message);
+    return sent;
+  }
+}

@@ -1,0 +1,216 @@
+import type { Core } from '../core.js';
+import type { DiskDamage } from '../disk/disk-health.js';
+import { Fifo } from '../events/fifo.js';
+import type { Message, Microseconds, NodeId } from '../message.js';
+import type { MessageType } from '../network/message-types.js';
+import type { Handler } from '../node.js';
+import type { Distribution } from '../random/distribution.js';
+import { drawIndex } from '../random/random.js';
+import type { Simulation } from '../simulation.js';
+import type { Machine } from './machine.js';
+import { hostOf } from './misconfigured-host.js';
+import { programOf } from './release.js';
+
+/**
+ * Starts processes and runs their handlers. If a handler makes a forced write, the executor starts a disk sync
+ * afterward.
+ */
+export class Executor {
+  private readonly core: Core;
+  private readonly simulation: Simulation;
+  private readonly syncDuration: Distribution;
+
+  constructor(core: Core, simulation: Simulation, syncDuration: Distribution) {
+    this.core = core;
+    this.simulation = simulation;
+    this.syncDuration = syncDuration;
+  }
+
+  /** Starts a new incarnation of a node on its existing disk. */
+  boot(machine: Machine): void {
+    const { damage } = machine.disk.health;
+    if (damage !== null && !this.survivesDamage(machine, damage)) return;
+    machine.disk.health.damage = null;
+    machine.incarnation += 1;
+    machine.refusesConnections = false;
+    const host = hostOf(machine, this.simulation, this.core);
+    const NodeClass = programOf(machine.plan, machine.releases);
+    this.core.identify(machine.id, host.id);
+    machine.host = host;
+    this.core.active = host;
+    host.isOpen = true;
+    const process = new NodeClass(host);
+    machine.process = process;
+    machine.handlers = [];
+    host.isOpen = false;
+    this.core.active = null;
+    if (machine.incarnation > 1) {
+      this.core.report(machine.id, { kind: 'restart', incarnation: machine.incarnation });
+    }
+    // The restart, or a write in `onCorruption`, may trigger a fault that crashes the process.
+    if (damage !== null && machine.process === process) this.handle(machine, 'onCorruption', damage);
+    if (machine.process === process) this.handle(machine, 'onStart');
+  }
+
+  /** Delivers a message to a node's handler. */
+  receive(machine: Machine, type: MessageType, from: NodeId, message: Message): void {
+    this.run(machine, machine.handlers[type.index] ?? this.findHandler(machine, type), type.handler, from, message);
+  }
+
+  /** Refuses a connection on behalf of a killed or stopped process, whose host is still up. */
+  refuse(machine: Machine, from: NodeId): void {
+    this.simulation.termination.sendReset(machine, from);
+  }
+
+  private findHandler(machine: Machine, type: MessageType): Handler {
+    const handler = handlerOf(machine, machine.process!.onAnyMessage === undefined ? type.handler : 'onAnyMessage');
+    machine.handlers[type.index] = handler;
+    return handler;
+  }
+
+  /** Runs the named handler of a node. */
+  handle(machine: Machine, method: string, argument?: unknown): void {
+    this.run(machine, handlerOf(machine, method), method, argument);
+  }
+
+  /** Runs one handler to completion. */
+  run(machine: Machine, handler: Handler, method: string, from?: unknown, message?: unknown): void {
+    const { core } = this;
+    const { process, host } = machine;
+    core.active = host;
+    host!.isOpen = true;
+    const result = handler.call(process, from, message);
+    host!.isOpen = false;
+    core.active = null;
+    if (result !== undefined) requireSynchronous(machine.name, method, handler, result);
+    if (core.deferred.length > 0) this.simulation.fireDeferred();
+    if (machine.doomed) this.kill(machine);
+    else if (machine.disk.journal.written !== machine.disk.journal.reported && machine.process === process)
+      this.afterWrites(machine);
+  }
+
+  /** Kills the process, discarding its timers, held messages, inbox, unsynced writes and any sync in progress. */
+  kill(machine: Machine, exited = false): void {
+    machine.process?.onStop?.();
+    for (const timer of machine.timers) timer.active = false;
+    machine.timers = [];
+    for (const timer of machine.timersAbout?.values() ?? []) timer.active = false;
+    machine.timersAbout = null;
+    machine.work = null;
+    machine.eventLoop = null;
+    machine.shutdown = null;
+    machine.process = null;
+    machine.host = null;
+    machine.doomed = false;
+    if (machine.outbox.first !== null) this.core.tookEffect('unsent-messages-lost');
+    machine.outbox = new Fifo();
+    machine.backlog = [];
+    machine.missedSync = false;
+    machine.role = machine.plan.role;
+    machine.epoch = 0;
+    machine.stalledSync = null;
+    machine.slowSyncEnds = 0;
+    const lostWrites = this.takeWrites(machine);
+    machine.torn = false;
+    if (machine.exchange !== null) this.exchangeDisk(machine, machine.exchange);
+    this.core.report(machine.id, exited ? { kind: 'crash', lostWrites, exited } : { kind: 'crash', lostWrites });
+    if (machine.refusesConnections) this.simulation.termination.closeConnections(machine);
+    // Restart immediately if the fault ended while the handler was running.
+    if (machine.downHolds === 0 && machine.pauseHolds === 0) this.boot(machine);
+  }
+
+  private exchangeDisk(machine: Machine, what: 'empty' | 'backup'): void {
+    machine.exchange = null;
+    const got = machine.disk.exchange(what);
+    this.core.tookEffect(got === 'empty' ? 'disk-emptied' : 'backup-restored');
+  }
+
+  /** Discards the unsynced writes and returns how many were lost. A torn write preserves a random prefix of them. */
+  private takeWrites(machine: Machine): number {
+    const { disk, torn } = machine;
+    const { unsynced, inFlight, claimedWrites } = disk.journal;
+    const kept = torn ? drawIndex(machine.faultRandom, inFlight + 1) : 0;
+    if (claimedWrites > 0) this.core.tookEffect('claimed-writes-lost');
+    else if (kept > 0 && kept < unsynced) this.core.tookEffect('torn-write');
+    return disk.crash(kept);
+  }
+
+  /**
+   * Reports a checksum mismatch. The node stays down unless it implements `onCorruption`, because it cannot know which
+   * data it lost.
+   */
+  private survivesDamage(machine: Machine, damage: DiskDamage): boolean {
+    this.core.report(machine.id, { kind: 'corruption', ...damage });
+    if (programOf(machine.plan, machine.releases).prototype.onCorruption !== undefined) return true;
+    machine.downHolds += 1;
+    return false;
+  }
+
+  /** Handles a failed write or sync. The process exits and stays down until the disk faults end. */
+  failDisk(machine: Machine): void {
+    const { failing, full } = machine.disk.health;
+    this.core.report(machine.id, { kind: 'disk-failure' });
+    machine.diskHolds = failing + full;
+    machine.downHolds += machine.diskHolds;
+    this.kill(machine);
+  }
+
+  /** Starts a sync for new writes, or reports them as durable if the disk needs no sync. */
+  afterWrites(machine: Machine): void {
+    const { journal, health } = machine.disk;
+    if (journal.instant) {
+      if (journal.written !== journal.reported) this.afterInstantWrites(machine);
+    } else if (journal.written !== journal.durable) {
+      if (health.full > 0) this.failDisk(machine);
+      else if (journal.needsSync) this.startSync(machine);
+    }
+  }
+
+  private startSync(machine: Machine): void {
+    const { synced, journal, health } = machine.disk;
+    journal.startSync(synced);
+    const duration = this.syncDuration.quantile(machine.diskRandom());
+    const isSlow = health.slowFactors.length > 0;
+    this.core.pushSync(isSlow ? this.slowDown(machine, duration) : duration, machine.id, machine.incarnation);
+  }
+
+  private slowDown(machine: Machine, duration: Microseconds): Microseconds {
+    const slowed = Math.round(duration * machine.disk.health.slowness);
+    machine.slowSyncEnds = this.core.time + slowed;
+    this.core.tookEffect('sync-slowed');
+    return slowed;
+  }
+
+  private afterInstantWrites(machine: Machine): void {
+    const { journal, health } = machine.disk;
+    if (journal.unsynced > 0 && (health.full > 0 || health.failing > 0)) {
+      this.failDisk(machine);
+    } else if (journal.needsSync) {
+      this.startSync(machine);
+    } else if (journal.written > journal.reported) {
+      const writes = journal.written - journal.reported;
+      journal.reported = journal.written;
+      this.core.feeds.onDurable(machine.id, writes, false);
+    }
+  }
+}
+
+/** @throws Error if the process has no such method */
+export function handlerOf({ name, process }: Machine, method: string): Handler {
+  const handler = (process as unknown as Record<string, Handler | undefined>)[method];
+  if (handler === undefined) throw new Error(missingHandler(name, method));
+  return handler;
+}
+
+function missingHandler(name: string, method: string): string {
+  const what = method.endsWith('Timeout') ? 'a timer that requires it expired' : 'it received a message of that type';
+  return `${name} has no method ${method}, but ${what}`;
+}
+
+function requireSynchronous(name: string, method: string, handler: Handler, result: unknown): void {
+  if (Object.prototype.toString.call(handler).endsWith('GeneratorFunction]')) {
+    throw new Error(`${name}: ${method} is a generator, so its body never runs. Use setTimer to continue later.`);
+  }
+  if (typeof (result as { then?: unknown } | null)?.then !== 'function') return;
+  throw new Error(`${name}: ${method} is async, but handlers must be synchronous. Use setTimer to continue later.`);
+}

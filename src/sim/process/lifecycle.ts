@@ -1,0 +1,126 @@
+import type { Core } from '../core.js';
+import { SimulationEvent, START } from '../events/event.js';
+import type { Microseconds, NodeId } from '../message.js';
+import type { Outbox } from '../network/outbox.js';
+import type { TimerService } from '../time/timer-service.js';
+import type { Executor } from './executor.js';
+import type { Release } from './release.js';
+
+/**
+ * Crashes, restarts, pauses and resumes processes. Faults are reference-counted: each fault places a hold on the node,
+ * and the process restarts or resumes when the last hold is released.
+ */
+export class Lifecycle {
+  private readonly core: Core;
+  private readonly executor: Executor;
+  private readonly outbox: Outbox;
+  private readonly timers: TimerService;
+
+  constructor(core: Core, executor: Executor, outbox: Outbox, timers: TimerService) {
+    this.core = core;
+    this.executor = executor;
+    this.outbox = outbox;
+    this.timers = timers;
+  }
+
+  /**
+   * Increments the number of faults that keep the node down. If the node is running a handler, the handler's remaining
+   * effects are discarded and the node crashes when the handler returns.
+   */
+  crash(node: NodeId): void {
+    const machine = this.core.machines[node]!;
+    machine.downHolds += 1;
+    if (machine.process === null) return;
+    if (this.core.active !== null && this.core.active === machine.host) {
+      machine.doomed = true;
+      machine.host!.isOpen = false;
+      machine.disk.journal.keepBack();
+    } else {
+      this.executor.kill(machine);
+    }
+  }
+
+  /**
+   * Crashes the node like `crash`, and replaces its disk. If the process is already down, the replacement counts as
+   * another crash.
+   */
+  crashWithDisk(node: NodeId, exchange: 'empty' | 'backup'): void {
+    const machine = this.core.machines[node]!;
+    machine.exchange = exchange;
+    const wasDown = machine.process === null;
+    this.crash(node);
+    if (wasDown) this.executor.kill(machine);
+  }
+
+  restart(node: NodeId): void {
+    const machine = this.core.machines[node]!;
+    machine.downHolds -= machine.hasQuit ? 2 : 1;
+    machine.hasQuit = false;
+    if (machine.process === null && machine.downHolds === 0 && machine.pauseHolds === 0) this.executor.boot(machine);
+  }
+
+  /** Installs a release, which takes effect at the next process start. */
+  deploy(node: NodeId, release: Release): void {
+    this.core.machines[node]!.releases.push(release);
+    this.core.tookEffect('release-installed');
+  }
+
+  /** Rolls back a release. Returns false if it is not installed on the node. */
+  withdraw(node: NodeId, deployment: number): boolean {
+    const { releases } = this.core.machines[node]!;
+    const index = releases.findIndex((release) => release.deployment === deployment);
+    if (index < 0) return false;
+    releases.splice(index, 1);
+    this.core.tookEffect('release-rolled-back');
+    return true;
+  }
+
+  /** Crashes the process and restarts it after a delay. */
+  restartAfter(node: NodeId, delay: Microseconds): void {
+    this.crash(node);
+    if (delay === 0) this.restart(node);
+    else this.core.push(new SimulationEvent(this.core.time + delay, 0, START, node, -1, 0, false, null, null, null));
+  }
+
+  /** Pauses the process. Disk syncs still complete, but all other events are queued until it resumes. */
+  pause(node: NodeId): void {
+    const machine = this.core.machines[node]!;
+    machine.pauseHolds += 1;
+    if (machine.pauseHolds > 1) return;
+    this.core.report(node, { kind: 'pause' });
+    machine.process?.onPause?.();
+  }
+
+  /**
+   * Decrements the number of faults that keep the node paused. On resuming, the node handles completed syncs, sends its
+   * held messages and then processes its backlog.
+   */
+  resume(node: NodeId): void {
+    const machine = this.core.machines[node]!;
+    machine.pauseHolds -= 1;
+    if (machine.pauseHolds > 0) return;
+    machine.process?.onResume?.();
+    this.core.report(node, { kind: 'resume' });
+    // The resume may have triggered a fault that paused the node again.
+    if (machine.pauseHolds > 0) return;
+    if (machine.process === null) {
+      if (machine.downHolds === 0) this.executor.boot(machine);
+      return;
+    }
+    const { backlog } = machine;
+    machine.backlog = [];
+    if (backlog.some(({ type }) => type !== null)) this.core.tookEffect('inbox-filled');
+    if (machine.missedSync) {
+      machine.missedSync = false;
+      this.outbox.release(machine);
+    }
+    for (const event of backlog) {
+      if (event.timer !== null) {
+        this.timers.requeue(event);
+      } else {
+        event.time = this.core.time;
+        this.core.pushFirst(event);
+      }
+    }
+  }
+}

@@ -1,0 +1,188 @@
+import type { Core } from '../core.js';
+import type { Disk } from '../disk/disk-types.js';
+import type { Observation } from '../listening/observation.js';
+import type { Message, Microseconds, NodeId } from '../message.js';
+import type { Host } from '../node.js';
+import type { Distribution } from '../random/distribution.js';
+import type { Signed } from '../signatures.js';
+import type { Simulation } from '../simulation.js';
+import { EventLoop } from './event-loop.js';
+import type { Machine } from './machine.js';
+import { optionsOf } from './release.js';
+
+/**
+ * The interface between one incarnation of a node and the kernel. The host can be used only while one of the node's
+ * handlers is running.
+ */
+export class LocalHost implements Host {
+  readonly id: NodeId;
+  readonly nodes: readonly NodeId[];
+  readonly initialMembers: readonly NodeId[];
+  readonly disk: Disk;
+  readonly options: unknown;
+  /** True while one of the node's handlers is running and no fault has crashed the node. */
+  isOpen = false;
+  private readonly machine: Machine;
+  private readonly simulation: Simulation;
+  private readonly core: Core;
+  private byRole: Map<string, readonly NodeId[]> | null = null;
+  private readonly heldObservations: { readonly observation: Observation; readonly barrier: number }[] = [];
+
+  /** @param identity the node ID that the process believes it has */
+  constructor(machine: Machine, simulation: Simulation, core: Core, identity = machine.id) {
+    this.id = identity;
+    this.nodes = simulation.servers;
+    this.initialMembers = simulation.membership.initial;
+    this.disk = machine.disk;
+    this.options = optionsOf(machine.plan.options, machine.releases);
+    this.machine = machine;
+    this.simulation = simulation;
+    this.core = core;
+  }
+
+  nodesOf(role: string): readonly NodeId[] {
+    this.byRole ??= new Map();
+    let nodes = this.byRole.get(role);
+    if (nodes === undefined) {
+      const { servers, services } = this.simulation;
+      nodes = [...servers, ...services].filter((node) => this.simulation.plays(node, role));
+      this.byRole.set(role, nodes);
+    }
+    // The caller may sort or change its list.
+    return nodes.slice();
+  }
+
+  nodeName(node: NodeId): string {
+    return this.simulation.nameOf(node);
+  }
+
+  now(): Microseconds {
+    return this.machine.clock.localAt(this.core.time);
+  }
+
+  wallClock(): Microseconds {
+    return this.now() + this.machine.clock.offset;
+  }
+
+  random(): number {
+    if (!this.isOpen) this.isMuted();
+    return this.machine.random();
+  }
+
+  send(to: NodeId, message: Message): void {
+    if (!this.isOpen && this.isMuted()) return;
+    if (typeof message !== 'object' || message === null)
+      throw new Error(invalidMessageError(this.machine.name, message));
+    this.simulation.outbox.send(this.machine, to, message);
+  }
+
+  sendUnforced(to: NodeId, message: Message): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.simulation.transport.leave(this.machine.id, to, message);
+  }
+
+  setTimer(name: string, delayUs: Microseconds, about?: string | number): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.simulation.timers.set(this.machine, name, delayUs, about);
+  }
+
+  cancelTimer(name: string, about?: string | number): void {
+    if (!this.isOpen) this.isMuted();
+    this.simulation.timers.cancel(this.machine, name, about);
+  }
+
+  work(name: string, durationUs: Microseconds, argument: unknown): boolean {
+    if (!this.isOpen && this.isMuted()) return true;
+    return this.simulation.work.take(this.machine, name, durationUs, argument);
+  }
+
+  openWork(): number {
+    const { work } = this.machine;
+    return work === null ? 0 : work.busy + work.waiting;
+  }
+
+  exit(): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.simulation.termination.exit(this.machine);
+  }
+
+  quit(): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.simulation.termination.quit(this.machine);
+  }
+
+  setServiceTime(types: readonly string[], serviceTime: Distribution): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.machine.eventLoop = new EventLoop(this.core, this.machine, types, serviceTime);
+  }
+
+  sign<Content>(content: Content): Signed<Content> {
+    return this.simulation.signatures.sign(this.machine.id, content);
+  }
+
+  signedBy(signed: Signed<unknown>): NodeId | null {
+    return this.simulation.signatures.signerOf(signed);
+  }
+
+  observe(observation: Observation): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.core.report(this.machine.id, observation);
+  }
+
+  observeWhenDurable(observation: Observation): void {
+    if (!this.isOpen && this.isMuted()) return;
+    const { forced, durable } = this.machine.disk.journal;
+    if (forced <= durable) this.core.report(this.machine.id, observation);
+    else this.heldObservations.push({ observation, barrier: forced });
+  }
+
+  /** Reports the held observations whose writes are now durable. */
+  releaseObservations(): void {
+    const { heldObservations: held, machine } = this;
+    // An observation may trigger a fault that crashes the node.
+    while (held.length > 0 && held[0]!.barrier <= machine.disk.journal.durable && machine.host === this)
+      this.core.report(machine.id, held.shift()!.observation);
+  }
+
+  warn(message: string): void {
+    // Keep only the first warning, because its text may contain values that differ on every call.
+    this.simulation.warning ??= message;
+  }
+
+  stderr(read: () => readonly string[]): void {
+    const { feeds } = this.core;
+    if (!feeds.readsStderr || this.machine.doomed) return;
+    for (const text of read()) feeds.onStderr(this.machine.id, text);
+  }
+
+  mark(name: string): void {
+    this.observe({ kind: 'mark', name });
+  }
+
+  becomes(role: string, epoch: number): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.machine.role = role;
+    this.machine.epoch = epoch;
+    this.core.report(this.machine.id, { kind: 'role', role, epoch });
+  }
+
+  /** Returns true if the node crashed during the current handler, in which case its remaining effects are discarded. */
+  private isMuted(): boolean {
+    // The fault that crashed this node may also have restarted others, whose handlers have reset `core.active`.
+    if (this.machine.doomed && this.machine.host === this) return true;
+    if (this.core.active !== this) this.refuse();
+    return false;
+  }
+
+  private refuse(): never {
+    throw new Error(outsideHandlerError(this.machine.name));
+  }
+}
+
+function invalidMessageError(name: string, message: unknown): string {
+  return `${name} sent ${String(message)}: expected an object with a type, such as { type: 'Ping' }`;
+}
+
+function outsideHandlerError(name: string): string {
+  return `${name} acted outside its handlers, probably from a real timer, a promise or an async function. Use setTimer and synchronous handlers.`;
+}

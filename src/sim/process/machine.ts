@@ -1,0 +1,135 @@
+import { NodeDisk } from '../disk/node-disk.js';
+import type { SimulationEvent } from '../events/event.js';
+import { Fifo, type Linked } from '../events/fifo.js';
+import type { Message, Microseconds, NodeId } from '../message.js';
+import type { Handler, Process } from '../node.js';
+import { type RandomStream, randomStream } from '../random/random.js';
+import type { NodePlan } from '../simulation-plan.js';
+import { NodeClock } from '../time/clock.js';
+import type { Timer } from '../time/timers.js';
+import type { EventLoop } from './event-loop.js';
+import type { LocalHost } from './local-host.js';
+import type { Release } from './release.js';
+import type { Shutdown } from './termination.js';
+import type { Workload } from './work.js';
+
+/** A message that is held until the sender's earlier writes are durable. */
+export class HeldMessage implements Linked<HeldMessage> {
+  readonly to: NodeId;
+  readonly message: Message;
+  /** The number of writes that must be durable before the message is sent. */
+  readonly barrier: number;
+  next: HeldMessage | null = null;
+
+  constructor(to: NodeId, message: Message, barrier: number) {
+    this.to = to;
+    this.message = message;
+    this.barrier = barrier;
+  }
+}
+
+/**
+ * The kernel's state for one node across all its incarnations, including both persistent state (disk, clock) and
+ * volatile state.
+ */
+export class Machine {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly plan: NodePlan;
+  readonly disk: NodeDisk;
+  clock: NodeClock;
+  random: RandomStream;
+  private readonly seed: string;
+  private diskStream: RandomStream | null = null;
+  faultStream: RandomStream | null = null;
+  /** The role that the node last announced, and its epoch. */
+  role: string;
+  epoch = 0;
+  /** The number of faults that keep the node down, and the number that keep it paused. */
+  downHolds = 0;
+  pauseHolds = 0;
+  /** The number of times the process has started. */
+  incarnation = 0;
+  /** The running process and its host, or null while the node is down. */
+  process: Process | null = null;
+  host: LocalHost | null = null;
+  /** A cache of the running process's handlers, indexed by message type. */
+  handlers: (Handler | undefined)[] = [];
+  timers: Timer[] = [];
+  /** Timers that have an `about` key, indexed by name and key. The map is created on first use. */
+  timersAbout: Map<string | number, Timer> | null = null;
+  /** The process's running and queued jobs. This object is created on first use. */
+  work: Workload | null = null;
+  /** This field is null unless the process has set a service time. */
+  eventLoop: EventLoop | null = null;
+  /** This field is null unless the process is shutting down gracefully. */
+  shutdown: Shutdown | null = null;
+  /** True if the process has ended on its own, which counts as one of the `downHolds`. */
+  hasQuit = false;
+  /** True if the process was killed or stopped but its host is still up. */
+  refusesConnections = false;
+  /** The duration of a new job is multiplied by the product of these factors. */
+  readonly slowFactors: number[] = [];
+  /** If set, the disk is replaced with an empty disk or the latest backup when the process crashes. */
+  exchange: 'empty' | 'backup' | null = null;
+  /** The releases installed on this node, in deployment order. */
+  readonly releases: Release[] = [];
+  /**
+   * The outgoing messages that are waiting for writes to become durable, ordered by the last write that each one waits
+   * for.
+   */
+  outbox = new Fifo<HeldMessage>();
+  /** The events that arrived while the node was paused, in order. */
+  backlog: SimulationEvent[] = [];
+  /**
+   * True if a crash fault fired during the current handler. The handler's remaining effects are discarded, and the
+   * process crashes when the handler returns.
+   */
+  doomed = false;
+  /** The number of disk faults that keep the node down after a failed write or sync. */
+  diskHolds = 0;
+  /** The sync completion event that a stalled disk is holding back. */
+  stalledSync: SimulationEvent | null = null;
+  /** The completion time of the latest sync that a slow disk delayed. */
+  slowSyncEnds: Microseconds = 0;
+  /** True if the next crash preserves a random prefix of the unsynced writes. */
+  torn = false;
+  /** True if the node has been Byzantine at any time in the run, so its reports cannot be trusted. */
+  hasLied = false;
+  /** True if a sync completed while the node was paused. */
+  missedSync = false;
+
+  constructor(id: NodeId, plan: NodePlan, seed: string, drift: number, offset: number, instantDisk: boolean) {
+    this.id = id;
+    this.name = plan.name;
+    this.plan = plan;
+    this.role = plan.role;
+    this.disk = new NodeDisk(instantDisk);
+    this.clock = new NodeClock(drift, offset);
+    this.random = randomStream(seed, `node ${plan.name}`);
+    this.seed = seed;
+  }
+
+  /** The random stream for sync durations. The stream is created lazily because clients never use it. */
+  get diskRandom(): RandomStream {
+    this.diskStream ??= randomStream(this.seed, `disk ${this.name}`);
+    return this.diskStream;
+  }
+
+  /**
+   * The lazily created random stream for faults on this node. Faults use a separate stream so that injecting them does
+   * not change the node's other random values.
+   */
+  get faultRandom(): RandomStream {
+    this.faultStream ??= randomStream(this.seed, `faults on ${this.name}`);
+    return this.faultStream;
+  }
+
+  get slowness(): number {
+    return this.slowFactors.reduce((product, factor) => product * factor, 1);
+  }
+
+  get isUp(): boolean {
+    return this.process !== null && this.pauseHolds === 0;
+  }
+}

@@ -1,0 +1,34 @@
+import type { Core } from '../core.js';
+import type { Message, NodeId } from '../message.js';
+import type { Simulation } from '../simulation.js';
+import { LocalHost } from './local-host.js';
+import type { Machine } from './machine.js';
+
+/** Creates the host for a node's next process. */
+export function hostOf(machine: Machine, simulation: Simulation, core: Core): LocalHost {
+  const isWrong = machine.releases.some(({ identity, addresses }) => identity !== null || addresses.size > 0);
+  return new (isWrong ? MisconfiguredHost : LocalHost)(machine, simulation, core);
+}
+
+/** The host of a misconfigured process, which has another node's identity or wrong addresses for its peers. */
+class MisconfiguredHost extends LocalHost {
+  private readonly addresses: ReadonlyMap<NodeId, NodeId>;
+
+  constructor(machine: Machine, simulation: Simulation, core: Core) {
+    const { id, releases } = machine;
+    super(machine, simulation, core, releases.findLast(({ identity }) => identity !== null)?.identity ?? id);
+    this.addresses = new Map(releases.flatMap(({ addresses }) => [...addresses]));
+  }
+
+  override send(to: NodeId, message: Message): void {
+    super.send(this.addressOf(to), message);
+  }
+
+  override sendUnforced(to: NodeId, message: Message): void {
+    super.sendUnforced(this.addressOf(to), message);
+  }
+
+  private addressOf(node: NodeId): NodeId {
+    return this.addresses.get(node) ?? node;
+  }
+}

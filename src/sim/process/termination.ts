@@ -1,0 +1,136 @@
+import type { Core } from '../core.js';
+import { EXIT, RESET, SHUTDOWN, SimulationEvent } from '../events/event.js';
+import type { Microseconds, NodeId } from '../message.js';
+import type { Connections } from '../network/connections.js';
+import type { Network } from '../network/network.js';
+import type { Executor } from './executor.js';
+import type { Lifecycle } from './lifecycle.js';
+import type { Machine } from './machine.js';
+
+/** How often an exiting process checks whether its last writes are durable. */
+const FLUSH_POLL: Microseconds = 1000;
+
+/** A graceful stop in progress. */
+export interface Shutdown {
+  /** When the process is killed if it has not exited. */
+  readonly deadline: Microseconds;
+  /** How many writes must be durable before the process exits; null until it asks to exit. */
+  barrier: number | null;
+}
+
+/**
+ * Ends a process while its host stays up. The host closes the process's connections and refuses new connections until
+ * the process restarts, so other nodes detect the failure after one network delay. In a crash, by contrast, other nodes
+ * receive no notification.
+ */
+export class Termination {
+  private readonly core: Core;
+  private readonly executor: Executor;
+  private readonly lifecycle: Lifecycle;
+  private readonly network: Network;
+  private readonly connections: Connections | null;
+
+  constructor(core: Core, executor: Executor, lifecycle: Lifecycle, network: Network, connections: Connections | null) {
+    this.core = core;
+    this.executor = executor;
+    this.lifecycle = lifecycle;
+    this.network = network;
+    this.connections = connections;
+  }
+
+  /** Simulates SIGKILL. The node stays down until a matching call to `Lifecycle.restart`. */
+  kill(node: NodeId): void {
+    const machine = this.core.machines[node]!;
+    if (machine.process !== null) machine.refusesConnections = true;
+    this.lifecycle.crash(node);
+  }
+
+  /**
+   * Simulates SIGTERM, followed by SIGKILL after the grace period. The node stays down until a matching call to
+   * `Lifecycle.restart`.
+   */
+  stop(node: NodeId, graceUs: Microseconds): void {
+    const machine = this.core.machines[node]!;
+    machine.downHolds += 1;
+    if (machine.process === null || machine.shutdown !== null) return;
+    machine.shutdown = { deadline: this.core.time + graceUs, barrier: null };
+    this.schedule(SHUTDOWN, machine, this.core.time);
+    this.schedule(EXIT, machine, machine.shutdown.deadline);
+  }
+
+  /** Called when the process has finished its graceful shutdown. The process ends once all its writes are durable. */
+  exit(machine: Machine): void {
+    if (machine.shutdown?.barrier === null) this.schedule(EXIT, machine, this.core.time);
+  }
+
+  /** Called when a process ends on its own. The node stays down until the next call to `Lifecycle.restart`. */
+  quit(machine: Machine): void {
+    if (machine.shutdown === null) {
+      machine.hasQuit = true;
+      machine.downHolds += 1;
+      machine.shutdown = { deadline: Number.POSITIVE_INFINITY, barrier: null };
+    }
+    this.exit(machine);
+  }
+
+  /** Sends a connection reset to every other node after the process has ended. */
+  closeConnections(machine: Machine): void {
+    for (const peer of this.core.machines) this.sendReset(machine, peer.id);
+  }
+
+  /**
+   * Sends a connection reset. The reset is lost only if the link is blocked, because TCP retransmission hides other
+   * packet loss.
+   */
+  sendReset(from: Machine, to: NodeId): void {
+    const { process, incarnation } = this.core.machines[to]!;
+    if (process === null || this.isBlocked(from.id, to)) return;
+    const link = this.network.link(from.id, to);
+    const at = link.arrival(this.core.time + link.latency.quantile(from.faultRandom()));
+    this.core.push(new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, null, null, null));
+  }
+
+  deliver(event: SimulationEvent): void {
+    const machine = this.core.machines[event.node]!;
+    if (machine.process === null || machine.incarnation !== event.incarnation) return;
+    if (event.kind === EXIT) this.tryExit(event, machine, machine.shutdown!);
+    else if (machine.pauseHolds > 0) machine.backlog.push(event);
+    else if (event.kind === SHUTDOWN) this.signal(event, machine);
+    else if (machine.eventLoop?.defers(event) !== true) this.reset(event, machine);
+  }
+
+  private signal(event: SimulationEvent, machine: Machine): void {
+    this.core.count(event, 0);
+    if (machine.process!.onShutdownSignal === undefined) this.exit(machine);
+    else this.executor.handle(machine, 'onShutdownSignal');
+  }
+
+  private tryExit(event: SimulationEvent, machine: Machine, shutdown: Shutdown): void {
+    const { core } = this;
+    const { forced, durable } = machine.disk.journal;
+    shutdown.barrier ??= forced;
+    if (core.time < shutdown.deadline && (durable < shutdown.barrier || machine.pauseHolds > 0)) {
+      this.schedule(EXIT, machine, core.time + FLUSH_POLL);
+      return;
+    }
+    core.count(event, 0);
+    machine.refusesConnections = true;
+    this.executor.kill(machine, machine.hasQuit);
+  }
+
+  private reset(event: SimulationEvent, machine: Machine): void {
+    const peer = event.from as NodeId;
+    if (this.isBlocked(peer, machine.id)) return;
+    this.core.count(event, 0);
+    if (machine.process!.onConnectionReset !== undefined) this.executor.handle(machine, 'onConnectionReset', peer);
+    if (machine.isUp) this.connections?.notify(machine.id, peer, this.connections.breaks(machine.id, peer));
+  }
+
+  private isBlocked(from: NodeId, to: NodeId): boolean {
+    return (this.network.touched(from, to)?.blocks ?? 0) > 0;
+  }
+
+  private schedule(kind: typeof SHUTDOWN | typeof EXIT, { id, incarnation }: Machine, at: Microseconds): void {
+    this.core.push(new SimulationEvent(at, 0, kind, id, -1, incarnation, false, null, null, null));
+  }
+}

@@ -1,0 +1,136 @@
+import { named } from '../../options/named.js';
+import type { Core } from '../core.js';
+import { SimulationEvent, TIMEOUT } from '../events/event.js';
+import type { Microseconds } from '../message.js';
+import { type Executor, handlerOf } from '../process/executor.js';
+import type { Machine } from '../process/machine.js';
+import { Timer, timerKey } from './timers.js';
+
+/** Sets and fires timers according to each node's local clock. */
+export class TimerService {
+  private readonly core: Core;
+  private readonly executor: Executor;
+
+  constructor(core: Core, executor: Executor) {
+    this.core = core;
+    this.executor = executor;
+  }
+
+  set(machine: Machine, name: string, delayUs: Microseconds, about?: string | number): void {
+    if (!Number.isSafeInteger(delayUs) || delayUs < 0) throw new Error(wrongDelay(machine.name, name, delayUs));
+    const { core } = this;
+    if (core.hashPayloads) core.note(setting(machine.name, name, delayUs, about));
+    const timer = this.find(machine, name, about) ?? this.add(machine, name, about);
+    timer.active = true;
+    timer.sequence = core.nextSequence();
+    const delay = Math.round(delayUs);
+    timer.localDeadline = machine.clock.localAt(core.time) + delay;
+    timer.deadline = core.time + machine.clock.virtualDelay(delay);
+    if (timer.queued === null || timer.queued.time > timer.deadline) this.queue(machine, timer);
+  }
+
+  cancel(machine: Machine, name: string, about?: string | number): void {
+    const timer = this.find(machine, name, about);
+    if (timer === undefined) return;
+    timer.active = false;
+    if (about !== undefined) machine.timersAbout!.delete(timerKey(name, about));
+  }
+
+  private find(machine: Machine, name: string, about: string | number | undefined): Timer | undefined {
+    return about === undefined ? named(machine.timers, name) : machine.timersAbout?.get(timerKey(name, about));
+  }
+
+  private add(machine: Machine, name: string, about: string | number | undefined): Timer {
+    const timer = new Timer(name, about);
+    if (about === undefined) {
+      machine.timers.push(timer);
+    } else {
+      machine.timersAbout ??= new Map();
+      machine.timersAbout.set(timerKey(name, about), timer);
+    }
+    return timer;
+  }
+
+  private queue(machine: Machine, timer: Timer): void {
+    const { deadline, sequence, spare } = timer;
+    if (timer.queued !== null) {
+      timer.spare = timer.queued;
+    } else if (spare !== null && spare.time <= deadline) {
+      // Reuse the old event. Otherwise a timer that alternates between long and short delays would leak an event each
+      // time.
+      timer.queued = spare;
+      timer.spare = null;
+      return;
+    }
+    timer.queued = new SimulationEvent(deadline, sequence, TIMEOUT, machine.id, -1, 0, false, null, null, timer);
+    this.core.enqueue(timer.queued);
+  }
+
+  /**
+   * Returns true if a dequeued event should fire its timer. If the timer was reset to a later time, the event is
+   * requeued.
+   */
+  isDue(event: SimulationEvent): boolean {
+    const timer = event.timer!;
+    if (timer.spare === event) timer.spare = null;
+    if (timer.queued !== event) return false;
+    if (!timer.active) {
+      timer.queued = null;
+      return false;
+    }
+    if (timer.sequence === event.sequence) return true;
+    event.time = timer.deadline;
+    event.sequence = timer.sequence;
+    this.core.enqueue(event);
+    return false;
+  }
+
+  expire(event: SimulationEvent): void {
+    const { core } = this;
+    const machine = core.machines[event.node]!;
+    const timer = event.timer!;
+    if (machine.pauseHolds > 0) {
+      machine.backlog.push(event);
+      return;
+    }
+    if (machine.eventLoop?.defers(event) === true) return;
+    timer.active = false;
+    timer.queued = null;
+    core.count(event, timer.hash);
+    core.feeds.onTimeout(machine.id, timer.name);
+    timer.handler ??= handlerOf(machine, timer.method);
+    // Delete expired keyed timers, because there may be one for each of thousands of requests.
+    if (timer.about !== undefined) machine.timersAbout!.delete(timerKey(timer.name, timer.about));
+    this.executor.run(machine, timer.handler, timer.method, timer.about);
+  }
+
+  /**
+   * Requeues a timer event that was delayed by a pause. The timer fires now unless it has since been reset or canceled.
+   */
+  requeue(event: SimulationEvent): void {
+    const timer = event.timer!;
+    if (timer.queued !== event) return;
+    const isStillSet = timer.active && timer.sequence === event.sequence;
+    event.time = this.core.time;
+    this.core.pushFirst(event);
+    if (!isStillSet) return;
+    timer.sequence = event.sequence;
+    timer.deadline = event.time;
+  }
+
+  /** Recomputes the deadlines of a node's timers after its clock rate changes. */
+  reschedule(machine: Machine): void {
+    const local = machine.clock.localAt(this.core.time);
+    for (const timer of [...machine.timers, ...(machine.timersAbout?.values() ?? [])]) {
+      if (timer.active) this.set(machine, timer.name, Math.max(0, timer.localDeadline - local), timer.about);
+    }
+  }
+}
+
+function setting(by: string, timer: string, delayUs: Microseconds, about: string | number | undefined): object {
+  return { timer, delayUs, by, ...(about === undefined ? {} : { about }) };
+}
+
+function wrongDelay(node: string, timer: string, delayUs: unknown): string {
+  return `${node} set timer ${timer} to ${String(delayUs)}: expected a non-negative whole number of microseconds`;
+}
