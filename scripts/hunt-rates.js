@@ -36,7 +36,7 @@ const source = `
   export { SEEDS_PER_SCENARIO } from './src/jobs/hunt/result.js';
   export { ScenarioGenerator } from './src/jobs/hunt/scenario-generator.js';
   export { isVacuous } from './src/jobs/hunt/tally.js';
-  export { ownEngine, tuneEngine } from './src/platform/pool/engine.js';
+  export { allowEngineFlags, tuneEngine } from './src/platform/pool/engine.js';
   export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/scenario/index.js';
 `;
@@ -117,7 +117,7 @@ function measure(library, protocol, { name }, cap) {
 
 await withLibrary(source, (library) => {
   // Use the same V8 settings as the workers of a real hunt.
-  library.ownEngine('worker');
+  library.allowEngineFlags('worker');
   library.tuneEngine();
   const cap = Number(values.cap);
   const counts = { found: 0, measured: 0, invisible: 0 };

@@ -7,8 +7,9 @@ import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { DURATION, RATE, SHARE } from '../../src/scenario/fields/quantity.js';
 import { findWorkload, type Registry } from '../../src/scenario/registry.js';
 import { STATISTIC_PATTERN, STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
+import { sentence } from '../../src/text/display.js';
 import { displayName } from '../../src/text/names.js';
-import { type JsonSchema, leafSchema, quantitySchema, reference, sentence } from './leaf-schema.js';
+import { type JsonSchema, leafSchema, quantitySchema, reference } from './leaf-schema.js';
 import type { SpecialSchemas } from './map-schema.js';
 
 /** Returns the schemas for `expect`. Names are restricted to those of the protocol, if one is given. */

@@ -14,7 +14,8 @@ import {
 } from '../../src/scenario/sections/faults/fault-table.js';
 import { mixes } from '../../src/scenario/sections/faults/mixes.js';
 import { SELECTOR_NAMES } from '../../src/scenario/sections/faults/target.js';
-import { type JsonSchema, quantitySchema, reference, sentence, spreadSchema } from './leaf-schema.js';
+import { sentence } from '../../src/text/display.js';
+import { type JsonSchema, quantitySchema, reference, spreadSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
 
 const WORSE = 'Degrades all links. For each seed, a value is chosen between zero and each of these limits.';

@@ -7,9 +7,10 @@ import type { Registry } from '../../src/scenario/registry.js';
 import { ASKED } from '../../src/scenario/sections/clients.js';
 import { MOST } from '../../src/scenario/sections/explore.js';
 import { TAG_PATTERN } from '../../src/scenario/sections/labels.js';
+import { sentence } from '../../src/text/display.js';
 import { expectSchemas, knownMetricsSchema, metricDefinitions } from './expect-schema.js';
 import { faultDefinitions, faultSchemas } from './fault-schema.js';
-import { type JsonSchema, quantityDefinitions, sentence, spreadSchema } from './leaf-schema.js';
+import { type JsonSchema, quantityDefinitions, spreadSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
 
 /** Returns the JSON Schema for scenario files, which editors use for completion and documentation. */

@@ -1,7 +1,8 @@
 import { aliasesOf } from '../../src/options/aliases.js';
 import type { Shape, Shapes, SpecialName } from '../../src/scenario/fields/shape.js';
 import { isLeaf } from '../../src/scenario/text/section.js';
-import { type JsonSchema, leafSchema, sentence } from './leaf-schema.js';
+import { sentence } from '../../src/text/display.js';
+import { type JsonSchema, leafSchema } from './leaf-schema.js';
 
 export type SpecialSchemas = Readonly<Partial<Record<SpecialName, JsonSchema>>>;
 

@@ -18,8 +18,8 @@ import { worst } from '../../src/scenario/sections/faults/mixes.js';
 import { OBSERVATION_KINDS } from '../../src/scenario/sections/faults/trigger.js';
 import { STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
 import { isLeaf } from '../../src/scenario/text/section.js';
+import { sentence } from '../../src/text/display.js';
 import { displayName } from '../../src/text/names.js';
-import { sentence } from './leaf-schema.js';
 import {
   EXPECTATION_NOTES,
   NEMESIS_NOTES,

@@ -7,7 +7,7 @@ import {
   type FailureDetail,
   type JsonObject,
   type Painter,
-  type Player,
+  type PlayerAssets,
   plainPainter,
   type ReportContext,
   type ReportLines,
@@ -42,7 +42,7 @@ export interface ReportingPlan {
   /** Replays failures to collect their counterexamples. */
   readonly explanations: (failed: readonly ScenarioResult[], stop: Stop) => Promise<Explanations>;
   /** Loads the player that HTML reports embed. */
-  readonly player: (results: readonly ScenarioResult[], stop: Stop) => Promise<Player>;
+  readonly player: (results: readonly ScenarioResult[], stop: Stop) => Promise<PlayerAssets>;
 }
 
 /** The failure details per scenario. A scenario has no entry if none are available. */
@@ -59,7 +59,7 @@ export class Reporting {
   private readonly plan: ReportingPlan;
   private readonly outputs: readonly Output[];
   private explanations: Explanations = new Map();
-  private player: Player | null = null;
+  private player: PlayerAssets | null = null;
   /** Serialises the writes of streaming reporters. */
   private streamed: Promise<void> = Promise.resolve();
   /** Outputs that have failed. Each failure is reported once, and the output is then skipped. */

@@ -1,6 +1,6 @@
 import { idleProperties, misspelledCallbacks } from '../runner/checks/idle-checks.js';
 import { needsHistory } from '../runner/checks/unsuccessful-operations.js';
-import type { InTurns } from '../runner/turns.js';
+import type { Interruptible } from '../runner/turns.js';
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
 import type { Observation } from '../sim/listening/observation.js';
 import { exploredScenario } from './explored-scenario.js';
@@ -98,7 +98,7 @@ export class Exploration {
   }
 
   /** @throws Unexplorable */
-  *run(): InTurns<void> {
+  *run(): Interruptible<void> {
     try {
       yield* this.searchWithSnapshots();
       return;
@@ -126,7 +126,7 @@ export class Exploration {
     this.pass = this.newPass('re-execution', this.levels[0]!, this.pass.runner.startDraws);
   }
 
-  private *searchWithSnapshots(): InTurns<void> {
+  private *searchWithSnapshots(): Interruptible<void> {
     yield* this.searchOtherStarts();
     if (this.finding === null) yield* this.searchLevels();
     if (this.finding !== null) {
@@ -138,7 +138,7 @@ export class Exploration {
   }
 
   /** Runs a short search from each alternative initial state that random draws in `onStart` can produce. */
-  private *searchOtherStarts(): InTurns<void> {
+  private *searchOtherStarts(): Interruptible<void> {
     const main = this.pass;
     const { runner, monitor } = main;
     monitor.start();
@@ -157,7 +157,7 @@ export class Exploration {
     }
   }
 
-  private *searchLevels(): InTurns<void> {
+  private *searchLevels(): Interruptible<void> {
     const { pass } = this;
     for (const level of this.levels) {
       if (level !== pass.level) pass.begin(level);
@@ -182,7 +182,7 @@ export class Exploration {
   }
 
   /** Returns true if the search finished before it reached the limit on the number of states. */
-  private *searchUpTo({ search }: Pass, states: number): InTurns<boolean> {
+  private *searchUpTo({ search }: Pass, states: number): Interruptible<boolean> {
     for (const turn of search.run(this.question.most)) {
       yield turn;
       if (search.states > states) return false;
@@ -208,7 +208,7 @@ export class Exploration {
    * Repeats the search by re-execution. For a small protocol, the result then no longer depends on snapshots being
    * accurate.
    */
-  private *crossCheck(): InTurns<void> {
+  private *crossCheck(): Interruptible<void> {
     const pass = this.newPass('re-execution', this.levels.at(-1)!);
     const isDone = yield* this.searchUpTo(pass, CROSS_CHECK_STATES[this.opaque === null ? 'plain' : 'opaque']);
     const { isComplete } = this.pass.search;

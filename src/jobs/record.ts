@@ -1,7 +1,7 @@
 import { runUserCode } from '../runner/checks/custom-run.js';
 import { WATCH_LIMITS } from '../runner/checks/mutation-watch.js';
 import type { RunViolation } from '../runner/result.js';
-import { runSeedInTurns, type SeedRun } from '../runner/run.js';
+import { runSeedInterruptibly, type SeedRun } from '../runner/run.js';
 import { presentable } from '../sim/plain-data.js';
 import type { Job } from './job.js';
 
@@ -14,7 +14,7 @@ export const recordJob: Job<{ readonly seed: number; readonly strict: boolean },
   return withPlainStates(
     yield* isUserCode
       ? runUserCode(scenario, seed, options, WATCH_LIMITS.replay)
-      : runSeedInTurns(scenario, seed, options),
+      : runSeedInterruptibly(scenario, seed, options),
   );
 };
 

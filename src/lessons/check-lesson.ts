@@ -7,14 +7,14 @@ import { attemptOf } from './puzzle.js';
 import { type Line, type RunSummary, saysSo, scenarioOf, seedOf, summaryOf, timesOf } from './witness.js';
 
 /** A claim in a lesson and whether it is true. */
-export interface Finding {
+export interface LessonProblem {
   readonly holds: boolean;
   readonly line: number;
   readonly text: string;
 }
 
 /** Verifies every claim of a lesson against its run, and checks every exercise and puzzle. */
-export function checkLesson(lesson: Lesson, file: string): readonly Finding[] {
+export function checkLesson(lesson: Lesson, file: string): readonly LessonProblem[] {
   return new Checker(lesson, file).check();
 }
 
@@ -41,7 +41,7 @@ const NUMBERS = [
 class Checker {
   private readonly lesson: Lesson;
   private readonly file: string;
-  private readonly findings: Finding[] = [];
+  private readonly findings: LessonProblem[] = [];
   private readonly runs: (RunSummary | null)[] = [];
   /** For each run, the times of the events that the lesson refers to. */
   private readonly times: (readonly (number | null)[])[] = [];
@@ -51,7 +51,7 @@ class Checker {
     this.file = file;
   }
 
-  check(): readonly Finding[] {
+  check(): readonly LessonProblem[] {
     for (const { text, change, line, moments } of this.lesson.runs) {
       const summary = this.run(text, change, line);
       this.runs.push(summary);

@@ -18,7 +18,7 @@ export {
 export { reporters } from './reporters/registry.js';
 export type {
   CheckReport,
-  Player,
+  PlayerAssets,
   ReportContext,
   Reporter,
   ReportLines,

@@ -2,13 +2,13 @@
 export type Turn = 'events' | 'judgement';
 
 /** A computation that yields regularly, so that its caller can do other work or enforce a time limit. */
-export type InTurns<Result> = Generator<Turn, Result>;
+export type Interruptible<Result> = Generator<Turn, Result>;
 
 /** The number of events that are processed between two yields. The number is small so that a hang is easy to detect. */
 export const EVENTS_A_TURN = 64;
 
 /** Runs a computation to completion. */
-export function withoutPause<Result>(work: InTurns<Result>): Result {
+export function withoutPause<Result>(work: Interruptible<Result>): Result {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;

@@ -17,7 +17,7 @@ export interface Answer {
   readonly stderr: string;
 }
 
-interface Circumstances {
+interface RunConditions {
   readonly directory?: string;
   readonly environment?: Readonly<Record<string, string>>;
 }
@@ -25,7 +25,7 @@ interface Circumstances {
 /** Starts the built command line as a user would, without a terminal. */
 export function splitbrain(
   args: readonly string[],
-  { directory = root, environment = {} }: Circumstances = {},
+  { directory = root, environment = {} }: RunConditions = {},
 ): Answer {
   // Terminal and CI environment variables must not affect test results.
   const {

@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openRoom } from '../../src/platform/hosts/programs/launcher.js';
+import { openProgramGroup } from '../../src/platform/hosts/programs/launcher.js';
 import { ProgramProcess } from '../../src/platform/hosts/programs/program-process.js';
 import { Watchdog } from '../../src/platform/hosts/programs/watchdog.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
@@ -17,9 +17,9 @@ async function until(isSo: () => boolean): Promise<void> {
 
 /** Returns a shell program's response to one line, or the reason why there is none. */
 describe.skipIf(!hasPipes)('a program that', () => {
-  const room = openRoom();
+  const room = openProgramGroup();
   /** A short timeout for programs that never respond. */
-  const hasty = openRoom(1000);
+  const hasty = openProgramGroup(1000);
   const started: ProgramProcess[] = [];
   const start = (script: string, where = room) => {
     const program = new ProgramProcess('n1', ['/bin/sh', '-c', script], { cwd: '/', time: 'virtual' }, where);

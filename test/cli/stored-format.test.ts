@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { broughtUpToDate, type Step, storedFormats } from '../../src/platform/formats/stored-format.js';
+import { migrate, type Step, storedFormats } from '../../src/platform/formats/stored-format.js';
 import { schemaVersion } from '../../src/report/index.js';
 import { splitbrain, temporaryDirectory } from './binary.js';
 
@@ -16,7 +16,7 @@ it.each([
   [{ schemaVersion: 2, office: 'n1', seed: 3 }],
   [{ schemaVersion: 3, office: ['n1'], seed: 3 }],
 ])('%o is migrated by the missing steps', (document) => {
-  expect(broughtUpToDate(document, steps, 'x.json')).toEqual({ schemaVersion: 3, office: ['n1'], seed: 3 });
+  expect(migrate(document, steps, 'x.json')).toEqual({ schemaVersion: 3, office: ['n1'], seed: 3 });
 });
 
 it.each([
@@ -25,7 +25,7 @@ it.each([
   ['1', 'x.json has no schema version.'],
   [0, 'x.json has no schema version.'],
 ])('schema %s is rejected', (version, message) => {
-  expect(() => broughtUpToDate({ schemaVersion: version }, steps, 'x.json')).toThrow(message);
+  expect(() => migrate({ schemaVersion: version }, steps, 'x.json')).toThrow(message);
 });
 
 it('reports are written in the latest supported schema', () => {

@@ -142,10 +142,10 @@ describe.each(Object.entries(cases))('the verdict on %s', (_, each) => {
   it.skipIf(denyWarnings || isUnreliable)('is the same in the playground and the player', () => {
     expect(examine(text).verdict).toBe(verdict);
     const audience = { onProgress: () => {}, onGlimpse: () => {} };
-    const films = scenariosOf(text).flatMap((scenario) =>
-      SEEDS.map((seed) => record(scenario, { seed, strict: false }, audience).film),
+    const animations = scenariosOf(text).flatMap((scenario) =>
+      SEEDS.map((seed) => record(scenario, { seed, strict: false }, audience).animation),
     );
-    expect(films.flatMap((film) => film.reasons).join()).toContain(reason);
-    if (!needsAllSeeds) expect(worstOf(films.map((film) => film.verdict))).toBe(verdict);
+    expect(animations.flatMap((animation) => animation.reasons).join()).toContain(reason);
+    if (!needsAllSeeds) expect(worstOf(animations.map((animation) => animation.verdict))).toBe(verdict);
   });
 });

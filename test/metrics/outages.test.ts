@@ -31,16 +31,16 @@ function outagesOf(operations: readonly ClientOperation[], episodes: ReturnType<
 
 describe('the longest outage of a run', () => {
   it('is the longest time that clients waited without a response, even without a fault', () => {
-    const { longest, toTell } = outagesOf([...served(5, 0, 20), asked(5, 'ok', 20, 23), ...served(5, 23, 60)]);
+    const { longest, reported } = outagesOf([...served(5, 0, 20), asked(5, 'ok', 20, 23), ...served(5, 23, 60)]);
     expect(longest).toBe(3 * second);
-    expect(toTell).toEqual([{ client: null, fromUs: 20 * second, lengthUs: 3 * second, goesOn: false }]);
+    expect(reported).toEqual([{ client: null, fromUs: 20 * second, lengthUs: 3 * second, goesOn: false }]);
   });
 
   it('excludes the idle time of clients that rarely send', () => {
-    const { longest, longestByClient, toTell } = outagesOf([5, 25, 45].map((at) => asked(5, 'ok', at, at + 0.01)));
+    const { longest, longestByClient, reported } = outagesOf([5, 25, 45].map((at) => asked(5, 'ok', at, at + 0.01)));
     expect(longest).toBe(10_000);
     expect(longestByClient).toEqual([10_000]);
-    expect(toTell).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
   it('ends with any response if a client has several operations in flight', () => {
@@ -54,9 +54,9 @@ describe('the longest outage of a run', () => {
   });
 
   it('is censored if the run ends during it, and reported with its length so far', () => {
-    const { longest, toTell } = outagesOf([...served(5, 0, 50), asked(5, null, 50)]);
+    const { longest, reported } = outagesOf([...served(5, 0, 50), asked(5, null, 50)]);
     expect(longest).toBeNull();
-    expect(toTell).toEqual([{ client: null, fromUs: 50 * second, lengthUs: 10 * second, goesOn: true }]);
+    expect(reported).toEqual([{ client: null, fromUs: 50 * second, lengthUs: 10 * second, goesOn: true }]);
     expect(outagesOf([...served(5, 0, 50), asked(5, 'info', 50, 52)]).longest).toBeNull();
   });
 
@@ -79,10 +79,10 @@ describe('the longest outage of a client', () => {
 
   it('is reported by name if other clients were served', () => {
     const cutOff = [...served(5, 0, 10), asked(5, 'ok', 10, 50), ...served(5, 50, 60)];
-    const { longest, longestByClient, toTell } = outagesOf([...others, ...cutOff]);
+    const { longest, longestByClient, reported } = outagesOf([...others, ...cutOff]);
     expect(longest).toBe(100_000);
     expect(longestByClient.toSorted((a, b) => a! - b!)).toEqual([10_000, 10_000, 40 * second]);
-    expect(toTell).toEqual([{ client: id(5), fromUs: 10 * second, lengthUs: 40 * second, goesOn: false }]);
+    expect(reported).toEqual([{ client: id(5), fromUs: 10 * second, lengthUs: 40 * second, goesOn: false }]);
   });
 
   it('is not reported separately during a total outage', () => {
@@ -91,14 +91,14 @@ describe('the longest outage of a client', () => {
       asked(client, 'ok', 10, 20 + client / 100),
       ...served(client, 21, 60),
     ]);
-    const { toTell } = outagesOf(all);
-    expect(toTell.map(({ client }) => client)).toEqual([null]);
+    const { reported } = outagesOf(all);
+    expect(reported.map(({ client }) => client)).toEqual([null]);
   });
 
   it('is not reported for clients that finish early or send once', () => {
-    expect(outagesOf([...others, ...served(5, 0, 10)]).toTell).toEqual([]);
+    expect(outagesOf([...others, ...served(5, 0, 10)]).reported).toEqual([]);
     const once = outagesOf([...others, asked(5, 'ok', 30, 30.02)]);
-    expect(once.toTell).toEqual([]);
+    expect(once.reported).toEqual([]);
     expect(once.longestByClient).toContain(20_000);
     const refused = outagesOf([...others, asked(5, 'fail', 30, 30.02)]);
     expect(refused.longestByClient).toContain(20_000);
@@ -110,7 +110,7 @@ describe('the longest outage of a client', () => {
         asked(client, 'ok', index * 2 + client / 10, index * 2 + 1.9 + client / 10),
       ),
     );
-    expect(outagesOf([...slow, asked(5, null, 58)]).toTell).toEqual([]);
+    expect(outagesOf([...slow, asked(5, null, 58)]).reported).toEqual([]);
     expect(outagesOf([...slow, asked(5, null, 58)]).longestByClient).not.toContain(null);
   });
 });

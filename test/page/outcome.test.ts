@@ -28,7 +28,7 @@ describe('the verdict that a page shows', () => {
   ])('for %s is %s', async (_, verdict, rest) => {
     const text = textOf(rest);
     const scenario = load(text);
-    const { film } = record(scenario, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
+    const { animation } = record(scenario, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
     const { run } = await unpackRecording(recordingOf(scenario, runSeed(scenario, 1, { record: true }), false));
     const byHand = steer(scenario, {
       order: orderOf(text, 1),
@@ -36,8 +36,8 @@ describe('the verdict that a page shows', () => {
       setup: [],
       commands: ['wait 500ms'],
     });
-    expect([film.verdict, run.verdict, byHand.film.verdict]).toEqual([verdict, verdict, verdict]);
-    expect(/nothing is checked/.test(`${film.reasons[0]}`)).toBe(verdict !== 'pass');
+    expect([animation.verdict, run.verdict, byHand.animation.verdict]).toEqual([verdict, verdict, verdict]);
+    expect(/nothing is checked/.test(`${animation.reasons[0]}`)).toBe(verdict !== 'pass');
     expect(examine(text).isVacuous).toBe(verdict !== 'pass');
   });
 });

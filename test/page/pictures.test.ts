@@ -8,7 +8,7 @@ import type { TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { clusterAt, type Film, messageLabelOf, valueAt } from '../../web/film.js';
+import { type Animation, clusterAt, messageLabelOf, valueAt } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
 
 const isLong = process.env.MODE === 'pages';
@@ -24,26 +24,26 @@ function scenarioOf(text: string, variant: string | null = null, bug: string | n
 
 function recorded(scenario: Scenario, seed = 1) {
   const silent = { onProgress() {}, onGlimpse() {}, patienceMs: Number.POSITIVE_INFINITY };
-  const { film, kept } = record(scenario, { seed, strict: false }, silent);
-  expect(film.picture!.errors).toEqual([]);
-  return { film, rows: kept.rows };
+  const { animation, kept } = record(scenario, { seed, strict: false }, silent);
+  expect(animation.picture!.errors).toEqual([]);
+  return { animation, rows: kept.rows };
 }
 
 /** Replays a trace, and calls `check` at each position at which the player can pause. */
 function replay(
-  { film, rows }: ReturnType<typeof recorded>,
+  { animation, rows }: ReturnType<typeof recorded>,
   onRow: (row: TraceRow, message: Readonly<Record<string, unknown>>) => void,
   check: (row: number) => void,
 ): void {
   let seen = 0;
-  for (const step of film.steps) {
+  for (const step of animation.steps) {
     for (; seen < step; seen += 1) onRow(rows[seen]!, (rows[seen]!.message ?? {}) as Record<string, unknown>);
     check(step);
   }
 }
 
 const textOf = (cell: string | PictureText) => (typeof cell === 'string' ? cell : cell.text);
-const serversOf = ({ actors }: Film) => actors.filter(({ isServer }) => isServer);
+const serversOf = ({ actors }: Animation) => actors.filter(({ isServer }) => isServer);
 
 /** Replaces a protocol's picture. The results of a picture that is not bundled are validated. */
 const withPicture = (scenario: Scenario, picture: PictureDefinition): Scenario => ({
@@ -62,8 +62,8 @@ describe('the picture of a bundled protocol', () => {
     const whole = scenarioOf(text!);
     // Some scenarios simulate hours.
     const scenario = { ...whole, run: { ...whole.run, forUs: Math.min(whole.run.forUs, 20e6) } };
-    const { film } = recorded(withPicture(scenario, { ...scenario.protocol.picture! }));
-    expect(film.hash).toBe(runSeed(scenario, 1).result.hash);
+    const { animation } = recorded(withPicture(scenario, { ...scenario.protocol.picture! }));
+    expect(animation.hash).toBe(runSeed(scenario, 1).result.hash);
   });
 
   it.each(['raft', 'multi-paxos', 'zab', 'pbft', 'primary-backup', 'chain-replication'])(
@@ -71,7 +71,7 @@ describe('the picture of a bundled protocol', () => {
     (name) => {
       const run = recorded(scenarioOf(`scenario: logs\nprotocol: ${name}\nclients: 2\nrun: { for: 600ms, settle: 0 }`));
       const announced = new Map<string | null, unknown>();
-      const logs = serversOf(run.film).flatMap(({ name, log }) => (log === null ? [] : [{ name, ...log }]));
+      const logs = serversOf(run.animation).flatMap(({ name, log }) => (log === null ? [] : [{ name, ...log }]));
       const wrong: string[] = [];
       replay(
         run,
@@ -110,7 +110,7 @@ describe('the picture of Paxos', () => {
         votes.set(key, (votes.get(key) ?? new Set()).add(node));
       },
       (row) => {
-        const cluster = clusterAt(run.film, row);
+        const cluster = clusterAt(run.animation, row);
         const acceptors = cluster.table!.columns.length - 3;
         const chosen = [
           ...new Set([...votes.keys()].filter((key) => 2 * count(key) > acceptors).map((key) => key.split(') ')[1])),
@@ -146,12 +146,12 @@ expect: { always: [agreement], eventually: [] }`;
   });
 
   it('writes ballots in one notation', () => {
-    const { film } = recorded(scenarioOf(bundled('paxos/happy-path')));
-    const [first] = film.actors;
-    expect(messageLabelOf(film, 0).text).toBe('Prepare (1, n1)');
+    const { animation } = recorded(scenarioOf(bundled('paxos/happy-path')));
+    const [first] = animation.actors;
+    expect(messageLabelOf(animation, 0).text).toBe('Prepare (1, n1)');
     expect(first!.status.promised!.values).toContain('(1, n1)');
     expect(first!.label!.values.at(-1)!.details).toEqual(['promised (1, n1)', 'accepted (1, n1) value-1']);
-    expect(film.picture!.epochs[1001]).toBe('(1, n1)');
+    expect(animation.picture!.epochs[1001]).toBe('(1, n1)');
   });
 
   it.each(seeds)('shows a slot of Multi-Paxos as chosen after its votes and before it is learned (seed %d)', (seed) => {
@@ -170,7 +170,7 @@ expect: { always: [agreement], eventually: [] }`;
         if (votes.get(vote)!.size >= 3) voted = Math.max(voted, Number(key));
       },
       (row) => {
-        chosen = Number(/(\d+) \w+ chosen/.exec(clusterAt(run.film, row).detail ?? '')?.[1] ?? 0);
+        chosen = Number(/(\d+) \w+ chosen/.exec(clusterAt(run.animation, row).detail ?? '')?.[1] ?? 0);
         if (chosen < learned || chosen > voted) expect.fail(`${chosen} is not in ${learned}..${voted} at row ${row}`);
       },
     );
@@ -193,7 +193,7 @@ describe('the picture of a commit protocol', () => {
           if (kind === 'transaction:decided') waiting.delete(`${node} ${transaction}`);
         },
         (row) => {
-          const { table, notes } = clusterAt(run.film, row);
+          const { table, notes } = clusterAt(run.animation, row);
           const shown = table!.rows.flatMap((cells) =>
             cells.flatMap((cell, column) =>
               /in doubt|pre-commit/.test(textOf(cell)) ? [`${table!.columns[column]} ${cells[0]}`] : [],
@@ -209,9 +209,9 @@ describe('the picture of a commit protocol', () => {
   );
 
   it('shows that three-phase commit can disagree in a partition', () => {
-    const { film, rows } = recorded(scenarioOf(bundled('three-phase-commit/partition-violates-agreement')));
-    expect(film.violations.map(({ property }) => property)).toContain('ac1-agreement');
-    expect(clusterAt(film, rows.length).headline!.text).toBe('the sites disagree');
+    const { animation, rows } = recorded(scenarioOf(bundled('three-phase-commit/partition-violates-agreement')));
+    expect(animation.violations.map(({ property }) => property)).toContain('ac1-agreement');
+    expect(clusterAt(animation, rows.length).headline!.text).toBe('the sites disagree');
   });
 });
 
@@ -230,22 +230,22 @@ expect: { always: [] }`);
     'shows as at risk, and then as missing, the writes that the lost-writes metric counts (seed %d)',
     (seed) => {
       const scenario = scenarioIn('asynchronous');
-      const { film, rows } = recorded(scenario, seed);
+      const { animation, rows } = recorded(scenario, seed);
       const lost = runSeed(scenario, seed).result.metrics['lost-writes']![0]!.value;
       expect(lost).toBeGreaterThan(1);
       const crash = rows.findIndex(({ kind }) => kind === 'crash');
-      expect(clusterAt(film, crash - 1).headline!.text).toBe(`${lost} writes at risk`);
-      expect(clusterAt(film, rows.length).headline!.text).toBe(`${lost} writes missing`);
-      const lengthOf = (index: number) => valueAt(film.actors[index]!.log!.durable, crash - 1)!;
-      expect(clusterAt(film, crash - 1).notes!.n2!.text).toBe(`${lengthOf(0) - lengthOf(1)} entries behind`);
+      expect(clusterAt(animation, crash - 1).headline!.text).toBe(`${lost} writes at risk`);
+      expect(clusterAt(animation, rows.length).headline!.text).toBe(`${lost} writes missing`);
+      const lengthOf = (index: number) => valueAt(animation.actors[index]!.log!.durable, crash - 1)!;
+      expect(clusterAt(animation, crash - 1).notes!.n2!.text).toBe(`${lengthOf(0) - lengthOf(1)} entries behind`);
     },
   );
 
   it('does not label a replica as a backup of a view that excludes it', () => {
-    const { film, rows } = recorded(scenarioOf(bundled('primary-backup/double-failure')), 2);
+    const { animation, rows } = recorded(scenarioOf(bundled('primary-backup/double-failure')), 2);
     const labelAt = (timeUs: number) =>
       valueAt(
-        film.actors[1]!.label!,
+        animation.actors[1]!.label!,
         rows.findIndex((row) => row.timeUs > timeUs),
       )!.text;
     expect([900_000, 2_120_000, 5_000_000].map(labelAt)).toEqual([
@@ -256,9 +256,13 @@ expect: { always: [] }`);
   });
 
   it('shows no write at risk with synchronous replication, once the backups have joined', () => {
-    const { film } = recorded(scenarioIn('synchronous'));
-    const steps = [...film.steps].filter((row) => film.time[row - 1]! > 100_000 && film.time[row - 1]! < 500_000);
-    expect(new Set(steps.map((row) => clusterAt(film, row).headline!.text))).toEqual(new Set(['no writes at risk']));
+    const { animation } = recorded(scenarioIn('synchronous'));
+    const steps = [...animation.steps].filter(
+      (row) => animation.time[row - 1]! > 100_000 && animation.time[row - 1]! < 500_000,
+    );
+    expect(new Set(steps.map((row) => clusterAt(animation, row).headline!.text))).toEqual(
+      new Set(['no writes at risk']),
+    );
   });
 });
 
@@ -267,18 +271,18 @@ describe('the picture of a failure detector', () => {
     "shows the suspicions in the nodes' status against the truth: %s",
     (name) => {
       const faults = '[{ at: 1s, crash: n1, for: 2s }, { at: 1s, isolate: n2, for: 2s }]';
-      const { film } = recorded(
+      const { animation } = recorded(
         scenarioOf(`scenario: s\nprotocol: ${name}\nnodes: 4\nrun: { for: 3500ms, settle: 0 }\nfaults: ${faults}`),
       );
       const colours = new Set<unknown>();
-      for (const row of film.steps) {
-        const running = film.actors.filter(({ up }) => valueAt(up, row) === 'up');
+      for (const row of animation.steps) {
+        const running = animation.actors.filter(({ up }) => valueAt(up, row) === 'up');
         const expected = running.flatMap(({ name: from, status }) =>
           (valueAt(status.suspected, row) as string[]).map(
             (to) => `${from} ${to} ${running.some((actor) => actor.name === to) ? 'bad' : 'good'}`,
           ),
         );
-        const arrows = clusterAt(film, row).arrows!;
+        const arrows = clusterAt(animation, row).arrows!;
         expect(arrows.map(({ from, to, colour }) => `${from} ${to} ${colour}`).sort()).toEqual(expected.sort());
         for (const { colour } of arrows) colours.add(colour);
       }
@@ -289,28 +293,30 @@ describe('the picture of a failure detector', () => {
 
 it('marks a node as Byzantine while the fault lasts', () => {
   const faults = '[{ at: 100ms, byzantine: n2, silent: true, for: 100ms }]';
-  const { film } = recorded(
+  const { animation } = recorded(
     scenarioOf(`scenario: s\nprotocol: pbft\nrun: { for: 300ms, settle: 0 }\nfaults: ${faults}`),
   );
-  expect(serversOf(film).map(({ isByzantine }) => isByzantine!.values)).toEqual([
+  expect(serversOf(animation).map(({ isByzantine }) => isByzantine!.values)).toEqual([
     [false],
     [false, true, false],
     [false],
     [false],
   ]);
-  expect(film.actors[1]!.isByzantine!.at.slice(1).map((row) => film.time[row - 1])).toEqual([100_000, 200_000]);
+  expect(animation.actors[1]!.isByzantine!.at.slice(1).map((row) => animation.time[row - 1])).toEqual([
+    100_000, 200_000,
+  ]);
 });
 
 describe("a user's picture", () => {
   const scenario = scenarioOf('scenario: own\nprotocol: raft\nnodes: 3\nclients: 1\nrun: { for: 600ms, settle: 0 }');
-  const filmWith = (picture: object) =>
-    record(withPicture(scenario, picture), { seed: 1, strict: false }, { onProgress() {}, onGlimpse() {} }).film;
+  const animationWith = (picture: object) =>
+    record(withPicture(scenario, picture), { seed: 1, strict: false }, { onProgress() {}, onGlimpse() {} }).animation;
 
   it('defaults to blank entries and the commit point that nodes announce', () => {
-    const { log, label } = filmWith({}).actors[0]!;
+    const { log, label } = animationWith({}).actors[0]!;
     expect(log!.entries).toEqual([{}]);
     expect(label!.values).toEqual([{}]);
-    expect(log!.committed!.values).toEqual(recorded(scenario).film.actors[0]!.log!.committed!.values);
+    expect(log!.committed!.values).toEqual(recorded(scenario).animation.actors[0]!.log!.committed!.values);
   });
 
   it.each([
@@ -320,9 +326,9 @@ describe("a user's picture", () => {
     [{ log: { committed: () => undefined } }, 'picture.log.committed returned an invalid result'],
     [{ cluster: () => ({ draw: (nodes: []) => nodes.at(9)!['name'] }) }, 'picture.cluster().draw threw TypeError'],
   ])('does not hide the run if it is faulty: %#', (picture, error) => {
-    const film = filmWith(picture);
-    expect(film.picture!.errors).toEqual([expect.stringContaining(error)]);
-    expect(film.verdict).not.toBeNull();
+    const animation = animationWith(picture);
+    expect(animation.picture!.errors).toEqual([expect.stringContaining(error)]);
+    expect(animation.verdict).not.toBeNull();
   });
 
   it('is validated when the protocol is defined', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import type { Film } from '../../web/film.js';
+import type { Animation } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
 
 const text = `scenario: watched
@@ -14,14 +14,18 @@ faults: [{ at: 1s, crash: leader, for: 300ms }]
 
 it('can be watched while it is simulated, and is the same run', () => {
   const [scenario] = loadScenarios({ file: 'watched.yaml', text, registry: defaultRegistry() }).scenarios;
-  const glimpses: Film[] = [];
-  const onGlimpse = ({ film }: { readonly film: Film }) => glimpses.push(film);
-  const { film } = record(scenario!, { seed: 3, strict: false }, { onProgress: () => {}, onGlimpse, patienceMs: 0 });
-  expect(film).toMatchObject({ hash: runSeed(scenario!, 3).result.hash, verdict: 'pass', untilUs: 5_000_000 });
+  const glimpses: Animation[] = [];
+  const onGlimpse = ({ animation }: { readonly animation: Animation }) => glimpses.push(animation);
+  const { animation } = record(
+    scenario!,
+    { seed: 3, strict: false },
+    { onProgress: () => {}, onGlimpse, patienceMs: 0 },
+  );
+  expect(animation).toMatchObject({ hash: runSeed(scenario!, 3).result.hash, verdict: 'pass', untilUs: 5_000_000 });
   expect(glimpses.length).toBeGreaterThan(0);
   for (const glimpse of glimpses) {
     expect(glimpse).toMatchObject({ verdict: null, endUs: 5_000_000 });
     expect(glimpse.untilUs).toBeLessThan(5_000_000);
-    expect([...glimpse.time]).toEqual([...film.time.slice(0, glimpse.time.length)]);
+    expect([...glimpse.time]).toEqual([...animation.time.slice(0, glimpse.time.length)]);
   }
 });

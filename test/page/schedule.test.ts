@@ -50,7 +50,7 @@ async function viewed(file: string) {
   const order = JSON.parse(JSON.stringify(await pageOrder(chosen.subject, { ...chosen, schedule }, async () => ran)));
   const { run, rows } = await unpackRecording(recordingOf(scenario, ran, chosen.strict, schedule));
   const [loaded] = loadScenarios({ ...order, registry: defaultRegistry() }).scenarios;
-  return [recordSchedule(loaded!, order.schedule).film, playRecording(run, rows, chosen.seed).film];
+  return [recordSchedule(loaded!, order.schedule).animation, playRecording(run, rows, chosen.seed).animation];
 }
 
 describe('the page of a schedule', () => {
@@ -61,8 +61,8 @@ describe('the page of a schedule', () => {
   ])('plays %s with the saved hash', async (_, verdict, save) => {
     const file = save();
     const { hash } = JSON.parse(readFileSync(file, 'utf8'));
-    for (const film of await viewed(file)) {
-      expect(film).toMatchObject({ hash, verdict, command: expect.stringMatching(/replay .*\.json["']?$/) });
+    for (const animation of await viewed(file)) {
+      expect(animation).toMatchObject({ hash, verdict, command: expect.stringMatching(/replay .*\.json["']?$/) });
     }
   });
 

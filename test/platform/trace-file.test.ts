@@ -7,7 +7,7 @@ import { orderOfTrace } from '../../src/platform/formats/recording.js';
 import { isTraceFile, readTrace } from '../../src/platform/formats/trace-file.js';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import { type Film, valueAt } from '../../web/film.js';
+import { type Animation, valueAt } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
 import { playRecording, unpackRecording } from '../../web/simulation/recorded.js';
 import { timelineOf } from '../../web/simulation/timeline.js';
@@ -30,8 +30,8 @@ it('a saved trace plays like the simulated run', async () => {
   const simulated = record(scenario!, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} });
   const recorded = await played(jsonLines(trace));
   expect(timelineOf(recorded.kept)).toEqual(timelineOf(simulated.kept));
-  const states = ({ actors }: Film, term: string) =>
-    [...simulated.film.steps].map((step) =>
+  const states = ({ actors }: Animation, term: string) =>
+    [...simulated.animation.steps].map((step) =>
       actors.map(({ name, up, status }) => [
         name,
         valueAt(up, step),
@@ -39,7 +39,7 @@ it('a saved trace plays like the simulated run', async () => {
       ]),
     );
   expect(trace.some(({ lostWrites }) => Number(lostWrites) > 0)).toBe(true);
-  expect(states(recorded.film, 'currentTerm')).toEqual(states(simulated.film, 'term'));
+  expect(states(recorded.animation, 'currentTerm')).toEqual(states(simulated.animation, 'term'));
 });
 
 it('a trace is recognised by its content, also with a byte order mark and CRLF', () => {

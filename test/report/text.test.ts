@@ -15,12 +15,12 @@ import {
   wrap,
 } from '../../src/report/terminal/text.js';
 import type { RunResult } from '../../src/runner/result.js';
-import { CalmAnswers } from '../../src/runner/sweep/calm.js';
+import { FaultFreeResponses } from '../../src/runner/sweep/calm.js';
 import { harmless, jsonText, visibleLines } from '../../src/text/display.js';
 import { runOf } from './fixtures.js';
 
 function gapOf(runs: readonly RunResult[]): number | null {
-  const calm = new CalmAnswers();
+  const calm = new FaultFreeResponses();
   for (const run of runs) calm.add(run);
   return calm.meanGapUs;
 }

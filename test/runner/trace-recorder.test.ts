@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatTimeline, plainPainter } from '../../src/report/index.js';
-import { ROWS_OF_A_RUN, ROWS_OF_A_STORY, TraceRecorder } from '../../src/runner/recording/trace-recorder.js';
+import { MAX_NARRATED_ROWS, MAX_TRACE_ROWS, TraceRecorder } from '../../src/runner/recording/trace-recorder.js';
 import { FakeWorld, id } from '../checkers/fake-world.js';
 
 /** A leader is elected, then a timer expires every microsecond. */
@@ -21,11 +21,11 @@ describe('a trace recorded up to a violation', () => {
   });
 
   it('keeps the recent events and the leadership changes of a long run', () => {
-    const moment = 2 * ROWS_OF_A_STORY;
-    const rows = recorded(2 * ROWS_OF_A_RUN, moment);
-    expect(rows).toHaveLength(ROWS_OF_A_STORY + 1);
+    const moment = 2 * MAX_NARRATED_ROWS;
+    const rows = recorded(2 * MAX_TRACE_ROWS, moment);
+    expect(rows).toHaveLength(MAX_NARRATED_ROWS + 1);
     expect(rows[0]).toMatchObject({ kind: 'role', role: 'leader' });
-    expect([rows[1]!.timeUs, rows.at(-1)!.timeUs]).toEqual([moment - ROWS_OF_A_STORY + 1, moment]);
+    expect([rows[1]!.timeUs, rows.at(-1)!.timeUs]).toEqual([moment - MAX_NARRATED_ROWS + 1, moment]);
   });
 });
 

@@ -101,8 +101,8 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
 }
 
 /** Shows the result of the property checks, and what the last command did. */
-function Outcome({ steered: { film, effects, position, takeover } }: { readonly steered: Steered }) {
-  const { violations, verdict, reasons } = film;
+function Outcome({ steered: { animation, effects, position, takeover } }: { readonly steered: Steered }) {
+  const { violations, verdict, reasons } = animation;
   const last = session.value!.commands.at(-1);
   const said = effects
     .map(({ node, text, note }) => [node, text, note && `(${note})`].filter(Boolean).join(' '))
@@ -165,9 +165,9 @@ function Steps() {
 /** Downloads the session as an artifact that `splitbrain replay` plays. */
 export function SaveSchedule() {
   const save = () => {
-    const { artifact, film } = steered.value!;
+    const { artifact, animation } = steered.value!;
     const href = URL.createObjectURL(new Blob([artifact], { type: 'application/json' }));
-    Object.assign(document.createElement('a'), { href, download: `${film.title}-by-hand.json` }).click();
+    Object.assign(document.createElement('a'), { href, download: `${animation.title}-by-hand.json` }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   };
   return (

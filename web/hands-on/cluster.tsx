@@ -26,16 +26,16 @@ export function Cluster({ steered }: { readonly steered: Steered }) {
     measure();
     return () => observer.disconnect();
   }, []);
-  const { film, position, labels } = steered;
+  const { animation, position, labels } = steered;
   const { width, height } = size.value;
-  const seats = width === 0 ? [] : places(film, width, height, film.untilUs);
-  const seatOf = (name: string) => seats[film.actors.findIndex((actor) => actor.name === name)];
+  const seats = width === 0 ? [] : places(animation, width, height, animation.untilUs);
+  const seatOf = (name: string) => seats[animation.actors.findIndex((actor) => actor.name === name)];
   const taken: Box[] = seats.flatMap(({ x, y, size: radius }) => [
     { x, y, width: 2 * radius + 8, height: 2 * radius + 8 },
     { x, y: y + radius + 18, width: 4 * radius, height: 24 },
   ]);
   // The picture's headline is in the middle of the servers.
-  const servers = seats.filter((_, index) => film.actors[index]!.isServer);
+  const servers = seats.filter((_, index) => animation.actors[index]!.isServer);
   const mean = (axis: 'x' | 'y') => servers.reduce((sum, seat) => sum + seat[axis], 0) / servers.length;
   if (servers.length > 0) taken.push({ x: mean('x'), y: mean('y'), width: 150, height: 44 });
   const byLink = Map.groupBy(position.messages, ({ from, to }) => `${from} ${to}`);
@@ -65,7 +65,7 @@ export function Cluster({ steered }: { readonly steered: Steered }) {
         ))}
       </svg>
       {seats.map(({ x, y, size: radius }, index) => {
-        const { name } = film.actors[index]!;
+        const { name } = animation.actors[index]!;
         const diameter = `${2 * radius + 8}px`;
         return (
           <button

@@ -14,17 +14,17 @@ export function HandsOn() {
         <button type="button" onClick={leave}>
           ‹ Back to the run
         </button>
-        <h1>{shown?.film.title ?? 'Hands-on'}</h1>
+        <h1>{shown?.animation.title ?? 'Hands-on'}</h1>
         <p class="about">
           Seed {order.seed}, taken over at {seconds(from.atUs)}
           {shown !== null && `, now at ${seconds(shown.position.nowUs)}`}
         </p>
-        {shown !== null && shown.film.bugs.length > 0 && shown.film.bug === order.bug && (
+        {shown !== null && shown.animation.bugs.length > 0 && shown.animation.bug === order.bug && (
           <label title="Play the same steps with a different planted bug">
             Planted bug{' '}
             <select value={order.bug ?? ''} onChange={({ currentTarget }) => plant(currentTarget.value || null)}>
               <option value="">none</option>
-              {shown.film.bugs.map(({ name }) => (
+              {shown.animation.bugs.map(({ name }) => (
                 <option key={name}>{name}</option>
               ))}
             </select>

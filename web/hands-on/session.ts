@@ -1,6 +1,6 @@
 import { batch, effect, signal } from '@preact/signals';
 import type { Order } from '../../src/report/page/opening.js';
-import type { Answer, Film } from '../film.js';
+import type { Animation, Answer } from '../animation.js';
 import { linkTo } from '../player/link.js';
 import { address } from '../player/simulator.js';
 import * as state from '../player/state.js';
@@ -17,13 +17,13 @@ export const isBusy = signal(false);
 export const refusal = signal<string | null>(null);
 
 /** The player's run and position, which are restored when the user leaves. */
-let saved: { readonly film: Film | null; readonly moment: state.Moment } | null = null;
+let saved: { readonly animation: Animation | null; readonly moment: state.Moment } | null = null;
 /** The session has its own worker, so that the player's worker keeps its run. */
 let worker: Promise<Worker> | null = null;
 
 export function takeOver(request: SteerRequest): void {
   leave();
-  saved = { film: state.film.value, moment: state.moment.value };
+  saved = { animation: state.animation.value, moment: state.moment.value };
   batch(() => {
     state.playing.value = false;
     state.picked.value = null;
@@ -36,7 +36,7 @@ export function takeOver(request: SteerRequest): void {
 export function leave(): void {
   if (isBusy.value) stopWorker();
   batch(() => {
-    if (saved !== null) [state.film.value, state.moment.value] = [saved.film, saved.moment];
+    if (saved !== null) [state.animation.value, state.moment.value] = [saved.animation, saved.moment];
     saved = null;
     session.value = null;
     steered.value = null;
@@ -86,16 +86,16 @@ async function play(request: SteerRequest, thenUndone: readonly string[]): Promi
 }
 
 function show(request: SteerRequest, result: Steered, thenUndone: readonly string[]): void {
-  const { film, takeover, played } = result;
+  const { animation, takeover, played } = result;
   session.value = { ...request, from: takeover, commands: request.commands.slice(0, played) };
   // If a different bug or an outdated link stops a sequence of commands, the rest can still be inspected.
   const rest = request.commands.slice(played);
   undone.value = rest.length > 1 ? [...rest, ...thenUndone] : thenUndone;
   steered.value = result;
   refusal.value = result.refusal;
-  state.film.value = film;
+  state.animation.value = animation;
   state.horizonUs.value = Number.POSITIVE_INFINITY;
-  state.moment.value = { timeUs: film.untilUs, row: film.time.length };
+  state.moment.value = { timeUs: animation.untilUs, row: animation.time.length };
 }
 
 /** Returns a URL that opens this page with the same commands played. */

@@ -2,7 +2,7 @@ import type { Position } from '../../src/explorer/interactive/position.js';
 import type { Takeover } from '../../src/explorer/replay/schedule.js';
 import type { MessageLabel } from '../../src/protocols/kit/picture.js';
 import type { Order } from '../../src/report/page/opening.js';
-import type { Film, TimelineRow } from '../film.js';
+import type { Animation, TimelineRow } from '../animation.js';
 
 /** Asks the worker to play a run up to a takeover, and then to play commands. */
 export interface SteerRequest {
@@ -21,7 +21,7 @@ export interface Steered {
   readonly played: number;
   /** The reason why the next command is impossible, or null if all were played. */
   readonly refusal: string | null;
-  readonly film: Film;
+  readonly animation: Animation;
   readonly position: Position;
   /** The appearance and the formatted fields of each message in `position`. */
   readonly labels: readonly (MessageLabel & { readonly fields: string })[];

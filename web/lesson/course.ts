@@ -1,7 +1,7 @@
 import { batch, signal } from '@preact/signals';
 import { momentsIn } from '../../src/lessons/blocks.js';
 import { type Lesson, type Step, solved } from '../../src/lessons/lesson.js';
-import type { Film } from '../film.js';
+import type { Animation } from '../animation.js';
 import { leave as leaveHandsOn, takeOver } from '../hands-on/session.js';
 import { orderOf, seedIn } from '../player/order.js';
 import { playTo } from '../player/playback.js';
@@ -62,14 +62,14 @@ export function leave(): void {
   leaveHandsOn();
   batch(() => {
     lesson.value = null;
-    state.film.value = null;
+    state.animation.value = null;
     state.playing.value = false;
     whole = null;
   });
 }
 
 /** The complete run. Until the student has answered, the page hides the verdict and all events after the question. */
-let whole: { readonly film: Film; readonly text: string } | null = null;
+let whole: { readonly animation: Animation; readonly text: string } | null = null;
 
 export function show(index: number): void {
   leaveHandsOn();
@@ -85,7 +85,7 @@ export function show(index: number): void {
   const kept = answers.value[index];
   if (exercise !== null) {
     whole = null;
-    state.film.value = null;
+    state.animation.value = null;
     showSeed(solved(exercise, typeof kept === 'string' ? kept : exercise.value));
     return;
   }
@@ -97,38 +97,38 @@ export function show(index: number): void {
   } else if (whole?.text === text) open();
   else {
     whole = null;
-    state.film.value = null;
-    runFor(orderOf(text, seedIn(text), moments), (film) => {
-      whole = { film, text };
+    state.animation.value = null;
+    runFor(orderOf(text, seedIn(text), moments), (animation) => {
+      whole = { animation, text };
       open();
     });
   }
 }
 
 /** Returns the time, in the current run, of a moment that the lesson refers to. */
-export const timeOf = (index: number): number => whole?.film.moments[index] ?? 0;
+export const timeOf = (index: number): number => whole?.animation.moments[index] ?? 0;
 const timesOf = (blocks: Step['before']) => momentsIn(blocks).map(({ index }) => timeOf(index));
 
 /** Reveals the run up to a point in time. */
 function reveal(untilUs: number): void {
-  const { film } = whole!;
+  const { animation } = whole!;
   batch(() => {
-    state.film.value = untilUs === Number.POSITIVE_INFINITY ? film : veiled(film, untilUs);
+    state.animation.value = untilUs === Number.POSITIVE_INFINITY ? animation : veiled(animation, untilUs);
     state.horizonUs.value = untilUs;
   });
 }
 
-function veiled(film: Film, untilUs: number): Film {
-  const violations = film.violations.filter(({ timeUs }) => timeUs < untilUs);
+function veiled(animation: Animation, untilUs: number): Animation {
+  const violations = animation.violations.filter(({ timeUs }) => timeUs < untilUs);
   return {
-    ...film,
+    ...animation,
     violations,
-    chapters: film.chapters.filter(({ kind, timeUs }) => kind !== 'violation' || timeUs < untilUs),
-    operations: film.operations.map((operation) => {
+    chapters: animation.chapters.filter(({ kind, timeUs }) => kind !== 'violation' || timeUs < untilUs),
+    operations: animation.operations.map((operation) => {
       const isOpen = operation.endUs === null || operation.endUs > untilUs;
       return {
         ...operation,
-        isBroken: operation.isBroken && violations.length === film.violations.length,
+        isBroken: operation.isBroken && violations.length === animation.violations.length,
         ...(isOpen ? { endUs: null, outcome: 'open' as const, result: undefined } : {}),
       };
     }),
@@ -150,7 +150,7 @@ function nextQuestionUs(): number {
 /** Plays the run up to the question, and hides the rest until the question is answered. */
 function open(): void {
   const { before, after, question } = step();
-  const { film } = whole!;
+  const { animation } = whole!;
   const asked = timesOf(before);
   const questionUs = asked.at(-1) ?? 0;
   const isAsked = question !== null && !revealed.value.has(at.value);
@@ -161,10 +161,10 @@ function open(): void {
     // Zoom so that the diagram shows this step's events, and recent ones of the previous step, which it may build on.
     const previous = lesson.value!.steps[at.value - 1];
     const earlier = previous?.run === step().run ? timesOf([...previous.before, ...previous.after]) : [];
-    const recent = [...earlier, ...asked].filter((timeUs) => questionUs - timeUs < film.latencyUs * 20);
+    const recent = [...earlier, ...asked].filter((timeUs) => questionUs - timeUs < animation.latencyUs * 20);
     const spanUs = (answered.at(-1) ?? questionUs) - Math.min(questionUs, ...recent);
-    state.zoomUs.value = Math.min(film.latencyUs * 60, Math.max(film.latencyUs * 14, spanUs * 1.7));
-    state.beginUs.value = Math.max(0, Math.min(...asked, questionUs) - 4 * film.latencyUs);
+    state.zoomUs.value = Math.min(animation.latencyUs * 60, Math.max(animation.latencyUs * 14, spanUs * 1.7));
+    state.beginUs.value = Math.max(0, Math.min(...asked, questionUs) - 4 * animation.latencyUs);
     state.goTo(state.beginUs.value);
   });
   // The student answered before the run was ready, or left during playback.
@@ -196,12 +196,12 @@ function playAnswer(): void {
 /** Shows one seed of an exercise, starting just before its first fault or violation. The exercise's result stays. */
 export function showSeed(text: string, seed = seedIn(text)): void {
   const mark = state.mark.value;
-  runFor(orderOf(text, seed, []), (film) => {
-    whole = { film, text: `${seed} ${text}` };
+  runFor(orderOf(text, seed, []), (animation) => {
+    whole = { animation, text: `${seed} ${text}` };
     reveal(Number.POSITIVE_INFINITY);
     state.lessonTimesUs.value = null;
-    state.beginUs.value = state.opening(film);
-    state.zoomUs.value = film.latencyUs * 14;
+    state.beginUs.value = state.opening(animation);
+    state.zoomUs.value = animation.latencyUs * 14;
     state.goTo(state.beginUs.value);
     state.playing.value = !matchMedia('(prefers-reduced-motion: reduce)').matches;
   });

@@ -2,7 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { abstractOf, type Lesson } from '../../src/lessons/lesson.js';
 import { Board, SaveSchedule } from '../hands-on/board.js';
 import { isBusy, session } from '../hands-on/session.js';
-import { film } from '../player/state.js';
+import { animation } from '../player/state.js';
 import { answersTo, at, begin, leave, lesson } from './course.js';
 import { LessonText } from './lesson.js';
 import { Run } from './run.js';
@@ -34,7 +34,7 @@ export function Lessons({ lessons }: { readonly lessons: readonly Lesson[] }) {
     location.hash = '';
   };
   return (
-    <main class="lesson" aria-busy={film.value === null || isBusy.value}>
+    <main class="lesson" aria-busy={animation.value === null || isBusy.value}>
       <LessonText onLeave={lessons.length > 1 ? onLeave : null} />
       {session.value === null ? (
         <Run />

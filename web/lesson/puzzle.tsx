@@ -5,7 +5,7 @@ import { solve } from './course.js';
 
 /** The goal, the hint and the result of a puzzle. The student works on the board next to it. */
 export function PuzzleTask({ puzzle: { violate, hint } }: { readonly puzzle: Puzzle }) {
-  const isSolved = steered.value?.film.violations.some(({ property }) => property === violate) === true;
+  const isSolved = steered.value?.animation.violations.some(({ property }) => property === violate) === true;
   const commands = session.value?.commands ?? [];
   useEffect(() => {
     if (isSolved) solve(commands.join('\n'));

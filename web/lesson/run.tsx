@@ -1,4 +1,4 @@
-import { countUpTo, valueAt } from '../film.js';
+import { countUpTo, valueAt } from '../animation.js';
 import { Caption } from '../player/caption.js';
 import { Icon } from '../player/icon.js';
 import { Panels } from '../player/panels.js';
@@ -11,11 +11,11 @@ import { toggle } from '../player/playback.js';
 import { pickEvent, scrub, zoom } from '../player/pointing.js';
 import * as state from '../player/state.js';
 
-const { film, moment, playing } = state;
+const { animation, moment, playing } = state;
 
 /** Shows the run next to the lesson text. */
 export function Run() {
-  const shown = film.value;
+  const shown = animation.value;
   if (shown === null) return <section class="run empty">{state.problems.value.join('\n') || 'Simulating …'}</section>;
   // Hide the logs if they are nearly empty, to leave more room for the other panels.
   const last = countUpTo(shown.time, state.lessonTimesUs.value?.at(-1) ?? shown.endUs);

@@ -1,7 +1,7 @@
 import { span } from '../words.js';
 import * as state from './state.js';
 
-const { film, moment, playing } = state;
+const { animation, moment, playing } = state;
 
 /** Shows a one-sentence subtitle for the current moment. */
 export function Caption() {
@@ -11,7 +11,7 @@ export function Caption() {
   return (
     <div class={`caption ${now?.tone ?? 'plain'}`} aria-live={playing.value ? 'off' : 'polite'}>
       <strong>{now === null ? 'The run begins' : now.text}</strong>
-      <span>{now === null ? film.value!.about : now.note}</span>
+      <span>{now === null ? animation.value!.about : now.note}</span>
       <small>
         {now !== null && <span>{span(timeUs - now.timeUs)} ago</span>}
         {next !== null && (

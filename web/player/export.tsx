@@ -9,7 +9,7 @@ const formats = [
 /** Buttons that save the time window of the message diagram as a sequence diagram. */
 export function Export() {
   const save = async ({ format, extension, type }: (typeof formats)[number]) => {
-    const { title } = state.film.value!;
+    const { title } = state.animation.value!;
     const { fromUs, toUs } = state.diagramWindow.value;
     const part = { fromUs: Math.max(0, Math.round(fromUs)), untilUs: Math.round(Math.min(toUs, state.limitUs.value)) };
     const anchor = document.createElement('a');

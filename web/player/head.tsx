@@ -3,10 +3,10 @@ import { Icon } from './icon.js';
 import { close, demonstrate } from './simulator.js';
 import * as state from './state.js';
 
-const { film } = state;
+const { animation } = state;
 
 export function Head() {
-  const shown = film.value!;
+  const shown = animation.value!;
   const { title, about, bugs, bug } = shown;
   const plantedBug = bugs.find(({ name }) => name === bug);
   return (
@@ -42,7 +42,7 @@ export function Head() {
  * lists all reasons.
  */
 function Reason() {
-  const { verdict, reasons, violations } = film.value!;
+  const { verdict, reasons, violations } = animation.value!;
   if (reasons.length === 0 || (verdict === 'fail' && violations.length > 0)) return null;
   return (
     <span class="reason" title={reasons.join('\n')}>
@@ -53,7 +53,7 @@ function Reason() {
 
 /** Shows the verdict. If there is a violation, clicking the verdict jumps to it. */
 function Verdict() {
-  const { verdict, violations, untilUs } = film.value!;
+  const { verdict, violations, untilUs } = animation.value!;
   if (verdict === null) {
     return (
       <span class="verdict">{state.progress.value === null ? `stopped at ${span(untilUs)}` : 'not checked yet'}</span>

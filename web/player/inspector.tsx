@@ -1,13 +1,13 @@
 import { isEditable } from '../../src/report/page/opening.js';
-import { changedAt, valueAt } from '../film.js';
+import { changedAt, valueAt } from '../animation.js';
 import { inWords, span } from '../words.js';
 import { run } from './simulator.js';
 import * as state from './state.js';
 
-const { film, moment, node, order } = state;
+const { animation, moment, node, order } = state;
 
 export function Inspector() {
-  const shown = film.value!;
+  const shown = animation.value!;
   const { row, timeUs } = moment.value;
   const index = node.value ?? 0;
   const actor = shown.actors[index]!;
@@ -85,7 +85,7 @@ export function Inspector() {
 
 /** Reruns the scenario with an additional crash. The run is unchanged up to the current time. */
 function crashNow(index: number) {
-  const { actors, nextFault } = film.value!;
+  const { actors, nextFault } = animation.value!;
   const asked = order.value!;
   const value = `{ at: ${Math.round(moment.value.timeUs) / 1000}ms, crash: ${actors[index]!.name}, for: 1s }`;
   run({ ...asked, overrides: [...asked.overrides, { path: `faults.${nextFault}`, value }] }, moment.value.timeUs);

@@ -4,7 +4,7 @@ import { pick, zoomBy } from './pointing.js';
 import * as state from './state.js';
 import { presenting, togglePresentation } from './viewport.js';
 
-const { film, moment, picked } = state;
+const { animation, moment, picked } = state;
 
 /** Steps one event forward or back. If causes are highlighted, the highlight moves to the new event. */
 function step(by: 1 | -1) {
@@ -27,7 +27,7 @@ const keys: Readonly<Record<string, () => void>> = {
   '+': () => zoomBy(0.7),
   '-': () => zoomBy(1.4),
   Home: () => state.goTo(0),
-  End: () => state.goTo(film.value!.endUs),
+  End: () => state.goTo(animation.value!.endUs),
   Escape: () => {
     if (!help.value && picked.value === null) presenting.value = false;
     picked.value = null;
@@ -41,7 +41,7 @@ const keys: Readonly<Record<string, () => void>> = {
 
 export function onKey(event: KeyboardEvent): void {
   const { target, key, ctrlKey, metaKey, altKey } = event;
-  if (film.value === null || ctrlKey || metaKey || altKey) return;
+  if (animation.value === null || ctrlKey || metaKey || altKey) return;
   const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
   if (isIn('input, select, textarea, [contenteditable]')) return;
   const action = keys[key];

@@ -1,13 +1,13 @@
 import { Picture } from './pictures/canvas.js';
 import { countLogs, describeEntry, drawLogs, hasLogs } from './pictures/logs.js';
 import { ClusterTable, hasTable } from './pictures/table.js';
-import { film } from './state.js';
+import { animation } from './state.js';
 
-export const hasPanels = () => hasLogs(film.value!) || hasTable(film.value!);
+export const hasPanels = () => hasLogs(animation.value!) || hasTable(animation.value!);
 
 /** Shows the table and the logs of the protocol's picture. */
 export function Panels() {
-  const shown = film.value!;
+  const shown = animation.value!;
   const logs = countLogs(shown);
   const legend = [shown.picture?.logLegend, shown.isReplicated && 'pale: not committed'].filter(Boolean).join(' · ');
   return (

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import * as state from './state.js';
 
-const { film, moment, playing } = state;
+const { animation, moment, playing } = state;
 
 /** The time at which playback stops automatically, and a callback to run then. */
 let destination: { readonly timeUs: number; readonly arrived: () => void } | null = null;
@@ -24,7 +24,7 @@ export function arrive(): void {
 }
 
 export function toggle() {
-  const isOver = moment.value.timeUs >= Math.min(film.value!.endUs, state.horizonUs.value);
+  const isOver = moment.value.timeUs >= Math.min(animation.value!.endUs, state.horizonUs.value);
   if (!playing.value && isOver) state.goTo(state.beginUs.value);
   playing.value = !playing.value;
 }
@@ -46,7 +46,7 @@ export function keepTime(): void {
 /** Advances playback by one frame, and pauses at a violation. */
 function tick(now: number) {
   due = 0;
-  const shown = film.value;
+  const shown = animation.value;
   if (playing.value && shown !== null) {
     const elapsed = Math.min(0.05, Math.max(0, now - last) / 1000);
     const { timeUs } = moment.value;

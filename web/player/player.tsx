@@ -18,7 +18,7 @@ import { Timeline } from './timeline.js';
 import { presentationZoom, presenting, viewport } from './viewport.js';
 import { Compare, WhatIf } from './what-if.js';
 
-const { film } = state;
+const { animation } = state;
 
 /** At this window width and below, the style sheet stacks all panels vertically. */
 const PHONE_WIDTH = 900;
@@ -30,7 +30,7 @@ const PHONE_WIDTH = 900;
  */
 export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number }) {
   if (session.value !== null) return <HandsOn />;
-  if (film.value === null) {
+  if (animation.value === null) {
     const problems = state.problems.value;
     return (
       <main class="waiting" aria-busy={problems.length === 0}>
@@ -55,7 +55,7 @@ export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number
           draw={drawStage}
           onPoint={pickNode}
         />
-        {film.value.picture?.errors.map((error) => (
+        {animation.value.picture?.errors.map((error) => (
           <p key={error} class="picture-error" role="status">
             {error}
           </p>
@@ -127,7 +127,7 @@ function Progress() {
   return (
     <p>
       Simulating … {Math.round((state.progress.value ?? 0) * 100)} %{' '}
-      {(film.value !== null || state.hasReport.value) && (
+      {(animation.value !== null || state.hasReport.value) && (
         <button type="button" onClick={stop}>
           Stop
         </button>

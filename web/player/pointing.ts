@@ -4,17 +4,18 @@ import { places } from './pictures/stage.js';
 import { askDetails, run } from './simulator.js';
 import * as state from './state.js';
 
-const { film, moment, node, order, picked, playing } = state;
+const { animation, moment, node, order, picked, playing } = state;
 
 export function pickNode(x: number, y: number, { width, height }: { width: number; height: number }) {
-  const seats = places(film.value!, width, height, moment.value.timeUs);
+  const seats = places(animation.value!, width, height, moment.value.timeUs);
   const distances = seats.map((seat) => Math.hypot(seat.x - x, seat.y - y));
   const nearest = distances.indexOf(Math.min(...distances));
-  if (distances[nearest]! < seats[nearest]!.size + 14 && film.value!.actors[nearest]!.isServer) node.value = nearest;
+  if (distances[nearest]! < seats[nearest]!.size + 14 && animation.value!.actors[nearest]!.isServer)
+    node.value = nearest;
 }
 
 export function scrub(x: number, y: number, { width }: { width: number }, { type }: PointerEvent) {
-  const shown = film.value!;
+  const shown = animation.value!;
   const timeUs = Math.max(0, Math.min(shown.endUs, timeAt(x, width, shown.endUs)));
   const fault = type === 'pointerdown' ? faultNear(shown, x, y, width) : (state.dragged.value?.fault ?? null);
   playing.value = false;
@@ -27,17 +28,17 @@ export function drop() {
   const held = state.dragged.value;
   if (held === null) return;
   state.dragged.value = null;
-  const { entry, startUs } = film.value!.faults[held.fault]!;
+  const { entry, startUs } = animation.value!.faults[held.fault]!;
   if (entry === null || Math.abs(held.atUs - startUs) < 1e4) return;
   const asked = order.value!;
   const path = `${entry}.at`;
   const others = asked.overrides.filter((each) => each.path !== path);
   const overrides = [...others, { path, value: `${held.atUs / 1e3}ms` }];
-  run({ ...asked, overrides }, Math.max(0, held.atUs - 4 * film.value!.latencyUs));
+  run({ ...asked, overrides }, Math.max(0, held.atUs - 4 * animation.value!.latencyUs));
 }
 
 export function pickEvent(x: number, y: number, { width, height }: { width: number; height: number }) {
-  pick(stepNear(film.value!, x, y, width, height));
+  pick(stepNear(animation.value!, x, y, width, height));
 }
 
 /** Toggles the highlighting of an event's causes and effects. */
@@ -46,9 +47,9 @@ export function pick(step: number | null) {
   picked.value = step === picked.value ? null : step;
   state.details.value = [];
   if (step === null || picked.value === null) return;
-  const { steps, node: whose } = film.value!;
+  const { steps, node: whose } = animation.value!;
   const at = whose[steps[step]! - 1]!;
-  if (at >= 0 && film.value!.actors[at]!.isServer) node.value = at;
+  if (at >= 0 && animation.value!.actors[at]!.isServer) node.value = at;
   askDetails(step === 0 ? 0 : steps[step - 1]!, steps[step]!);
 }
 
@@ -59,5 +60,5 @@ export function zoom(event: WheelEvent) {
 }
 
 export function zoomBy(factor: number) {
-  state.zoomUs.value = Math.min(film.value!.endUs * 1.6, Math.max(500, state.zoomUs.value * factor));
+  state.zoomUs.value = Math.min(animation.value!.endUs * 1.6, Math.max(500, state.zoomUs.value * factor));
 }

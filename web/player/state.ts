@@ -1,7 +1,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Mark } from '../../src/lessons/examine.js';
 import type { Order } from '../../src/report/page/opening.js';
-import { type Chapter, countUpTo, type Film, type TimelineRow } from '../film.js';
+import { type Animation, type Chapter, countUpTo, type TimelineRow } from '../animation.js';
 
 /** The current playback position, as a number of trace rows and a virtual time. */
 export interface Moment {
@@ -13,7 +13,7 @@ export interface Moment {
 export const mark = signal<Mark | null>(null);
 /** The times of the events that a lesson describes, or null to use the run's own chapters. */
 export const lessonTimesUs = signal<readonly number[] | null>(null);
-export const film = signal<Film | null>(null);
+export const animation = signal<Animation | null>(null);
 /** Events after this time are hidden while a student predicts them. */
 export const horizonUs = signal(Number.POSITIVE_INFINITY);
 /** The time from which playback restarts after it has ended. */
@@ -22,9 +22,9 @@ export const beginUs = signal(0);
  * The latest time to which the user can seek. This is the start of the hidden events or the end of the simulated part,
  * whichever is earlier.
  */
-export const limitUs = computed(() => Math.min(horizonUs.value, film.value?.untilUs ?? 0));
+export const limitUs = computed(() => Math.min(horizonUs.value, animation.value?.untilUs ?? 0));
 /** The run before the last change, for comparison. */
-export const before = signal<Film | null>(null);
+export const before = signal<Animation | null>(null);
 export const order = signal<Order | null>(null);
 /** The run that best demonstrates the planted bug, if the page includes one. */
 export const demonstration = signal<Order | null>(null);
@@ -57,7 +57,7 @@ export const dark = signal(false);
 const landmarks = computed<readonly Chapter[]>(() => {
   const isLesson = lessonTimesUs.value !== null;
   return (
-    film.value?.chapters.filter(({ weight, timeUs, tone }) => {
+    animation.value?.chapters.filter(({ weight, timeUs, tone }) => {
       // Lessons also show minor events, except for protocol-specific coverage marks.
       return (weight > 1 || (isLesson && tone !== 'accent')) && timeUs <= horizonUs.value;
     }) ?? []
@@ -82,7 +82,7 @@ export const nextChapter = computed<Chapter | null>(() => {
 });
 
 export function goTo(timeUs: number): void {
-  const shown = film.value;
+  const shown = animation.value;
   if (shown === null) return;
   const at = Math.min(limitUs.value, Math.max(0, timeUs));
   moment.value = { timeUs: at, row: countUpTo(shown.time, at) };
@@ -96,7 +96,7 @@ export function show(timeUs: number): void {
 
 /** Seeks to the end of an event. Several events may share one microsecond. */
 export function goToStep(step: number): void {
-  const { steps, time } = film.value!;
+  const { steps, time } = animation.value!;
   const row = steps[Math.min(steps.length - 1, Math.max(0, step))]!;
   if ((time[row - 1] ?? 0) > limitUs.value) return;
   batch(() => {
@@ -106,7 +106,7 @@ export function goToStep(step: number): void {
 }
 
 export function stepOf(row: number): number {
-  return countUpTo(film.value!.steps, row) - 1;
+  return countUpTo(animation.value!.steps, row) - 1;
 }
 
 export function jump(direction: 1 | -1, kind?: Chapter['kind']): void {
@@ -131,7 +131,7 @@ const BEFORE = 2;
  */
 export function paceAt(timeUs: number): number {
   if (speed.value !== null) return speed.value;
-  const { latencyUs, endUs } = film.value!;
+  const { latencyUs, endUs } = animation.value!;
   const times = lessonTimesUs.value ?? landmarkTimes.value;
   const index = countUpTo(times, timeUs);
   const before = times[index - 1] ?? 0;
@@ -151,7 +151,7 @@ export function paceAt(timeUs: number): number {
  * Returns the default start time, shortly before the first fault. If there is a violation, playback starts at the
  * election that precedes it.
  */
-export function opening({ violations, faults, chapters, latencyUs }: Film): number {
+export function opening({ violations, faults, chapters, latencyUs }: Animation): number {
   const broken = violations[0]?.timeUs;
   const election = chapters.findLast(({ timeUs, kind }) => kind === 'election' && timeUs <= (broken ?? -1))?.timeUs;
   const first = election ?? broken ?? faults[0]?.startUs ?? 0;

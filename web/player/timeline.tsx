@@ -1,5 +1,5 @@
 import { useComputed, useSignal } from '@preact/signals';
-import { countUpTo } from '../film.js';
+import { countUpTo } from '../animation.js';
 import { short } from '../words.js';
 import { useRowWindow } from './row-window.js';
 import * as state from './state.js';

@@ -7,7 +7,7 @@ import { drawBefore } from './pictures/overview.js';
 import { run } from './simulator.js';
 import * as state from './state.js';
 
-const { film, moment, order } = state;
+const { animation, moment, order } = state;
 
 /** Shows the run before the last change, for comparison. */
 export function Compare() {
@@ -37,7 +37,7 @@ export function Compare() {
 }
 
 export function WhatIf() {
-  const shown = film.value!;
+  const shown = animation.value!;
   const asked = order.value!;
   const change = (part: Partial<Order>) => run({ ...asked, ...part });
   if (!isEditable(asked)) {
@@ -121,7 +121,7 @@ export function WhatIf() {
 
 /** The ways to take the run elsewhere: a link, a diagram or a command. */
 function Sharing() {
-  const { command, verdict, hash, events } = film.value!;
+  const { command, verdict, hash, events } = animation.value!;
   const asked = order.value!;
   return (
     <>

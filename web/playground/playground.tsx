@@ -160,7 +160,7 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
 }
 
 function VariantPicker() {
-  const { variant = null, variants = [] } = state.film.value ?? {};
+  const { variant = null, variants = [] } = state.animation.value ?? {};
   if (variants.length < 2) return null;
   return (
     <select

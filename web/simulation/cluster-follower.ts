@@ -5,7 +5,7 @@ import { NodeNames } from '../../src/runner/recording/node-names.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import type { Simulation } from '../../src/sim/simulation.js';
-import type { Actor, RecordedPicture } from '../film.js';
+import type { Actor, RecordedPicture } from '../animation.js';
 import { Follower } from './follower.js';
 import { Painter } from './painter.js';
 import { Dictionary, Recording } from './recording.js';

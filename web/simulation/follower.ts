@@ -9,7 +9,7 @@ import type { NodeId } from '../../src/sim/message.js';
 import { isEqual } from '../../src/sim/plain-data.js';
 import type { Simulation } from '../../src/sim/simulation.js';
 import type { Status } from '../../src/sim/world.js';
-import type { Actor } from '../film.js';
+import type { Actor } from '../animation.js';
 import { inWords } from '../words.js';
 import type { Painter } from './painter.js';
 import { Dictionary, Recording } from './recording.js';

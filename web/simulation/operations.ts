@@ -1,7 +1,7 @@
 import { operationInWords } from '../../src/report/counterexample/narrate.js';
 import { valueInWords } from '../../src/report/counterexample/states.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
-import type { Operation } from '../film.js';
+import type { Operation } from '../animation.js';
 
 const outcomes = { ok: 'done', fail: 'refused', info: 'lost' } as const;
 

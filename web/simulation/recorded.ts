@@ -3,7 +3,7 @@ import { startsStep } from '../../src/report/diagnosis/step.js';
 import { byName } from '../../src/report/faults-in-words.js';
 import type { RecordedRun } from '../../src/report/page/recorded-run.js';
 import type { TraceRow } from '../../src/runner/result.js';
-import type { FaultBand } from '../film.js';
+import type { FaultBand } from '../animation.js';
 import type { Recorded } from './record.js';
 import { readingOf } from './trace-reading.js';
 import { TracedNode } from './traced-node.js';
@@ -31,7 +31,7 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
   // The first step is the start of the nodes, even if it left no rows.
   const steps = [...rows.flatMap((row, index) => (startsStep(row) ? [index] : [])), rows.length];
   const { kept, ...shown } = readingOf(rows, setting, { violations, numberOf, endUs });
-  const film = {
+  const animation = {
     ...shown,
     about: run.about,
     isReplicated: false,
@@ -60,7 +60,7 @@ export function playRecording(run: RecordedRun, rows: readonly TraceRow[], seed:
     nextFault: 0,
     moments: [],
   };
-  return { film, kept };
+  return { animation, kept };
 }
 
 function namesIn({ kind, node, from, to, nodes, cut }: TraceRow): readonly string[] {

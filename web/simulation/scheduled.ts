@@ -1,5 +1,5 @@
 import { scheduledScenario } from '../../src/explorer/explored-scenario.js';
-import { Player } from '../../src/explorer/replay/play.js';
+import { SchedulePlayer } from '../../src/explorer/replay/play.js';
 import type { ScheduleFile } from '../../src/report/page/opening.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { replayFileCommand } from '../../src/report/reproduce.js';
@@ -10,7 +10,7 @@ import { type Recorded, Recorder } from './record.js';
 /** Executes a saved schedule, and records it for the player. */
 export function recordSchedule(written: Scenario, schedule: ScheduleFile): Recorded {
   const scenario = scheduledScenario(written, schedule);
-  const player = new Player(scenario, schedule, { steps: schedule.steps.length, record: true });
+  const player = new SchedulePlayer(scenario, schedule, { steps: schedule.steps.length, record: true });
   const { seed = 0, strict = true } = schedule.takeover ?? {};
   const recorder = new Recorder(scenario, seed, strict, [], player.run);
   player.onEvent = () => recorder.follow();
@@ -19,16 +19,16 @@ export function recordSchedule(written: Scenario, schedule: ScheduleFile): Recor
   player.finish();
   recorder.follow();
   const result = player.run.result();
-  const { film, kept } = recorder.develop({ endUs: player.now, isWhole: false });
+  const { animation, kept } = recorder.develop({ endUs: player.now, isWhole: false });
   return {
-    film: {
-      ...film,
+    animation: {
+      ...animation,
       ...outcomeOfSchedule(result, resultOfSeed(scenario, result)),
       command: replayFileCommand(schedule.file),
-      untilUs: film.endUs,
+      untilUs: animation.endUs,
       // A schedule has no settle phase, and its faults cannot be moved.
-      settleUs: film.endUs,
-      faults: film.faults.map((fault) => ({ ...fault, entry: null })),
+      settleUs: animation.endUs,
+      faults: animation.faults.map((fault) => ({ ...fault, entry: null })),
     },
     kept,
   };

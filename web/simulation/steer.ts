@@ -8,7 +8,7 @@ import { inNotation } from '../../src/report/hands-on.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import type { Film } from '../film.js';
+import type { Animation } from '../animation.js';
 import type { Steered, SteerRequest } from '../hands-on/steered.js';
 import { Recorder } from './record.js';
 import { detailsOf, type Kept } from './timeline.js';
@@ -47,7 +47,7 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
   const position = inNotation(plain, notationOf(scenario));
   player.finish();
   const result = player.run.result();
-  const { film, kept } = recorder.develop({ endUs: player.now, isWhole: false });
+  const { animation, kept } = recorder.develop({ endUs: player.now, isWhole: false });
   const artifact = {
     ...artifactOf(scenario, { file, text }, result, strict),
     kind: 'schedule',
@@ -57,7 +57,7 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
     takeover,
     played,
     refusal,
-    film: { ...stillOf(film), ...outcomeOfSchedule(result, resultOfSeed(session.scenario, result)) },
+    animation: { ...stillOf(animation), ...outcomeOfSchedule(result, resultOfSeed(session.scenario, result)) },
     position,
     labels: position.messages.map(({ content }, index) => ({
       ...recorder.cluster.painter.message(plain.messages[index]!.content as PicturedMessage),
@@ -84,8 +84,8 @@ const CLIENT_EVENTS: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail']);
  * Adapts a recording to a still picture of its last moment. The board draws the messages itself. Animations last a few
  * message latencies, so with a tiny latency they are over just after the last event.
  */
-function stillOf(film: Film): Film {
-  const untilUs = film.untilUs + 5;
-  const messages = { ...film.messages, sentUs: new Float64Array() };
-  return { ...film, messages, chapters: [], latencyUs: 1, untilUs, endUs: untilUs };
+function stillOf(animation: Animation): Animation {
+  const untilUs = animation.untilUs + 5;
+  const messages = { ...animation.messages, sentUs: new Float64Array() };
+  return { ...animation, messages, chapters: [], latencyUs: 1, untilUs, endUs: untilUs };
 }

@@ -2,7 +2,7 @@ import { timelineRows } from '../../src/report/counterexample/format-timeline.js
 import { narrate, type Words } from '../../src/report/counterexample/narrate.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
-import type { TimelineRow } from '../film.js';
+import type { TimelineRow } from '../animation.js';
 
 /** The data that the worker keeps from the last run, so that it can describe or export parts of it on request. */
 export interface Kept {

@@ -8,12 +8,12 @@ import { answersOf, operationsOf } from './operations.js';
 
 interface Outcome {
   readonly violations: readonly RunViolation[];
-  /** The index of each node in `Film.actors`. */
+  /** The index of each node in `Animation.actors`. */
   readonly numberOf: ReadonlyMap<string, number>;
   readonly endUs: number;
 }
 
-/** Returns the fields of a `Film` that follow from the trace, whether the run was simulated here or recorded. */
+/** Returns the fields of an `Animation` that follow from the trace, whether the run was simulated here or recorded. */
 export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { violations, numberOf, endUs }: Outcome) {
   const { protocol } = setting;
   const words = wordsOf(rows, protocol.leaderRole, notationOf(setting));

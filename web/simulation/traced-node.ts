@@ -1,5 +1,5 @@
 import type { TraceRow } from '../../src/runner/result.js';
-import type { Actor } from '../film.js';
+import type { Actor } from '../animation.js';
 import { Recording } from './recording.js';
 
 /** An unsynced write, and how to reverse it. */

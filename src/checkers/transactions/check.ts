@@ -9,7 +9,7 @@ import { findLostUpdates } from './lost-updates.js';
 import { committedOf } from './outcomes.js';
 import { RegisterDependencies } from './register-dependencies.js';
 import type { Anomaly, TransactionCounts, TransactionsResult } from './result.js';
-import { type Finding, findSingleReads } from './single-reads.js';
+import { findSingleReads, type ReadAnomaly } from './single-reads.js';
 import { addProcessOrder, addRealtimeOrder } from './time-orders.js';
 import { FAIL, INFO, OK, OPEN, type TransactionLog } from './transaction-log.js';
 
@@ -44,7 +44,7 @@ export function checkTransactions(log: TransactionLog, { budget }: CheckingOptio
   };
 }
 
-interface CycleFinding extends Finding {
+interface CycleFinding extends ReadAnomaly {
   readonly cycle: readonly CycleEdge[];
 }
 
@@ -71,8 +71,8 @@ function refutedBy(name: AnomalyName, cycle: readonly CycleEdge[]): readonly Lev
  * Returns one example of each type of anomaly. The example that violates the most isolation levels is chosen, and ties
  * go to the example with the fewest transactions.
  */
-function summarize(log: TransactionLog, found: readonly (Finding | CycleFinding)[]): readonly Anomaly[] {
-  const byName = new Map<AnomalyName, (Finding | CycleFinding)[]>();
+function summarize(log: TransactionLog, found: readonly (ReadAnomaly | CycleFinding)[]): readonly Anomaly[] {
+  const byName = new Map<AnomalyName, (ReadAnomaly | CycleFinding)[]>();
   for (const each of found) {
     const same = byName.get(each.name);
     if (same === undefined) byName.set(each.name, [each]);

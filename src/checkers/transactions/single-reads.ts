@@ -8,7 +8,7 @@ import { NONE } from './versions.js';
 /**
  * An anomaly that is visible in the reads of one or two transactions. `transactions` lists them in the order T1, T2.
  */
-export interface Finding {
+export interface ReadAnomaly {
   readonly name: AnomalyName;
   readonly refutes: readonly Level[];
   readonly transactions: readonly number[];
@@ -16,7 +16,7 @@ export interface Finding {
 }
 
 /** Finds reads of unwritten, aborted or intermediate values, and reads that contradict themselves or each other. */
-export function findSingleReads(log: TransactionLog, committed: Uint8Array): readonly Finding[] {
+export function findSingleReads(log: TransactionLog, committed: Uint8Array): readonly ReadAnomaly[] {
   return [
     ...findInternal(log),
     ...findDuplicates(log),
@@ -30,13 +30,13 @@ export function findSingleReads(log: TransactionLog, committed: Uint8Array): rea
 function finding(
   name: AnomalyName,
   transactions: readonly number[],
-  message: Finding['message'],
+  message: ReadAnomaly['message'],
   refutes = anomalyNamed(name).refutes,
-): Finding {
+): ReadAnomaly {
   return { name, refutes, transactions, message };
 }
 
-function findInternal(log: TransactionLog): Finding[] {
+function findInternal(log: TransactionLog): ReadAnomaly[] {
   return log.internalFaults.map(({ read, kind, expected, isWhole }) => {
     const transaction = log.transactionOf(read);
     const message = (explainer: AnomalyExplainer) => {
@@ -52,7 +52,7 @@ function findInternal(log: TransactionLog): Finding[] {
   });
 }
 
-function findDuplicates(log: TransactionLog): Finding[] {
+function findDuplicates(log: TransactionLog): ReadAnomaly[] {
   return log.lists.duplicates.map(({ read, version }) => {
     const transaction = log.transactionOf(read);
     return finding(
@@ -65,8 +65,8 @@ function findDuplicates(log: TransactionLog): Finding[] {
 }
 
 /** Finds reads of values that were never written, or that were written by a failed transaction. */
-function findStrangeVersions(log: TransactionLog): Finding[] {
-  const findings: Finding[] = [];
+function findStrangeVersions(log: TransactionLog): ReadAnomaly[] {
+  const findings: ReadAnomaly[] = [];
   for (let version = 0; version < log.versions.length; version++) {
     const read = log.versions.witnessOf(version);
     if (read === NONE) continue;
@@ -89,8 +89,8 @@ function findStrangeVersions(log: TransactionLog): Finding[] {
  * Finds reads of intermediate versions, which are versions that the writing transaction later overwrote. For each such
  * version, the first read by a different transaction is reported.
  */
-function findIntermediate(log: TransactionLog, committed: Uint8Array): Finding[] {
-  const findings: Finding[] = [];
+function findIntermediate(log: TransactionLog, committed: Uint8Array): ReadAnomaly[] {
+  const findings: ReadAnomaly[] = [];
   const reported = new Set<number>();
   const visit = (reader: number, read: number) => {
     const version = lastSeen(log, read);
@@ -116,8 +116,8 @@ function lastSeen(log: TransactionLog, read: number): number {
 }
 
 /** For each key, finds the first two reads such that neither result is a prefix of the other. */
-function findIncompatible(log: TransactionLog): Finding[] {
-  const findings: Finding[] = [];
+function findIncompatible(log: TransactionLog): ReadAnomaly[] {
+  const findings: ReadAnomaly[] = [];
   const reported = new Set<number>();
   for (const read of log.lists.divergent) {
     const key = log.key.at(read);
@@ -141,8 +141,8 @@ function findIncompatible(log: TransactionLog): Finding[] {
 }
 
 /** Finds reads in which one transaction's appends appear out of order. */
-function findOutOfOrder(log: TransactionLog, committed: Uint8Array): Finding[] {
-  const findings: Finding[] = [];
+function findOutOfOrder(log: TransactionLog, committed: Uint8Array): ReadAnomaly[] {
+  const findings: ReadAnomaly[] = [];
   if (log.model !== 'list-append') return findings;
   eachStep(log, committed, WRITE, (writer, step) => {
     const version = log.version.at(step);

@@ -2,7 +2,7 @@ import { startsNone } from '../../hosts/programs/child.js';
 import { programs } from '../../hosts/programs/index.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
-import { SpokenNode } from '../../platform/hosts/programs/stdio-node.js';
+import { StdioNode } from '../../platform/hosts/programs/stdio-node.js';
 import { parseOverride } from '../../platform/load/changes.js';
 import { loadSource } from '../../platform/load/load.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
@@ -35,7 +35,7 @@ export async function nodeCommand({ protocol, workload, set = [] }: NodeOptions)
     );
   }
   const { model } = servedWorkload(workload, definition);
-  await new SpokenNode(definition, { ...options, model }).run();
+  await new StdioNode(definition, { ...options, model }).run();
   return exitCode.pass;
 }
 

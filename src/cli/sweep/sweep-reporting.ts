@@ -36,7 +36,7 @@ export function sweepReporting(
     columns: columnsOf(process.stdout),
     regressions: kept.results,
     skipped: selection.skipped ?? [],
-    unmatched: selection.barren,
+    unmatched: selection.emptyPaths,
     provenance: origin === null ? undefined : provenanceOf(origin, kept),
     explanations: async (failed, stop) => {
       const { explainFailures } = await import('../../platform/sweeps/explain-failures.js');
@@ -64,7 +64,7 @@ function provenanceOf({ build, runId, identities }: Origin, kept: Rerun): Proven
 
 function selectionOf(subjects: readonly Subject[]): Selection {
   const sources = [...new Set(subjects.map(({ source }) => source))];
-  return { subjects, scenarios: subjects.map(({ scenario }) => scenario), sources, barren: [] };
+  return { subjects, scenarios: subjects.map(({ scenario }) => scenario), sources, emptyPaths: [] };
 }
 
 export async function corpusOf(keep: string | undefined): Promise<Corpus | null> {

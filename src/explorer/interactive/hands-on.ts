@@ -10,7 +10,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { Status } from '../../sim/world.js';
 import type { ClientOptions } from '../../workloads/client.js';
 import { takenOverScenario } from '../explored-scenario.js';
-import { Player } from '../replay/play.js';
+import { SchedulePlayer } from '../replay/play.js';
 import type { Schedule, ScheduledStep, Takeover } from '../replay/schedule.js';
 import { dueUsOf } from '../replay/scheduled-queue.js';
 import type { Position } from './position.js';
@@ -56,11 +56,11 @@ export function takeoverAt(scenario: Scenario, at: Omit<Takeover, 'events'>, row
 
 /**
  * A run that a user steers with commands such as `deliver n1 n2 RequestVote`. Each command becomes steps of a schedule,
- * which the explorer's `Player` executes. To undo a command, play the earlier commands in a new session.
+ * which the explorer's `SchedulePlayer` executes. To undo a command, play the earlier commands in a new session.
  */
 export class HandsOnSession {
   readonly scenario: Scenario;
-  readonly player: Player;
+  readonly player: SchedulePlayer;
   private readonly takeover: Takeover;
   private readonly steps: ScheduledStep[] = [];
   private syncsAutomatically = true;
@@ -68,7 +68,7 @@ export class HandsOnSession {
   constructor(scenario: Scenario, takeover: Takeover) {
     this.scenario = takenOverScenario(scenario);
     this.takeover = takeover;
-    this.player = new Player(this.scenario, { clocks: 'true', takeover }, { steps: 0, record: true });
+    this.player = new SchedulePlayer(this.scenario, { clocks: 'true', takeover }, { steps: 0, record: true });
   }
 
   get schedule(): Schedule {

@@ -56,7 +56,7 @@ export interface PlayedRun extends SeedRun {
 
 /** Executes a schedule in the kernel. Only the order of events and the clocks differ from an ordinary run. */
 export function playSchedule(scenario: Scenario, schedule: Schedule): PlayedRun {
-  const player = new Player(scenario, schedule, { steps: schedule.steps.length, record: true });
+  const player = new SchedulePlayer(scenario, schedule, { steps: schedule.steps.length, record: true });
   player.start();
   for (const step of schedule.steps) player.take(step);
   player.finish();
@@ -64,7 +64,7 @@ export function playSchedule(scenario: Scenario, schedule: Schedule): PlayedRun 
 }
 
 /** Executes scheduled steps one at a time, on fresh nodes and properties. */
-export class Player {
+export class SchedulePlayer {
   readonly run: Run;
   /** Called after each event and each intervention. */
   onEvent: () => void = () => {};
@@ -151,7 +151,7 @@ export class Player {
    *
    * @throws ScheduleMismatch
    */
-  take(step: ScheduledStep, random?: Player['random']): void {
+  take(step: ScheduledStep, random?: SchedulePlayer['random']): void {
     if (!this.isRunning) return;
     this.draws = [...(step.draws ?? [])];
     this.random = random;

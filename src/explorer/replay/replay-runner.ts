@@ -7,7 +7,7 @@ import type { HandlerRunner } from '../state/handler-runner.js';
 import type { NodeState, Transition } from '../state/local-state.js';
 import { timersOf } from '../state/node-states.js';
 import type { SteppedClock } from '../state/stepped-clock.js';
-import type { Player } from './play.js';
+import type { SchedulePlayer } from './play.js';
 import { type Effects, keyOf, Replay } from './replay.js';
 
 /** The results of checking the properties on a path, both during the run and at its end. */
@@ -165,7 +165,7 @@ export class ReplayRunner implements TransitionSystem, PropertyMonitor {
     return { key, delays, draws: draws.taken, effects, state, checked };
   }
 
-  private check(player: Player, { observations }: Effects): Checked {
+  private check(player: SchedulePlayer, { observations }: Effects): Checked {
     const { goal, byHistory } = this.options;
     if (goal !== null) {
       const isReached = observations.some((each) => each.kind === 'mark' && each.name === goal);

@@ -4,7 +4,7 @@ import type { PathStep } from '../search/system.js';
 import type { HandlerRunner } from '../state/handler-runner.js';
 import type { Transition } from '../state/local-state.js';
 import { isLocalTime } from '../state/object-states.js';
-import { Player, ScheduleMismatch } from './play.js';
+import { ScheduleMismatch, SchedulePlayer } from './play.js';
 import { type Schedule, scheduledSteps } from './schedule.js';
 
 /**
@@ -17,14 +17,18 @@ export type Effects = Pick<Transition, 'observations'> & { readonly sends: Array
 
 /** Executes a path on fresh nodes and fresh properties, using the same kernel as an ordinary simulation run. */
 export class Replay {
-  readonly player: Player;
+  readonly player: SchedulePlayer;
   private readonly runner: HandlerRunner;
 
   /** @param runner assigns IDs to messages */
   constructor(scenario: Scenario, runner: HandlerRunner, startDraws: Schedule['startDraws'], maxSteps: number) {
     this.runner = runner;
     // A crash in the middle of a handler takes two steps in the schedule.
-    this.player = new Player(scenario, { clocks: 'stepped', startDraws }, { steps: 2 * maxSteps, record: false });
+    this.player = new SchedulePlayer(
+      scenario,
+      { clocks: 'stepped', startDraws },
+      { steps: 2 * maxSteps, record: false },
+    );
   }
 
   start(): Effects {
@@ -33,7 +37,7 @@ export class Replay {
   }
 
   /** @param random replaces the draws of the step */
-  take(step: PathStep, random?: Player['random']): Effects {
+  take(step: PathStep, random?: SchedulePlayer['random']): Effects {
     const { player, runner } = this;
     try {
       for (const each of scheduledSteps([step], (node) => runner.simulation.nameOf(node))) player.take(each, random);

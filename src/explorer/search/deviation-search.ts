@@ -1,6 +1,6 @@
-import type { InTurns } from '../../runner/turns.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Transition } from '../state/local-state.js';
-import { KEPT, LATE, Layer, LOST, mixHigh, mixLow, NONE, partOf, RESTED, Search, TAKEN } from './search.js';
+import { CLOCKS_ADVANCED, KEPT, LATE, Layer, LOST, mixHigh, mixLow, NONE, partOf, Search, TAKEN } from './search.js';
 import type { Integers } from './tables.js';
 
 const NOTHING: readonly number[] = [];
@@ -18,7 +18,7 @@ export class DeviationSearch extends Search {
   private syncing = NONE;
   private front = NONE;
 
-  *run(most = Number.POSITIVE_INFINITY): InTurns<void> {
+  *run(most = Number.POSITIVE_INFINITY): Interruptible<void> {
     this.begin();
     for (;;) {
       // Successors on the default schedule are added to the current layer, so the layer grows while it is being
@@ -89,7 +89,7 @@ export class DeviationSearch extends Search {
     this.write(0, rested[0]!, cells[base + fixed - 2]!, this.spent(), NONE, NOTHING);
     const { numbers, starts } = this.next;
     numbers.cells.set(rested, starts.cells[starts.length - 1]!);
-    this.settle(0, RESTED);
+    this.settle(0, CLOCKS_ADVANCED);
     return true;
   }
 

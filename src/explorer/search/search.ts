@@ -1,4 +1,4 @@
-import type { InTurns } from '../../runner/turns.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Transition } from '../state/local-state.js';
 import { type Action, CRASH, DELIVER, FINISH_SYNC, PAUSE, RESTART } from './action.js';
 import type { Budgets } from './budgets.js';
@@ -37,7 +37,7 @@ export const LOST = 3;
 /** The state was reached by delaying a message. */
 export const LATE = 4;
 /** The state was reached by advancing the clocks of all servers. */
-export const RESTED = 5;
+export const CLOCKS_ADVANCED = 5;
 const KINDS = 6;
 
 /** The membership changes that a node in `role` may be asked to make. */
@@ -111,7 +111,7 @@ export abstract class Search {
   }
 
   /** Searches runs with at most this many steps or deviations. */
-  abstract run(most?: number): InTurns<void>;
+  abstract run(most?: number): Interruptible<void>;
 
   /** Hashes the state in the given range into `key`. */
   protected abstract findKey(numbers: Integers, start: number, end: number): void;
@@ -147,7 +147,7 @@ export abstract class Search {
   }
 
   /** Expands every state in a layer and writes the successors to `next`. The layer may grow during the expansion. */
-  protected *through(next: Layer, expand: (at: number) => void): InTurns<void> {
+  protected *through(next: Layer, expand: (at: number) => void): Interruptible<void> {
     const { starts } = this.layer;
     this.next = next;
     for (let at = 0; at < starts.length && this.finding === null; at += 1) {
@@ -364,8 +364,8 @@ export abstract class Search {
     for (const via of vias) {
       const kind = via % KINDS;
       const number = Math.floor(via / KINDS);
-      if (kind === RESTED) isRested = true;
-      if (kind === RESTED || kind === LATE) continue;
+      if (kind === CLOCKS_ADVANCED) isRested = true;
+      if (kind === CLOCKS_ADVANCED || kind === LATE) continue;
       const transition = kind === LOST ? null : transitions[number]!;
       const action = transition?.action ?? actions[number]!;
       const isCopied = action.kind === DELIVER && kind === KEPT;

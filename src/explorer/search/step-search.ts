@@ -1,4 +1,4 @@
-import type { InTurns } from '../../runner/turns.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Transition } from '../state/local-state.js';
 import { DELIVER } from './action.js';
 import { KEPT, Layer, mixHigh, mixLow, NONE, partOf, REPLY, Search, type SearchOptions, TAKEN } from './search.js';
@@ -28,7 +28,7 @@ export class StepSearch extends Search {
   }
 
   /** Runs the search. Replies that partial-order reduction selects do not count as steps. */
-  *run(most = Number.POSITIVE_INFINITY): InTurns<void> {
+  *run(most = Number.POSITIVE_INFINITY): Interruptible<void> {
     this.begin(this.isSet);
     while (this.layer.starts.length > 0 && this.depth < most && this.finding === null) {
       const answered = new Set<number>();

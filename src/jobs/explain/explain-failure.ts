@@ -1,8 +1,8 @@
 import { diagnose } from '../../report/index.js';
-import { runSeedInTurns } from '../../runner/run.js';
+import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Job } from '../job.js';
-import { type Decisive, faultThatMatters } from '../shrink/decisive.js';
+import { type Decisive, findDecisiveFault } from '../shrink/decisive.js';
 import type { Explanation, Failure } from './failure.js';
 import { explainMissedBound } from './missed-bound.js';
 
@@ -20,7 +20,10 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
     if (explanation !== null) yield presentable(explanation) as Explanation;
     return;
   }
-  const again = yield* runSeedInTurns(scenario, first.seed, { strict, record: { untilUs: first.violation.atUs } });
+  const again = yield* runSeedInterruptibly(scenario, first.seed, {
+    strict,
+    record: { untilUs: first.violation.atUs },
+  });
   const violation = again.result.violations.find(({ property }) => property === first.violation.property) ?? null;
   const isGone = violation === null && first.violation.property !== 'determinism';
   const trace = again.record?.trace ?? [];
@@ -32,6 +35,6 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   const short = explanationWith(null);
   yield short;
   const { document, registry } = subject;
-  const decisive = yield* faultThatMatters({ document, scenario, registry, seed: first.seed, strict }, again);
+  const decisive = yield* findDecisiveFault({ document, scenario, registry, seed: first.seed, strict }, again);
   yield decisive === null ? short : explanationWith(decisive);
 };

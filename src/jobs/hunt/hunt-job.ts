@@ -1,4 +1,4 @@
-import type { InTurns } from '../../runner/turns.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Job } from '../job.js';
 import { runOne, type SeedOptions, type SeedOutcome } from '../seeds/run-one.js';
 import type { SeedsInput } from '../seeds/seeds-job.js';
@@ -49,7 +49,7 @@ export function* runGenerated(
   seed: number,
   options: SeedOptions,
   isSample = false,
-): InTurns<SeedOutcome> {
+): Interruptible<SeedOutcome> {
   const { screening } = generated;
   // A hunt reports no metrics, but the artifact of a failure does.
   const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...options, withoutMetrics: true }, isSample);

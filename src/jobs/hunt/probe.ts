@@ -2,7 +2,7 @@ import { currentLeader } from '../../faults/targets.js';
 import type { PersistentFault } from '../../protocols/kit/definition.js';
 import { replicasOf } from '../../runner/replicas.js';
 import { Run } from '../../runner/run.js';
-import { EVENTS_A_TURN, type InTurns } from '../../runner/turns.js';
+import { EVENTS_A_TURN, type Interruptible } from '../../runner/turns.js';
 import type { Document } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
@@ -27,7 +27,7 @@ const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as cons
 export const probeJob: Job<null, never, Profile> = (subject) => probe(BaseScenario.of(subject));
 
 /** Observes one run in which servers crash and links are cut, one at a time. The result is deterministic. */
-export function* probe(base: BaseScenario): InTurns<Profile> {
+export function* probe(base: BaseScenario): Interruptible<Profile> {
   const { protocol, options, clients } = base.scenario;
   if (protocol.keepsRealTime?.(options)) return DEFAULT_PROFILE;
   const { faults: _faults, nemesis: _nemesis, expect: _expect, ...fixed } = base.fixed;
@@ -89,7 +89,7 @@ class Probe {
     this.simulation = this.run.simulation;
   }
 
-  *profile(): InTurns<Profile> {
+  *profile(): Interruptible<Profile> {
     if (!this.run.start()) return DEFAULT_PROFILE;
     const { leaderRole = null, roles = {} } = this.scenario.protocol;
     const isReady = () => (this.hasClients ? this.reactions.responseUs !== undefined : this.hasLeader);
@@ -151,7 +151,7 @@ class Probe {
   }
 
   /** Returns the kinds of link failure at the leader during which every client gets responses. */
-  private *cutLinks(timeoutUs: Microseconds): InTurns<readonly PersistentFault[]> {
+  private *cutLinks(timeoutUs: Microseconds): Interruptible<readonly PersistentFault[]> {
     const { simulation } = this;
     const tolerated: PersistentFault[] = [];
     for (const kind of this.hasClients ? (['link-cut', 'one-way-cut'] as const) : []) {
@@ -215,11 +215,11 @@ class Probe {
     this.isRunning &&= this.run.intervene(this.sinceUs, fault);
   }
 
-  private *wait(durationUs: Microseconds): InTurns<void> {
+  private *wait(durationUs: Microseconds): Interruptible<void> {
     yield* this.waitUntil(() => false, durationUs);
   }
 
-  private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): InTurns<boolean> {
+  private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): Interruptible<boolean> {
     const { simulation } = this;
     const untilUs = simulation.now() + limitUs;
     const most = MOST_EVENTS[this.scenario.protocol.runsPrograms ? 'programs' : 'other'];

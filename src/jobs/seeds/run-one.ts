@@ -2,8 +2,8 @@ import { runUserCode } from '../../runner/checks/custom-run.js';
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
 import { WATCH_LIMITS } from '../../runner/checks/mutation-watch.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
-import { runSeedInTurns, type SeedRun } from '../../runner/run.js';
-import type { InTurns } from '../../runner/turns.js';
+import { runSeedInterruptibly, type SeedRun } from '../../runner/run.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
 /** How each seed of a sweep is run. */
@@ -30,10 +30,10 @@ export function* runOne(
   seed: number,
   { strict, checkDeterminism, record = false, withoutMetrics = false, userCode }: SeedOptions,
   isSample = false,
-): InTurns<SeedOutcome> {
+): Interruptible<SeedOutcome> {
   const options = { strict, hashPayloads: strict, record, withoutMetrics };
   const { result: ran, record: recorded } = yield* userCode === undefined
-    ? runSeedInTurns(scenario, seed, options)
+    ? runSeedInterruptibly(scenario, seed, options)
     : runUserCode(scenario, seed, options, userCode.checksMutations ? WATCH_LIMITS.sweep : 0);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);

@@ -1,5 +1,5 @@
 import type { FaultEpisode, Intercepted, RunRecord, RunResult, TraceRow } from '../../runner/result.js';
-import type { InTurns } from '../../runner/turns.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Document, Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { faultsOf } from './passes.js';
@@ -36,10 +36,10 @@ export interface DecisivePlan {
  * @param ran the failing run, recorded
  * @returns null if no single fault is decisive, or if finding it would take too long
  */
-export function* faultThatMatters(
+export function* findDecisiveFault(
   { document, scenario, seed, strict, registry }: DecisivePlan,
   { result, record }: { readonly result: RunResult; readonly record: RunRecord | null },
-): InTurns<Decisive | null> {
+): Interruptible<Decisive | null> {
   const wanted = result.violations.find(({ expected }) => !expected);
   if (wanted === undefined || result.faults.length === 0) return null;
   const runsAtMost = Math.min(RUNS_AT_MOST, Math.floor(EVENTS_AT_MOST / Math.max(1, result.events)));
@@ -58,7 +58,11 @@ export function* faultThatMatters(
  *
  * @param trace the trace of the original run
  */
-export function* decisiveFault(failing: Failing, trial: Trial, trace: readonly TraceRow[]): InTurns<Decisive | null> {
+export function* decisiveFault(
+  failing: Failing,
+  trial: Trial,
+  trace: readonly TraceRow[],
+): Interruptible<Decisive | null> {
   const { document, seed } = failing;
   const faults = faultsOf(document);
   const failsWith = (some: readonly unknown[]) => trial.attempt({ ...document, faults: some }, [seed]);

@@ -1,10 +1,10 @@
-import type { InTurns } from '../../runner/turns.js';
+import type { Interruptible } from '../../runner/turns.js';
 import type { Document } from '../../scenario/index.js';
 import { cutAtViolation, excerpts, faultsOf, withoutTriggers } from './passes.js';
 import type { Failing } from './trial.js';
 
 /** Runs a candidate with the current seed and up to `otherSeeds` others. If it fails, it becomes the current result. */
-export type Attempt = (candidate: Document, otherSeeds: number) => InTurns<Failing | null>;
+export type Attempt = (candidate: Document, otherSeeds: number) => Interruptible<Failing | null>;
 
 /** The expensive steps are skipped if no more than this many faults are left. */
 const FEW_FAULTS = 3;
@@ -21,7 +21,7 @@ const EXCERPT_SEEDS_PER_SEED = 4;
  * Removing a fault changes the timing of everything after it, so a candidate that still contains the cause may pass with
  * the current seed. Each round therefore tries more seeds per candidate than the one before.
  */
-export function* removeFaults(start: Failing, attempt: Attempt): InTurns<void> {
+export function* removeFaults(start: Failing, attempt: Attempt): Interruptible<void> {
   let failing = (yield* attempt(withoutTriggers(start), 0)) ?? start;
   failing = yield* removeChunks(failing, attempt, 0);
   for (const otherSeeds of ROUNDS) {
@@ -35,7 +35,7 @@ export function* removeFaults(start: Failing, attempt: Attempt): InTurns<void> {
   }
 }
 
-function* findExcerpt(failing: Failing, attempt: Attempt, otherSeeds: number): InTurns<Failing | null> {
+function* findExcerpt(failing: Failing, attempt: Attempt, otherSeeds: number): Interruptible<Failing | null> {
   for (const candidate of EXCERPT_SIZES.flatMap((size) => [...excerpts(failing, size)])) {
     const smaller = yield* attempt(candidate, otherSeeds);
     if (smaller !== null) return smaller;
@@ -47,7 +47,7 @@ function* findExcerpt(failing: Failing, attempt: Attempt, otherSeeds: number): I
  * Removes halves of the schedule, then quarters, and so on down to single faults (Zeller & Hildebrandt 2002). Later
  * chunks are tried first, because their removal leaves more of the run unchanged.
  */
-function* removeChunks(start: Failing, attempt: Attempt, otherSeeds: number): InTurns<Failing> {
+function* removeChunks(start: Failing, attempt: Attempt, otherSeeds: number): Interruptible<Failing> {
   let failing = start;
   const count = () => faultsOf(failing.document).length;
   for (let size = Math.ceil(count() / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(Math.min(size, count()) / 2)) {

@@ -1,5 +1,5 @@
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
-import { runSeedInTurns } from '../../runner/run.js';
+import { runSeedInterruptibly } from '../../runner/run.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Job } from '../job.js';
 import { ShrinkSearch, type Shrunk } from './shrink.js';
@@ -52,6 +52,6 @@ export const describeShrunkJob: Job<DescribeInput, never, readonly string[]> = f
   const document = shrunkDocument(scenario.name, shrunk);
   const [again] = loadScenarios({ file: scenario.file, text: JSON.stringify(document), registry }).scenarios;
   if (again === undefined) throw new Error('the shrunk scenario ran, but cannot be read again');
-  const { record } = yield* runSeedInTurns(again, shrunk.after.seed, { strict, record: true });
+  const { record } = yield* runSeedInterruptibly(again, shrunk.after.seed, { strict, record: true });
   return shrunkComment(scenario, shrunk, record?.trace ?? [], { strict, drawnBy });
 };

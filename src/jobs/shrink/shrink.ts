@@ -1,6 +1,6 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
-import { runSeedInTurns } from '../../runner/run.js';
-import { type InTurns, withoutPause } from '../../runner/turns.js';
+import { runSeedInterruptibly } from '../../runner/run.js';
+import { type Interruptible, withoutPause } from '../../runner/turns.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Decisive, decisiveFault } from './decisive.js';
@@ -62,9 +62,9 @@ export class ShrinkSearch {
   }
 
   /** Performs the same search as `run`, but yields control after each slice of work. */
-  *steps(): InTurns<void> {
+  *steps(): Interruptible<void> {
     const { scenario, seed, strict, document } = this.plan;
-    const original = yield* runSeedInTurns(scenario, seed, { strict, record: true });
+    const original = yield* runSeedInterruptibly(scenario, seed, { strict, record: true });
     const violation = original.result.violations.find(({ expected }) => !expected);
     if (violation === undefined) return;
     const trial = new Trial({ ...this.plan, wanted: violation });
@@ -90,14 +90,14 @@ export class ShrinkSearch {
    * A fixed schedule may not reproduce the run, because faults such as torn writes and lossy links make random choices
    * of their own. This method looks for a run with the same violation whose schedule does reproduce it.
    */
-  private *pinAgain(): InTurns<void> {
+  private *pinAgain(): Interruptible<void> {
     const { file, registry, strict } = this.plan;
     for (let last: Failing | null = null; last !== this.after && !this.trial!.isOver; ) {
       last = this.after!;
       const [scenario] = loadScenarios({ file, registry, text: JSON.stringify(last.document) }).scenarios;
       if (scenario === undefined) return;
       yield 'events';
-      const { result, record } = yield* runSeedInTurns(scenario, last.seed, { strict, record: true });
+      const { result, record } = yield* runSeedInterruptibly(scenario, last.seed, { strict, record: true });
       if (yield* this.attempt(pinned(last.document, result, record?.trace ?? [], scenario), PINNING_SEEDS)) return;
       yield* this.repeat(fewerNemesisEntries, OTHER_SEEDS);
       yield* this.repeat(earlierEnd, OTHER_SEEDS);
@@ -105,7 +105,7 @@ export class ShrinkSearch {
   }
 
   /** Applies a pass until none of its candidates fails. */
-  private *repeat(pass: Pass, otherSeeds: number): InTurns<void> {
+  private *repeat(pass: Pass, otherSeeds: number): Interruptible<void> {
     for (let last: Failing | null = null; last !== this.after; ) {
       last = this.after!;
       for (const candidate of pass(last)) if (yield* this.attempt(candidate, otherSeeds)) break;
@@ -113,7 +113,7 @@ export class ShrinkSearch {
   }
 
   /** Keeps a candidate if it fails with the current seed, or else with one of the seeds from 1 to `otherSeeds`. */
-  private *attempt(candidate: Document, otherSeeds: number): InTurns<Failing | null> {
+  private *attempt(candidate: Document, otherSeeds: number): Interruptible<Failing | null> {
     const seeds = new Set([this.after!.seed, ...Array.from({ length: otherSeeds }, (_, index) => index + 1)]);
     const failing = yield* this.trial!.attempt(withSeed(candidate, this.after!.seed), [...seeds]);
     if (failing === null) return null;

@@ -1,6 +1,6 @@
 import type { RunResult, RunViolation } from '../../runner/result.js';
-import { runSeedInTurns } from '../../runner/run.js';
-import type { InTurns } from '../../runner/turns.js';
+import { runSeedInterruptibly } from '../../runner/run.js';
+import type { Interruptible } from '../../runner/turns.js';
 import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 
@@ -43,7 +43,7 @@ export class Trial {
   }
 
   /** Returns the first seed that reproduces the violation, or null if none does or the document is invalid. */
-  *attempt(document: Document, seeds: readonly number[]): InTurns<Failing | null> {
+  *attempt(document: Document, seeds: readonly number[]): Interruptible<Failing | null> {
     const { file, registry } = this.plan;
     const text = JSON.stringify(document);
     let scenario: Scenario | null = null;
@@ -55,7 +55,7 @@ export class Trial {
       this.runs += 1;
       // Notify the watchdog that handlers run next. The previous run ended in the checking phase.
       yield 'events';
-      const { result } = yield* runSeedInTurns(scenario, seed, { strict: this.plan.strict });
+      const { result } = yield* runSeedInterruptibly(scenario, seed, { strict: this.plan.strict });
       const violation = result.violations.find((each) => this.isWanted(each));
       if (violation !== undefined) return { document, seed, result, violation };
       this.passed.add(key);

@@ -83,7 +83,7 @@ export class Outages {
   /**
    * The outages to report: the longest outage that affected all clients, and each client's longest individual outage.
    */
-  get toTell(): readonly Outage[] {
+  get reported(): readonly Outage[] {
     const longest = this.longestOf(this.ofAll, null);
     const isOutage =
       longest !== null &&

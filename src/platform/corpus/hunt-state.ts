@@ -5,7 +5,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { makeDirectory, reasonOf, writeFileAtomically } from '../files/sink.js';
 import { OutputError } from '../files/write-all.js';
 import { count, parseDocument, readJson } from '../formats/read-document.js';
-import { broughtUpToDate, storedFormats } from '../formats/stored-format.js';
+import { migrate, storedFormats } from '../formats/stored-format.js';
 import type { Corpus } from './corpus.js';
 
 /** The position of a hunt, from which a later hunt resumes. */
@@ -76,5 +76,5 @@ function acquire(lock: string): boolean {
 function readHunts(file: string): Readonly<Record<string, HuntPosition>> {
   if (!existsSync(file)) return {};
   const stored = parseDocument(v.looseObject({ kind: schema.entries.kind }), readJson(file, HINT), file, HINT);
-  return parseDocument(schema, broughtUpToDate(stored, storedFormats.hunts, file), file, HINT).hunts;
+  return parseDocument(schema, migrate(stored, storedFormats.hunts, file), file, HINT).hunts;
 }

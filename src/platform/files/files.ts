@@ -19,7 +19,7 @@ export function forwardSlashes(path: string): string {
 export interface Found {
   readonly files: readonly string[];
   /** Directories and patterns that contain no scenario. */
-  readonly barren: readonly string[];
+  readonly emptyPaths: readonly string[];
   readonly mistakes: readonly UsageError[];
   /** The argument that caused each of the `mistakes`. */
   readonly missing: readonly string[];
@@ -33,7 +33,7 @@ export interface Found {
  */
 export function findFiles(args: readonly string[]): Found {
   const files = new Map<string, string>();
-  const barren: string[] = [];
+  const emptyPaths: string[] = [];
   const mistakes: UsageError[] = [];
   const missing: string[] = [];
   for (const argument of args.map(forwardSlashes)) {
@@ -41,12 +41,12 @@ export function findFiles(args: readonly string[]): Found {
     if (expanded instanceof UsageError) {
       mistakes.push(expanded);
       missing.push(argument);
-    } else if (expanded.length === 0) barren.push(argument);
+    } else if (expanded.length === 0) emptyPaths.push(argument);
     else for (const file of expanded) if (!files.has(resolve(file))) files.set(resolve(file), file);
   }
-  if (files.size === 0 && mistakes.length === 0) throw new NothingSelected(barren.map(nothingIn).join('\n'));
+  if (files.size === 0 && mistakes.length === 0) throw new NothingSelected(emptyPaths.map(nothingIn).join('\n'));
   if (files.size === 0 && mistakes.length === 1) throw mistakes[0]!;
-  return { files: [...files.values()], barren, mistakes, missing };
+  return { files: [...files.values()], emptyPaths, mistakes, missing };
 }
 
 /** Falls back to the bundled scenarios if the argument names nothing in the working directory. */

@@ -6,7 +6,7 @@ import { historyError } from '../../jobs/check-history/options.js';
 import { UsageError } from '../../options/usage-error.js';
 import { EncodingProblem, TextReader } from '../files/text-file.js';
 import { hasRoom, tuneEngine } from '../pool/engine.js';
-import { broughtUpToDate, storedFormats } from './stored-format.js';
+import { migrate, storedFormats } from './stored-format.js';
 
 /**
  * Streams a history, which may be gzipped and larger than memory. `-` is standard input.
@@ -115,6 +115,6 @@ function refuseBinary(first: Buffer, file: string): void {
 }
 
 function refusal(file: string, { line, message, text }: HistoryProblem): UsageError {
-  if (text?.startsWith('{"schemaVersion":')) broughtUpToDate(JSON.parse(text), storedFormats.history, file);
+  if (text?.startsWith('{"schemaVersion":')) migrate(JSON.parse(text), storedFormats.history, file);
   return historyError(file, line, message, text);
 }

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { UsageError } from '../../options/usage-error.js';
 import { ARTIFACTS, type Artifact } from './artifact.js';
 import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.js';
-import { broughtUpToDate, storedFormats } from './stored-format.js';
+import { migrate, storedFormats } from './stored-format.js';
 
 const HINT = `Artifacts are written to ${ARTIFACTS}/ when a seed fails.`;
 
@@ -36,7 +36,7 @@ export function readArtifact(path: string): Artifact {
   if (!v.is(v.object({ kind: v.picklist(['failure', 'schedule']) }), stored)) {
     throw new UsageError(`${path} is not a failure artifact.`, HINT);
   }
-  const document = broughtUpToDate(stored, storedFormats.failure, path);
+  const document = migrate(stored, storedFormats.failure, path);
   parseDocument(schemas[stored.kind], document, path, HINT);
   return document as unknown as Artifact;
 }

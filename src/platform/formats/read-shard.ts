@@ -7,7 +7,7 @@ import type { Identity } from './identity.js';
 import type { AnyShard } from './match-shards.js';
 import { changesSchema, count, parseDocument, readJson, sourceSchema } from './read-document.js';
 import type { ShardDocument } from './shard-document.js';
-import { broughtUpToDate, type Stored, storedFormats } from './stored-format.js';
+import { migrate, type Stored, storedFormats } from './stored-format.js';
 
 /** The parts of a shard's JSON report that `merge` needs. */
 export interface ShardReport extends AnyShard {
@@ -50,7 +50,7 @@ export function readReport(file: string, hint = HINT): Stored {
   if (!v.is(v.object({ tool: v.object({ name: v.literal('splitbrain') }) }), stored)) {
     throw new UsageError(`${file} is not a splitbrain report.`, hint);
   }
-  return broughtUpToDate(stored, storedFormats.report, file);
+  return migrate(stored, storedFormats.report, file);
 }
 
 const text = v.string();

@@ -69,7 +69,7 @@ export async function reopenReport(document: Stored, file: string, expectedRunId
     subjects: subjects.map((subject) => Object.assign(subject, { source: sources.get(subject.source.file)! })),
     scenarios,
     sources: [...sources.values()],
-    barren: [],
+    emptyPaths: [],
     skipped,
   };
   const identities = new Map(scenarios.map((scenario, index) => [scenario, parts[index]!.identity]));

@@ -25,7 +25,7 @@ export type Step = (document: Stored) => Stored;
  * @param file the file name for error messages
  * @throws UsageError if the version is missing or newer than this release supports
  */
-export function broughtUpToDate(document: Stored, steps: readonly Step[], file: string): Stored {
+export function migrate(document: Stored, steps: readonly Step[], file: string): Stored {
   const { schemaVersion: version } = document;
   const newest = steps.length + 1;
   if (typeof version !== 'number' || !Number.isSafeInteger(version) || version < 1) {

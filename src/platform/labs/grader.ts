@@ -19,7 +19,7 @@ import { parseChanges } from '../load/changes.js';
 import { pageOrder } from '../load/page-request.js';
 import { InvalidScenarioError, onlySubject, selectScenarios } from '../load/select.js';
 import { runInThread } from '../pool/run-job.js';
-import { nowhere } from '../sweeps/run-spool.js';
+import { discardingStore } from '../sweeps/run-spool.js';
 import { startCpuMeter } from './cpu-meter.js';
 import type { GraderMessage, GraderRequest, ScenarioOutcome } from './messages.js';
 
@@ -55,7 +55,7 @@ async function gradeAll(): Promise<void> {
 async function sweep(subject: Subject): Promise<ScenarioResult> {
   const { scenario } = subject;
   const seeds = selectSeeds(scenario.run.seeds, { seed: undefined, seeds: request.seeds }, null);
-  const plan = { maxFailures: 1, denyWarnings: false, createStore: () => nowhere, fewerWillDo: () => false };
+  const plan = { maxFailures: 1, denyWarnings: false, createStore: () => discardingStore, fewerWillDo: () => false };
   const collector = new Collector([{ scenario, seeds }], plan);
   // A sweep repeats the first of a program's own seeds to check determinism. Private seeds are not repeated, and the
   // default seeds must be graded in the same way.

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
 import type { CarriedModules } from '../../report/page/opening.js';
 import type { Source } from '../../report/page/sweep-page.js';
-import type { Player } from '../../report/reporters/reporter.js';
+import type { PlayerAssets } from '../../report/reporters/reporter.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { asyncProgramsOf, customProtocolPath } from '../../scenario/load.js';
 import { packageRoot } from '../files/package-root.js';
@@ -43,7 +43,7 @@ export async function playerFor(
   changes: Changes,
   results: readonly ScenarioResult[],
   plan: Omit<RecordingPlan, 'subjects'>,
-): Promise<Player> {
+): Promise<PlayerAssets> {
   const { scenarios, sources, subjects } = selection;
   const carried = await Promise.all(sources.map((source) => carriedSource(source, changes)));
   const sourceOf = ({ scenario }: ScenarioResult) =>

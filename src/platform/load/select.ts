@@ -30,7 +30,7 @@ export interface Selection {
   readonly scenarios: readonly Scenario[];
   readonly sources: readonly ScenarioSource[];
   /** Directories and patterns that matched no scenario. */
-  readonly barren: readonly string[];
+  readonly emptyPaths: readonly string[];
   /** The scenarios that a sweep leaves out because they set `skip`. These scenarios are not included in `subjects`. */
   readonly skipped?: readonly Scenario[];
 }
@@ -71,7 +71,8 @@ export async function selectScenarios(
   const paths = all.filter((input) => typeof input === 'string');
   const inline = all.filter((input) => typeof input !== 'string');
   if (all.length === 0) throw new UsageError('No scenario was given.');
-  const { files, barren, mistakes } = paths.length > 0 ? findFiles(paths) : { files: [], barren: [], mistakes: [] };
+  const { files, emptyPaths, mistakes } =
+    paths.length > 0 ? findFiles(paths) : { files: [], emptyPaths: [], mistakes: [] };
   const wanted = [...files.filter((file) => !skip?.(file)), ...inline];
   const read = [...mistakes, ...readSources(wanted).map(({ source }) => source)];
   const problems = read.filter((each) => each instanceof UsageError).map(({ text }) => visibleLines(text));
@@ -87,7 +88,7 @@ export async function selectScenarios(
     subjects.push(...loaded.subjects);
   }
   if (problems.length > 0) throw new InvalidScenarioError(problems);
-  return { subjects, scenarios: subjects.map(({ scenario }) => scenario), sources, barren };
+  return { subjects, scenarios: subjects.map(({ scenario }) => scenario), sources, emptyPaths };
 }
 
 /**

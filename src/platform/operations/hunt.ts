@@ -28,7 +28,7 @@ import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from '
 import { withPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { runScenarios } from '../sweeps/run-scenarios.js';
-import { nowhere } from '../sweeps/run-spool.js';
+import { discardingStore } from '../sweeps/run-spool.js';
 import { shardOf } from '../sweeps/shard.js';
 import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.js';
 
@@ -258,7 +258,7 @@ async function search(
       hunt: settings,
       record: false,
       checkDeterminism: false,
-      createStore: () => nowhere,
+      createStore: () => discardingStore,
       onRun: ({ name: scenario }, run) => {
         // Ignore runs that were in flight when the limit was reached. Counting those runs would make the result depend
         // on the number of workers.

@@ -8,7 +8,7 @@ import { version } from '../../version.js';
 import { nothingIn } from '../files/files.js';
 import type { ScenarioInput } from '../load/select.js';
 import type { Stop, StopReason } from '../pool/stop.js';
-import { nowhere } from '../sweeps/run-spool.js';
+import { discardingStore } from '../sweeps/run-spool.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from './sweep.js';
 
 /** Options of `run`. */
@@ -61,11 +61,11 @@ export function run(inputs: ScenarioInput | readonly ScenarioInput[], options: R
   const { onRun, onWarning } = options;
   return withSweep(inputs, options, async ({ selection, strict, pool, start }) => {
     const { results, lost, stopped, stop, divergence, doubt } = await start({
-      createStore: () => nowhere,
+      createStore: () => discardingStore,
       onRun: ({ name, variant }, each) => onRun?.(each, { name, variant }),
     });
     for (const text of [divergence, doubt]) if (text !== null) onWarning?.(text);
-    for (const place of selection.barren) onWarning?.(`warning: ${nothingIn(place)}`);
+    for (const place of selection.emptyPaths) onWarning?.(`warning: ${nothingIn(place)}`);
     const report = await reportOf(results, { ...options, selection, strict, pool, stop });
     return {
       ...report,
@@ -82,7 +82,7 @@ export async function reportOf(
     Pick<RunOptions, 'painter' | 'onWarning'> & { readonly stop: Stop },
 ): Promise<Pick<RunReport, 'verdict' | 'scenarios' | 'skipped' | 'text'>> {
   const { selection, strict, pool, stop, onWarning, painter = plainPainter } = plan;
-  const { skipped = [], barren: unmatched } = selection;
+  const { skipped = [], emptyPaths: unmatched } = selection;
   const { explainFailures } = await import('../sweeps/explain-failures.js');
   const failed = results.filter(hasCounterexample);
   const failures = await explainFailures(failed, { ...selection, strict, jobs: pool.size, stop, pool, onWarning });

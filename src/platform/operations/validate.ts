@@ -31,16 +31,16 @@ export async function validate(
 ): Promise<ValidationResult> {
   const all = [inputs].flat().map(pathOrSource);
   const paths = all.filter((input) => typeof input === 'string');
-  const found = paths.length > 0 ? findFiles(paths) : { files: [], barren: [], mistakes: [], missing: [] };
+  const found = paths.length > 0 ? findFiles(paths) : { files: [], emptyPaths: [], mistakes: [], missing: [] };
   const files = found.mistakes.map((error, index) => unreadable(found.missing[index]!, error, options));
-  for (const place of found.barren) options.onWarning?.(`warning: ${nothingIn(place)}`);
+  for (const place of found.emptyPaths) options.onWarning?.(`warning: ${nothingIn(place)}`);
   for (const { file, source } of readSources([...found.files, ...all.filter((each) => typeof each !== 'string')])) {
     files.push(
       source instanceof UsageError ? unreadable(file, source, options) : await validateSource(source, options),
     );
   }
-  const verdicts = [...files.map(({ verdict }) => verdict), ...found.barren.map(() => 'inconclusive' as const)];
-  return { verdict: worstVerdict(verdicts), files, unmatched: found.barren };
+  const verdicts = [...files.map(({ verdict }) => verdict), ...found.emptyPaths.map(() => 'inconclusive' as const)];
+  return { verdict: worstVerdict(verdicts), files, unmatched: found.emptyPaths };
 }
 
 async function validateSource(source: ScenarioSource, options: ValidateOptions): Promise<ValidatedFile> {

@@ -33,7 +33,7 @@ let owner: 'command' | 'worker' | null = null;
 let isTuned = false;
 
 /** Allows V8 flags to be changed in this process. */
-export function ownEngine(by: 'command' | 'worker'): void {
+export function allowEngineFlags(by: 'command' | 'worker'): void {
   owner = by;
 }
 

@@ -5,7 +5,7 @@ import { presentable } from '../../sim/plain-data.js';
 import { type Loaded, loadSource } from '../load/load.js';
 import { userCode } from '../load/load-settings.js';
 import { drive } from './drive.js';
-import { ownEngine } from './engine.js';
+import { allowEngineFlags } from './engine.js';
 import { type Phase, startHeartbeat } from './heartbeat.js';
 import type { LoadRequest, Request, Response } from './messages.js';
 import { containUserCode, StrayWork } from './user-code-guard.js';
@@ -13,7 +13,7 @@ import { containUserCode, StrayWork } from './user-code-guard.js';
 // Ctrl-C reaches the whole process group, but the pool decides when a worker stops.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
 process.on('disconnect', () => process.exit());
-ownEngine('worker');
+allowEngineFlags('worker');
 containUserCode((reason) => void send({ kind: 'end', end: { kind: 'lost', reason, isRepeatable: true } }));
 
 const beat = startHeartbeat();

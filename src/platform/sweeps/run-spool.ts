@@ -106,7 +106,7 @@ export class RunSpool {
 }
 
 /** The store to use if no report needs individual runs. */
-export const nowhere: RunStore = {
+export const discardingStore: RunStore = {
   add: () => {},
   [Symbol.iterator](): Iterator<RunResult> {
     throw new Error('the runs were not kept, because no reporter needs them');

@@ -22,7 +22,7 @@ export interface ReportContext extends Pick<JsonReportOptions, 'provenance' | 'c
   /** Converts a scenario path to one relative to the repository. */
   readonly pathOf: (file: string) => string;
   /** The player, which is provided only if a reporter sets `needsPlayer`. */
-  readonly player: Player | null;
+  readonly player: PlayerAssets | null;
   /**
    * The scenarios that were skipped because they set `skip`. Skipped scenarios have no result, but every report lists
    * them.
@@ -33,7 +33,7 @@ export interface ReportContext extends Pick<JsonReportOptions, 'provenance' | 'c
 }
 
 /** The data needed to replay runs inside a report. */
-export interface Player {
+export interface PlayerAssets {
   /** The HTML template of the player. See `pageOf`. */
   readonly page: string;
   /** Returns the inputs from which the runs of a result can be reproduced. */

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../scenario/scenario.js';
 import type { World } from '../../sim/world.js';
 import { Run, type RunOptions, type SeedRun } from '../run.js';
-import type { InTurns } from '../turns.js';
+import type { Interruptible } from '../turns.js';
 import { MutationWatch } from './mutation-watch.js';
 import { watchingResults } from './returned-false.js';
 
@@ -19,7 +19,7 @@ export function* runUserCode(
   seed: number,
   options: RunOptions,
   watchLimit: number,
-): InTurns<SeedRun> {
+): Interruptible<SeedRun> {
   // In strict mode, a modification throws an exception.
   const watch = watchLimit > 0 && !options.strict ? new MutationWatch(() => run.simulation, watchLimit) : null;
   const run: Run = new Run(

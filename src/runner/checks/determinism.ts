@@ -4,7 +4,7 @@ import { describeEvent } from '../../sim/events/describe-event.js';
 import { isEqual } from '../../sim/plain-data.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { Run } from '../run.js';
-import { EVENTS_A_TURN, type InTurns, withoutPause } from '../turns.js';
+import { EVENTS_A_TURN, type Interruptible, withoutPause } from '../turns.js';
 
 /** The first difference between two runs of the same seed. */
 export interface Divergence {
@@ -29,7 +29,11 @@ export function findDivergence(scenario: Scenario, seed: number): Divergence | n
  * permanently, which can affect later runs in this thread. If a run fails in strict mode, the comparison is repeated in
  * normal mode.
  */
-export function* findDivergenceInTurns(scenario: Scenario, seed: number, strict = true): InTurns<Divergence | null> {
+export function* findDivergenceInTurns(
+  scenario: Scenario,
+  seed: number,
+  strict = true,
+): Interruptible<Divergence | null> {
   const first = new Run(scenario, seed, { strict, hashPayloads: true });
   const second = new Run(scenario, seed, { strict, hashPayloads: true });
   try {
@@ -42,7 +46,7 @@ export function* findDivergenceInTurns(scenario: Scenario, seed: number, strict 
   }
 }
 
-function* compareInTurns(first: Run, second: Run): InTurns<Divergence | null> {
+function* compareInTurns(first: Run, second: Run): Interruptible<Divergence | null> {
   first.start();
   second.start();
   for (let count = 1; ; count++) {

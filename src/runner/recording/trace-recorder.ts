@@ -37,12 +37,12 @@ const LASTING: ReadonlySet<string> = new Set([
  * A run that produces fewer trace rows than this limit is recorded in full. For most protocols, the limit corresponds
  * to at least a minute of virtual time.
  */
-export const ROWS_OF_A_RUN = 400_000;
+export const MAX_TRACE_ROWS = 400_000;
 /**
  * The number of discardable trace rows that are kept before the time of interest when a run is too long to record in
  * full.
  */
-export const ROWS_OF_A_STORY = 100_000;
+export const MAX_NARRATED_ROWS = 100_000;
 
 /** Limits the recording of a long run to the events that lead up to a given time. */
 export interface TraceWindow {
@@ -105,7 +105,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
     this.bodyOf = bodyOf;
     this.isStrict = isStrict;
     this.window = window;
-    this.fullAt = window === null ? Number.POSITIVE_INFINITY : ROWS_OF_A_RUN;
+    this.fullAt = window === null ? Number.POSITIVE_INFINITY : MAX_TRACE_ROWS;
     this.world = world;
     this.names = new NodeNames(world, [...NODE_FIELDS, ...nodeFields]);
   }
@@ -133,10 +133,10 @@ export class TraceRecorder implements Listener, FaultWatcher {
     this.isCut = true;
     const { kept } = this;
     const passing = kept.filter(({ kind, timeUs }) => !LASTING.has(kind) && timeUs <= untilUs);
-    const first = passing[Math.max(0, passing.length - ROWS_OF_A_STORY)];
+    const first = passing[Math.max(0, passing.length - MAX_NARRATED_ROWS)];
     const from = first === undefined ? kept.length : kept.indexOf(first);
     this.kept = kept.filter(({ kind, timeUs }, index) => LASTING.has(kind) || (index >= from && timeUs <= untilUs));
-    this.fullAt = this.kept.length + ROWS_OF_A_STORY;
+    this.fullAt = this.kept.length + MAX_NARRATED_ROWS;
     const oldest = this.kept.find(({ kind }) => kind === 'send')?.['id'] ?? this.sent;
     for (const numbers of this.numbers.values()) numbers.forgetBefore(oldest as number);
     this.named = 0;

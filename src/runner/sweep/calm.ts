@@ -1,7 +1,7 @@
 import type { RunResult } from '../result.js';
 
 /** Counts the responses that arrive while no fault is active, across all runs, to provide a baseline. */
-export class CalmAnswers {
+export class FaultFreeResponses {
   private timeUs = 0;
   private answered = 0;
 

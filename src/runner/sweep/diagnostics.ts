@@ -6,7 +6,7 @@ import type { Diagnostic, ScenarioResult } from '../result.js';
 type Facts = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
 
 /** How a scenario was run. */
-export interface Circumstances {
+export interface RunConditions {
   /** Only some of the scenario's seeds ran, as in a shard or a replay. */
   readonly seedsArePartial: boolean;
   /** The user selected a single seed, so no other seed can supply a successful operation. */
@@ -19,7 +19,7 @@ export interface Circumstances {
 }
 
 /** Lists what a scenario did not check, or checked in a way that its author probably did not intend. */
-export function diagnosticsOf(facts: Facts, circumstances: Circumstances): readonly Diagnostic[] {
+export function diagnosticsOf(facts: Facts, circumstances: RunConditions): readonly Diagnostic[] {
   const all = [
     ...circumstances.reported,
     ...missingSeeds(facts, circumstances),
@@ -36,7 +36,7 @@ export function diagnosticsOf(facts: Facts, circumstances: Circumstances): reado
   return all.map((each) => (each.severity === 'warning' ? { ...each, severity: 'fail' } : each));
 }
 
-function missingSeeds({ seeds: { planned, run } }: Facts, { fewerWillDo }: Circumstances): readonly Diagnostic[] {
+function missingSeeds({ seeds: { planned, run } }: Facts, { fewerWillDo }: RunConditions): readonly Diagnostic[] {
   if (run >= planned) return [];
   const message = `${withCommas(planned - run)} of ${seedCount(planned)} did not run`;
   return [{ code: 'seeds-not-run', severity: fewerWillDo && run > 0 ? 'note' : 'inconclusive', message, line: null }];
@@ -48,7 +48,7 @@ function realTime({ scenario: { protocol, options } }: Facts): readonly Diagnost
   return [{ code: 'real-time', severity: 'note', message, line: null }];
 }
 
-function neverFired(facts: Facts, { seedsArePartial }: Circumstances): readonly Diagnostic[] {
+function neverFired(facts: Facts, { seedsArePartial }: RunConditions): readonly Diagnostic[] {
   const { scenario, seeds } = facts;
   // The fault might have fired in seeds that did not run. If only one seed ran, it is possible that no node held the
   // fault's target role in that seed.
@@ -63,7 +63,7 @@ function neverFired(facts: Facts, { seedsArePartial }: Circumstances): readonly 
 
 function withoutEffect(
   { scenario, seeds, evidence }: Facts,
-  { seedsArePartial }: Circumstances,
+  { seedsArePartial }: RunConditions,
 ): readonly Diagnostic[] {
   const where = seeds.run === 1 ? 'this seed' : `any of ${seedCount(seeds.run)}`;
   return scenario.faults.flatMap((entry) => {
@@ -83,7 +83,7 @@ interface OperationCounts {
 /** A history without a successful operation satisfies every consistency model. */
 export function noSuccessfulOperation(
   { scenario, seeds, evidence }: Pick<Facts, 'scenario'> & OperationCounts,
-  { seedsArePartial, isOneSeed }: Pick<Circumstances, 'seedsArePartial' | 'isOneSeed'>,
+  { seedsArePartial, isOneSeed }: Pick<RunConditions, 'seedsArePartial' | 'isOneSeed'>,
 ): readonly Diagnostic[] {
   const { all, ok } = evidence.operations;
   if (all === 0 || ok > 0 || seeds.passed < seeds.run) return [];

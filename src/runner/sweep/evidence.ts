@@ -3,7 +3,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ClientOutage, RunResult, RunViolation, Verdict } from '../result.js';
 import { BoundWatch } from './bounds.js';
-import { CalmAnswers } from './calm.js';
+import { FaultFreeResponses } from './calm.js';
 import { Samples } from './samples.js';
 import { entryOf, SeedTally } from './tally.js';
 
@@ -71,7 +71,7 @@ export class Evidence {
   /** All metrics that apply to the protocol. */
   readonly metrics: readonly Metric[];
   readonly samples: Samples;
-  readonly calm = new CalmAnswers();
+  readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
   readonly answers: number[] = [];
   /**

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { faultThatMatters } from '../../../src/jobs/shrink/decisive.js';
+import { findDecisiveFault } from '../../../src/jobs/shrink/decisive.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { contentOf } from '../../../src/report/counterexample/message-fields.js';
@@ -26,7 +26,7 @@ function explain(text: string, protocol?: ProtocolDefinition): string {
   const ran = runSeed(scenario, 1, { record: true });
   const violation = ran.result.violations[0]!;
   const plan = { document: documentOf(source)!, scenario, seed: 1, strict: false, registry };
-  const decisive = protocol === undefined ? null : withoutPause(faultThatMatters(plan, ran));
+  const decisive = protocol === undefined ? null : withoutPause(findDecisiveFault(plan, ran));
   const diagnosis = diagnose(ran.record!.trace, violation, [], scenario.protocol.leaderRole);
   return stack(violationBlocks(violation, { ...diagnosis, decisive }, plainPainter, 160));
 }

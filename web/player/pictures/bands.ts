@@ -1,4 +1,4 @@
-import type { Actor, Film } from '../../film.js';
+import type { Actor, Animation } from '../../animation.js';
 import { looksOf } from './looks.js';
 import { cross } from './shapes.js';
 import { inkOn, sans, type Theme } from './theme.js';
@@ -17,7 +17,7 @@ interface Span {
 const known = new WeakMap<Actor, { readonly ground: string; readonly spans: readonly Span[] }>();
 
 /** Splits a node's timeline into spans of uniform appearance. */
-export function spansOf(shown: Film, actor: Actor, colours: Theme): readonly Span[] {
+export function spansOf(shown: Animation, actor: Actor, colours: Theme): readonly Span[] {
   const cached = known.get(actor);
   if (cached?.ground === colours.ground) return cached.spans;
   const tracks = [actor.up, actor.role, actor.epoch, actor.label, actor.isByzantine].filter(

@@ -1,4 +1,4 @@
-import { clusterAt, countUpTo, type Film } from '../../film.js';
+import { type Animation, clusterAt, countUpTo } from '../../animation.js';
 import { LINE_HEIGHT, type Side } from './labels.js';
 import type { Point } from './shapes.js';
 import { quartersOf, reachableSides, sidesAt } from './sides.js';
@@ -43,7 +43,7 @@ const BELOW: readonly Side[] = ['below', 'right', 'left', 'above'];
 const RIGHT: readonly Side[] = ['right', 'below', 'left', 'above'];
 
 /** Lays out the stage at a given time. At the start and end of a partition, nodes move gradually. */
-export function layoutOf(shown: Film, width: number, height: number, nowUs: number, horizonUs: number): Layout {
+export function layoutOf(shown: Animation, width: number, height: number, nowUs: number, horizonUs: number): Layout {
   const { latencyUs } = shown;
   // Nodes start moving shortly before a partition, so that they are already apart when it begins. The movement must not
   // reveal the answer to a pending question.
@@ -60,7 +60,7 @@ export function layoutOf(shown: Film, width: number, height: number, nowUs: numb
   return { ...(nowUs < sinceUs ? from : to), places };
 }
 
-function arrange(shown: Film, width: number, height: number, sidesUs: number, nowUs: number): Layout {
+function arrange(shown: Animation, width: number, height: number, sidesUs: number, nowUs: number): Layout {
   const { actors, picture } = shown;
   const servers = [...actors.keys()].filter((index) => actors[index]!.isServer);
   const clients = [...actors.keys()].slice(servers.length);
@@ -103,10 +103,10 @@ function arrange(shown: Film, width: number, height: number, sidesUs: number, no
 
 const isOne = ({ length }: readonly unknown[]) => length === 1;
 
-const labelLines = new WeakMap<Film, number>();
+const labelLines = new WeakMap<Animation, number>();
 
 /** Returns the number of lines to reserve for a label. It is the same for the whole run, so that nodes stay in place. */
-function labelLinesOf(shown: Film): number {
+function labelLinesOf(shown: Animation): number {
   let lines = labelLines.get(shown);
   if (lines === undefined) {
     const notes = shown.picture?.cluster.values.some((json) => json.includes('"notes":{"')) ? 1 : 0;
@@ -122,7 +122,12 @@ function labelLinesOf(shown: Film): number {
 }
 
 /** Places one circle per partition side and region, with widths that grow with the number of nodes. */
-function inCircles(shown: Film, groups: readonly (readonly number[])[], area: Area, places: Place[]): Layout['sides'] {
+function inCircles(
+  shown: Animation,
+  groups: readonly (readonly number[])[],
+  area: Area,
+  places: Place[],
+): Layout['sides'] {
   const circles = quartersOf(shown, groups).map(({ nodes }) => nodes);
   const count = groups.flat().length;
   const isCrowd = count > SERVERS_WITH_NAMES;

@@ -1,4 +1,4 @@
-import { countUpTo, messageLabelOf } from '../../film.js';
+import { countUpTo, messageLabelOf } from '../../animation.js';
 import type { Label } from './labels.js';
 import { HEADLINE } from './layout.js';
 import { looksOf } from './looks.js';

@@ -1,4 +1,4 @@
-import { type Actor, type Film, valueAt } from '../../film.js';
+import { type Actor, type Animation, valueAt } from '../../animation.js';
 import { colourOf, type Theme } from './theme.js';
 
 /** The appearance of a node at one moment. */
@@ -14,7 +14,7 @@ export interface Looks {
 }
 
 /** Returns the label that the protocol declares for a node. Whatever it omits comes from the node's role and epoch. */
-export function looksOf(shown: Film, actor: Actor, row: number, colours: Theme): Looks {
+export function looksOf(shown: Animation, actor: Actor, row: number, colours: Theme): Looks {
   const state = valueAt(actor.up, row) ?? 'up';
   const role = valueAt(actor.role, row) ?? '';
   const epoch = valueAt(actor.epoch, row) ?? 0;
@@ -33,6 +33,6 @@ export function looksOf(shown: Film, actor: Actor, row: number, colours: Theme):
 }
 
 /** Formats an epoch in the protocol's terms, such as `term 3` or `ballot (3, n2)`. */
-export function epochInWords({ epochWord, picture }: Film, epoch: number): string {
+export function epochInWords({ epochWord, picture }: Animation, epoch: number): string {
   return `${epochWord} ${picture?.epochs[epoch] ?? epoch}`;
 }

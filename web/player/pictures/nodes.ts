@@ -1,4 +1,4 @@
-import { type Actor, countUpTo, type Film } from '../../film.js';
+import { type Actor, type Animation, countUpTo } from '../../animation.js';
 import { short, span } from '../../words.js';
 import type { Label, Line } from './labels.js';
 import { CLIENTS_WITH_NAMES, NAMED_SIZE, type Place } from './layout.js';
@@ -159,7 +159,7 @@ export function drawClients({ pen, shown, timeUs, layout, labels, colours, heigh
 }
 
 /** Returns how long each client has been waiting for a response, or 0 if the wait is not unusually long. */
-function waitsOf({ operations, latencyUs }: Film, clients: number, timeUs: number): ReadonlyMap<number, number> {
+function waitsOf({ operations, latencyUs }: Animation, clients: number, timeUs: number): ReadonlyMap<number, number> {
   const waits = new Map<number, number>();
   for (
     let at = operations.findLastIndex(({ startUs }) => startUs <= timeUs);

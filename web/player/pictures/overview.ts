@@ -1,18 +1,18 @@
-import type { Film } from '../../film.js';
+import type { Animation } from '../../animation.js';
 import { short } from '../../words.js';
-import { before, dragged, film, horizonUs, moment, zoomUs } from '../state.js';
+import { animation, before, dragged, horizonUs, moment, zoomUs } from '../state.js';
 import { drawBandLabels, drawSpans, spansOf } from './bands.js';
 import type { Frame } from './canvas.js';
 import { cross, line } from './shapes.js';
 import { sans, type Theme, theme } from './theme.js';
 import { drawCurtain, gutter, label, niceStep } from './time-axis.js';
 
-const pictures = new WeakMap<Film, { readonly key: string; readonly picture: HTMLCanvasElement }>();
+const pictures = new WeakMap<Animation, { readonly key: string; readonly picture: HTMLCanvasElement }>();
 
 const THROUGHPUT_HEIGHT = 20;
 
 /** Draws the whole run with one line per node. The image is cached, and only the time cursor is redrawn. */
-function overviewOf(shown: Film, { pen: target, width, height }: Frame, colours: Theme): HTMLCanvasElement {
+function overviewOf(shown: Animation, { pen: target, width, height }: Frame, colours: Theme): HTMLCanvasElement {
   const scale = target.getTransform().a;
   const key = `${width} ${height} ${colours.ground} ${scale}`;
   const known = pictures.get(shown);
@@ -84,7 +84,7 @@ export function drawBefore(frame: Frame): void {
 
 export function drawOverview(frame: Frame): void {
   const { pen, width, height } = frame;
-  const shown = film.value;
+  const shown = animation.value;
   if (shown === null) return;
   const colours = theme();
   pen.drawImage(overviewOf(shown, frame, colours), 0, 0, width, height);
@@ -104,7 +104,7 @@ export function drawOverview(frame: Frame): void {
 }
 
 /** Returns the fault whose drag handle is at this point of the overview. */
-export function faultNear(shown: Film, px: number, py: number, width: number): number | null {
+export function faultNear(shown: Animation, px: number, py: number, width: number): number | null {
   if (py > THROUGHPUT_HEIGHT + 6) return null;
   const x = (us: number) => gutter + ((width - gutter - 6) * us) / shown.endUs;
   const at = shown.faults.findIndex(({ entry, startUs }) => entry !== null && Math.abs(x(startUs) - px) < 10);
@@ -114,7 +114,7 @@ export function faultNear(shown: Film, px: number, py: number, width: number): n
 /** Draws a drag handle for each fault that starts at a fixed time. */
 function drawHandles(
   pen: CanvasRenderingContext2D,
-  shown: Film,
+  shown: Animation,
   height: number,
   x: (us: number) => number,
   colours: Theme,

@@ -1,5 +1,5 @@
 import type { ClusterPicture } from '../../../src/protocols/kit/picture.js';
-import type { Film } from '../../film.js';
+import type { Animation } from '../../animation.js';
 import type { Frame } from './canvas.js';
 import type { Labels } from './labels.js';
 import type { Layout } from './layout.js';
@@ -7,7 +7,7 @@ import type { Theme } from './theme.js';
 
 /** The data that the parts of the stage share while one frame is drawn. */
 export interface Scene extends Frame {
-  readonly shown: Film;
+  readonly shown: Animation;
   readonly row: number;
   readonly timeUs: number;
   readonly layout: Layout;

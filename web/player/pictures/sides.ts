@@ -1,4 +1,4 @@
-import type { Film } from '../../film.js';
+import type { Animation } from '../../animation.js';
 
 /** Groups of server indexes, and the time at which the groups last changed. */
 export interface Sides {
@@ -6,26 +6,26 @@ export interface Sides {
   readonly sinceUs: number;
 }
 
-const known = new WeakMap<Film, Map<number, readonly (readonly number[])[]>>();
+const known = new WeakMap<Animation, Map<number, readonly (readonly number[])[]>>();
 
 /** Returns the sides of the current partition, largest first. A connected cluster is one group. */
-export function sidesAt(film: Film, timeUs: number): Sides {
+export function sidesAt(animation: Animation, timeUs: number): Sides {
   let sinceUs = Number.NEGATIVE_INFINITY;
-  for (const { cut, startUs, endUs } of film.faults) {
+  for (const { cut, startUs, endUs } of animation.faults) {
     if (cut.length === 0) continue;
     if (startUs <= timeUs) sinceUs = Math.max(sinceUs, startUs);
     if (endUs !== null && endUs <= timeUs) sinceUs = Math.max(sinceUs, endUs);
   }
-  const found = known.get(film) ?? new Map<number, readonly (readonly number[])[]>();
-  known.set(film, found);
-  const groups = found.get(sinceUs) ?? groupsAt(film, sinceUs);
+  const found = known.get(animation) ?? new Map<number, readonly (readonly number[])[]>();
+  known.set(animation, found);
+  const groups = found.get(sinceUs) ?? groupsAt(animation, sinceUs);
   found.set(sinceUs, groups);
   return { groups, sinceUs };
 }
 
 /** Groups servers by partition side and region. `region` is empty for servers that are in no region. */
 export function quartersOf(
-  { regions }: Film,
+  { regions }: Animation,
   groups: readonly (readonly number[])[],
 ): readonly { readonly region: string; readonly nodes: readonly number[] }[] {
   const named = [...regions, { name: '', nodes: [] }];
@@ -39,15 +39,20 @@ export function quartersOf(
 }
 
 /** Returns the indexes of the groups with which a client can exchange messages in at least one direction. */
-export function reachableSides(film: Film, timeUs: number, client: number, groups: Sides['groups']): readonly number[] {
+export function reachableSides(
+  animation: Animation,
+  timeUs: number,
+  client: number,
+  groups: Sides['groups'],
+): readonly number[] {
   if (groups.length === 1) return [0];
-  const cut = cutAt(film, timeUs);
+  const cut = cutAt(animation, timeUs);
   const isReachable = (server: number) => !cut.has(`${client} ${server}`) || !cut.has(`${server} ${client}`);
   return [...groups.keys()].filter((side) => groups[side]!.some(isReachable));
 }
 
 /** Returns the blocked links as `from to`. */
-function cutAt({ faults }: Film, timeUs: number): ReadonlySet<string> {
+function cutAt({ faults }: Animation, timeUs: number): ReadonlySet<string> {
   return new Set(
     faults
       .filter(({ startUs, endUs }) => startUs <= timeUs && (endUs === null || endUs > timeUs))
@@ -55,9 +60,9 @@ function cutAt({ faults }: Film, timeUs: number): ReadonlySet<string> {
   );
 }
 
-function groupsAt(film: Film, timeUs: number): readonly (readonly number[])[] {
-  const { actors, regions } = film;
-  const cut = cutAt(film, timeUs);
+function groupsAt(animation: Animation, timeUs: number): readonly (readonly number[])[] {
+  const { actors, regions } = animation;
+  const cut = cutAt(animation, timeUs);
   const servers = actors.flatMap(({ isServer }, index) => (isServer ? [index] : []));
   // Nodes with different fixed roles are laid out by role instead.
   if (new Set(servers.map((index) => actors[index]!.fixedRole)).size > 1) return [servers];

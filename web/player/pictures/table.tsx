@@ -1,19 +1,19 @@
 import { useComputed } from '@preact/signals';
 import type { ClusterPicture, PictureText } from '../../../src/protocols/kit/picture.js';
-import { type Film, valueAt } from '../../film.js';
+import { type Animation, valueAt } from '../../animation.js';
 import { short } from '../../words.js';
-import { film, moment } from '../state.js';
+import { animation, moment } from '../state.js';
 import { colourOf, textColour, theme } from './theme.js';
 
-export const hasTable = ({ picture }: Film) => picture?.hasTable === true;
+export const hasTable = ({ picture }: Animation) => picture?.hasTable === true;
 
 /** Shows the table of the protocol's picture at the current time, such as the ballots of Paxos. */
 export function ClusterTable() {
   // Depend on the JSON instead of the time, so that the table is rendered only when it changes.
-  const json = useComputed(() => valueAt(film.value?.picture?.cluster, moment.value.row) ?? '{}');
+  const json = useComputed(() => valueAt(animation.value?.picture?.cluster, moment.value.row) ?? '{}');
   const { table }: ClusterPicture = JSON.parse(json.value);
   if (table === undefined) return null;
-  const isNode = (name: string) => film.value!.actors.some((actor) => actor.name === name);
+  const isNode = (name: string) => animation.value!.actors.some((actor) => actor.name === name);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable with the keyboard
     <section class="facts" aria-label={table.title} tabIndex={0}>

@@ -13,7 +13,7 @@ import { Watchdog } from './watchdog.js';
 let room: Room | null = null;
 
 /** @param patienceMs the response timeout for programs, if not the default */
-export function openRoom(patienceMs?: number): Room {
+export function openProgramGroup(patienceMs?: number): Room {
   const directory = join(tmpdir(), `splitbrain-programs-${process.pid}-${performance.now()}`);
   // Start the guard first, because this process may be killed at any moment.
   const guard = new Guard(directory);
@@ -31,7 +31,7 @@ export function resetResponseTimeout(): void {
 /** Starts programs in their scenario's directory, to which their paths are relative. */
 export function launcher(directory: string): Launch {
   return (node, command, time) => {
-    room ??= openRoom();
+    room ??= openProgramGroup();
     return new ProgramProcess(node, command, { cwd: directory, time }, room);
   };
 }

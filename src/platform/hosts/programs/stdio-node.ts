@@ -28,7 +28,7 @@ const HAS_CHANGED = { type: 'error', code: 22, text: 'the key has a different va
 const NO_LEADER = { type: 'error', code: 11, text: 'no leader is known' };
 
 /** Runs a node of a built-in protocol as a Maelstrom program, in real time, over standard input and output. */
-export class SpokenNode implements Host {
+export class StdioNode implements Host {
   id = 0 as NodeId;
   nodes: readonly NodeId[] = [];
   initialMembers: readonly NodeId[] = [];

@@ -16,7 +16,7 @@ import type { Steered } from './hands-on/steered.js';
  * from the worker in a few milliseconds and any point in time can be found by binary search. Values are looked up by
  * `row`, which is the number of trace rows up to that point.
  */
-export interface Film {
+export interface Animation {
   readonly title: string;
   readonly about: string;
   readonly protocol: string;
@@ -62,7 +62,7 @@ export interface Film {
   readonly faults: readonly FaultBand[];
   /** The index that a new entry in the scenario's `faults` would get. */
   readonly nextFault: number;
-  readonly violations: readonly FilmViolation[];
+  readonly violations: readonly AnimationViolation[];
   readonly operations: readonly Operation[];
   /** The number of completed operations per time slice. The run is divided into slices of equal length. */
   readonly answers: readonly number[];
@@ -72,7 +72,7 @@ export interface Film {
   readonly moments: readonly (number | null)[];
 }
 
-export interface FilmViolation {
+export interface AnimationViolation {
   readonly property: string;
   readonly message: string;
   readonly timeUs: number;
@@ -98,12 +98,15 @@ export interface RecordedPicture {
 }
 
 /** Returns the protocol's description of the cluster after the first `row` trace rows. */
-export function clusterAt({ picture }: Film, row: number): ClusterPicture {
+export function clusterAt({ picture }: Animation, row: number): ClusterPicture {
   return JSON.parse(valueAt(picture?.cluster, row) ?? '{}');
 }
 
-/** Returns the label of the message with this index in `Film.messages`. */
-export function messageLabelOf({ picture, messages }: Film, index: number): MessageLabel & { readonly text: string } {
+/** Returns the label of the message with this index in `Animation.messages`. */
+export function messageLabelOf(
+  { picture, messages }: Animation,
+  index: number,
+): MessageLabel & { readonly text: string } {
   const label = picture?.messageLabels[picture.labelOfRow[messages.sentRow[index]!]!];
   return { ...label, text: label?.text ?? messages.types[messages.type[index]!]! };
 }
@@ -163,7 +166,7 @@ export interface Messages {
   readonly fates: readonly string[];
 }
 
-/** A caption, with its nodes as indexes into `Film.actors`. */
+/** A caption, with its nodes as indexes into `Animation.actors`. */
 export type Chapter = Omit<Caption, 'nodes'> & { readonly nodes: readonly number[] };
 
 export type { TimelineRow, Tone };
@@ -197,9 +200,9 @@ export interface FaultBand {
 
 export type Answer =
   | { readonly kind: 'progress'; readonly share: number }
-  | { readonly kind: 'film'; readonly film: Film }
+  | { readonly kind: 'animation'; readonly animation: Animation }
   /** A recording to show if no other answer arrives within `waitMs`. */
-  | { readonly kind: 'unchecked'; readonly film: Film; readonly waitMs: number }
+  | { readonly kind: 'unchecked'; readonly animation: Animation; readonly waitMs: number }
   /** The timeline is sent after the recording, because it takes longer to format and playback does not need it. */
   | { readonly kind: 'timeline'; readonly timeline: readonly TimelineRow[] }
   | { readonly kind: 'findings'; readonly findings: readonly Problem[] }

@@ -1,0 +1,8 @@
+/** `TEST_SIZE=full` raises the number of seeds and cases in every test. No size skips a test. */
+const size = process.env.TEST_SIZE ?? 'small';
+if (size !== 'small' && size !== 'full') throw new Error(`TEST_SIZE is '${size}', but must be small or full.`);
+
+/** Returns the count, or the list of cases, for the size at which the tests run. */
+export function sized<T>(small: T, full: T): T {
+  return size === 'full' ? full : small;
+}
