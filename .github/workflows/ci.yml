@@ -12,10 +12,8 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
         node: [20, 22, 24, 26]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
-      # The formatter and the golden files need LF line endings.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
@@ -23,12 +21,8 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # Uses the browser and compilers that are installed on the runner.
       - run: npm run test:integration
-      - run: npm run test:long -- lessons
-        if: matrix.os == 'ubuntu-latest' && matrix.node == 24
-      # Uses the compilers that are installed on the runner.
-      - run: npm run test:long -- languages
-        if: matrix.os == 'ubuntu-latest' && matrix.node == 24
       # Counted, not timed: to compare with the commit before.
       - run: node scripts/executed.js
         if: matrix.os == 'ubuntu-latest' && matrix.node == 24

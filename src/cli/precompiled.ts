@@ -61,12 +61,14 @@ export function load(file: string): Exports {
 
 /**
  * V8 rejects bytecode that was built with different flags, and compiles the source instead. Stack traces name the
- * original module, which has the same line numbers.
+ * original module, which has the same line numbers. The bytecode stores that name, so it must not include the directory
+ * in which the package was built.
  */
 export function scriptOf(file: string): Script {
   const stored = readFileSync(storedAs(file));
   const end = stored.indexOf(0);
-  return new Script(stored.toString('latin1', 0, end), { filename: urlOf(file), cachedData: stored.subarray(end + 1) });
+  const filename = `splitbrain/dist/${file.replaceAll('\\', '/')}`;
+  return new Script(stored.toString('latin1', 0, end), { filename, cachedData: stored.subarray(end + 1) });
 }
 
 /**

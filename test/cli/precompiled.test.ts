@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
@@ -56,7 +56,17 @@ describe('the cached bytecode', () => {
       (environment) => splitbrain(['run', 'own.yaml'], { directory, environment }).stdout,
     );
     expect(usual).toContain('LocalHost.send');
-    expect(without).toBe(usual);
+    const lines = (text = '') => text.match(/dist\/[\w/-]+\.js:\d+/g);
+    expect(lines(usual)).not.toBeNull();
+    expect(lines(without)).toEqual(lines(usual));
+  });
+
+  it('and the rest of dist/ contain no path of the machine that built them', () => {
+    const files = readdirSync(join(root, 'dist'), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => join(parentPath, name));
+    expect(files.length).toBeGreaterThan(100);
+    expect(files.filter((file) => readFileSync(file).includes(root))).toEqual([]);
   });
 
   it('runs a protocol file that imports its own copy of the library by path', () => {

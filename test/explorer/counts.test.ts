@@ -9,13 +9,13 @@ import { withoutPause } from '../../src/runner/turns.js';
 import type { ExplorePlan } from '../../src/scenario/scenario.js';
 import { registerWorkload } from '../../src/workloads/register.js';
 import { scenarioOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { abd } from './models/abd.js';
 import { oneCopy } from './models/one-copy.js';
 import { smallPaxos } from './models/small-paxos.js';
 import { twoPhase } from './models/two-phase.js';
 
-/** The large cases run in `npm run test:long -- counts`. */
-const FULL = process.env.MODE === 'counts';
+const FULL = sized(false, true);
 
 /** No faults and unlimited timers. */
 const plan: ExplorePlan = {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Exploration, type Question } from '../../src/explorer/exploration.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { scenariosOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { byDeviations, bySteps } from './explore.js';
 import { fragile } from './fragile.js';
 
@@ -10,8 +11,6 @@ function explore(text: string, question: Question) {
   withoutPause(exploration.run());
   return exploration;
 }
-
-const isLong = process.env.MODE === 'counts';
 
 /** Two messages, each delivered at most once. */
 const calm = { crashes: 0, pauses: 0, duplicates: 0, retries: 0, tornWrites: false, timers: 2 };
@@ -36,7 +35,7 @@ describe('budgets', () => {
       return explored.result().found?.finding.property;
     };
     for (const question of [byDeviations, bySteps]) expect(found(weakness, budget, question)).toBe(property);
-    for (const question of isLong ? [byDeviations, bySteps] : [bySteps])
+    for (const question of sized([bySteps], [byDeviations, bySteps]))
       expect(found('none', budget, question)).toBeUndefined();
     // Every budget allows reordering, and until a late message arrives it looks lost.
     const isFree = ['order', 'losses', 'exceptions'].includes(weakness);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { scenariosOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { byDeviations, bySteps, explore } from './explore.js';
 
-/** The larger cases run in `npm run test:long -- counts`. */
-const MAX_STATES = process.env.MODE === 'counts' ? Number.POSITIVE_INFINITY : 1000;
+const MAX_STATES = sized(1000, Number.POSITIVE_INFINITY);
 const transfer = '{ commands: [[{ transfer: { from: a, to: b, amount: 1 } }]] }';
 
 /** `deviations` is null for a search by steps. */

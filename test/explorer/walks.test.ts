@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { scenariosOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { randomWalk } from './random-walk.js';
 
-/** `npm run test:long -- counts` runs more walks. */
-const WALKS = process.env.MODE === 'counts' ? 200 : 5;
+const WALKS = sized(5, 200);
 const commands = 'explore: { commands: [[{ write: 1 }, { write: 2 }]] }';
 
 it.each([

@@ -8,6 +8,7 @@ import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { TRIGGER_EVENTS } from '../../src/scenario/sections/faults/fault-table.js';
+import { sized } from '../size.js';
 
 const scenarios = ['scenarios/faults', 'scenarios/operations'].flatMap((folder) =>
   readdirSync(folder)
@@ -26,7 +27,7 @@ function load(file: string): readonly Scenario[] {
   return loaded.scenarios;
 }
 
-/** Stops as soon as the scenario passes with all its faults fired. `npm run test:long -- faults` runs every seed. */
+/** Stops as soon as the scenario passes with all its faults fired. The full size runs every seed. */
 function sweepOf(scenario: Scenario) {
   const results: RunResult[] = [];
   const summary = () => {
@@ -37,7 +38,7 @@ function sweepOf(scenario: Scenario) {
   for (const { first, last } of scenario.run.seeds) {
     for (let seed = first; seed <= last; seed += 1) {
       results.push(runSeed(scenario, seed).result);
-      const early = process.env.MODE === 'faults' ? null : summary();
+      const early = sized(true, false) ? summary() : null;
       if (early?.verdict === 'pass' && early.neverFired.length === 0) return early;
     }
   }

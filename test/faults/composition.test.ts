@@ -5,9 +5,9 @@ import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { scenarioOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 
-/** `npm run test:long -- composition` runs more seeds. */
-const SEEDS = process.env.MODE === 'composition' ? 50 : 1;
+const SEEDS = sized(1, 50);
 
 /** Every fault with each of its modifiers and triggers, as YAML without the braces. */
 const faults: readonly string[] = [

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
+import { sized } from '../size.js';
 
 const SEEDS = 100;
 
@@ -28,18 +29,15 @@ async function tally(name: string, pairs: readonly (readonly [object, object])[]
   return failed;
 }
 
-// npm run test:long -- gate. The figures are published in docs/ci.md.
-it.runIf(process.env.MODE === 'gate')(
-  'rarely fails an unchanged system, and catches a 30 % longer election timeout',
-  async () => {
-    const usual = reports(200);
-    const slow = reports(100, '--set', 'protocol.electionTimeout=195..390ms');
-    const unchanged = usual.map((report, index) => [report, usual[(index + 1) % usual.length]!] as const);
-    const sameSeeds = slow.map((report, index) => [usual[index]!, report] as const);
-    const otherSeeds = slow.map((report, index) => [usual[index + slow.length]!, report] as const);
-    expect.soft(await tally('unchanged, different seeds', unchanged)).toBeLessThanOrEqual(2);
-    expect.soft(await tally('longer timeout, same seeds', sameSeeds)).toBeGreaterThanOrEqual(95);
-    expect.soft(await tally('longer timeout, different seeds', otherSeeds)).toBeGreaterThanOrEqual(95);
-  },
-  3_600_000,
-);
+// docs/ci.md publishes the figures of the full size.
+it('rarely fails an unchanged system, and catches a 30 % longer election timeout', { timeout: 3_600_000 }, async () => {
+  const count = sized(1, 100);
+  const usual = reports(2 * count);
+  const slow = reports(count, '--set', 'protocol.electionTimeout=195..390ms');
+  const unchanged = usual.map((report, index) => [report, usual[(index + 1) % usual.length]!] as const);
+  const sameSeeds = slow.map((report, index) => [usual[index]!, report] as const);
+  const otherSeeds = slow.map((report, index) => [usual[index + slow.length]!, report] as const);
+  expect.soft(await tally('unchanged, different seeds', unchanged)).toBeLessThanOrEqual(0.02 * count);
+  expect.soft(await tally('longer timeout, same seeds', sameSeeds)).toBeGreaterThanOrEqual(0.95 * count);
+  expect.soft(await tally('longer timeout, different seeds', otherSeeds)).toBeGreaterThanOrEqual(0.95 * count);
+});

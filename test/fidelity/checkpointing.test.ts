@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { splitbrain } from '../cli/binary.js';
+import { sized } from '../size.js';
 
-/** `npm run test:long -- checkpoints` runs long enough to find the optimum to within 2%. */
-const full = process.env.MODE === 'checkpoints';
+/** The full size runs long enough to find the optimum to within 2%. */
+const full = sized(false, true);
 
 /** Returns the fraction of time lost for each checkpoint interval, given in seconds. */
 function overheads(intervals: readonly number[], ...settings: readonly string[]): readonly number[] {

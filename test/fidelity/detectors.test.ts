@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { sized } from '../size.js';
 import { type Figures, metricsOf } from './cost.js';
 
 const NFD_S = 'scenarios/heartbeat/nfd-s.yaml';
 const FIRST_DETECTION = 'scenarios/swim/first-detection.yaml';
 
-/** `npm run test:long -- detectors` runs long enough for the tolerances to be at least three standard deviations. */
-const full = process.env.MODE === 'detectors';
+/** The full size runs long enough for the tolerances to be at least three standard deviations. */
+const full = sized(false, true);
 
 /** Chen, Toueg & Aguilera 2002: η = 1 s, p_L = 0.01, delays exponential with mean 0.02 s. */
 describe('NFD-S', () => {

@@ -2,14 +2,15 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { sized } from '../size.js';
 
 const FILE = 'test/fidelity/supermarket.yaml';
 
 /**
- * `npm run test:long -- queues` runs long enough for a single queue to reach steady state at load 0.9, with tighter
+ * The full size runs long enough for a single queue to reach steady state at load 0.9, with tighter
  * tolerances.
  */
-const full = process.env.MODE === 'queues';
+const full = sized(false, true);
 
 interface Queues {
   readonly load: number;

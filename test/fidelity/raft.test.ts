@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { sized } from '../size.js';
 import { type Figures, metricsOf, metricsOfVariant } from './cost.js';
 
-/** `npm run test:long -- fidelity` uses the published number of runs and the published tolerance. */
-const FULL = process.env.MODE === 'fidelity';
+/** The full size uses the published number of runs and the published tolerance. */
+const FULL = sized(false, true);
 const MINUTES = 60_000;
 const file = (name: string) => `test/fidelity/raft-${name}.yaml`;
 

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { LocalSlurm } from './local-slurm.js';
 
-// npm run test:long -- slurm. Needs Debian with current package lists. SLURM_LOG=1 prints the daemons' logs.
-describe.runIf(process.env.MODE === 'slurm')('ci/slurm.sh on a real Slurm', { timeout: 900_000 }, () => {
+// `npm run test:slurm`. Needs Debian with current package lists. SLURM_LOG=1 prints the daemons' logs.
+describe('ci/slurm.sh on a real Slurm', { timeout: 900_000 }, () => {
   let slurm: LocalSlurm;
   beforeAll(() => {
     slurm = new LocalSlurm();

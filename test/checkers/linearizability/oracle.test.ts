@@ -9,12 +9,13 @@ import { Transitions } from '../../../src/checkers/linearizability/transitions.j
 import type { Model } from '../../../src/models/model.js';
 import { models } from '../../../src/models/registry.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';
+import { sized } from '../../size.js';
 import { draws, generateHistory, randomOf } from './generate.js';
 import { mutations } from './mutate.js';
 import { firstUnexplained, oracle, sorted, statesBefore } from './oracle.js';
 
-/** The number of histories per model. `npm run test:long -- oracle` runs the full number. */
-const HISTORIES = process.env.MODE === 'oracle' ? 100_000 : 1500;
+/** The number of histories per model. */
+const HISTORIES = sized(1500, 100_000);
 const timeout = 30_000 + 10 * HISTORIES;
 
 function smallHistory(model: Model, seed: number): HistoryEvent[] {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Level, TransactionModel } from '../../../src/checkers/transactions/index.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';
+import { sized } from '../../size.js';
 import { pick, type Random, randomOf } from '../linearizability/generate.js';
 import { changeRead, type Isolation, type Step, Store } from './generate.js';
 import { judge } from './judge.js';
 import { isSerializable, isSnapshotIsolated } from './oracle.js';
 
-/** `npm run test:long -- transactions-oracle` runs the full number that a release requires. */
-const HISTORIES = process.env.MODE === 'transactions-oracle' ? 100_000 : 600;
+const HISTORIES = sized(600, 100_000);
 const timeout = 30_000 + 10 * HISTORIES;
 
 const isolations: readonly Isolation[] = ['atomic', 'early', 'snapshot', 'torn'];
