@@ -1,31 +1,30 @@
+import type { ErrorCode } from '../../os/errno.js';
+
 /** The error numbers of WASI preview 1. */
-export const ERRNO = {
-  success: 0,
-  again: 6,
-  badf: 8,
-  exist: 20,
-  fbig: 22,
-  inval: 28,
-  isdir: 31,
-  mfile: 33,
-  nametoolong: 37,
-  noent: 44,
-  nosys: 52,
-  notdir: 54,
-  notempty: 55,
-  perm: 63,
-  spipe: 70,
-} as const;
-
-/** Thrown to make a system call return an error number. It is not an Error, because a stack trace would cost time. */
-export class CallError {
-  readonly errno: number;
-
-  constructor(name: keyof typeof ERRNO) {
-    this.errno = ERRNO[name];
-  }
-}
-
-export function fail(name: keyof typeof ERRNO): never {
-  throw new CallError(name);
-}
+export const ERRNO: Readonly<Record<ErrorCode, number>> = {
+  EADDRINUSE: 3,
+  EADDRNOTAVAIL: 4,
+  EAGAIN: 6,
+  EBADF: 8,
+  ECONNREFUSED: 14,
+  ECONNRESET: 15,
+  EEXIST: 20,
+  EFBIG: 22,
+  EHOSTUNREACH: 23,
+  EINPROGRESS: 26,
+  EINVAL: 28,
+  EISDIR: 31,
+  EMFILE: 33,
+  EMSGSIZE: 35,
+  ENAMETOOLONG: 37,
+  ENOENT: 44,
+  ENOSYS: 52,
+  ENOTCONN: 53,
+  ENOTDIR: 54,
+  ENOTEMPTY: 55,
+  ENOTSOCK: 57,
+  EPERM: 63,
+  EPIPE: 64,
+  ESPIPE: 70,
+  ETIMEDOUT: 73,
+};

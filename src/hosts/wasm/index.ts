@@ -1,12 +1,13 @@
+import { FILES, type FileRecord, Storage } from '../../os/fs/storage.js';
+import { WORKING_DIRECTORY } from '../../os/fs/tree.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { DiskDamage } from '../../sim/disk/disk-health.js';
+import type { OperatingSystem } from '../../sim/process/operating-system.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Launch } from '../programs/child.js';
 import { programs } from '../programs/index.js';
 import { ProgramNode } from '../programs/program-node.js';
-import { WORKING_DIRECTORY } from './file-tree.js';
 import type { InstancePool } from './instance.js';
-import { FILES, type FileRecord, Storage } from './storage.js';
 import { WasmProcess } from './wasm-process.js';
 
 /** Returns the instances of the module that a command names, or null if it names a native program. */
@@ -14,6 +15,19 @@ export type FindModule = (file: string) => InstancePool | null;
 
 /** Ordinary programs ignore `SPLITBRAIN`, and the client library reads it. */
 const VARIABLES = [`PWD=/${WORKING_DIRECTORY}`, `HOME=/${WORKING_DIRECTORY}`, 'SPLITBRAIN=virtual'];
+
+/** The operating system of a program that has files but no sockets. */
+class PageCache implements OperatingSystem {
+  storage: Storage | null = null;
+
+  get keepsWrites(): boolean {
+    return this.storage?.isUsed === true;
+  }
+
+  onProcessEnd(keptWrites: boolean): void {
+    if (!keptWrites) this.storage = null;
+  }
+}
 
 /**
  * Defines the protocol whose nodes are Go programs compiled to WebAssembly.
@@ -24,7 +38,6 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
   class WasmNode extends ProgramNode {
     // Reports serialize a node's fields, and these are not plain data.
     #process: WasmProcess | null = null;
-    #storage: Storage | null = null;
     #random: (() => number) | null = null;
 
     protected readonly launch: Launch = (name, command, time) => {
@@ -47,8 +60,10 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
     }
 
     private get storage(): Storage {
-      this.#storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom);
-      return this.#storage;
+      const cache = this.host.operatingSystem!(() => new PageCache());
+      // Stored seeds depend on the durability model.
+      cache.storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom, { durability: 'ext4' });
+      return cache.storage;
     }
 
     /**

@@ -1,5 +1,6 @@
+import { LimitExceeded, SystemError } from '../../os/errno.js';
 import { engine } from './engine.js';
-import { CallError, ERRNO } from './errno.js';
+import { ERRNO } from './errno.js';
 import { type GoExports, type GoModule, WASI } from './go-module.js';
 import { GuestFailure, LIMITS, megabytes } from './limits.js';
 import { Memory } from './memory.js';
@@ -53,12 +54,12 @@ export class Instance {
       this.calls += 1;
       if (this.calls > LIMITS.calls)
         throw new GuestFailure(`made ${LIMITS.calls / 1e6} million system calls without blocking, as in a busy wait`);
-      if (typeof call !== 'function') return ERRNO.nosys;
+      if (typeof call !== 'function') return ERRNO.ENOSYS;
       try {
         call.apply(this.wasi, args);
-        return ERRNO.success;
+        return 0;
       } catch (thrown) {
-        if (thrown instanceof CallError) return thrown.errno;
+        if (thrown instanceof SystemError) return ERRNO[thrown.code];
         throw thrown;
       }
     };
@@ -70,6 +71,7 @@ export class Instance {
     if (streams.excerpt()[0]?.startsWith('fatal error: out of memory'))
       return new GuestFailure(`ran out of memory (the limit is ${megabytes(LIMITS.memory)})`);
     if (error instanceof GuestFailure) return error;
+    if (error instanceof LimitExceeded) return new GuestFailure(error.message);
     if (this.exports.fuel.value === 0) {
       const jumps = `${LIMITS.jumps / 1e6} million jumps without blocking`;
       return new GuestFailure(`is in an endless loop${place} (${jumps})`, NO_PREEMPTION);

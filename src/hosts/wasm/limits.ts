@@ -12,15 +12,6 @@ export const LIMITS = {
   /** The bytes that a program may write to standard error in one event. */
   stderr: 64 * 2 ** 20,
   memory: 512 * 2 ** 20,
-  /** The bytes that a node may write to files in one run. */
-  written: 64 * 2 ** 20,
-  /** The writes, syncs and directory changes that a node may make in one run. */
-  fileChanges: 500_000,
-  /** The writes and directory changes that a program may make without a sync or a wait. */
-  fileChangesAtOnce: 50_000,
-  /** The size of one file, including holes. */
-  fileSize: 2 ** 30,
-  openFiles: 1024,
 } as const;
 
 /** Ends a program's run. The message completes a sentence whose subject is the node. */

@@ -1,12 +1,13 @@
+import { fail } from '../../os/errno.js';
+import type { Sync } from '../../os/fs/durability.js';
+import { FileSystem, ROOT, sizeOf, textOf } from '../../os/fs/file-system.js';
+import type { Storage } from '../../os/fs/storage.js';
+import { Directory, type Inode } from '../../os/fs/tree.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
 import { concat } from './binary.js';
-import { fail } from './errno.js';
-import { FileSystem, ROOT_FD, sizeOf, textOf } from './file-system.js';
-import { Directory, type Inode } from './file-tree.js';
 import type { BlockingCall } from './go-module.js';
 import { GuestFailure } from './limits.js';
 import type { Memory } from './memory.js';
-import type { Storage, Sync } from './storage.js';
 import { Streams } from './streams.js';
 
 /** Everything that a process can observe, apart from its input and its monotonic clock. */
@@ -34,6 +35,8 @@ export const BOOT_NS = 1e9;
 const EPOCH_NS = 1_767_225_600_000_000_000n;
 
 const [STDIN, STDOUT, STDERR] = [0, 1, 2];
+/** The descriptor of the root directory, which is open from the start. */
+const ROOT_FD = 3;
 const WALL_CLOCK = 0;
 const EVENT = { clock: 0, readable: 1 } as const;
 const FILE_TYPE = { characterDevice: 2, directory: 3, regular: 4 } as const;
@@ -47,7 +50,7 @@ const encoder = new TextEncoder();
 /**
  * The system calls of one process, as WASI preview 1 defines them. Time, randomness, standard streams and files all
  * come from the simulation, and no call reaches the machine. A call that returns has succeeded; it reports an error by
- * throwing a CallError. Calls that are not defined here fail with ENOSYS.
+ * throwing a SystemError. Calls that are not defined here fail with ENOSYS.
  */
 export class Wasi {
   readonly streams = new Streams();
@@ -65,6 +68,7 @@ export class Wasi {
     this.memory = memory;
     this.environment = environment;
     this.files = new FileSystem(environment.storage);
+    this.files.open(ROOT, '', { read: true });
     this.skewNs = drawIndex(environment.random, 1e6);
   }
 
@@ -154,7 +158,7 @@ export class Wasi {
 
   fd_read(fd: number, vector: number, _length: number, result: number): void {
     const into = this.memory.buffer(vector);
-    if (fd === STDIN && !this.streams.hasInput) fail('again');
+    if (fd === STDIN && !this.streams.hasInput) fail('EAGAIN');
     this.memory.set32(result, fd === STDIN ? this.streams.readInput(into) : this.files.read(fd, into, null));
   }
 
@@ -182,7 +186,7 @@ export class Wasi {
   }
 
   fd_sync(fd: number): void {
-    if (fd <= STDERR) fail('inval');
+    if (fd <= STDERR) fail('EINVAL');
     this.sync('fd_sync', fd);
   }
 
@@ -194,7 +198,7 @@ export class Wasi {
   }
 
   fd_seek(fd: number, offset: bigint, whence: number, result: number): void {
-    if (fd <= STDERR) fail('spipe');
+    if (fd <= STDERR) fail('ESPIPE');
     this.memory.set64(result, this.files.seek(fd, Number(offset), whence));
   }
 
@@ -221,7 +225,7 @@ export class Wasi {
   }
 
   fd_prestat_get(fd: number, result: number): void {
-    if (fd !== ROOT_FD) fail('badf');
+    if (fd !== ROOT_FD) fail('EBADF');
     this.memory.set32(result, 0);
     this.memory.set32(result + 4, '/'.length);
   }
@@ -233,7 +237,7 @@ export class Wasi {
   /** The cookie of an entry is its position in a listing that is taken when reading starts. */
   fd_readdir(fd: number, at: number, length: number, cookie: bigint, result: number): void {
     const open = this.files.opened(fd);
-    if (!(open.inode instanceof Directory)) fail('notdir');
+    if (!(open.inode instanceof Directory)) fail('ENOTDIR');
     if (cookie === 0n || open.listing === undefined) open.listing = [...open.inode.entries];
     const entries: Uint8Array[] = [];
     for (let index = Number(cookie), size = 0; index < open.listing.length && size < length; index += 1) {
@@ -304,7 +308,7 @@ export class Wasi {
   /** There are no symbolic links. */
   path_readlink(base: number, at: number, length: number): void {
     this.files.lookUp(base, this.path(at, length));
-    fail('inval');
+    fail('EINVAL');
   }
 
   private path(at: number, length: number): string {

@@ -1,4 +1,4 @@
-import type { FileRecord } from '../../hosts/wasm/storage.js';
+import type { FileRecord } from '../../os/fs/storage.js';
 
 /** Describes a record of the log in which a WebAssembly node keeps its files. Returns null for any other log entry. */
 export function fileRecordInWords(log: unknown, entry: unknown): string | null {

@@ -112,6 +112,15 @@ export class Journal {
     this.keptBackFrom = null;
   }
 
+  /**
+   * Abandons the sync in progress, and leaves the unsynced writes pending for the next process. Returns false if some
+   * writes are being kept back, in which case the caller must call `crash`.
+   */
+  outliveProcess(): boolean {
+    this.syncing = 0;
+    return this.keptBackFrom === null;
+  }
+
   /** True if the disk acknowledges syncs without persisting the data. */
   get isLying(): boolean {
     return this.lies > 0;

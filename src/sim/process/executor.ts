@@ -89,13 +89,16 @@ export class Executor {
       this.afterWrites(machine);
   }
 
-  /** Kills the process, discarding its timers, held messages, inbox, unsynced writes and any sync in progress. */
+  /**
+   * Ends the process, discarding its timers, held messages, inbox and any sync in progress. Its unsynced writes are lost
+   * too, unless an operating system outlives the process and keeps them.
+   */
   kill(machine: Machine, exited = false): void {
     machine.process?.onStop?.();
-    for (const timer of machine.timers) timer.active = false;
-    machine.timers = [];
-    for (const timer of machine.timersAbout?.values() ?? []) timer.active = false;
-    machine.timersAbout = null;
+    machine.previousEnd = machine.ending;
+    machine.ending = 'crash';
+    if (machine.previousEnd === 'crash') shutDownSystem(machine);
+    this.simulation.timers.cancelAll(machine);
     machine.work = null;
     machine.eventLoop = null;
     machine.shutdown = null;
@@ -110,13 +113,25 @@ export class Executor {
     machine.epoch = 0;
     machine.stalledSync = null;
     machine.slowSyncEnds = 0;
-    const lostWrites = this.takeWrites(machine);
+    const { system } = machine;
+    const keepsWrites = system?.keepsWrites === true && machine.disk.journal.outliveProcess();
+    const lostWrites = keepsWrites ? 0 : this.takeWrites(machine);
     machine.torn = false;
     if (machine.exchange !== null) this.exchangeDisk(machine, machine.exchange);
     this.core.report(machine.id, exited ? { kind: 'crash', lostWrites, exited } : { kind: 'crash', lostWrites });
+    if (machine.system === system) system?.onProcessEnd?.(keepsWrites);
     if (machine.refusesConnections) this.simulation.termination.closeConnections(machine);
     // Restart immediately if the fault ended while the handler was running.
     if (machine.downHolds === 0 && machine.pauseHolds === 0) this.boot(machine);
+  }
+
+  /** Crashes a node whose process has already ended, but whose operating system may still be running. */
+  crashIdleSystem(machine: Machine): void {
+    if (machine.system === null) return;
+    shutDownSystem(machine);
+    machine.previousEnd = 'crash';
+    this.simulation.timers.cancelAll(machine);
+    this.takeWrites(machine);
   }
 
   private exchangeDisk(machine: Machine, what: 'empty' | 'backup'): void {
@@ -193,6 +208,12 @@ export class Executor {
       this.core.feeds.onDurable(machine.id, writes, false);
     }
   }
+}
+
+function shutDownSystem(machine: Machine): void {
+  if (machine.systemHost !== null) machine.systemHost.isRunning = false;
+  machine.system = null;
+  machine.systemHost = null;
 }
 
 /** @throws Error if the process has no such method */

@@ -27,14 +27,19 @@ export class Lifecycle {
    * Increments the number of faults that keep the node down. If the node is running a handler, the handler's remaining
    * effects are discarded and the node crashes when the handler returns.
    */
-  crash(node: NodeId): void {
+  crash(node: NodeId, ending: 'crash' | 'killed' = 'crash'): void {
     const machine = this.core.machines[node]!;
     machine.downHolds += 1;
-    if (machine.process === null) return;
+    if (machine.process === null) {
+      if (ending === 'crash') this.executor.crashIdleSystem(machine);
+      return;
+    }
+    if (!machine.doomed || ending === 'crash') machine.ending = ending;
     if (this.core.active !== null && this.core.active === machine.host) {
       machine.doomed = true;
       machine.host!.isOpen = false;
-      machine.disk.journal.keepBack();
+      // TCP delivers what the rest of the handler sends, so the writes that precede those sends must survive too.
+      if (ending === 'crash' || machine.system?.keepsWrites !== true) machine.disk.journal.keepBack();
     } else {
       this.executor.kill(machine);
     }

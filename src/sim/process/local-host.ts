@@ -8,6 +8,7 @@ import type { Signed } from '../signatures.js';
 import type { Simulation } from '../simulation.js';
 import { EventLoop } from './event-loop.js';
 import type { Machine } from './machine.js';
+import { type OperatingSystem, type ProcessEnd, SystemHost } from './operating-system.js';
 import { optionsOf } from './release.js';
 
 /**
@@ -109,6 +110,17 @@ export class LocalHost implements Host {
   quit(): void {
     if (!this.isOpen && this.isMuted()) return;
     this.simulation.termination.quit(this.machine);
+  }
+
+  get previousEnd(): ProcessEnd | null {
+    return this.machine.previousEnd;
+  }
+
+  operatingSystem<System extends OperatingSystem>(create: (host: SystemHost) => System): System {
+    const { machine } = this;
+    machine.systemHost ??= new SystemHost(machine, this.simulation);
+    machine.system ??= create(machine.systemHost);
+    return machine.system as System;
   }
 
   setServiceTime(types: readonly string[], serviceTime: Distribution): void {

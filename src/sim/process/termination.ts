@@ -42,7 +42,7 @@ export class Termination {
   kill(node: NodeId): void {
     const machine = this.core.machines[node]!;
     if (machine.process !== null) machine.refusesConnections = true;
-    this.lifecycle.crash(node);
+    this.lifecycle.crash(node, 'killed');
   }
 
   /**
@@ -115,6 +115,7 @@ export class Termination {
     }
     core.count(event, 0);
     machine.refusesConnections = true;
+    machine.ending = machine.hasQuit ? 'exited' : 'stopped';
     this.executor.kill(machine, machine.hasQuit);
   }
 

@@ -81,15 +81,39 @@ export type Change = { readonly path: string } & (DataChange | DirectoryChange);
 export const WORKING_DIRECTORY = 'home';
 /** The inode numbers below this one belong to the directories that exist from the start. */
 export const FIRST_INODE = 4;
+/** The inode numbers from this one belong to installed files. */
+const FIRST_INSTALLED = 2 ** 30;
 
 export class FileTree {
   readonly root = new Directory(1);
   private readonly inodes = new Map<number, Inode>([[1, this.root]]);
 
+  private nextInstalled = FIRST_INSTALLED;
+
   constructor() {
     for (const [index, name] of [WORKING_DIRECTORY, 'tmp'].entries()) {
       this.apply({ op: 'mkdir', path: `/${name}`, to: { directory: this.root.inode, name }, inode: 2 + index });
     }
+  }
+
+  /**
+   * Adds a file and its missing directories, as if they had been on the disk before the run.
+   *
+   * @param path an absolute path without `.` or `..`
+   * @param data one character per byte
+   */
+  install(path: string, data: string): void {
+    const names = path.split('/').filter((name) => name !== '');
+    let inode: Inode = this.root;
+    for (const [index, name] of names.entries()) {
+      if (!(inode instanceof Directory))
+        throw new Error(`cannot install ${path}, because a part of its path is a file`);
+      const op = index === names.length - 1 ? 'create' : 'mkdir';
+      if (op === 'create' || !inode.entries.has(name))
+        this.apply({ op, path, to: { directory: inode.inode, name }, inode: this.nextInstalled++ });
+      inode = inode.entries.get(name)!;
+    }
+    (inode as RegularFile).write(0, data);
   }
 
   apply(change: Change): void {

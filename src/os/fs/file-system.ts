@@ -1,7 +1,7 @@
-import { fail } from './errno.js';
-import { Directory, type Inode, type Link, RegularFile } from './file-tree.js';
-import { LIMITS } from './limits.js';
+import { fail } from '../errno.js';
+import { FILE_LIMITS } from './limits.js';
 import type { Storage } from './storage.js';
+import { Directory, type Inode, type Link, RegularFile } from './tree.js';
 
 export interface OpenMode {
   readonly create?: boolean;
@@ -34,14 +34,16 @@ interface Place extends Link {
   readonly ancestors: readonly Inode[];
 }
 
-/** The descriptor of the root directory, which is open from the start. */
-export const ROOT_FD = 3;
+/** Lower descriptors belong to the standard streams. */
+const FIRST_FD = 3;
+/** Stands for the root directory where the descriptor of a base directory is expected. */
+export const ROOT = -1;
 const LONGEST_NAME = 255;
 const LONGEST_PATH = 4095;
 
 /**
- * The POSIX file operations of one process. Paths are relative to the descriptor of a directory, and operations report
- * errors by throwing a CallError.
+ * The POSIX file operations of one process. Paths are relative to `ROOT` or to the descriptor of a directory, and
+ * have one character per byte. Operations report errors by throwing a SystemError.
  */
 export class FileSystem {
   private readonly storage: Storage;
@@ -49,41 +51,40 @@ export class FileSystem {
 
   constructor(storage: Storage) {
     this.storage = storage;
-    this.descriptors.set(ROOT_FD, { inode: storage.tree.root, path: '', mode: { read: true }, position: 0 });
   }
 
   opened(fd: number): OpenFile {
-    return this.descriptors.get(fd) ?? fail('badf');
+    return this.descriptors.get(fd) ?? fail('EBADF');
   }
 
   open(base: number, path: string, mode: OpenMode): number {
-    if (this.descriptors.size >= LIMITS.openFiles) fail('mfile');
+    if (this.descriptors.size >= FILE_LIMITS.open) fail('EMFILE');
     const place = this.resolve(base, path);
-    if (place.inode !== undefined && mode.create && mode.exclusive) fail('exist');
+    if (place.inode !== undefined && mode.create && mode.exclusive) fail('EEXIST');
     if (place.inode === undefined && mode.create) {
-      if (path.endsWith('/')) fail('isdir');
+      if (path.endsWith('/')) fail('EISDIR');
       this.storage.change({ op: 'create', path: place.path, to: linkOf(place), inode: this.storage.nextInode });
     }
     const inode = this.lookUp(base, path);
-    if (inode instanceof Directory && (mode.write || mode.create)) fail('isdir');
-    if (inode instanceof RegularFile && mode.directory) fail('notdir');
+    if (inode instanceof Directory && (mode.write || mode.create)) fail('EISDIR');
+    if (inode instanceof RegularFile && mode.directory) fail('ENOTDIR');
     const open = { inode, path: place.path, mode, position: 0 };
     if (inode instanceof RegularFile && mode.truncate) this.resize(open, 0);
-    let fd = ROOT_FD + 1;
+    let fd = FIRST_FD;
     while (this.descriptors.has(fd)) fd += 1;
     this.descriptors.set(fd, open);
     return fd;
   }
 
   close(fd: number): void {
-    if (!this.descriptors.delete(fd)) fail('badf');
+    if (!this.descriptors.delete(fd)) fail('EBADF');
   }
 
   /** @param at the offset, or null to use and advance the descriptor's position */
   read(fd: number, into: Uint8Array, at: number | null): number {
     const open = this.opened(fd);
-    if (open.inode instanceof Directory) fail('isdir');
-    if (!open.mode.read) fail('badf');
+    if (open.inode instanceof Directory) fail('EISDIR');
+    if (!open.mode.read) fail('EBADF');
     const count = open.inode.read(at ?? open.position, into);
     if (at === null) open.position += count;
     return count;
@@ -92,12 +93,12 @@ export class FileSystem {
   /** @param offset the offset, or null to use and advance the descriptor's position */
   write(fd: number, bytes: Uint8Array, offset: number | null): void {
     const open = this.opened(fd);
-    if (open.inode instanceof Directory || !open.mode.write) fail('badf');
+    if (open.inode instanceof Directory || !open.mode.write) fail('EBADF');
     if (bytes.length === 0) return;
     const at = open.mode.append ? open.inode.size : (offset ?? open.position);
-    if (at + bytes.length > LIMITS.fileSize) fail('fbig');
+    if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
     // A larger write exceeds the limit anyway, and the rest need not be copied.
-    const data = textOf(bytes.subarray(0, LIMITS.written + 1));
+    const data = textOf(bytes.subarray(0, FILE_LIMITS.written + 1));
     this.storage.change({ op: 'write', path: open.path, inode: open.inode.inode, at, data });
     if (offset === null) open.position = at + bytes.length;
   }
@@ -105,47 +106,54 @@ export class FileSystem {
   /** @param whence 0 for the start of the file, 1 for the current position and 2 for the end */
   seek(fd: number, offset: number, whence: number): number {
     const open = this.opened(fd);
-    const origin = [0, open.position, sizeOf(open.inode)][whence] ?? fail('inval');
-    if (origin + offset < 0) fail('inval');
+    const origin = [0, open.position, sizeOf(open.inode)][whence] ?? fail('EINVAL');
+    if (origin + offset < 0) fail('EINVAL');
     open.position = origin + offset;
     return open.position;
   }
 
   truncate(fd: number, size: number): void {
     const open = this.opened(fd);
-    if (!open.mode.write || size < 0) fail('inval');
-    if (size > LIMITS.fileSize) fail('fbig');
+    if (!open.mode.write || size < 0) fail('EINVAL');
+    if (size > FILE_LIMITS.size) fail('EFBIG');
     this.resize(open, size);
   }
 
+  /** Starts a sync of a file or directory. Returns a number for `Storage.hasSynced`. */
+  sync(fd: number): number {
+    const { path, inode } = this.opened(fd);
+    this.storage.checkRoom();
+    return this.storage.sync({ op: 'sync', path, inode: inode.inode });
+  }
+
   lookUp(base: number, path: string): Inode {
-    const inode = this.resolve(base, path).inode ?? fail('noent');
-    return path.endsWith('/') && inode instanceof RegularFile ? fail('notdir') : inode;
+    const inode = this.resolve(base, path).inode ?? fail('ENOENT');
+    return path.endsWith('/') && inode instanceof RegularFile ? fail('ENOTDIR') : inode;
   }
 
   makeDirectory(base: number, path: string): void {
     const place = this.resolve(base, path);
-    if (place.inode !== undefined) fail('exist');
+    if (place.inode !== undefined) fail('EEXIST');
     this.storage.change({ op: 'mkdir', path: place.path, to: linkOf(place), inode: this.storage.nextInode });
   }
 
   unlink(base: number, path: string): void {
-    if (this.lookUp(base, path) instanceof Directory) fail('isdir');
+    if (this.lookUp(base, path) instanceof Directory) fail('EISDIR');
     this.remove(this.resolve(base, path));
   }
 
   removeDirectory(base: number, path: string): void {
     const inode = this.lookUp(base, path);
-    if (inode instanceof RegularFile) fail('notdir');
-    if (inode.entries.size > 0) fail('notempty');
+    if (inode instanceof RegularFile) fail('ENOTDIR');
+    if (inode.entries.size > 0) fail('ENOTEMPTY');
     this.remove(this.resolve(base, path));
   }
 
   link(fromBase: number, fromPath: string, toBase: number, toPath: string): void {
     const inode = this.lookUp(fromBase, fromPath);
     const to = this.resolve(toBase, toPath);
-    if (to.inode !== undefined) fail('exist');
-    if (inode instanceof Directory) fail('perm');
+    if (to.inode !== undefined) fail('EEXIST');
+    if (inode instanceof Directory) fail('EPERM');
     this.storage.change({ op: 'link', path: to.path, to: linkOf(to), inode: inode.inode });
   }
 
@@ -153,10 +161,10 @@ export class FileSystem {
     const [from, to] = [this.resolve(fromBase, fromPath), this.resolve(toBase, toPath)];
     const inode = this.lookUp(fromBase, fromPath);
     if (to.inode === inode) return;
-    if (to.ancestors.includes(inode)) fail('inval');
-    if (to.inode instanceof RegularFile && inode instanceof Directory) fail('notdir');
-    if (to.inode instanceof Directory && inode instanceof RegularFile) fail('isdir');
-    if (to.inode instanceof Directory && to.inode.entries.size > 0) fail('notempty');
+    if (to.ancestors.includes(inode)) fail('EINVAL');
+    if (to.inode instanceof RegularFile && inode instanceof Directory) fail('ENOTDIR');
+    if (to.inode instanceof Directory && inode instanceof RegularFile) fail('EISDIR');
+    if (to.inode instanceof Directory && to.inode.entries.size > 0) fail('ENOTEMPTY');
     this.storage.change({ op: 'rename', path: from.path, newPath: to.path, from: linkOf(from), to: linkOf(to) });
   }
 
@@ -170,14 +178,14 @@ export class FileSystem {
 
   /** Resolves all but the last component, which need not exist. `..` does not lead above the base directory. */
   private resolve(base: number, path: string): Place {
-    const start = this.opened(base);
-    if (path.length > LONGEST_PATH) fail('nametoolong');
+    const start = base === ROOT ? { inode: this.storage.tree.root, path: '' } : this.opened(base);
+    if (path.length > LONGEST_PATH) fail('ENAMETOOLONG');
     const names: string[] = [];
     const inodes: (Inode | undefined)[] = [start.inode];
     for (const name of path.split('/').filter((each) => each !== '')) {
-      const directory = inodes.at(-1) ?? fail('noent');
-      if (directory instanceof RegularFile) fail('notdir');
-      if (name.length > LONGEST_NAME) fail('nametoolong');
+      const directory = inodes.at(-1) ?? fail('ENOENT');
+      if (directory instanceof RegularFile) fail('ENOTDIR');
+      if (name.length > LONGEST_NAME) fail('ENAMETOOLONG');
       if (name === '..') {
         if (names.pop() !== undefined) inodes.pop();
       } else if (name !== '.') {
@@ -200,7 +208,7 @@ export class FileSystem {
 const NO_DIRECTORY = 0;
 
 function linkOf({ directory, name }: Place): Link {
-  return directory === NO_DIRECTORY ? fail('inval') : { directory, name };
+  return directory === NO_DIRECTORY ? fail('EINVAL') : { directory, name };
 }
 
 export function sizeOf(inode: Inode): number {

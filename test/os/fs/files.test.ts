@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FileSystem, ROOT_FD } from '../../../src/hosts/wasm/file-system.js';
-import { RegularFile } from '../../../src/hosts/wasm/file-tree.js';
-import { type FileRecord, Storage } from '../../../src/hosts/wasm/storage.js';
+import { SystemError } from '../../../src/os/errno.js';
+import type { Durability } from '../../../src/os/fs/durability.js';
+import { FileSystem, ROOT } from '../../../src/os/fs/file-system.js';
+import { type FileRecord, Storage } from '../../../src/os/fs/storage.js';
+import { RegularFile } from '../../../src/os/fs/tree.js';
 import { NodeDisk } from '../../../src/sim/disk/node-disk.js';
 import { randomStream } from '../../../src/sim/random/random.js';
 
@@ -10,28 +12,32 @@ import { randomStream } from '../../../src/sim/random/random.js';
 class Machine {
   private readonly log = new NodeDisk(true).log<FileRecord>('files');
   private readonly random;
+  installed: Record<string, string> = {};
   storage!: Storage;
   files!: FileSystem;
 
-  constructor(seed: number) {
+  private readonly durability;
+
+  constructor(seed: number, durability: Durability = 'ext4') {
+    this.durability = durability;
     this.random = randomStream(String(seed), 'test');
     this.restart();
   }
 
   restart(): this {
-    this.storage = new Storage(this.log, this.random);
+    this.storage = new Storage(this.log, this.random, { durability: this.durability, installed: this.installed });
     this.files = new FileSystem(this.storage);
     return this;
   }
 
   append(path: string, text: string): void {
-    const fd = this.files.open(ROOT_FD, path, { create: true, write: true, append: true });
+    const fd = this.files.open(ROOT, path, { create: true, write: true, append: true });
     this.files.write(fd, Buffer.from(text), null);
     this.files.close(fd);
   }
 
   sync(path: string): void {
-    this.storage.sync({ op: 'sync', path, inode: this.files.lookUp(ROOT_FD, path).inode });
+    this.storage.sync({ op: 'sync', path, inode: this.files.lookUp(ROOT, path).inode });
   }
 
   get contents(): Record<string, string> {
@@ -46,9 +52,9 @@ function textIn(file: RegularFile): string {
 }
 
 /** The different file contents that a crash leaves over many seeds. */
-function outcomesOf(program: (machine: Machine) => void): Record<string, string>[] {
+function outcomesOf(program: (machine: Machine) => void, durability?: Durability): Record<string, string>[] {
   const outcomes = Array.from({ length: 150 }, (_, seed) => {
-    const machine = new Machine(seed);
+    const machine = new Machine(seed, durability);
     program(machine);
     return JSON.stringify(machine.restart().contents);
   });
@@ -126,11 +132,73 @@ describe('a crash', () => {
       machine.sync('state');
       machine.append('new', 'new');
       if (syncs.includes('new')) machine.sync('new');
-      machine.files.rename(ROOT_FD, 'new', ROOT_FD, 'state');
+      machine.files.rename(ROOT, 'new', ROOT, 'state');
       if (syncs.includes('.')) machine.sync('.');
     });
     expect([...new Set(outcomes.map(({ state }) => state))].sort()).toEqual(expected);
   });
+});
+
+describe('with POSIX durability, a crash', () => {
+  it.each([
+    { syncs: ['a/b/file'], expected: [{}, { 'a/b/file': 'x' }] },
+    { syncs: ['a/b/file', 'a', '.'], expected: [{}, { 'a/b/file': 'x' }] },
+    { syncs: ['a/b/file', 'a/b'], expected: [{ 'a/b/file': 'x' }] },
+  ])('after syncs of $syncs leaves $expected', ({ syncs, expected }) => {
+    const outcomes = outcomesOf((machine) => {
+      machine.files.makeDirectory(ROOT, 'a');
+      machine.files.makeDirectory(ROOT, 'a/b');
+      machine.append('a/b/file', 'x');
+      for (const path of syncs) machine.sync(path);
+    }, 'posix');
+    expect(outcomes).toEqual(expect.arrayContaining(expected));
+    expect(outcomes).toHaveLength(expected.length);
+  });
+
+  it('leaves a valid tree after any changes, and loses nothing if everything was synced', () => {
+    const path = fc.constantFrom('a', 'b', 'a/a', 'a/b', 'b/a', 'a/a/b');
+    const action = fc.constantFrom('append', 'mkdir', 'rename', 'link', 'unlink', 'rmdir', 'sync');
+    const steps = fc.array(fc.tuple(action, path, path), { maxLength: 60, size: 'max' });
+    const property = fc.property(fc.nat(), steps, fc.boolean(), (seed, steps, syncsAll) => {
+      const machine = new Machine(seed, 'posix');
+      const { files } = machine;
+      const attempt = (call: () => void) => {
+        try {
+          call();
+        } catch (error) {
+          if (!(error instanceof SystemError)) throw error;
+        }
+      };
+      for (const [action, path, other] of steps) {
+        attempt(() => {
+          if (action === 'append') machine.append(path, 'x');
+          else if (action === 'mkdir') files.makeDirectory(ROOT, path);
+          else if (action === 'rmdir') files.removeDirectory(ROOT, path);
+          else if (action === 'sync') machine.sync(path);
+          else files[action](ROOT, path, ROOT, other);
+        });
+      }
+      const written = machine.contents;
+      const syncAll = (path: string): void => {
+        machine.sync(path);
+        const inode = files.lookUp(ROOT, path);
+        if (!(inode instanceof RegularFile)) for (const name of inode.entries.keys()) syncAll(`${path}/${name}`);
+      };
+      if (syncsAll) syncAll('.');
+      const recovered = machine.restart().contents;
+      if (syncsAll) expect(recovered).toEqual(written);
+      expect(machine.restart().contents).toEqual(recovered);
+    });
+    fc.assert(property, { seed: 1, numRuns: 300 });
+  });
+});
+
+it('installed files exist from the start, and keep synced changes', () => {
+  const machine = new Machine(1);
+  machine.installed = { '/etc/app/a': '1', '/etc/b': '2' };
+  machine.restart().append('etc/b', '3');
+  machine.sync('etc/b');
+  expect(machine.restart().contents).toEqual({ 'etc/app/a': '1', 'etc/b': '23' });
 });
 
 it('corruption flips one bit of an existing file, permanently', () => {
@@ -139,7 +207,7 @@ it('corruption flips one bit of an existing file, permanently', () => {
   machine.append('a', '\0\0\0');
   machine.sync('a');
   machine.append('removed', 'x');
-  machine.files.unlink(ROOT_FD, 'removed');
+  machine.files.unlink(ROOT, 'removed');
   machine.sync('.');
   expect(machine.restart().storage.corrupt(100)).toBe(true);
   const bytes = [...Buffer.from(machine.restart().contents.a!, 'latin1')];
