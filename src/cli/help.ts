@@ -56,5 +56,5 @@ export function addScenarioOptions(command: Command): Command {
     .option(...options.set)
     .option(...options.variant)
     .option(...options.bug)
-    .option('--strict', 'freeze and hash payloads, to detect protocols that mutate messages');
+    .option('--strict', 'require messages and stored values to be JSON, and hash them');
 }

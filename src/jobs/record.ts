@@ -1,5 +1,4 @@
 import { runUserCode } from '../runner/checks/custom-run.js';
-import { WATCH_LIMITS } from '../runner/checks/mutation-watch.js';
 import type { RunViolation } from '../runner/result.js';
 import { runSeedInterruptibly, type SeedRun } from '../runner/run.js';
 import { presentable } from '../sim/plain-data.js';
@@ -12,9 +11,7 @@ export const recordJob: Job<{ readonly seed: number; readonly strict: boolean },
 ) {
   const options = { strict, hashPayloads: strict, record: true };
   return withPlainStates(
-    yield* isUserCode
-      ? runUserCode(scenario, seed, options, WATCH_LIMITS.replay)
-      : runSeedInterruptibly(scenario, seed, options),
+    yield* isUserCode ? runUserCode(scenario, seed, options) : runSeedInterruptibly(scenario, seed, options),
   );
 };
 

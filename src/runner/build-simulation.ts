@@ -1,3 +1,4 @@
+import { hasUserClasses } from '../protocols/kit/built-in.js';
 import type { NodeClass } from '../protocols/kit/definition.js';
 import type { LinkRule, Scenario } from '../scenario/scenario.js';
 import { rolesPlayed, type ServerPlan } from '../scenario/sections/cast.js';
@@ -26,12 +27,14 @@ export function simulationOf(
     readonly onFault: (entry: number) => void;
     readonly onStart: () => void;
     readonly strict: boolean;
+    readonly freezes?: boolean;
     readonly hashPayloads: boolean;
     readonly direct?: SimulationPlan['direct'];
   },
 ): Simulation {
-  const servers = scenario.nodes.map((node, index) => serverPlan(scenario, node, index));
-  const services = servicePlans(scenario);
+  const copies = hasUserClasses(scenario.protocol);
+  const servers = scenario.nodes.map((node, index) => serverPlan(scenario, node, index, copies));
+  const services = servicePlans(scenario, copies);
   const names = [...servers.map(({ name }) => name), ...clientNames(scenario), ...services.map(({ name }) => name)];
   const link = linkOptions(scenario, names, names.length - services.length);
   const clients = clientPlans(scenario, serving(servers, scenario), link);
@@ -49,6 +52,7 @@ export function simulationOf(
     onFault: plan.onFault,
     onStart: plan.onStart,
     strict: plan.strict,
+    freezes: plan.freezes ?? false,
     hashPayloads: plan.hashPayloads,
     ...(plan.direct === undefined ? {} : { direct: plan.direct }),
   });
@@ -77,7 +81,7 @@ function optionsFor(scenario: Scenario, name: string): Readonly<Record<string, u
   return own === undefined ? serverOptions(scenario) : { ...serverOptions(scenario), ...own };
 }
 
-function serverPlan(scenario: Scenario, server: ServerPlan, index: number): NodePlan {
+function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copies: boolean): NodePlan {
   const { name, role, joins = false } = server;
   const { protocol, bug, options } = scenario;
   const source = bug?.node ?? protocol.node;
@@ -87,15 +91,22 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number): Node
   const plays = [...rolesPlayed(scenario, server, index), ...regionsOf(scenario, name)];
   const lies = (protocol.lies ?? {}) as Readonly<Record<string, Lie>>;
   const capacity = (protocol.capacity?.({ ...options, ...scenario.nodeOptions?.[name] }) ?? {}) as Capacity;
-  return { name, role: start, plays, node: own, options: optionsFor(scenario, name), capacity, lies, joins };
+  return { name, role: start, plays, node: own, options: optionsFor(scenario, name), capacity, lies, joins, copies };
 }
 
 function classFor(source: NodeClass | Readonly<Record<string, NodeClass>>, role: string | null): NodeClass | undefined {
   return typeof source === 'function' ? source : source[role ?? ''];
 }
 
-function servicePlans({ protocol: { services = {} } }: Scenario): readonly NodePlan[] {
-  return Object.entries(services).map(([name, node]) => ({ name, role: name, plays: [name], node, options: {} }));
+function servicePlans({ protocol: { services = {} } }: Scenario, copies: boolean): readonly NodePlan[] {
+  return Object.entries(services).map(([name, node]) => ({
+    name,
+    role: name,
+    plays: [name],
+    node,
+    options: {},
+    copies,
+  }));
 }
 
 /**

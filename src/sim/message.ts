@@ -4,7 +4,7 @@
  */
 export type NodeId = number & { readonly __node: true };
 
-/** A message between nodes: read-only JSON data discriminated by `type`. Messages are passed by reference. */
+/** A message between nodes: data that is discriminated by `type`. */
 export interface Message {
   readonly type: string;
 }

@@ -28,8 +28,7 @@ function isPlain(value: object): boolean {
 /**
  * Deeply freezes plain data. An object that is already frozen is assumed to be deeply frozen.
  *
- * @throws Error if the value contains non-JSON data. For example, a Map cannot be frozen, so the sender and receivers
- * would share mutable state.
+ * @throws Error if the value contains non-JSON data.
  */
 export function freezeDeep(value: unknown): void {
   if (typeof value !== 'object' || value === null) {
@@ -42,6 +41,13 @@ export function freezeDeep(value: unknown): void {
   if (Array.isArray(value)) for (let index = 0; index < value.length; index += 1) freezeDeep(value[index]);
   else freezeFields(value as Readonly<Record<string, unknown>>);
   Object.freeze(value);
+}
+
+/** Freezes the plain objects and arrays of a value, down to the first object of another kind. */
+export function freezePlainParts(value: unknown): void {
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value) || !isPlain(value)) return;
+  Object.freeze(value);
+  for (const part of Object.values(value)) freezePlainParts(part);
 }
 
 /** Checks primitive fields inline, because a call per field would measurably slow down strict runs. */

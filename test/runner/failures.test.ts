@@ -120,19 +120,16 @@ describe('a misbehaving protocol', () => {
     expect(resultOf(Late).violations[0]!.message).toContain('handlers must be synchronous');
   });
 
-  it('is caught in a strict run if it mutates a sent message', () => {
-    class Changes extends Beating {
+  it('is caught in a strict run if it sends anything but JSON', () => {
+    class SendsSet extends Beating {
       override onBeatTimeout(): void {
-        const message = { type: 'Beat' as const, n: 1 };
-        this.broadcast(message);
-        message.n = 2;
-        this.setTimer('Beat', 100_000);
+        this.broadcast({ type: 'Beat', n: new Set() as never });
       }
     }
-    const scenario = scenarioOf(SHORT, beatingWith(Changes));
+    const scenario = scenarioOf(SHORT, beatingWith(SendsSet));
     expect(runSeed(scenario, 1).result.verdict).toBe('pass');
     const { result } = runSeed(scenario, 1, { strict: true });
-    expect(result.violations[0]!.message).toContain('read only');
+    expect(result.violations[0]!.message).toContain('only JSON data');
   });
 
   it('is caught if virtual time stops advancing', () => {

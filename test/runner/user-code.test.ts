@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyDefinition } from '../../src/checkers/property.js';
 import { runUserCode } from '../../src/runner/checks/custom-run.js';
-import { WATCH_LIMITS } from '../../src/runner/checks/mutation-watch.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { defaultRegistry } from '../../src/scenario/index.js';
 import type { NodeId } from '../../src/sim/message.js';
-import { type Beat, Beating, beatingWith } from './faulty-protocol.js';
+import { Beating, beatingWith } from './faulty-protocol.js';
 import { scenarioOf, scenariosOf } from './scenario-of.js';
 
 function run(node: typeof Beating, create?: (context: never) => object) {
@@ -14,7 +13,7 @@ function run(node: typeof Beating, create?: (context: never) => object) {
   const text =
     'run: { for: 1s, settle: 0s }\nfaults: [{ at: 450ms, crash: n1, for: 100ms }]\nexpect: { always: all }\n';
   const scenario = scenarioOf(text, beatingWith(node, create === undefined ? [] : [property]));
-  const { result } = withoutPause(runUserCode(scenario, 1, {}, WATCH_LIMITS.sweep));
+  const { result } = withoutPause(runUserCode(scenario, 1, {}));
   expect(result.hash).toBe(runSeed(scenario, 1).result.hash);
   return result;
 }
@@ -70,73 +69,10 @@ describe('a property callback that returns false', () => {
   });
 });
 
-describe('an object that is modified in place', () => {
-  const storing = (change: (node: Beating['disk']) => void) =>
-    class extends Beating {
-      override onBeat(): void {
-        change(this.disk);
-      }
-    };
-
-  it.each<[string, (disk: Beating['disk']) => void]>([
-    [
-      'a cell',
-      (disk) => {
-        const cell = disk.cell('state', { a: 0 });
-        cell.value = { a: 1 };
-        cell.value.a = 2;
-      },
-    ],
-    [
-      'the initial value of a cell',
-      (disk) => {
-        disk.cell('state', { a: 0 }).value.a += 1;
-      },
-    ],
-    [
-      'a map',
-      (disk) => {
-        const value = { a: 1 };
-        disk.map('state').set('k', value);
-        value.a = 2;
-      },
-    ],
-    [
-      'a log',
-      (disk) => {
-        const entry = { a: 1 };
-        disk.log('state').append(entry);
-        entry.a = 2;
-      },
-    ],
-  ])('is reported in %s', (_, change) => {
-    expect(run(storing(change)).warnings).toEqual([
-      expect.stringMatching(/'state' on the disk of n\d was modified in place/),
-    ]);
-  });
-
-  it('is reported if it is a message in flight, and accepted once the message has arrived', () => {
-    const sending = (isLate: boolean) =>
-      class extends Beating {
-        private readonly beat = { type: 'Beat' as Beat['type'], n: 0 };
-        override onBeatTimeout(): void {
-          if (!isLate) this.beat.n += 1;
-          this.broadcast(this.beat);
-          if (isLate) this.beat.n += 1;
-          this.setTimer('Beat', 100_000);
-        }
-      };
-    expect(run(sending(true)).warnings).toEqual([
-      expect.stringMatching(/Beat message from n\d was modified after it was sent/),
-    ]);
-    expect(run(sending(false)).warnings).toBeUndefined();
-  });
-});
-
 it.each(defaultRegistry().protocols.map(({ name }) => name))('the checks of user code accept %s', (name) => {
   const [scenario] = scenariosOf(
     `scenario: test\nprotocol: ${name}\nrun: { for: 300ms, settle: 0s }\nexpect: { eventually: [] }`,
   );
-  const { result } = withoutPause(runUserCode(scenario!, 1, {}, WATCH_LIMITS.sweep));
+  const { result } = withoutPause(runUserCode(scenario!, 1, {}));
   expect(result).toEqual(runSeed(scenario!, 1).result);
 });

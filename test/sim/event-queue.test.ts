@@ -98,7 +98,7 @@ describe.each(queues)('%s', (_, create) => {
 
 describe('the queue of a simulation', () => {
   it('preserves the order when it switches from a list to a wheel', () => {
-    const core = new Core(false, false);
+    const core = new Core(null, false);
     const times = Array.from({ length: 300 }, (_, index) => (index * 7919) % 10_000);
     expect(core.queue).toBeInstanceOf(SortedList);
     for (const time of times) core.push(event(time, 0));

@@ -96,7 +96,7 @@ export class SchedulePlayer {
     }
     const forUs = STEP_US * (steps + 1);
     const timed = { ...scenario, run: { ...scenario.run, forUs, settleUs: 0 } };
-    this.run = new Run(timed, 0, { record, strict: true, direct: (core) => this.direct(core, clocks) });
+    this.run = new Run(timed, 0, { record, direct: (core) => this.direct(core, clocks) });
   }
 
   private attach(core: Core): void {

@@ -98,7 +98,9 @@ export class HandlerRunner implements TransitionSystem {
     this.startDraws = startDraws;
     this.outcomes = new Outcomes(scenario.explore?.builtIn?.nodes === 'all');
     this.simulation = simulationOf(scenario, 0, {
-      strict: true,
+      strict: false,
+      // Snapshots share frozen objects instead of copying them.
+      freezes: true,
       hashPayloads: false,
       onFault: () => {},
       onStart: () => {},

@@ -35,7 +35,7 @@ export class NodeStates {
       machine.clock = this.clocks[machine.id]!;
       objects.keep(disk, 'own disk');
       objects.keep(disk.journal, 'journal');
-      if (disk.journal.strict !== null) objects.keep(disk.journal.strict, 'freeze');
+      for (const hook of [disk.journal.strict, disk.journal.freeze]) if (hook !== null) objects.keep(hook, 'freeze');
       if (typeof plan.options === 'object' && plan.options !== null) objects.keep(plan.options, 'options');
     }
   }
@@ -108,6 +108,8 @@ export class NodeStates {
   private keepProcess({ process, host }: Machine): void {
     this.objects.keep(process!, 'process');
     this.objects.keep(host!, 'host');
+    this.objects.keep(host!.disk, 'own disk');
+    this.objects.keep(host!.options as object, 'options');
     const { peers } = process as unknown as { readonly peers?: object };
     if (peers !== undefined) this.objects.keep(peers, 'peers');
   }

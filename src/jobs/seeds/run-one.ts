@@ -1,6 +1,5 @@
 import { runUserCode } from '../../runner/checks/custom-run.js';
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
-import { WATCH_LIMITS } from '../../runner/checks/mutation-watch.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly, type SeedRun } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
@@ -13,7 +12,7 @@ export interface SeedOptions {
   readonly record?: boolean;
   readonly withoutMetrics?: boolean;
   /** Set for a user's protocol, whose code gets additional checks. */
-  readonly userCode?: { readonly checksMutations: boolean };
+  readonly userCode?: true;
 }
 
 /** The outcome of one seed. Node states are removed from its violations; a recorded rerun provides them if needed. */
@@ -34,7 +33,7 @@ export function* runOne(
   const options = { strict, hashPayloads: strict, record, withoutMetrics };
   const { result: ran, record: recorded } = yield* userCode === undefined
     ? runSeedInterruptibly(scenario, seed, options)
-    : runUserCode(scenario, seed, options, userCode.checksMutations ? WATCH_LIMITS.sweep : 0);
+    : runUserCode(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
   // A run in real time is not expected to repeat, so it is compared only on request.

@@ -11,8 +11,6 @@ export interface SeedsInput extends SeedOptions {
 export const seedsJob: Job<SeedsInput, SeedOutcome, void> = function* ({ scenario, isUserCode }, input) {
   for (const seed of input.seeds) {
     yield 'events';
-    // A sweep without a sample has so few seeds that all of them can be checked.
-    const userCode = { checksMutations: seed === (input.sample ?? seed) };
-    yield yield* runOne(scenario, seed, isUserCode ? { ...input, userCode } : input, seed === input.sample);
+    yield yield* runOne(scenario, seed, isUserCode ? { ...input, userCode: true } : input, seed === input.sample);
   }
 };

@@ -2,7 +2,6 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { World } from '../../sim/world.js';
 import { Run, type RunOptions, type SeedRun } from '../run.js';
 import type { Interruptible } from '../turns.js';
-import { MutationWatch } from './mutation-watch.js';
 import { watchingResults } from './returned-false.js';
 
 const watched = new WeakMap<Scenario, Scenario>();
@@ -11,27 +10,14 @@ const warningsOf = new WeakMap<World, string[]>();
 /**
  * Runs a seed of a user's protocol, and also reports errors in its code that would otherwise give a wrong verdict
  * silently. The trace hash is the same as without these checks.
- *
- * @param watchLimit one of `WATCH_LIMITS` to look for modified messages and stored values, or 0 not to
  */
-export function* runUserCode(
-  scenario: Scenario,
-  seed: number,
-  options: RunOptions,
-  watchLimit: number,
-): Interruptible<SeedRun> {
-  // In strict mode, a modification throws an exception.
-  const watch = watchLimit > 0 && !options.strict ? new MutationWatch(() => run.simulation, watchLimit) : null;
-  const run: Run = new Run(
-    withWatchedProperties(scenario),
-    seed,
-    watch === null ? options : { ...options, listener: watch },
-  );
+export function* runUserCode(scenario: Scenario, seed: number, options: RunOptions): Interruptible<SeedRun> {
+  const run = new Run(withWatchedProperties(scenario), seed, options);
   const ofProperties: string[] = [];
   warningsOf.set(run.simulation, ofProperties);
   yield* run.execute();
   const result = run.result();
-  const warnings = [...(result.warnings ?? []), ...ofProperties, ...(watch?.warnings ?? [])];
+  const warnings = [...(result.warnings ?? []), ...ofProperties];
   return { result: warnings.length === 0 ? result : { ...result, warnings }, record: run.record() };
 }
 

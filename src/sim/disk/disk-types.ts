@@ -1,6 +1,6 @@
 /**
  * A node's persistent storage, which consists of cells, logs and maps. Every handle has two layers: the written state,
- * which the node reads, and the durable state, which survives a crash. Values are deeply read-only JSON data, and
+ * which the node reads, and the durable state, which survives a crash. Only a write changes a stored value, and
  * writing an equal value is a no-op. Outgoing messages do not wait for `…Unforced` writes to become durable (see the
  * unforced log records of Gray & Lamport).
  */

@@ -48,8 +48,8 @@ export class Journal {
   readonly instant: boolean;
   /** A hook that receives each written value when payloads are frozen or hashed. */
   strict: ((value: unknown) => void) | null = null;
-  /** True if written values are frozen. */
-  freezes = false;
+  /** Freezes a value, if written values are frozen. */
+  freeze: ((value: unknown) => void) | null = null;
   watcher: DiskWatcher | null = null;
   written = 0;
   durable = 0;

@@ -1,4 +1,3 @@
-import { freezeDeep } from '../plain-data.js';
 import { drawIndex, type RandomStream } from '../random/random.js';
 import { type DiskDamage, DiskHealth } from './disk-health.js';
 import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
@@ -25,7 +24,7 @@ export class NodeDisk implements Disk {
     const known = this.known(name, StoredCell<T>);
     if (known !== undefined) return known;
     // Mutating the initial value would bypass the journal, so the change would wrongly survive a crash.
-    if (this.journal.freezes) freezeDeep(initial);
+    this.journal.freeze?.(initial);
     return this.add(new StoredCell<T>(this.journal, name, initial));
   }
 

@@ -1,4 +1,4 @@
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { generalsBugs } from './bugs.js';
 import { commanderObeyed, samePlan } from './consistency.js';
@@ -22,7 +22,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latenc
   return warnings;
 }
 
-export const byzantineGenerals = defineProtocol<GeneralsMessage, 'Order' | 'Decision'>({
+export const byzantineGenerals = defineBuiltInProtocol<GeneralsMessage, 'Order' | 'Decision'>({
   name: 'byzantine-generals',
   about: "Byzantine agreement on a commander's order, using oral or signed messages.",
   source: 'Lamport, Shostak & Pease, "The Byzantine Generals Problem", 1982',

@@ -3,8 +3,8 @@ import { linearizable } from '../../../checkers/linearizable.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
 import type { Message } from '../../../sim/message.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { ReplicatedMachine } from '../../kit/replicated-machine.js';
 import { pbftBugs } from './bugs.js';
@@ -35,7 +35,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latenc
   return warnings;
 }
 
-export const pbft = defineProtocol<PbftMessage | Request, 'Patience' | 'Progress'>({
+export const pbft = defineBuiltInProtocol<PbftMessage | Request, 'Patience' | 'Progress'>({
   name: 'pbft',
   about: 'State machine replication that tolerates f Byzantine replicas out of 3f + 1.',
   source: 'Castro & Liskov, "Practical Byzantine Fault Tolerance", 1999',

@@ -1,6 +1,6 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { ThreePhaseMessage } from '../shared/messages.js';
@@ -40,7 +40,10 @@ function warningsFor(
   return warnings;
 }
 
-export const threePhaseCommit = defineProtocol<ThreePhaseMessage | Request, 'Vote' | 'Lock' | 'Prepare' | 'Decision'>({
+export const threePhaseCommit = defineBuiltInProtocol<
+  ThreePhaseMessage | Request,
+  'Vote' | 'Lock' | 'Prepare' | 'Decision'
+>({
   name: 'three-phase-commit',
   about:
     'Non-blocking atomic commit. An extra phase lets the surviving participants decide after the coordinator crashes. ' +

@@ -1,7 +1,7 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { commitMarks } from '../shared/marks.js';
 import type { TwoPhaseMessage } from '../shared/messages.js';
@@ -38,7 +38,10 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Su
   return warnings;
 }
 
-export const twoPhaseCommit = defineProtocol<TwoPhaseMessage | Request, 'Vote' | 'Lock' | 'Prepare' | 'Decision'>({
+export const twoPhaseCommit = defineBuiltInProtocol<
+  TwoPhaseMessage | Request,
+  'Vote' | 'Lock' | 'Prepare' | 'Decision'
+>({
   name: 'two-phase-commit',
   about:
     'Atomic commit of distributed transactions: the participants vote and the coordinator decides. The protocol stays safe under crashes and ' +

@@ -3,8 +3,8 @@ import { linearizable } from '../../../checkers/linearizable.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
 import type { Message } from '../../../sim/message.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
@@ -35,7 +35,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   ];
 }
 
-export const multiPaxos = defineProtocol<MultiPaxosMessage | Request, 'Leader' | 'Heartbeat'>({
+export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Leader' | 'Heartbeat'>({
   name: 'multi-paxos',
   about:
     'A replicated state machine with one Paxos instance per slot. A stable leader runs phase 1 once and phase 2 for each command.',

@@ -1,5 +1,5 @@
 import { allDecided } from '../../../checkers/liveness/all-decided.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { agreement } from '../shared/properties/agreement.js';
 import { learnOnlyChosen } from '../shared/properties/learn-only-chosen.js';
@@ -26,7 +26,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latenc
   return warnings;
 }
 
-export const paxos = defineProtocol<PaxosMessage, 'Learn' | 'Propose'>({
+export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
   name: 'paxos',
   about:
     'Consensus on a single value. A proposer collects promises from a majority, adopts any value that may be chosen, and collects votes.',

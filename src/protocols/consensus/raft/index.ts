@@ -6,8 +6,8 @@ import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import type { Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import type { Message } from '../../../sim/message.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { fixedTimeoutWarnings } from '../../kit/fixed-timeout.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
@@ -37,7 +37,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   ];
 }
 
-export const raft = defineProtocol<RaftMessage | Reconfigure | Request, RaftTimer>({
+export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, RaftTimer>({
   name: 'raft',
   about: 'Leader-based consensus on a replicated log, with randomised election timeouts and majority replication.',
   source:

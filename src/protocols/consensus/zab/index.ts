@@ -7,8 +7,8 @@ import { progress } from '../../../checkers/liveness/progress.js';
 import { orderedSequentialConsistency } from '../../../checkers/ordered-sequential-consistency.js';
 import type { Request } from '../../../models/client.js';
 import type { Message } from '../../../sim/message.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
 import { zabBugs } from './bugs.js';
 import type { Ping, Pong, ZabMessage } from './messages.js';
@@ -57,7 +57,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>): readonly strin
   return ["'tickTime' is not shorter than 'syncLimit', so followers will abandon their leader between pings"];
 }
 
-export const zab = defineProtocol<ZabMessage | Request, ZabTimer>({
+export const zab = defineBuiltInProtocol<ZabMessage | Request, ZabTimer>({
   name: 'zab',
   about:
     'ZooKeeper atomic broadcast. The leader of each epoch synchronises a quorum with its history and then broadcasts updates in order.',

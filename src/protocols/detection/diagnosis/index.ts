@@ -1,6 +1,6 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { diagnosisBugs } from './bugs.js';
@@ -27,7 +27,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes, latenc
   return warnings;
 }
 
-export const diagnosis = defineProtocol<DiagnosisMessage, 'Round' | 'Findings' | 'Verdict' | 'Answer'>({
+export const diagnosis = defineBuiltInProtocol<DiagnosisMessage, 'Round' | 'Findings' | 'Verdict' | 'Answer'>({
   name: 'diagnosis',
   about: 'Nodes test each other, and all healthy nodes identify the same faulty nodes even if those nodes lie.',
   source:

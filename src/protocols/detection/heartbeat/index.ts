@@ -1,6 +1,6 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { detectorPicture } from '../shared/picture.js';
 import { trustedAgain } from '../shared/suspicions.js';
@@ -21,7 +21,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Su
   return [`'shift' is shorter than the fastest ${what} in this scenario, so every node will be suspected ${howOften}`];
 }
 
-export const heartbeat = defineProtocol<HeartbeatMessage, 'Beat' | 'Freshness'>({
+export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Freshness'>({
   name: 'heartbeat',
   about: 'Failure detector with heartbeats and a fixed timeout (NFD-S), in push or ping mode.',
   source: 'Chen, Toueg & Aguilera, "On the Quality of Service of Failure Detectors", 2002; Chandra & Toueg 1996',

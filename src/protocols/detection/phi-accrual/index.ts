@@ -1,6 +1,6 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { AccrualDetector } from '../shared/accrual-detector.js';
 import { detectorPicture } from '../shared/picture.js';
 import { phiAccrualBugs } from './bugs.js';
@@ -8,7 +8,7 @@ import type { Heartbeat } from './messages.js';
 import { phiAccrualOptions } from './options.js';
 import { PhiAccrual } from './phi-accrual.js';
 
-export const phiAccrual = defineProtocol<Heartbeat, 'Beat' | 'Suspicion'>({
+export const phiAccrual = defineBuiltInProtocol<Heartbeat, 'Beat' | 'Suspicion'>({
   name: 'phi-accrual',
   about:
     'Adaptive failure detector that estimates the distribution of heartbeat intervals and suspects a node when its silence becomes improbable.',

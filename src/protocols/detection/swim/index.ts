@@ -1,6 +1,6 @@
 import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
 import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { detectorPicture } from '../shared/picture.js';
 import { trustedAgain } from '../shared/suspicions.js';
 import { swimBugs } from './bugs.js';
@@ -9,7 +9,7 @@ import { swimOptions } from './options.js';
 import { incarnationOrder } from './properties/incarnation-order.js';
 import { Swim } from './swim.js';
 
-export const swim = defineProtocol<SwimMessage, 'Period' | 'Direct' | 'Suspicion'>({
+export const swim = defineBuiltInProtocol<SwimMessage, 'Period' | 'Direct' | 'Suspicion'>({
   name: 'swim',
   about:
     'Group membership with direct and indirect probes, suspicion and piggybacked gossip. The load per member is independent of the group size.',

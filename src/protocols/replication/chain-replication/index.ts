@@ -6,8 +6,8 @@ import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import type { Request } from '../../../models/client.js';
 import type { Message } from '../../../sim/message.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import { chainBugs } from './bugs.js';
 import { Master } from './master.js';
 import type { ChainMessage, Update } from './messages.js';
@@ -29,7 +29,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>): readonly strin
 
 const HEARTBEATS: readonly string[] = ['Ping', 'Membership', 'Decided', 'Position'];
 
-export const chainReplication = defineProtocol<ChainMessage | Request, 'Report' | 'Check'>({
+export const chainReplication = defineBuiltInProtocol<ChainMessage | Request, 'Report' | 'Check'>({
   name: 'chain-replication',
   about: 'Updates flow from the head of a chain to the tail, which replies; a master repairs the chain after failures.',
   source:

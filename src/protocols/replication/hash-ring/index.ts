@@ -3,8 +3,8 @@ import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { AcknowledgedWrites } from './acknowledged-writes.js';
 import { hashRingBugs } from './bugs.js';
@@ -42,7 +42,10 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
 }
 
-export const hashRing = defineProtocol<RingMessage | Request | Reconfigure, 'Report' | 'Retry' | 'Copied' | 'Check'>({
+export const hashRing = defineBuiltInProtocol<
+  RingMessage | Request | Reconfigure,
+  'Report' | 'Retry' | 'Copied' | 'Check'
+>({
   name: 'hash-ring',
   about: 'Consistent hashing partitions keys across nodes and rebalances them when nodes join, leave or crash.',
   source:

@@ -1,8 +1,8 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import { monotonicReads, readYourWrites } from '../../../checkers/session-guarantees.js';
 import type { Request } from '../../../models/client.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import { multiPrimaryBugs } from './bugs.js';
 import { cartWorkload } from './cart.js';
 import { LostUpdates } from './lost-updates.js';
@@ -44,7 +44,7 @@ function promisesOf(options: Readonly<Record<string, unknown>>): readonly string
   return [...always, ...(isCausal ? [causal.name] : []), ...times, ...sessions];
 }
 
-export const multiPrimary = defineProtocol<MultiPrimaryMessage | Request, 'Gossip'>({
+export const multiPrimary = defineBuiltInProtocol<MultiPrimaryMessage | Request, 'Gossip'>({
   name: 'multi-primary',
   about:
     'Every replica accepts updates and propagates them asynchronously; registers, counters and carts eventually converge.',

@@ -6,8 +6,8 @@ import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import type { Request } from '../../../models/client.js';
 import type { Message } from '../../../sim/message.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { serviceNeedsTime } from '../../kit/process-options.js';
 import { primaryBackupBugs } from './bugs.js';
@@ -74,7 +74,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
 }
 
-export const primaryBackup = defineProtocol<
+export const primaryBackup = defineBuiltInProtocol<
   PrimaryBackupMessage | Request,
   'Report' | 'Resend' | 'Check' | 'ViewElection' | 'ViewHeartbeat'
 >({

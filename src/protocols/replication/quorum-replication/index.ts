@@ -1,8 +1,8 @@
 import { linearizable } from '../../../checkers/linearizable.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { AcknowledgedWrites } from './acknowledged-writes.js';
 import { quorumBugs } from './bugs.js';
@@ -61,7 +61,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
 }
 
-export const quorumReplication = defineProtocol<QuorumMessage | Request, 'Patience' | 'HandOff'>({
+export const quorumReplication = defineBuiltInProtocol<QuorumMessage | Request, 'Patience' | 'HandOff'>({
   name: 'quorum-replication',
   about:
     'Leaderless registers: any node coordinates an operation by querying a read quorum and updating a write quorum.',

@@ -1,8 +1,8 @@
 import { linearizable } from '../../../checkers/linearizable.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { crashRecovery } from '../../kit/crash-recovery.js';
-import { defineProtocol } from '../../kit/define.js';
 import type { Surroundings } from '../../kit/definition.js';
 import { checkpointingBugs } from './bugs.js';
 import type { CheckpointingMessage } from './messages.js';
@@ -51,7 +51,10 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { eventually }:
   return ["'save' is not less than 'interval', so processes spend more time checkpointing than working", ...tooLate];
 }
 
-export const checkpointing = defineProtocol<CheckpointingMessage | Request, 'Checkpoint' | 'Save' | 'Load' | 'Retry'>({
+export const checkpointing = defineBuiltInProtocol<
+  CheckpointingMessage | Request,
+  'Checkpoint' | 'Save' | 'Load' | 'Retry'
+>({
   name: 'checkpointing',
   about: 'Processes exchange payments and take checkpoints. After a crash, they roll back without losing any money.',
   source:

@@ -3,7 +3,7 @@ import { progress } from '../../../checkers/liveness/progress.js';
 import type { Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
-import { defineProtocol } from '../../kit/define.js';
+import { defineBuiltInProtocol } from '../../kit/built-in.js';
 import { Balancer } from './balancer.js';
 import { loadBalancerBugs } from './bugs.js';
 import { Dns } from './dns.js';
@@ -39,7 +39,7 @@ function promisesOf({ panic }: Readonly<Record<string, unknown>>): readonly stri
   return (panic === 0 ? always : [neverAllEjected, ...always]).map(({ name }) => name);
 }
 
-export const loadBalancer = defineProtocol<
+export const loadBalancer = defineBuiltInProtocol<
   LoadBalancerMessage | Request | Reconfigure,
   'Check' | 'Served' | 'Checked' | 'Drained'
 >({

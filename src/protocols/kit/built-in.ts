@@ -1,0 +1,30 @@
+import type { Message } from '../../sim/message.js';
+import { defineProtocol } from './define.js';
+import type { NodeClass, ProtocolDefinition, ProtocolSource } from './definition.js';
+
+/** The symbol is registered because a protocol file may import a different copy of splitbrain. */
+const BUILT_IN = Symbol.for('splitbrain.builtIn');
+
+/**
+ * Defines a protocol that comes with splitbrain. Its nodes must never modify a message or a stored value, because the
+ * kernel does not copy these for them.
+ */
+export function defineBuiltInProtocol<Received extends Message, TimerName extends string>(
+  source: ProtocolSource<Received, TimerName>,
+): ProtocolDefinition {
+  const protocol = defineProtocol(source);
+  for (const code of nodeClassesOf(protocol)) Object.defineProperty(code, BUILT_IN, { value: true });
+  return protocol;
+}
+
+/** Returns true if a user's class, such as a subclass of a built-in node, can run in the simulator's own memory. */
+export function hasUserClasses(protocol: ProtocolDefinition): boolean {
+  // The hosts of programs serialise everything that a program sends or stores.
+  if (protocol.runsPrograms === true || protocol.asyncPrograms !== undefined) return false;
+  return nodeClassesOf(protocol).some((code) => !Object.hasOwn(code, BUILT_IN));
+}
+
+function nodeClassesOf({ node, bugs, services = {} }: ProtocolDefinition): readonly NodeClass[] {
+  const sources = [node, services, ...bugs.map((bug) => bug.node)];
+  return sources.flatMap((source) => (typeof source === 'function' ? [source] : Object.values(source)));
+}
