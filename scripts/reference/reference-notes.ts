@@ -5,7 +5,7 @@ export const OPENING_NOTES: readonly string[] = [
     "`protocol` are required. This page is generated from the validator's field tables.",
   `\`\`\`yaml
 scenario: raft-leader-crash
-about: Killing the leader costs at most one election.
+about: The leader crashes, and the other servers restore service within a second.
 protocol: { use: raft, electionTimeout: 150..300ms, heartbeat: 50ms }
 nodes: 5
 clients: { count: 3, workload: register, rate: 40/s, keys: 4, mix: { read: 1, write: 1, cas: 1 } }

@@ -116,6 +116,23 @@ describe('a report of one scenario', () => {
     expect(report([passed], 80)).toMatchSnapshot();
   });
 
+  it('fits on one screen, and leaves the rest to the verbose report', () => {
+    const short = report([passed], 80).trim();
+    expect(short.split('\n').length).toBeLessThanOrEqual(24);
+    const full = report([passed], 80, { verbose: true });
+    for (const detail of ['✔ log-matching', 'messages per operation', 'confidence']) {
+      expect(short).not.toContain(detail);
+      expect(full).toContain(detail);
+    }
+  });
+
+  it('names the checks that passed if they fit on one line', () => {
+    const few = [expectation('always', 'linearizable'), expectation('never', 'split-vote')];
+    expect(report([{ ...passed, expectations: few }], 80)).toContain(
+      'passed      ✔ linearizable  ✔ never split-vote\n',
+    );
+  });
+
   it('adapts to wide and narrow terminals', () => {
     expect(report([passed], 120)).toMatchSnapshot();
     expect(report([passed], 60)).toMatchSnapshot();

@@ -41,13 +41,13 @@ describe('the verbose report', () => {
   });
 });
 
-describe('every report of several seeds', () => {
+describe('the verbose report of several seeds', () => {
   const plain = { ...verbose, verbose: false };
 
   it('gives a confidence interval, because 0 failures in 200 does not mean never', () => {
     const sure = /^confidence {2}0 of 200 seeds failed: failure rate at most 1\.9 % \(95 % confidence\)$/m;
-    expect(defaultReport([passed], plain)).toMatch(sure);
-    expect(defaultReport([failed], plain)).toMatch(/3 of 20 seeds failed: failure rate 5\.2 % to 36(\.\d)? %/);
+    expect(defaultReport([passed], verbose)).toMatch(sure);
+    expect(defaultReport([failed], verbose)).toMatch(/3 of 20 seeds failed: failure rate 5\.2 % to 36(\.\d)? %/);
     expect(defaultReport([passed], plain)).not.toContain('samples)');
   });
 });

@@ -37,8 +37,7 @@ export const leaderRole = defineMetrics(
       unit: 'ms',
       about: 'Per run: time without a leader that can run and reach a majority, including start-up.',
       appliesTo: (protocol) => protocol.leaderRole !== null,
-      // Without a failover, this metric only measures startup time.
-      isDetail: (measured) => (measured['failover-time']?.count ?? 0) === 0,
+      isDetail: true,
     },
   },
   (context) => new LeadershipMeter(context),

@@ -5,8 +5,7 @@ import type { ReportContext, Reporter } from './reporter.js';
 
 export const usual: Reporter = {
   name: 'default',
-  about:
-    'A terminal report. A single scenario is shown in full. If there are several, only the scenarios that did not pass are shown in full.',
+  about: 'A short terminal report. If there are several scenarios, those that passed get one row each.',
   extension: 'txt',
   isForPeople: true,
   needsCounterexamples: true,

@@ -3,7 +3,7 @@ import type { Reporter } from './reporter.js';
 
 export const verbose: Reporter = {
   name: 'verbose',
-  about: 'A terminal report that shows every scenario in full, with histograms of the metrics.',
+  about: 'A terminal report with every check and metric of every scenario, histograms and the injected faults.',
   extension: 'txt',
   isForPeople: true,
   needsCounterexamples: true,

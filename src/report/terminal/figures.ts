@@ -20,6 +20,20 @@ const inServiceLines: ReadonlySet<string> = new Set([
   'operation-latency',
 ]);
 
+/** Formats the available time, and the failed operations and lost writes if there were any. */
+export function shortServiceLine({ metrics }: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+  const items = [
+    ...(metrics['available-time']?.count ? [availableTime(metrics['available-time'])] : []),
+    ...((metrics.availability?.min ?? 1) < 1 ? [availability(metrics.availability!)] : []),
+    ...(metrics['lost-writes']?.max ? [lostWrites(metrics['lost-writes'], painter)] : []),
+  ];
+  return section(painter.dim('service'), flow(items, ' · ', columns - headingWidth));
+}
+
+function availableTime({ mean }: Statistics): string {
+  return `available ${figure(mean, 'share')} of the time`;
+}
+
 /**
  * Formats the lines that summarize service quality and cost, such as `fault tolerance 100 % (at least 98.1 %) · lost
  * writes 0 · …`
@@ -28,7 +42,7 @@ export function serviceLines({ metrics }: ScenarioResult, painter: Painter, colu
   const has = (name: string) => (metrics[name]?.count ?? 0) > 0;
   const service = [
     has('availability') ? availability(metrics.availability!) : '',
-    has('available-time') ? `available ${figure(metrics['available-time']!.mean, 'share')} of the time` : '',
+    has('available-time') ? availableTime(metrics['available-time']!) : '',
     has('fault-tolerance') ? faultTolerance(metrics['fault-tolerance']!) : '',
     has('lost-writes') ? lostWrites(metrics['lost-writes']!, painter) : '',
   ];
