@@ -39,9 +39,7 @@ export const slowClients: ClientPattern = (context) => {
 export const readingClients: ClientPattern = (context) => {
   const { draws, time } = context;
   const workload = randomWorkload(context, preferringFirst(context));
-  // Unknown outcomes are cheap to check only if later writes overwrite them.
-  const mayGiveUp =
-    workload.model.perKey && workload.model.growth === undefined && !isProgram(context.base.scenario.protocol);
+  const mayGiveUp = toleratesUnknownOutcomes(workload) && !isProgram(context.base.scenario.protocol);
   return {
     ...common(context, workload, 0.3, 1),
     ...withMoreReads(context, workload, [2, 4]),
@@ -127,6 +125,11 @@ function randomWorkload({ base, draws }: ClientContext, weightOf: (workload: Wor
 function preferringFirst({ base }: ClientContext) {
   const { workloads } = base.scenario.protocol;
   return ({ name }: WorkloadDefinition) => (name === workloads[0] ? Math.max(1, workloads.length - 1) : 1);
+}
+
+/** Operations with unknown outcomes are cheap to check only if later writes overwrite them. */
+export function toleratesUnknownOutcomes({ model }: WorkloadDefinition): boolean {
+  return model.perKey && model.growth === undefined && Object.values(model.operations).some((each) => each.overwrites);
 }
 
 /** Whether nodes are external or async programs. Their clients do not retry by default. */

@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
-import { isProgram } from './client-patterns.js';
+import { isProgram, toleratesUnknownOutcomes } from './client-patterns.js';
 import { needsFinalReads, withFinalReads } from './final-reads.js';
 import { withLiveness } from './liveness.js';
 import { oneOffScenario } from './one-off-scenario.js';
@@ -237,12 +237,12 @@ export class ScenarioGenerator {
 }
 
 /**
- * Whether generated clients give up early on operations that all affect one object. The checker would have to try every
+ * Whether generated clients give up early on operations whose effects last. The checker would have to try every
  * subset of these operations, and would probably run out of budget.
  */
 function isHardToCheck({ clients: { workload, retry } }: Scenario, base: BaseScenario): boolean {
   if (workload === null || retry.attempts >= base.scenario.clients.retry.attempts) return false;
-  return !workload.model.perKey || workload.model.growth !== undefined;
+  return !toleratesUnknownOutcomes(workload);
 }
 
 /** Removes options, messages and coverage marks from a definition. */

@@ -100,7 +100,7 @@ export class DepthFirst implements Search {
       } else if (this.phase === 'live') this.tryLive();
       else if (this.phase === 'crashed') this.tryCrashed();
       else if (!this.takeBack()) return 'not-linearizable';
-      this.steps += this.transitions.takeSteps();
+      this.steps += this.transitions.takeSteps() + this.visited.takeSteps();
     }
     return 'running';
   }

@@ -22,6 +22,7 @@ export class Visited {
    */
   private counts: Int32Array;
   private last = 0;
+  private comparisons = 0;
 
   constructor(guards: Int32Array) {
     this.guards = guards;
@@ -30,6 +31,13 @@ export class Visited {
 
   get bytes(): number {
     return this.cells.byteLength + this.counts.byteLength;
+  }
+
+  /** Returns the cost of the comparisons since the last call, in search steps. A chain can grow as long as the search. */
+  takeSteps(): number {
+    const steps = this.comparisons >> 3;
+    this.comparisons &= 7;
+    return steps;
   }
 
   /** Records a configuration and returns true if it is new. */
@@ -59,6 +67,7 @@ export class Visited {
     const { counts, guards } = this;
     const stride = guards.length + 1;
     for (let known = number; known !== 0 || guards.length === 0; known = counts[known * stride]!) {
+      this.comparisons++;
       let word = 0;
       for (; word < guards.length; word++) {
         const guard = guards[word]!;
