@@ -3,6 +3,7 @@ import type { Schedule } from '../explorer/replay/schedule.js';
 import type { RunResult } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { formatTimeline } from './counterexample/format-timeline.js';
+import { notationOf } from './counterexample/notation.js';
 import { diagnose } from './diagnosis/index.js';
 import { type Blocks, violationBlocks } from './failure.js';
 import { labelOf } from './label.js';
@@ -90,13 +91,19 @@ function foundBlocks(
 ): Blocks {
   const { result, record } = played;
   const { leaderRole } = scenario.protocol;
+  const notation = notationOf(scenario);
   const trace = record?.trace ?? [];
   const violation = result.violations.find(({ property }) => property === finding.property);
-  const options = { painter, columns: columns - 2, leaderRole, verbose: false };
+  const options = { painter, columns: columns - 2, leaderRole, notation, verbose: false };
   const counterexample =
     violation === undefined
       ? [formatTimeline(trace, { ...options, violations: [] }).split('\n')]
-      : violationBlocks(violation, { ...diagnose(trace, violation, [], leaderRole), decisive: null }, painter, columns);
+      : violationBlocks(
+          violation,
+          { ...diagnose(trace, violation, [], leaderRole, notation), decisive: null },
+          painter,
+          columns,
+        );
   const { overtaken } = played;
   const clocks =
     schedule.clocks === 'true'

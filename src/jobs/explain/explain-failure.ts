@@ -1,3 +1,4 @@
+import { notationOf } from '../../report/counterexample/notation.js';
 import { diagnose } from '../../report/index.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
@@ -29,7 +30,13 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   const trace = again.record?.trace ?? [];
   const explanationWith = (decisive: Decisive | null) => {
     const needed = decisive === null ? [] : [decisive];
-    const diagnosis = diagnose(trace, violation ?? first.violation, needed, scenario.protocol.leaderRole);
+    const diagnosis = diagnose(
+      trace,
+      violation ?? first.violation,
+      needed,
+      scenario.protocol.leaderRole,
+      notationOf(scenario),
+    );
     return presentable({ ...diagnosis, decisive, violation, isGone }) as Explanation;
   };
   const short = explanationWith(null);

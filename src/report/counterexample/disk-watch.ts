@@ -1,9 +1,8 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
 import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
-
-const writes: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
 
 /**
  * Tracks the disks of a recorded run: which writes are not yet durable, which writes are lost in a crash, and which
@@ -39,7 +38,7 @@ export class DiskWatch {
       for (const node of row.nodes as readonly string[]) this.altered.add(node);
     }
     if (row.node === null) return null;
-    if (writes.has(row.kind)) this.write(row.node, row);
+    if (DISK_WRITES.has(row.kind)) this.write(row.node, row);
     else if (row.kind === 'durable') this.sync(row.node, Number(row.writes));
     else if (row.kind === 'crash') return this.crash(row.node, Number(row.lostWrites ?? 0));
     else if (row.kind === 'restart') return this.found(row.node);
@@ -107,7 +106,9 @@ function describe(rows: readonly TraceRow[], format: (value: unknown) => string)
   let others = 0;
   for (const row of rows) {
     const name = String(row.name);
-    if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
+    const key = keyChangeOf(row)?.variable;
+    if (key !== undefined) cells.set(key, format(key));
+    else if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
     else if (row.kind === 'append') appended.set(name, [...(appended.get(name) ?? []), Number(row.index)]);
     else others++;
   }

@@ -38,6 +38,8 @@ function fieldsOf(message: unknown): readonly Field[] {
   const fields = isEnvelope ? [...fieldsOf(body), ...Object.entries(envelope)] : Object.entries(outer);
   // Async programs put call IDs and sequence numbers into fields that start with `$`.
   const own = fields.filter(([name]) => !name.startsWith('$'));
+  // They also wrap the program's own message in `body`.
+  if (own.length === 1 && own.length < fields.length && isRecord(body)) return fieldsOf(body);
   if (own.length <= MANY_FIELDS) return own;
   return own.toSorted(([, a], [, b]) => Number(isEmpty(a)) - Number(isEmpty(b)));
 }

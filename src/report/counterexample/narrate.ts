@@ -1,6 +1,7 @@
 import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
+import { keyChangeOf } from './disk-changes.js';
 import { fileRecordInWords } from './file-records.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
@@ -71,6 +72,13 @@ const narrators: Readonly<Record<string, Narrator>> = {
     return say('·', 'dim', row.value === undefined ? `deletes ${name}` : `writes ${name} = ${word(row.value)}`);
   },
   append: (row) => {
+    const { variable, value } = keyChangeOf(row) ?? {};
+    if (variable !== undefined)
+      return say(
+        '·',
+        'dim',
+        value === undefined ? `deletes ${word(variable)}` : `sets ${word(variable)} = ${word(value)}`,
+      );
     const fileChange = fileRecordInWords(row.name, row.entry);
     if (fileChange !== null) return say('+', 'dim', printable(fileChange));
     const members = membersOf(row.entry);

@@ -5,11 +5,13 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { diagnose } from '../diagnosis/index.js';
 import { spaceTime } from '../diagnosis/space-time.js';
 import { stallLines } from '../diagnosis/stall-text.js';
+import { valueHistoryLines } from '../diagnosis/value-history.js';
 import { decisiveSentence } from '../faults-in-words.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { duration } from '../quantities.js';
 import { left, printable, widest, withCommas, wrap } from '../terminal/text.js';
+import { notationOf } from './notation.js';
 
 /** The width of the comment in the file, excluding the comment marker. */
 const commentColumns = 110;
@@ -56,9 +58,16 @@ export function shrunkComment(
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
 ): readonly string[] {
   const { property, message } = after.violation;
-  const { timeline, stall } = diagnose(trace, after.violation, after.result.faults, scenario.protocol.leaderRole);
+  const { timeline, stall, valueHistory } = diagnose(
+    trace,
+    after.violation,
+    after.result.faults,
+    scenario.protocol.leaderRole,
+    notationOf(scenario),
+  );
   const shownRows = [
     ...spaceTime(timeline, plainPainter, commentColumns - 2),
+    ...valueHistoryLines(valueHistory, plainPainter, commentColumns - 2),
     ...(stall === undefined ? [] : stallLines(stall, plainPainter, commentColumns - 2)),
   ];
   const origin =

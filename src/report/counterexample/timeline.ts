@@ -21,8 +21,13 @@ const gap = 2;
 /** If fewer columns than this are left for a note, the note is moved below the text. */
 const narrowestNote = 14;
 
-/** Lays out rows in four columns: time, node, text and note. */
-export function timelineTable(rows: readonly TimelineRow[], painter: Painter, columns: number): readonly string[] {
+/** Lays out rows in four columns: time, node, text and note. Long notes are easier to read below their text. */
+export function timelineTable(
+  rows: readonly TimelineRow[],
+  painter: Painter,
+  columns: number,
+  notesBelow = false,
+): readonly string[] {
   if (rows.length === 0) return [];
   const times = rows.map(({ timeUs }) => moment(timeUs));
   const timeWidth = widest(times);
@@ -33,7 +38,7 @@ export function timelineTable(rows: readonly TimelineRow[], painter: Painter, co
   const start = timeWidth + gap + nodeWidth + gap;
   const room = columns - start;
   const noted = rows.filter(({ note }) => note !== null).map(({ text }) => text);
-  const textWidth = Math.min(widest(noted) + 2, Math.max(30, Math.floor(room * 0.45)));
+  const textWidth = notesBelow ? room : Math.min(widest(noted) + 2, Math.max(30, Math.floor(room * 0.45)));
   return rows.flatMap((row, index) => {
     const head = `${painter.dim(right(times[index]!, timeWidth))}  ${left(painter.bold(printable(row.node ?? '')), nodeWidth)}  `;
     return hang(head, body(row, textWidth, room, painter));

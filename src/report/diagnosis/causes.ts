@@ -1,4 +1,5 @@
 import type { TraceRow } from '../../runner/result.js';
+import { changeOf } from '../counterexample/disk-changes.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
 import type { Senders } from './senders.js';
 import { type Step, triggerOf } from './step.js';
@@ -138,7 +139,7 @@ export class Causes {
    * instead.
    */
   private behindCommit({ node, index }: TraceRow, step: Step, sent: Step | null): readonly Cause[] {
-    const entry = this.lastWrite(node, `log ${String(index)}`, step, true);
+    const entry = this.lastWrite(node, `log entry ${String(index)}`, step, true);
     const earlierCommit = this.commits.get(sent?.node ?? '')?.find(({ row }) => Number(row.index) >= Number(index));
     const causes = entry === null ? [] : [because(entry)];
     if (earlierCommit !== undefined && earlierCommit.step.index < step.index)
@@ -199,15 +200,10 @@ function before(noted: readonly Noted[] = [], { index }: Step, here = false): re
   return noted.filter(({ step }) => step.index < index || (here && step.index === index));
 }
 
-/**
- * Returns the variable that a write changes, such as `votedFor`, `decisions t1` or `log 12`, or null for other rows.
- */
-function variableOf({ kind, name, key, index }: TraceRow): string | null {
-  if (kind === 'cell') return String(name);
-  if (kind === 'map') return `${String(name)} ${String(key)}`;
-  return kind === 'append' ? `${String(name)} ${String(index)}` : null;
+function variableOf(row: TraceRow): string | null {
+  return changeOf(row)?.variable ?? null;
 }
 
 function isSame(a: TraceRow, b: TraceRow): boolean {
-  return JSON.stringify(a.value ?? a.entry) === JSON.stringify(b.value ?? b.entry);
+  return JSON.stringify(changeOf(a)?.value) === JSON.stringify(changeOf(b)?.value);
 }

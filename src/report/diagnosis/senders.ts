@@ -1,7 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
+import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
-
-const writes: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
 
 interface Passed {
   readonly step: Step;
@@ -67,7 +66,7 @@ export class Senders {
       this.durable.set(node, to);
     }
     if (trigger.kind === 'crash') written = from;
-    const changes = step.rows.filter(({ row }) => writes.has(row.kind)).length;
+    const changes = step.rows.filter(({ row }) => DISK_WRITES.has(row.kind)).length;
     written += changes;
     const wrote = changes > 0;
     this.written.set(node, written);

@@ -1,4 +1,4 @@
-import { decode, encode } from '../../../os/data.js';
+import { decode, encode } from '../data.js';
 import type { Envelope, Port, Write } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
 import { inspect } from './console.js';

@@ -27,7 +27,7 @@ function outputStream(fd: number): object {
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
-export function createProcessObject(closeSockets: () => void): {
+export function createProcessObject(): {
   readonly process: { readonly exitCode?: unknown };
   shutDown(): void;
   handlesSignal(): boolean;
@@ -61,7 +61,6 @@ export function createProcessObject(closeSockets: () => void): {
   const exit = (code?: unknown): never => {
     if (isStopping) current.port.exit();
     else exitOnItsOwn(code);
-    closeSockets();
     current.fatal ??= { error: EXITED };
     throw EXITED;
   };

@@ -1,0 +1,29 @@
+import type { Write } from '../../hosts/async/port.js';
+import type { TraceRow } from '../../runner/result.js';
+
+/** The kinds of trace rows that record a disk write. */
+export const DISK_WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
+
+/** A write to one variable on a disk. */
+export interface DiskChange {
+  /** The variable as the program knows it, such as `votedFor`, `decisions[t1]`, `log entry 12` or `log/205`. */
+  readonly variable: string;
+  /** The new contents, or undefined if the variable was deleted. */
+  readonly value: unknown;
+}
+
+/** Returns the change that a trace row records, or null if the row does not write exactly one variable. */
+export function changeOf(row: TraceRow): DiskChange | null {
+  const { kind, name, key, index, value, entry } = row;
+  if (kind === 'cell') return { variable: String(name), value };
+  if (kind === 'map') return { variable: `${name}[${key}]`, value };
+  if (kind !== 'append') return null;
+  return keyChangeOf(row) ?? { variable: `${name} entry ${index}`, value: entry };
+}
+
+/** The kernel stores the `node.disk` of an async program as a log of writes. Returns null for any other log entry. */
+export function keyChangeOf({ kind, name, entry }: TraceRow): DiskChange | null {
+  if (kind !== 'append' || name !== 'store' || typeof entry !== 'object' || entry === null) return null;
+  const { key, value, ...others } = entry as Write;
+  return typeof key === 'string' && Object.keys(others).length === 0 ? { variable: key, value } : null;
+}

@@ -1,0 +1,72 @@
+import type { TraceRow } from '../../runner/result.js';
+import { changeOf, DISK_WRITES } from '../counterexample/disk-changes.js';
+import { valueInWords } from '../counterexample/states.js';
+import { holds, type Sought } from './holds.js';
+
+/** The variables that hold a value, each with the row that wrote it there. */
+export type Holders = ReadonlyMap<string, TraceRow>;
+
+/** Tracks where one node's disk holds a value. */
+export class Copies {
+  holders: Holders = new Map();
+  /** How each variable last lost the value, such as `deletes log/205`. */
+  readonly removals = new Map<string, string>();
+  private readonly sought: Sought;
+  /** For each write that is not yet durable, oldest first, the holders before it. */
+  private unsynced: Holders[] = [];
+
+  constructor(sought: Sought) {
+    this.sought = sought;
+  }
+
+  /** Whether a crash at this moment would leave no copy. */
+  get isAtRisk(): boolean {
+    return this.holders.size > 0 && this.unsynced[0]?.size === 0;
+  }
+
+  /** @param isWritten false before a client has written the value, when an equal value has another origin */
+  follow(row: TraceRow, isWritten: boolean): void {
+    if (row.kind === 'durable') this.unsynced.splice(0, Number(row.writes));
+    else if (row.kind === 'crash') this.crash(Number(row.lostWrites ?? 0));
+    else if (DISK_WRITES.has(row.kind)) {
+      this.unsynced.push(this.holders);
+      if (isWritten) this.write(row);
+    }
+  }
+
+  private write(row: TraceRow): void {
+    const change = changeOf(row);
+    if (change === null) {
+      const isCut = (index: number) =>
+        row.kind === 'truncate' ? index > Number(row.length) : index < Number(row.firstKept);
+      for (const [variable, { name, index }] of this.holders) {
+        if (name === row.name && isCut(Number(index)))
+          this.remove(variable, `${row.kind === 'truncate' ? 'deletes' : 'compacts'} ${variable}`);
+      }
+      return;
+    }
+    const { variable, value } = change;
+    if (holds(value, this.sought, variable)) {
+      if (!this.holders.has(variable)) this.holders = new Map(this.holders).set(variable, row);
+    } else if (this.holders.has(variable)) {
+      const how = value === undefined ? `deletes ${variable}` : `overwrites ${variable} with ${valueInWords(value)}`;
+      this.remove(variable, how);
+    } else if (value !== undefined && this.removals.has(variable)) {
+      this.removals.set(variable, `replaces ${variable} with ${valueInWords(value)}`);
+    }
+  }
+
+  private remove(variable: string, how: string): void {
+    this.holders = new Map([...this.holders].filter(([each]) => each !== variable));
+    this.removals.set(variable, how);
+  }
+
+  private crash(lostWrites: number): void {
+    const kept = (lostWrites > 0 && this.unsynced.at(-lostWrites)) || this.holders;
+    for (const variable of this.holders.keys()) {
+      if (!kept.has(variable)) this.removals.set(variable, `crashes and loses ${variable}, which was not yet durable`);
+    }
+    this.holders = kept;
+    this.unsynced = [];
+  }
+}

@@ -1,0 +1,124 @@
+import type { RunViolation, TraceRow } from '../../runner/result.js';
+import { operationInWords } from '../counterexample/narrate.js';
+import { valueInWords } from '../counterexample/states.js';
+import { moment } from '../quantities.js';
+import { occurrencesIn, type Sought } from './holds.js';
+import type { Step } from './step.js';
+
+/** The value that a violation concerns. */
+export interface FaultyValue extends Sought {
+  /** A sentence that names the value and says what is wrong with it. */
+  readonly summary: string;
+  /** No node can hold the value before this time. */
+  readonly sinceUs: number;
+  /** The step in which a client learned that the value was written, if one did. */
+  readonly acknowledged: Step | null;
+  /** The step in which a client received the wrong result, if one did. */
+  readonly misread: Step | null;
+}
+
+/** A client's read or write of one key. A transaction makes several. */
+interface Access extends Sought {
+  readonly effect: 'reads' | 'replaces' | 'adds';
+  readonly call: TraceRow;
+  /** The step in which the operation succeeded. */
+  readonly end: Step | null;
+}
+
+const EFFECTS: Readonly<Record<string, Access['effect']>> = {
+  ...{ read: 'reads', get: 'reads', r: 'reads' },
+  ...{ write: 'replaces', put: 'replaces', cas: 'replaces', w: 'replaces' },
+  ...{ append: 'adds', add: 'adds', broadcast: 'adds' },
+};
+
+/**
+ * Finds the value that was lost, missed by a stale read, or applied twice. It is derived from the clients' operations
+ * and the applied entries, so a protocol does not have to declare anything.
+ */
+export function faultyValueOf(steps: readonly Step[], violation: RunViolation): FaultyValue | null {
+  if (violation.kind !== 'safety') return null;
+  if (violation.logIndex !== undefined) return replacedEntry(steps, violation.logIndex);
+  const accesses = accessesIn(steps);
+  const cited = new Set([violation.atUs, ...(violation.evidence ?? []).map(({ atUs }) => atUs)]);
+  const reads = accesses.filter(({ effect, end }) => effect === 'reads' && end !== null && cited.has(end.timeUs));
+  for (const read of reads.toSorted((a, b) => b.end!.index - a.end!.index)) {
+    const others = accesses.filter(({ key, call }) => key === read.key && call.timeUs <= read.end!.timeUs);
+    const found = duplicatedIn(read, others) ?? missingFrom(read, others);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+function replacedEntry(steps: readonly Step[], index: number): FaultyValue | null {
+  const rows = steps.flatMap((step) => step.rows.map(({ row }) => row));
+  const first = rows.find((row) => row.kind === 'apply' && row.index === index);
+  if (typeof first?.command !== 'string' || first.command === 'null') return null;
+  const value: unknown = JSON.parse(first.command);
+  const summary = `${first.node} applied ${valueInWords(value)} at index ${index} at ${moment(first.timeUs)}.`;
+  return { key: '', value, summary, sinceUs: 0, acknowledged: null, misread: null };
+}
+
+function duplicatedIn(read: Access, accesses: readonly Access[]): FaultyValue | null {
+  const added = accesses.filter(({ effect }) => effect === 'adds');
+  const timesAdded = (value: unknown) => added.filter((each) => each.value === value).length;
+  const write = added.find(({ value }) => {
+    const times = occurrencesIn(read.value, value);
+    return times > 1 && times > timesAdded(value);
+  });
+  return write === undefined ? null : describe(write, read, 'returned it more than once');
+}
+
+/** Returns the first write that a read should have seen, because it was visible before the read and not replaced. */
+function missingFrom(read: Access, accesses: readonly Access[]): FaultyValue | null {
+  const isCollection = typeof read.value === 'string' || Array.isArray(read.value);
+  const writes = accesses.filter(({ effect }) => effect === 'replaces' || (effect === 'adds' && isCollection));
+  const isSeenBy = ({ value }: Access, write: Access) => occurrencesIn(value, write.value) > 0;
+  const visibleUs = (write: Access) => {
+    const readers = accesses.filter(({ effect, end }) => effect === 'reads' && end !== null);
+    const reader = readers.find((each) => each.end!.timeUs > write.call.timeUs && isSeenBy(each, write));
+    return Math.min(write.end?.timeUs ?? Number.POSITIVE_INFINITY, reader?.end?.timeUs ?? Number.POSITIVE_INFINITY);
+  };
+  const sources = writes.filter((write) => write.effect === 'replaces' && isSeenBy(read, write));
+  const replacedUntilUs = Math.max(-1, ...sources.map(visibleUs));
+  const missed = writes.find(
+    (write) => write.call.timeUs > replacedUntilUs && !isSeenBy(read, write) && visibleUs(write) < read.call.timeUs,
+  );
+  return missed === undefined ? null : describe(missed, read, 'did not return it');
+}
+
+function describe({ key, value, call, end }: Access, read: Access, problem: string): FaultyValue {
+  const operation = (row: TraceRow) => `${row.node}'s ${operationInWords(row)}`;
+  const written = end === null ? `began at ${moment(call.timeUs)}` : `succeeded at ${moment(end.timeUs)}`;
+  const summary = `${operation(call)} ${written}, but ${operation(read.call)} at ${moment(read.end!.timeUs)} ${problem}.`;
+  return { key, value, summary, sinceUs: call.timeUs, acknowledged: end, misread: read.end };
+}
+
+/** Returns the accesses of all operations that may have taken effect, in the order of their calls. */
+function accessesIn(steps: readonly Step[]): readonly Access[] {
+  const operations: { readonly call: TraceRow; outcome?: TraceRow; end?: Step }[] = [];
+  const open = new Map<unknown, (typeof operations)[number]>();
+  for (const step of steps) {
+    for (const { row } of step.rows) {
+      const operation = open.get(row.process);
+      if (row.kind === 'invoke') open.set(row.process, operations[operations.push({ call: row }) - 1]!);
+      else if (operation !== undefined && (row.kind === 'ok' || row.kind === 'fail'))
+        Object.assign(operation, { outcome: row, end: step });
+    }
+  }
+  return operations
+    .filter(({ outcome }) => outcome?.kind !== 'fail')
+    .flatMap(({ call, outcome, end = null }) =>
+      partsOf(call, outcome).flatMap(([f, key, value]) => {
+        const effect = EFFECTS[String(f)];
+        return effect === undefined ? [] : [{ effect, key: String(key ?? ''), value, call, end }];
+      }),
+    );
+}
+
+/** Returns the name, key and value of an operation, or of each operation in a transaction. */
+function partsOf({ f, key, value }: TraceRow, outcome: TraceRow | undefined): readonly (readonly unknown[])[] {
+  const parts = outcome?.value ?? value;
+  if (f === 'txn') return Array.isArray(parts) ? parts.filter(Array.isArray) : [];
+  if (f === 'cas') return Array.isArray(value) ? [[f, key, value[1]]] : [];
+  return [[f, key, EFFECTS[String(f)] === 'reads' ? outcome?.value : value]];
+}
