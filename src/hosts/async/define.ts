@@ -98,6 +98,7 @@ export function sourceWithoutFile({ main, replace }: AsyncPrograms): AsyncSource
     heldRoles: ['node', 'follower', 'candidate', 'leader'],
     leaderRole: 'leader',
     singleLeader: true,
-    properties: ['election-safety'],
+    properties: ['election-safety', 'state-machine-safety'],
+    checkedIfReported: ['state-machine-safety'],
   };
 }

@@ -75,6 +75,8 @@ export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<strin
 
   /** Announces the node's role. Fault targets, properties and metrics depend on the announced roles. */
   becomes(role: string, epoch?: number): void;
+  /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
+  applied(index: number, command: unknown): void;
   /** Records that a coverage point was reached. */
   mark(name: string): void;
   observe(observation: Observation): void;

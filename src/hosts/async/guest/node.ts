@@ -1,3 +1,4 @@
+import { canonicalText } from '../../../models/json.js';
 import { decode, encode } from '../data.js';
 import type { Envelope, Port, Write } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
@@ -105,6 +106,12 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     http,
     disk,
     becomes: (role, epoch = 0) => port.becomes(role, epoch),
+    applied(index, command = null) {
+      if (!Number.isSafeInteger(index) || index < 0)
+        throw new TypeError(`node.applied takes a log index and a command, but the index is ${inspect(index, 1)}.`);
+      const text = canonicalText(JSON.parse(JSON.stringify(encode(command))));
+      port.observe({ kind: 'apply', index, session: -1, sequence: 0, duplicate: false, command: text });
+    },
     mark: (name) => port.observe({ kind: 'mark', name }),
     observe: (observation) => port.observe(observation),
   };

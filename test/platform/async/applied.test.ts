@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { splitbrain } from '../../cli/binary.js';
+import { program, project } from './simulate.js';
+
+function run(value: string) {
+  const directory = project({
+    'main.ts':
+      program(`const command = node.name === 'n1' ? { key: 'x', value: ${value} } : { value: ${value}, key: 'x' };
+      await node.disk.set('log/1', { term: 1, command });
+      if (node.name !== 'n1') await node.disk.delete('log/1');
+      node.applied(1, command);`),
+    'test.yaml': `scenario: test
+protocol: { main: ./main.ts }
+disk: { sync: 1ms }
+run: { for: 1s, settle: 0s, seed: 1 }
+expect: { always: [state-machine-safety] }`,
+  });
+  return splitbrain(['run', 'test.yaml', '--jobs', '1'], { directory });
+}
+
+it('passes if all nodes apply equal commands', () => {
+  expect(run('7').code).toBe(0);
+});
+
+it('fails if they differ, and shows the disk writes by key', () => {
+  const { code, stdout } = run('node.name');
+  expect(code).toBe(1);
+  expect(stdout).toContain('state-machine-safety  at index 1');
+  expect(stdout).toContain('stores log/1 = {term 1 command {key x value n1}}');
+  expect(stdout).not.toContain('store entry');
+});
