@@ -1,7 +1,8 @@
 // Measures how quickly a hunt finds each planted bug:
-//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--hunts 1|3] [--generator 1|2]
-// Only end-to-end properties are checked, unless `--all-properties` is given. The result is the median of three hunts,
-// each limited to `--cap` CPU seconds (default: 10). `--none 600` instead fuzzes the correct protocols with all
+//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--bail] [--generator 1|2]
+// Only end-to-end properties are checked, unless `--all-properties` is given. Each hunt lasts `--cap` CPU seconds
+// (default: 10), and gives the failing seeds per CPU second with a 95% interval. With `--bail`, it ends at the first
+// failure and gives only its time. `--none 600` instead fuzzes the correct protocols with all
 // properties for 600 CPU seconds each, which should find nothing.
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -16,7 +17,7 @@ const { values, positionals } = parseArgs({
     none: { type: 'string' },
     bug: { type: 'string', multiple: true, default: [] },
     name: { type: 'string', default: 'hunt' },
-    hunts: { type: 'string', default: '3' },
+    bail: { type: 'boolean', default: false },
     generator: { type: 'string', default: '2' },
     'all-properties': { type: 'boolean', default: false },
     help: { type: 'boolean' },
@@ -80,11 +81,6 @@ function* runs(library, protocol, bug, name, cap) {
   }
 }
 
-/** Returns the first run with a violation, or undefined. */
-function hunt(library, protocol, bug, name, cap) {
-  for (const run of runs(library, protocol, bug, name, cap)) if (run.result.verdict === 'fail') return run;
-}
-
 /** Continues after a failure, so that one long hunt reports all of them. Each printed document is a valid scenario. */
 function huntCorrect(library, protocol, cap) {
   const counts = { pass: 0, fail: 0, inconclusive: 0 };
@@ -101,18 +97,34 @@ function huntCorrect(library, protocol, cap) {
   console.log(`${protocol.name}: ${pass} passed, ${fail} failed, ${inconclusive} inconclusive in ${cap} CPU seconds`);
 }
 
-/** Returns the median of three hunts. The third runs only while it can still affect the median. */
 function measure(library, protocol, { name }, cap) {
-  const finds = new Set();
-  const took = (number, limit) => {
-    const run = hunt(library, protocol, name, `${values.name} ${number}`, limit);
-    if (run === undefined) return Number.POSITIVE_INFINITY;
-    finds.add(`${run.result.violations[0].property} (${run.generated.kind})`);
-    return run.seconds;
+  const failures = [];
+  for (const run of runs(library, protocol, name, `${values.name} 1`, cap)) {
+    if (run.result.verdict === 'fail') failures.push(run);
+    if (values.bail && failures.length > 0) break;
+  }
+  const countBy = (keyOf) => {
+    const counts = new Map();
+    for (const run of failures) counts.set(keyOf(run), (counts.get(keyOf(run)) ?? 0) + 1);
+    return counts;
   };
-  if (values.hunts === '1') return { seconds: took(1, cap), finds };
-  const [sooner, later] = [took(1, cap), took(2, cap)].sort((a, b) => a - b);
-  return { seconds: sooner > cap ? sooner : Math.max(sooner, Math.min(later, took(3, Math.min(cap, later)))), finds };
+  return {
+    seconds: failures[0]?.seconds ?? Number.POSITIVE_INFINITY,
+    rate: values.bail ? '–' : rateOf([...countBy((run) => run.generated).values()], cap),
+    finds: [...countBy((run) => run.generated.kind)].map(([kind, count]) => `${kind} ${count}`),
+  };
+}
+
+/**
+ * Formats a rate with its 95% interval. Seeds of one scenario tend to fail together, so the variance is that of a
+ * compound Poisson process over scenarios. Without a failure, the upper bound is three events in the whole time.
+ */
+function rateOf(failuresByScenario, seconds) {
+  const total = failuresByScenario.reduce((sum, count) => sum + count, 0);
+  const shown = (count) => Number((count / seconds).toPrecision(2));
+  if (total === 0) return `0 (0–${shown(3)})`;
+  const factor = Math.exp((1.96 * Math.hypot(...failuresByScenario)) / total);
+  return `${shown(total)} (${shown(total / factor)}–${shown(total * factor)})`;
 }
 
 await withLibrary(source, (library) => {
@@ -128,20 +140,22 @@ await withLibrary(source, (library) => {
     }
     const bugs = protocol.bugs.filter(({ name }) => values.bug.length === 0 || values.bug.includes(name));
     if (bugs.length === 0) continue;
-    console.log(`\n### ${protocol.name}\n\n| bug | CPU seconds | violated (kind of scenario) |\n|---|---|---|`);
+    console.log(
+      `\n### ${protocol.name}\n\n| bug | first failure (CPU s) | failing seeds per CPU s | failing seeds by kind of scenario |\n|---|---|---|---|`,
+    );
     for (const bug of bugs) {
       const reason =
         isEndToEnd && !values.bug.includes(bug.name) ? invisibleBugs[protocol.name]?.[bug.name] : undefined;
       if (reason !== undefined) {
         counts.invisible += 1;
-        console.log(`| \`${bug.name}\` | not measured | ${reason} |`);
+        console.log(`| \`${bug.name}\` | not measured | – | ${reason} |`);
         continue;
       }
-      const { seconds, finds } = measure(library, protocol, bug, cap);
+      const { seconds, rate, finds } = measure(library, protocol, bug, cap);
       counts.measured += 1;
       if (seconds <= cap) counts.found += 1;
       const time = seconds <= cap ? seconds.toFixed(2) : `> ${cap}`;
-      console.log(`| \`${bug.name}\` | ${time} | ${[...finds].join(', ') || '–'} |`);
+      console.log(`| \`${bug.name}\` | ${time} | ${rate} | ${[...finds].join(', ') || '–'} |`);
     }
   }
   if (counts.measured > 0) console.log(`\nFound ${counts.found} of ${counts.measured} within ${cap} CPU seconds each.`);

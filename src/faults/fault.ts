@@ -47,6 +47,8 @@ export interface Trigger {
   readonly from: Target | null;
   readonly to: Target | null;
   readonly node: Target | null;
+  /** Only messages count whose sender has writes that are not yet durable. */
+  readonly unsynced?: true;
   readonly nth: number;
   readonly every: boolean;
   readonly delayUs: number;

@@ -198,3 +198,17 @@ describe('links from all to all', () => {
     }
   });
 });
+
+it.each([
+  ['', 0],
+  ['bug: sends-before-sync', 1],
+])('`unsynced` matches only a sender that has not waited for its disk (%s)', (bug, faults) => {
+  const text = `${bug}
+nodes: 3
+clients: { count: 0 }
+disk: { sync: 5ms }
+run: { for: 1s, settle: 0s }
+faults: [{ when: { send: RequestVoteReply, unsynced: true }, crash: sender }]
+`;
+  expect(recorded(scenarioOf(text), 1).result.faults).toHaveLength(faults);
+});

@@ -50,7 +50,7 @@ export function addHunt(program: Command, answer: Answer): void {
     .option(...options.deferVerdict)
     .option(...options.runId)
     .option('--name <text>', 'string from which the seeds are derived, such as a commit ID', '1')
-    .option('--generator <version>', 'scenario generator: 1 repeats the hunts of splitbrain 0.3', '2')
+    .option('--generator <version>', 'scenario generator: 1 has only one-off faults, and never changes', '2')
     .option(...options.outputDir)
     .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')
     .option('--bail', 'stop at the first failing seed')

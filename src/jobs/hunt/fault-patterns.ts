@@ -94,6 +94,23 @@ export const clusterRestarts: Pattern = (context) => {
   ];
 };
 
+/**
+ * Restarts the whole cluster right after a response, or a node right after a message that it sent with unsynced
+ * writes. The second fault never fires for a node that waits for its disk.
+ */
+export const restartsBeforeSync: Pattern = (context) => {
+  const { draws, time, profile, protocol } = context;
+  const type = randomName(draws, profile.messages, declaredMessages(context));
+  if (protocol.workloads.length > 0 && (type === null || draws.chance(0.6))) {
+    const when = { send: 'Reply', ...(context.leader !== null && { from: context.leader }), delay: '1us' };
+    return [{ when, chance: percent(draws, 20, 60), ...quickRestart(context, 'all'), max: 1 }];
+  }
+  return [...new Set([...someVotes(context), ...(type === null ? [] : [type.name])])].map((send) => {
+    const when = { send, unsynced: true, delay: time.random(0.0001, 0.03) };
+    return { when, chance: percent(draws, 30, 100), ...quickRestart(context, 'sender') };
+  });
+};
+
 /** Interrupts a node at a step of the protocol: a disk write, a message or a coverage mark. */
 export const faultAtStep: Pattern = (context) => {
   const { draws, time } = context;
@@ -230,15 +247,19 @@ export const laggingNode: Pattern = (context) => {
  * Lets a node fall behind, and disturbs it while it catches up. State transfers are rare in a healthy cluster, and write
  * several things that belong together.
  */
-export const interruptedCatchUp: Pattern = (context) => {
-  const { draws, time, profile, protocol, replicas, leader, from, until } = context;
-  const node = draws.pick(replicas);
+export const interruptedCatchUp: Pattern = (context) => catchUp(context, context.draws.pick(context.replicas), 0.5);
+
+/** Lets the last replica lose messages while it catches up. The strategy then stops another one. */
+export const lossyCatchUp: Pattern = (context) => catchUp(context, context.replicas.at(-1)!, 1);
+
+function catchUp(context: PatternContext, node: string, lossProbability: number): readonly Document[] {
+  const { draws, time, profile, protocol, leader, from, until } = context;
   const lag = Math.min(draws.between(1.5, 6), (until - from) * 0.6);
   const start = draws.between(from / 2, Math.max(from, until - lag - 2));
   const back = start + lag;
   const file = randomName(draws, profile.writes, protocol.disk);
   const faults: Document[] = [{ at: time.exactly(start), ...outage(context, node), for: time.exactly(lag) }];
-  if (draws.chance(0.5)) {
+  if (draws.chance(lossProbability)) {
     const loss = percent(draws, 30, 80);
     faults.push({ at: time.exactly(back), link: { from: 'all', to: node }, loss, for: time.random(0.5, 2) });
   }
@@ -254,7 +275,7 @@ export const interruptedCatchUp: Pattern = (context) => {
   if (leader !== null && draws.chance(0.4))
     faults.push({ at: time.exactly(back + draws.logBetween(0.05, 1)), ...outage(context, leader) });
   return back + 1.5 < until ? faults : [];
-};
+}
 
 /** Suspends the leader together with its clock, as a migration of its virtual machine does. */
 export const suspendedLeader: Pattern = ({ draws, time, leader, replicas, from, until }) => {

@@ -41,6 +41,13 @@ export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDef
   return { sections, delay: 4 * meanLatency + 2 * longestSync };
 }
 
+/** Syncs that usually outlast a round trip, and that end at different times on different nodes. */
+export function slowDisks(draws: Draws, time: Timing): Hardware {
+  const longestSync = draws.logBetween(0.1, 0.3);
+  const sections = { network: { latency: time.range(0.004, 0.02) }, disk: { sync: time.range(0.01, longestSync) } };
+  return { sections, delay: 0.05 + 2 * longestSync };
+}
+
 /** The hardware of the probe, or constant delays, with which only the protocol's own randomness can break a tie. */
 export function reliableHardware(draws: Draws): Hardware {
   const sections = draws.chance(0.15)

@@ -7,7 +7,7 @@ import type { BaseScenario } from './base-scenario.js';
 import { isProgram } from './client-patterns.js';
 import { isOperatorCommand, isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
 import type { PatternContext } from './fault-patterns.js';
-import { randomHardware, reliableHardware } from './hardware.js';
+import { randomHardware, reliableHardware, slowDisks } from './hardware.js';
 import { RECOVERY } from './liveness.js';
 import { oneOffFaults } from './one-off-faults.js';
 import { decidesOnce, nodesWith } from './one-off-scenario.js';
@@ -51,7 +51,11 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   );
   const forUs = base.fixedRun.forUs ?? time.us(Math.max(from + length, lastFixedUs / profile.timeoutUs + 2));
   const isReliable = checksLiveness || (strategy.prefersFastHardware === true && draws.chance(0.75));
-  const hardware = isReliable ? reliableHardware(draws) : randomHardware(draws, time, protocol);
+  const hardware = strategy.hasSlowDisks
+    ? slowDisks(draws, time)
+    : isReliable
+      ? reliableHardware(draws)
+      : randomHardware(draws, time, protocol);
   const response = profile.responseUs / profile.timeoutUs + hardware.delay;
   const clients =
     protocol.workloads.length === 0 ? null : draws.weighted(strategy.clients)({ draws, time, base, response });
@@ -131,7 +135,7 @@ function effective(options: Document, { scenario }: BaseScenario): Document {
 /** In the smallest cluster, the fewest faults are needed to affect a quorum. */
 function randomNodes(draws: Draws, { protocol, strategy }: RecurringPlan): unknown {
   if (protocol.tolerates !== undefined) return probedNodes(protocol);
-  if (strategy.liveness !== 'none') return draws.pick([3, 3, 3, 5]);
+  if (strategy.liveness !== 'none') return draws.pick(strategy.sizes ?? [3, 3, 3, 5]);
   return nodesWith(draws.pick(strategy.sizes ?? [3, 3, 3, 3, 3, 3, 3, 5]), draws, protocol);
 }
 
@@ -199,6 +203,7 @@ function withPersistentFaults(
 ): Document {
   const { draws, time, replicas, leader, from, until } = context;
   const { base, protocol, profile } = plan;
+  const sparesLastReplica = plan.strategy.dependsOnLastReplica === true && replicas.length > 1;
   const options = base.load(document).scenarios[0]?.options ?? base.scenario.options;
   const kinds = protocol.progressDespite?.(options) ?? profile.progressDespite;
   const most = protocol.tolerates?.(replicas.length, options) ?? Math.floor((replicas.length - 1) / 2);
@@ -209,8 +214,9 @@ function withPersistentFaults(
   const needsRepair = protocol.roles !== undefined || protocol.tolerates !== undefined;
   const count = needsRepair || protocol.progressDespite === undefined ? Math.min(1, most) : most;
   const persistent = Array.from({ length: count }, () => {
-    const at = needsRepair ? until + RECOVERY : draws.between(from, until - 0.1);
-    const target = leader !== null && draws.chance(0.6) ? leader : draws.pick(replicas);
+    const at = needsRepair ? until + RECOVERY : draws.between(sparesLastReplica ? until - 1.5 : from, until - 0.1);
+    const candidates = sparesLastReplica ? replicas.slice(0, -1) : replicas;
+    const target = leader !== null && !sparesLastReplica && draws.chance(0.6) ? leader : draws.pick(candidates);
     return { at: time.exactly(at), ...persistentFault(draws.pick(kinds), target, context), for: 'forever' };
   }).filter((entry) => isTolerated(entry, protocol));
   if (!needsRepair) return addFaults(withFaults(document, entries, plan), persistent);

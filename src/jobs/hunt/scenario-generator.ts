@@ -22,6 +22,7 @@ import * as strategies from './strategies.js';
  */
 const ROTATION = [
   [strategies.handover, null, strategies.rivals, strategies.lateMessages],
+  [strategies.unsyncedWrites, null, strategies.neededReplica, strategies.unsyncedWrites],
   [strategies.degraded, null, strategies.churn, strategies.staleLeader],
   [strategies.rivals, null, strategies.restarts, strategies.recovery],
   [strategies.handover, null, strategies.reordering, strategies.degraded],
@@ -33,6 +34,7 @@ const ROTATION = [
 /** Programs declare no messages or files for one-off faults to aim at, so these kinds take most of those turns. */
 const FOR_PROGRAMS = [
   strategies.lateMessages,
+  null,
   strategies.restarts,
   null,
   strategies.lateMessages,

@@ -15,6 +15,9 @@ export interface Strategy {
   readonly length?: readonly [low: number, high: number];
   /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
   readonly prefersFastHardware?: true;
+  readonly hasSlowDisks?: true;
+  /** Set if the persistent faults hit other replicas, so that clients depend on the last one. */
+  readonly dependsOnLastReplica?: true;
   /** What a protocol must support. If it does not, the scenario has one-off faults instead. */
   readonly needs?: 'clients' | 'operator';
   /**
@@ -42,7 +45,7 @@ const mostlySlow: Strategy['clients'] = [
   [busyClients, 1],
 ];
 
-/** Aims at recovery: each new leader inherits the unfinished work of several predecessors. */
+/** Tests recovery: each new leader inherits the unfinished work of several predecessors. */
 export const churn: Strategy = {
   name: 'churn',
   faults: [
@@ -58,7 +61,7 @@ export const churn: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at the handover between leaders: each leader completes at most a few operations. */
+/** Tests the handover between leaders: each leader completes at most a few operations. */
 export const handover: Strategy = {
   name: 'handover',
   faults: [
@@ -75,7 +78,7 @@ export const handover: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at promises: two leaders compete for a node that keeps restarting. */
+/** Makes two leaders compete for a node that keeps restarting, to expose forgotten promises. */
 export const rivals: Strategy = {
   name: 'rivals',
   faults: [
@@ -91,7 +94,7 @@ export const rivals: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at the same promises in short runs. */
+/** Exposes forgotten promises in the first election, which needs only a short run. */
 export const firstElection: Strategy = {
   name: 'first-election',
   prefersFastHardware: true,
@@ -105,7 +108,7 @@ export const firstElection: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at durability: nodes restart right after they have made a promise. */
+/** Tests durability: nodes restart right after they have made a promise. */
 export const restarts: Strategy = {
   name: 'restarts',
   faults: [
@@ -123,7 +126,21 @@ export const restarts: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at stale reads: a deposed leader keeps its clients. */
+/** Exposes acknowledgements that are sent before their data is durable. */
+export const unsyncedWrites: Strategy = {
+  name: 'unsynced-writes',
+  hasSlowDisks: true,
+  faults: [
+    [patterns.restartsBeforeSync, 1],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  sizes: [3],
+  length: [8, 14],
+  liveness: 'none',
+};
+
+/** Exposes stale reads: a deposed leader keeps its clients. */
 export const staleLeader: Strategy = {
   name: 'stale-leader',
   prefersFastHardware: true,
@@ -144,7 +161,7 @@ export const staleLeader: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at messages that outlive the term in which they were sent. */
+/** Delivers messages after the end of the term in which they were sent. */
 export const lateMessages: Strategy = {
   name: 'late-messages',
   prefersFastHardware: true,
@@ -161,7 +178,7 @@ export const lateMessages: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at retransmission, catch-up and membership changes under load. */
+/** Tests retransmission, catch-up and membership changes under load. */
 export const reordering: Strategy = {
   name: 'reordering',
   faults: [
@@ -183,7 +200,7 @@ export const reordering: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at quorum arithmetic, which has more ways to go wrong with more than three nodes. */
+/** Tests quorum arithmetic, which has more ways to go wrong with more than three nodes. */
 export const splits: Strategy = {
   name: 'splits',
   faults: [
@@ -199,7 +216,7 @@ export const splits: Strategy = {
   liveness: 'none',
 };
 
-/** Aims at membership changes that only some nodes have seen. */
+/** Tests membership changes that only some nodes have seen. */
 export const reconfiguration: Strategy = {
   name: 'reconfiguration',
   faults: [
@@ -227,7 +244,7 @@ const beforeRecovery: Strategy['faults'] = [
   [patterns.slowLinks, 0.2],
 ];
 
-/** Aims at states from which the cluster does not recover. */
+/** Looks for states from which the cluster does not recover. */
 export const recovery: Strategy = {
   name: 'recovery',
   faults: [
@@ -240,7 +257,7 @@ export const recovery: Strategy = {
   liveness: 'healed',
 };
 
-/** Aims at state transfers, and at nodes that never catch up. */
+/** Interrupts state transfers, to expose nodes that never catch up. */
 export const catchUp: Strategy = {
   name: 'catch-up',
   faults: [
@@ -253,7 +270,7 @@ export const catchUp: Strategy = {
   liveness: 'healed',
 };
 
-/** Aims at stalls that a healthy majority would mask, and that healing would end. */
+/** Looks for stalls that a healthy majority would mask, and that healing would end. */
 export const degraded: Strategy = {
   name: 'degraded',
   faults: [
@@ -266,7 +283,18 @@ export const degraded: Strategy = {
   liveness: 'persistent',
 };
 
-/** Aims at stalls during routine operations. */
+/** Exposes a replica that never catches up, which a healthy majority would mask. */
+export const neededReplica: Strategy = {
+  name: 'needed-replica',
+  dependsOnLastReplica: true,
+  faults: [[patterns.lossyCatchUp, 1]],
+  clients: [[persistentClients, 1]],
+  sizes: [3],
+  length: [8, 12],
+  liveness: 'persistent',
+};
+
+/** Looks for stalls during routine operations. */
 export const operations: Strategy = {
   name: 'operations',
   needs: 'clients',

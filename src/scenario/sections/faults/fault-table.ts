@@ -27,12 +27,13 @@ export const TRIGGER_FIELDS = {
   from: { kind: 'special', special: 'target', about: 'the sender', default: 'any' },
   to: { kind: 'special', special: 'target', about: 'the receiver', default: 'any' },
   node: { kind: 'special', special: 'target', about: 'the node that observes or writes', default: 'any' },
+  unsynced: { kind: 'flag', about: 'match only if the sender has writes that are not yet durable', default: false },
   ...MATCH_FIELDS,
 } as const satisfies Shapes;
 
 /** The events that `when` accepts, and the filters that each supports. */
 export const TRIGGER_EVENTS = {
-  send: { about: 'when a message of this type is about to be sent', beside: ['from', 'to'] },
+  send: { about: 'when a message of this type is about to be sent', beside: ['from', 'to', 'unsynced'] },
   deliver: { about: 'before a message of this type is handled', beside: ['from', 'to'] },
   observe: { about: 'when a node reports an observation of this kind or enters this role', beside: ['node'] },
   mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },

@@ -39,7 +39,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
   if (map === null || event === null) return null;
   const rest = { ...map, entries: map.entries.filter(({ key }) => key !== event.key) };
   const beside: readonly string[] = TRIGGER_EVENTS[event.key].beside;
-  const { from, to, node, nth, every, delay } = readSection(rest, fieldsBeside(beside), 'when', problems);
+  const { from, to, node, unsynced, nth, every, delay } = readSection(rest, fieldsBeside(beside), 'when', problems);
   const everyNth = every && rest.entries.find(({ key }) => key === 'nth');
   if (everyNth) problems.error(everyNth.keySpan, "'nth' and 'every' are mutually exclusive");
   const who = (party: Tree | null | undefined): Target | null => (party == null ? null : readParty(party, context));
@@ -54,6 +54,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
     from: who(from),
     to: who(to),
     node: who(node),
+    ...(unsynced && { unsynced }),
     nth,
     every,
     delayUs: delay,
