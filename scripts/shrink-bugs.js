@@ -1,6 +1,6 @@
 // Shrinks a failing run of every planted bug: `node scripts/shrink-bugs.js [protocol …] [--bug NAME] [--seeds N]`. The runs come
 // from the gallery, or from random faults where no scenario shows the bug within N seeds (30 where nothing is said).
-// Prints the results that docs/bug-detection.md summarizes. Exits with 1 unless each result is minimal, meaning that
+// Prints the size of each result. Exits with 1 unless each result is minimal, meaning that
 // removing any one fault makes the run pass.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,8 +12,7 @@ const { values, positionals } = parseArgs({
   options: { bug: { type: 'string' }, seeds: { type: 'string', default: '30' } },
 });
 const seeds = Number(values.seeds);
-/** A safety limit. The table marks results that reached it. */
-const BUDGET_MS = 300_000;
+const MAX_RUNS = 30_000;
 
 const source = `
   export { protocols } from './src/protocols/registry.js';
@@ -82,10 +81,8 @@ function findFailing(library, protocol, bug) {
 function shrinkOne(library, protocol, bug) {
   const failing = findFailing(library, protocol, bug);
   if (failing === null) return null;
-  const until = performance.now() + BUDGET_MS;
   const registry = library.defaultRegistry();
-  const isOver = () => performance.now() > until;
-  const search = new library.ShrinkSearch({ ...failing, strict: false, registry, isOver });
+  const search = new library.ShrinkSearch({ ...failing, strict: false, registry, maxRuns: MAX_RUNS });
   search.run();
   const { before, after, end } = search.found;
   const run = (document) => {

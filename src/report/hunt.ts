@@ -72,10 +72,11 @@ function findingLines({ findings, failures }: HuntResult, columns: number): read
     left(property, width) + plural(failures[property] ?? 0, 'seed'),
     ...findings
       .filter((finding) => finding.property === property)
-      .flatMap(({ file, seed, needs, isKnown, bug }) => [
+      .flatMap(({ file, seed, needs, isKnown, bug, continueWith }) => [
         `  ${withNotes(file ?? `seed ${seed}, not saved`, isKnown, bug)}`,
         // Shrinking may have run out of time, so not everything in the scenario is known to be necessary.
         ...wrap(`reproduces with ${needs}`, columns - 4).map((line) => `    ${line}`),
+        ...(continueWith === undefined ? [] : ['    Shrinking did not finish. To continue:', `    ${continueWith}`]),
       ]),
   ]);
 }

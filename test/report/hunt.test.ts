@@ -61,7 +61,7 @@ describe('the report of a hunt', () => {
   it('explains a seed that shrinking changed', () => {
     const header = (seed: number) => {
       const after = { seed, violation: twoLeaders, result: { faults: [] } };
-      const shrunk = { before: { seed: 105 }, after, decisive: null } as unknown as Shrunk;
+      const shrunk = { before: { seed: 105 }, after, decisive: null, end: 'minimal' } as unknown as Shrunk;
       return shrunkComment(leaderCrash, shrunk, [], { strict: false, drawnBy: 'splitbrain hunt raft' }).join('\n');
     };
     expect(header(7)).toContain('seed 105 failed in the original scenario, and seed 7 fails in this one');

@@ -25,7 +25,7 @@ it('does not shrink a stall to a cluster that cannot tolerate its permanent faul
   expect(changes('safety')).toHaveLength(3);
 });
 
-it.each([0, 1, 2, 5])('keeps a self-contained failing scenario if time runs out after %i trials', (trials) => {
+it.each([0, 1, 2, 5])('keeps a self-contained failing scenario if it may use only %i runs', (trials) => {
   const seed = 3;
   const source = {
     file: 'up.yaml',
@@ -33,14 +33,14 @@ it.each([0, 1, 2, 5])('keeps a self-contained failing scenario if time runs out 
     registry: defaultRegistry(),
   };
   const [scenario] = loadScenarios(source).scenarios;
-  let left = trials;
   const search = new ShrinkSearch({
     ...{ document: documentOf(source)!, scenario: scenario!, seed, strict: false, registry: source.registry },
-    ...{ file: source.file, isOver: () => left-- <= 0 },
+    ...{ file: source.file, maxRuns: trials },
   });
   search.run();
   const { document, violation } = search.found!.after;
   const [kept] = loadScenarios({ ...source, text: JSON.stringify(document) }).scenarios;
+  expect(search.found).toMatchObject({ end: 'run-limit', runs: trials });
   expect(kept!.run.seeds).toEqual([{ first: seed, last: seed }]);
   expect(runSeed(kept!, seed).result.violations.map(({ property }) => property)).toContain(violation.property);
 });
@@ -68,16 +68,15 @@ expect: { ${checked} }
 `;
     const source = { file: 'churn.yaml', text, registry: defaultRegistry() };
     const scenario = loadScenarios(source).scenarios[0]!;
-    const isOver = (): boolean => search.found!.runs >= runs || search.found!.after.result.faults.length <= 6;
     const search = new ShrinkSearch({
       ...source,
       document: documentOf(source)!,
       scenario,
       seed,
       strict: false,
-      isOver,
+      maxRuns: runs,
     });
-    search.run();
+    for (const _ of search.steps()) if (search.found !== null && search.found.after.result.faults.length <= 6) break;
     const { before, after } = search.found!;
     expect(before.result.faults.length).toBeGreaterThanOrEqual(35);
     expect(after.result.faults.length).toBeLessThanOrEqual(6);
@@ -86,3 +85,23 @@ expect: { ${checked} }
     expect(again.violations.map(({ property }) => property)).toContain(before.violation.property);
   },
 );
+
+it('removes an uneventful start, and clients that links name', () => {
+  const text = `scenario: late
+protocol: raft
+nodes: 3
+clients: { count: 4, rate: 10/s, keys: 1 }
+network: { links: [{ from: c4, to: n1, latency: 1ms }] }
+run: { for: 7s, settle: 0s }
+faults: [{ at: 5s, disk: all, lying-sync: true }, { at: 5500ms, crash: all, for: 10ms }]
+expect: { always: [linearizable], eventually: [] }
+`;
+  const source = { file: 'late.yaml', text, registry: defaultRegistry() };
+  const scenario = loadScenarios(source).scenarios[0]!;
+  const search = new ShrinkSearch({ ...source, document: documentOf(source)!, scenario, seed: 1, strict: false });
+  search.run();
+  const { after, end } = search.found!;
+  expect(end).toBe('minimal');
+  expect(after.result.virtualTimeUs).toBeLessThan(2_000_000);
+  expect((after.document.clients as { count: number }).count).toBeLessThanOrEqual(2);
+});

@@ -1,4 +1,5 @@
 import { type ShrinkOptions, shrink } from '../../platform/operations/shrink.js';
+import { continueCommand } from '../../report/counterexample/shrunk.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
@@ -15,8 +16,8 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
   const work = shrink(file, {
     ...(await commonOptions(flags)),
     output,
-    onProgress: ({ after }) => {
-      faults = ` · ${plural(after.result.faults.length, 'fault')} left`;
+    onProgress: ({ after, runs }) => {
+      faults = ` · ${plural(runs, 'run')} · ${plural(after.result.faults.length, 'fault')} left`;
     },
   });
   const { name, seed, strict, shrunk, stopped, lost } = await whileShown(
@@ -31,10 +32,12 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
   }
   if (output === undefined) {
     for (const line of shrunk.summary) warn(line);
+    if (shrunk.end !== 'minimal') warn('To continue, save the scenario and shrink that file.');
     printFile(shrunk.text);
   } else if (await attempt(() => writeOutput(output, [shrunk.text]))) {
     const again = `splitbrain run ${quoted(output)}${strict ? ' --strict' : ''}`;
-    print([...shrunk.summary, `Written to ${output}: ${again}`].join('\n'));
+    const next = shrunk.end === 'minimal' ? [] : [`Continue: ${continueCommand(output, shrunk.runs, strict)}`];
+    print([...shrunk.summary, `Written to ${output}: ${again}`, ...next].join('\n'));
   } else {
     printFile(shrunk.text);
     return exitCode.internal;

@@ -67,12 +67,13 @@ export function addView(program: Command, answer: Answer): void {
 export function addShrink(program: Command, answer: Answer): void {
   const command = program
     .command('shrink')
-    .description('Reduce a failing seed to the smallest scenario that fails in the same way.')
+    .description('Reduce a failing seed to a small scenario that fails in the same way.')
     .argument('<scenario>', 'a scenario file, or the artifact of a failing seed (.json)')
     .option('--seed <n>', 'the failing seed (not needed for an artifact or a one-seed scenario)');
   addScenarioOptions(command)
     .option('-o, --output <file>', 'write the scenario to this file (default: standard output)')
-    .option('--time-budget <duration>', 'wall-clock limit for shrinking', '1m')
+    .option('--max-runs <n>', 'the number of runs to try (default: 3000, or 200 for external programs)')
+    .option('--time-budget <duration>', 'wall-clock limit for shrinking (default: none)')
     .addHelpText(
       'after',
       examples(

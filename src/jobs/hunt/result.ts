@@ -29,6 +29,8 @@ export interface Finding {
   readonly text: string;
   /** False if the scenario has not been changed since it was generated. */
   readonly isShrunk: boolean;
+  /** If shrinking did not finish and the scenario was saved, the command that continues it. */
+  readonly continueWith?: string;
   /** Where the scenario, or the artifact of its seed, was saved. */
   readonly file: string | null;
   /**

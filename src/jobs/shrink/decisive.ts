@@ -45,7 +45,7 @@ export function* findDecisiveFault(
   const runsAtMost = Math.min(RUNS_AT_MOST, Math.floor(EVENTS_AT_MOST / Math.max(1, result.events)));
   const trial: Trial = new Trial({
     ...{ wanted, strict, registry, file: scenario.file },
-    isOver: () => trial.runs >= runsAtMost,
+    maxRuns: runsAtMost,
   });
   const trace = record?.trace ?? [];
   const scripted = yield* trial.attempt(pinned(document, result, trace, scenario), [seed]);

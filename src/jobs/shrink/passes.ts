@@ -6,7 +6,7 @@ import type { Failing } from './trial.js';
 /** Generates smaller candidate scenarios, starting with the largest reduction. */
 export type Pass = (failing: Failing) => Iterable<Document>;
 
-type Fields = Readonly<Record<string, unknown>>;
+export type Fields = Readonly<Record<string, unknown>>;
 
 /** The shrinking passes. Passes that make later runs cheaper come first. */
 export const passes: readonly Pass[] = [
@@ -116,7 +116,7 @@ export function* earlierEnd(failing: Failing): Generator<Document> {
   }
 }
 
-function ending(document: Document, forUs: number, settleUs: number): Document {
+export function ending(document: Document, forUs: number, settleUs: number): Document {
   const faults = faultsOf(document).filter(({ at }) => (durationOf(at) ?? 0) < forUs);
   const run = { ...fieldsOf(document.run), for: asDuration(forUs), settle: asDuration(settleUs) };
   return { ...document, run, faults };
@@ -127,8 +127,9 @@ function* fewerClients({ document }: Failing): Generator<Document> {
   const { count } = clients;
   if (typeof count !== 'number') return;
   for (const fewer of new Set([0, 1, Math.floor(count / 2), count - 1])) {
-    if (fewer >= 0 && fewer < count)
-      yield { ...document, clients: fewer === 0 ? { count: 0 } : { ...clients, count: fewer } };
+    if (fewer < 0 || fewer >= count) continue;
+    const gone = new Set(Array.from({ length: count - fewer }, (_, index) => `c${fewer + 1 + index}`));
+    yield { ...withoutNodes(document, gone), clients: fewer === 0 ? { count: 0 } : { ...clients, count: fewer } };
   }
 }
 
@@ -148,19 +149,25 @@ function* fewerNodes(failing: Failing): Generator<Document> {
     const first = fieldsOf(document.protocol).firstNode === 'n0' ? 0 : 1;
     for (let fewer = 1; fewer < nodes; fewer += 1) {
       const gone = new Set(Array.from({ length: nodes - fewer }, (_, index) => `n${fewer + first + index}`));
-      yield { ...document, nodes: fewer, faults: withoutNodes(faultsOf(document), gone) };
+      yield { ...withoutNodes(document, gone), nodes: fewer };
     }
     return;
   }
   for (const [role, count] of Object.entries(fieldsOf(nodes))) {
     if (typeof count !== 'number' || count <= 1) continue;
-    const faults = withoutNodes(faultsOf(document), new Set([`${role}${count}`]));
-    yield { ...document, nodes: { ...fieldsOf(nodes), [role]: count - 1 }, faults };
+    yield { ...withoutNodes(document, new Set([`${role}${count}`])), nodes: { ...fieldsOf(nodes), [role]: count - 1 } };
   }
 }
 
-/** Removes nodes from faults, and drops faults that have no target left. */
-function withoutNodes(faults: readonly Fields[], gone: ReadonlySet<string>): readonly Fields[] {
+/** Removes nodes or clients from the faults and links that name them. */
+function withoutNodes(document: Document, gone: ReadonlySet<string>): Document {
+  const network = fieldsOf(document.network);
+  const links = Array.isArray(network.links) && { network: { ...network, links: remaining(network.links, gone) } };
+  return { ...document, ...links, faults: remaining(faultsOf(document), gone) };
+}
+
+/** Drops the entries that have no target left. */
+function remaining(faults: readonly Fields[], gone: ReadonlySet<string>): readonly Fields[] {
   return faults.flatMap((fault) => {
     const entries = Object.entries(fault).map(([key, value]) => {
       return [key, faultNamed(key)?.subject === 'groups' ? prunedGroups(value, gone) : pruned(value, gone)] as const;
@@ -197,7 +204,8 @@ function* fewerOperations({ document }: Failing): Generator<Document> {
   const changed = (changes: Fields): Document => ({ ...document, clients: { ...clients, ...changes } });
   if (typeof clients.keys === 'number' && clients.keys > 1) yield changed({ keys: 1 });
   const [, rate] = /^(\d+)\/s$/.exec(String(clients.rate)) ?? [];
-  for (const fewer of [1, 2, 5, 10, 20]) if (fewer < Number(rate)) yield changed({ rate: `${fewer}/s` });
+  for (const fewer of new Set([1, 2, 5, 10, 20, Math.ceil(Number(rate) / 2)]))
+    if (fewer < Number(rate)) yield changed({ rate: `${fewer}/s` });
   const mix = Object.keys(fieldsOf(clients.mix));
   for (const operation of mix) if (mix.length > 1) yield changed({ mix: without(fieldsOf(clients.mix), operation) });
   for (const key of ['retry', 'think', 'timeout']) {
@@ -268,6 +276,6 @@ function without(fields: Fields, key: string): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => name !== key));
 }
 
-function fieldsOf(value: unknown): Fields {
+export function fieldsOf(value: unknown): Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 }

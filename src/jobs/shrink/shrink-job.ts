@@ -4,13 +4,19 @@ import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Job } from '../job.js';
 import { ShrinkSearch, type Shrunk } from './shrink.js';
 
+interface ShrinkInput {
+  readonly seed: number;
+  readonly strict: boolean;
+  readonly maxRuns: number;
+}
+
 /** Shrinks a failing seed. Yields each smaller failing scenario; returns null if the seed does not fail. */
-export const shrinkJob: Job<{ readonly seed: number; readonly strict: boolean }, Shrunk, Shrunk | null> = function* (
+export const shrinkJob: Job<ShrinkInput, Shrunk, Shrunk | null> = function* (
   { scenario, document, registry },
-  { seed, strict },
+  { seed, strict, maxRuns },
   control,
 ) {
-  const plan = { document, scenario, seed, strict, registry, file: scenario.file, isOver: () => false };
+  const plan = { document, scenario, seed, strict, registry, file: scenario.file, maxRuns };
   const search = new ShrinkSearch(plan);
   let latest: Shrunk | null = null;
   for (const turn of search.steps()) {
@@ -34,11 +40,11 @@ export interface DescribeInput {
 }
 
 /** Returns the shrunk scenario with a new name. */
-export function shrunkDocument(name: string, { after: { document, violation } }: Shrunk): Document {
+export function shrunkDocument(name: string, { after: { document, violation }, end }: Shrunk): Document {
   const { scenario: _name, about: _about, faults, ...rest } = document;
   return {
-    scenario: `${name}-shrunk`,
-    about: `The smallest run that violates ${violation.property}.`,
+    scenario: `${name.replace(/-shrunk$/, '')}-shrunk`,
+    about: `A ${end === 'minimal' ? 'minimal' : 'partly shrunk'} run that violates ${violation.property}.`,
     ...rest,
     ...(Array.isArray(faults) && faults.length > 0 ? { faults } : {}),
   };

@@ -4,6 +4,7 @@ import { type Interruptible, withoutPause } from '../../runner/turns.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Decisive, decisiveFault } from './decisive.js';
+import { earlierFaults } from './earlier-faults.js';
 import { removeFaults } from './fewer-faults.js';
 import { earlierEnd, fewerNemesisEntries, type Pass, passes } from './passes.js';
 import { pinned } from './pin.js';
@@ -23,7 +24,7 @@ export interface Shrunk {
   /** The number of runs that shrinking used. */
   readonly runs: number;
   /** Why the search ended. */
-  readonly end: 'minimal' | 'time-up' | 'interrupted';
+  readonly end: 'minimal' | 'run-limit' | 'time-up' | 'interrupted';
   /** The single fault that the failure of the original run depends on, if there is one. */
   readonly decisive: Decisive | null;
 }
@@ -81,9 +82,11 @@ export class ShrinkSearch {
     yield* removeFaults(this.after, (candidate, otherSeeds) => this.attempt(candidate, otherSeeds));
     for (let last: Failing | null = null; last !== this.after && !trial.isOver; ) {
       last = this.after;
+      // Its candidates vary the timing, so they need no other seeds, which would probably elect another leader.
+      yield* this.repeat(earlierFaults, 0);
       for (const pass of passes) yield* this.repeat(pass, OTHER_SEEDS);
     }
-    this.end = trial.isOver ? 'time-up' : 'minimal';
+    this.end = trial.isOver ? 'run-limit' : 'minimal';
   }
 
   /**

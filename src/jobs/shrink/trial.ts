@@ -24,8 +24,8 @@ export interface TrialPlan {
   readonly file: string;
   readonly registry: Registry;
   readonly strict: boolean;
-  /** Whether the budget is exhausted. */
-  readonly isOver: () => boolean;
+  /** The number of runs after which the search ends. Default: no limit. */
+  readonly maxRuns?: number;
 }
 
 /** Tests whether candidate scenarios still fail in the same way. */
@@ -39,7 +39,7 @@ export class Trial {
   }
 
   get isOver(): boolean {
-    return this.plan.isOver();
+    return this.runs >= (this.plan.maxRuns ?? Number.POSITIVE_INFINITY);
   }
 
   /** Returns the first seed that reproduces the violation, or null if none does or the document is invalid. */

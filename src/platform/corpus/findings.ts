@@ -4,6 +4,7 @@ import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
 import { type Failure, isAboutGeneratedTimeout } from '../../jobs/hunt/tally.js';
 import { type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import { continueCommand } from '../../report/counterexample/shrunk.js';
 import type { RunResult } from '../../runner/result.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
 import { OutputError } from '../files/write-all.js';
@@ -37,6 +38,8 @@ export interface FindingsPlan {
 interface Draft extends Failure {
   readonly text: string;
   readonly isShrunk: boolean;
+  /** The number of runs after which shrinking was cut off, or null if it finished. */
+  readonly cutOffAfter: number | null;
   readonly signature: Signature;
   readonly artifact: string | null;
 }
@@ -44,10 +47,10 @@ interface Draft extends Failure {
 /** The number of failures to shrink per property. Failures of the same property may have different causes. */
 const PER_PROPERTY = 3;
 /**
- * Time limits for shrinking one failure. If time is short, each of the first failures gets the minimum time (`least`),
+ * Time limits for shrinking one failure in a hunt that has a time budget. If time is short, each of the first failures gets the minimum time (`least`),
  * and the remaining failures are not shrunk.
  */
-const SHRINK_MS = { most: 30_000, least: 1500, tooShort: 500 } as const;
+const SHRINK_MS = { least: 1500, tooShort: 500 } as const;
 /** The time limit for rerunning a saved scenario, either to print its trace or to see whether it still fails. */
 const RERUN_MS = 10_000;
 
@@ -77,7 +80,7 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
     while (waiting.length > 0) {
       const leftMs = plan.untilMs - performance.now();
       const fairMs = leftMs / Math.ceil(waiting.length / lanes);
-      const budgetMs = Math.min(SHRINK_MS.most, Math.max(fairMs, Math.min(leftMs, SHRINK_MS.least)));
+      const budgetMs = Math.max(fairMs, Math.min(leftMs, SHRINK_MS.least));
       drafts.push(await draftOf(waiting.shift()!, budgetMs, plan));
     }
   };
@@ -99,7 +102,12 @@ async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): 
   const output = corpus?.accepts(subject) ? corpus.pathOf(`${scenario.name}.yaml`) : undefined;
   // The artifact is saved first, so that the failure is not lost if this process is killed while shrinking.
   const artifact = run !== null ? await saveArtifact(subject, run, plan) : null;
-  const options = { timeBudget: budgetMs, output, signal, drawnBy: plan.command };
+  const options = {
+    timeBudget: Number.isFinite(budgetMs) ? budgetMs : undefined,
+    output,
+    signal,
+    drawnBy: plan.command,
+  };
   const shrunk =
     run === null || budgetMs < SHRINK_MS.tooShort || signal?.aborted
       ? null
@@ -118,7 +126,8 @@ async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): 
   ];
   const text = shrunk?.text ?? writeDocument(output === undefined ? whole : movedTo(output, whole, subject), comment);
   const message = shrunk?.after.violation.message ?? failure.message;
-  return { ...failure, message, text, isShrunk: shrunk !== null, signature: signatureOf(text), artifact };
+  const cutOffAfter = run === null || shrunk?.end === 'minimal' ? null : (shrunk?.runs ?? 0);
+  return { ...failure, message, text, cutOffAfter, isShrunk: shrunk !== null, signature: signatureOf(text), artifact };
 }
 
 async function saveArtifact({ scenario, source }: Subject, run: RunResult, plan: FindingsPlan): Promise<string | null> {
@@ -153,7 +162,11 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
   if (!corpus?.accepts(subject)) return unsaved;
   const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
   try {
-    const saved = await corpus.add({ name: subject.scenario.name, property, text }, again);
+    const added = await corpus.add({ name: subject.scenario.name, property, text }, again);
+    const isFinished = added.isKnown || draft.cutOffAfter === null;
+    const saved = isFinished
+      ? added
+      : { ...added, continueWith: continueCommand(added.file, draft.cutOffAfter, strict) };
     if (!explain || saved.isKnown || property === 'lost-seed') return { ...unsaved, ...saved };
     const outcome = await rerun([saved.file], again);
     const results = outcome.results.map((result) => ({

@@ -44,7 +44,7 @@ export interface HuntOptions extends CommonOptions, OutputOptions {
   readonly runId?: string | undefined;
   /** The string that seeds the scenario generator. A different name produces different scenarios. Default: `'1'`. */
   readonly name?: string | undefined;
-  /** The version of the scenario generator. Version 1 generates the scenarios of splitbrain 0.3. Default: 2. */
+  /** The version of the scenario generator. Version 1 has only one-off faults, and never changes. Default: 2. */
   readonly generator?: number | string | undefined;
   /**
    * A directory that stores the findings and the position of the hunt. The scenarios already stored there run first.

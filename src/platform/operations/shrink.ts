@@ -1,4 +1,5 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import type { Shrunk } from '../../jobs/shrink/shrink.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
 import type { Subject } from '../../jobs/subject.js';
@@ -15,7 +16,9 @@ import { budgetMsOf, type TimeBudget } from './options.js';
 
 /** Options of `shrink`. */
 export interface ShrinkOptions extends SeedChoice {
-  /** Default: one minute. */
+  /** The number of runs to try. Default: 3,000, or 200 for external programs. */
+  readonly maxRuns?: number | string | undefined;
+  /** A wall-clock limit, which makes the result depend on the machine. Default: none. */
   readonly timeBudget?: TimeBudget | undefined;
   /**
    * The path at which the caller will save the result. The path of a protocol file is made relative to this location.
@@ -51,6 +54,8 @@ export interface ShrinkResult {
  * The run of the original seed may exceed the time budget by this much, because there is no result without that run.
  */
 const FIRST_RUN_GRACE_MS = 5000;
+/** A run of external programs costs about a hundred times as much as a run inside the simulator. */
+const DEFAULT_RUNS = { inProcess: 3000, programs: 200 } as const;
 
 /**
  * Reduces a failing seed to a small scenario that violates the same property.
@@ -69,7 +74,9 @@ export function shrink(input: ScenarioInput, options: ShrinkOptions = {}): Promi
 export async function shrinkRun(
   { subject, seed, strict, artifact }: OneRun,
   pool: WorkerPool,
-  options: Pick<ShrinkOptions, 'timeBudget' | 'output' | 'signal' | 'onProgress'> & { readonly drawnBy?: string },
+  options: Pick<ShrinkOptions, 'maxRuns' | 'timeBudget' | 'output' | 'signal' | 'onProgress'> & {
+    readonly drawnBy?: string;
+  },
 ): Promise<ShrinkResult> {
   const { name, expect } = subject.scenario;
   const { output, drawnBy = artifact?.drawnBy ?? null } = options;
@@ -93,11 +100,13 @@ export async function shrinkRun(
 async function search(
   { subject, seed, strict }: Omit<OneRun, 'artifact'>,
   pool: WorkerPool,
-  { timeBudget = '1m', signal, onProgress }: ShrinkOptions,
+  { maxRuns: given, timeBudget, signal, onProgress }: ShrinkOptions,
 ): Promise<Pick<ShrinkResult, 'stopped' | 'lost'> & { readonly best: Shrunk | null }> {
-  const budgetMs = budgetMsOf(timeBudget)!;
+  const usual = subject.scenario.protocol.runsPrograms ? DEFAULT_RUNS.programs : DEFAULT_RUNS.inProcess;
+  const maxRuns = atLeastOne(String(given ?? usual), '--max-runs');
+  const budgetMs = budgetMsOf(timeBudget);
   const budget = new Stop(undefined, budgetMs);
-  const stop = new Stop(signal, budgetMs + FIRST_RUN_GRACE_MS);
+  const stop = new Stop(signal, budgetMs === null ? null : budgetMs + FIRST_RUN_GRACE_MS);
   let best = null as Shrunk | null;
   const onUpdate = (shrunk: Shrunk) => {
     if (best === null) void budget.when.then(() => stop.expire());
@@ -105,7 +114,7 @@ async function search(
     onProgress?.(shrunk);
   };
   try {
-    const end = await pool.run('shrink', subject, { seed, strict }, { signal: stop.signal, onUpdate });
+    const end = await pool.run('shrink', subject, { seed, strict, maxRuns }, { signal: stop.signal, onUpdate });
     if (end.kind === 'done') return { best: end.result, stopped: null, lost: null };
     return {
       best: best && { ...best, end: stop.reason === 'budget' ? 'time-up' : 'interrupted' },

@@ -10,6 +10,7 @@ import { decisiveSentence } from '../faults-in-words.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { duration } from '../quantities.js';
+import { quoted } from '../reproduce.js';
 import { left, printable, widest, withCommas, wrap } from '../terminal/text.js';
 import { notationOf } from './notation.js';
 
@@ -18,9 +19,16 @@ const commentColumns = 110;
 
 const endings: Readonly<Record<Shrunk['end'], (runs: string) => string>> = {
   minimal: (runs) => `Nothing more can be removed (${runs} runs tried).`,
+  'run-limit': (runs) => `The limit of ${runs} runs was reached. More runs may give a smaller scenario.`,
   'time-up': (runs) => `The time limit was reached after ${runs} runs. More time may give a smaller scenario.`,
   interrupted: (runs) => `Interrupted after ${runs} runs. More time may give a smaller scenario.`,
 };
+
+/** The command that continues to shrink a saved scenario. It starts its passes again, so it needs a higher limit. */
+export function continueCommand(file: string, runs: number, strict: boolean): string {
+  const limit = Math.max(1000, 2 * runs);
+  return `splitbrain shrink ${quoted(file)}${strict ? ' --strict' : ''} --max-runs ${limit} -o ${quoted(file)}`;
+}
 
 /** Summarizes the result of shrinking, with one line for each quantity that changed. */
 export function shrunkLines({ before, after, runs, end, decisive }: Shrunk): readonly string[] {
@@ -53,7 +61,7 @@ function sizesOf({ document, result, violation }: Failing): Readonly<Record<stri
 /** Builds the header comment of a shrunk scenario file, which describes the violation and how it arose. */
 export function shrunkComment(
   scenario: Scenario,
-  { before, after, decisive }: Shrunk,
+  { before, after, decisive, end, runs }: Shrunk,
   trace: readonly TraceRow[],
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
 ): readonly string[] {
@@ -80,6 +88,7 @@ export function shrunkComment(
       : [
           `Shrinking changed the seed: seed ${before.seed} failed in the original scenario, and seed ${after.seed} fails in this one.`,
         ]),
+    ...(end === 'minimal' ? [] : [`Shrinking did not finish. ${endings[end](withCommas(runs))}`]),
     ...(decisive === null ? [] : ['', `In the original run: ${decisiveSentence(decisive)}`]),
     '',
     ...shownRows.map((line) => `  ${line}`),

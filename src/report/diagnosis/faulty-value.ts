@@ -53,9 +53,18 @@ function replacedEntry(steps: readonly Step[], index: number): FaultyValue | nul
   const rows = steps.flatMap((step) => step.rows.map(({ row }) => row));
   const first = rows.find((row) => row.kind === 'apply' && row.index === index);
   if (typeof first?.command !== 'string' || first.command === 'null') return null;
-  const value: unknown = JSON.parse(first.command);
+  const value = parsed(first.command);
   const summary = `${first.node} applied ${valueInWords(value)} at index ${index} at ${moment(first.timeUs)}.`;
   return { key: '', value, summary, sinceUs: 0, acknowledged: null, misread: null };
+}
+
+/** Programs report commands as JSON, but a class may report any text. */
+function parsed(command: string): unknown {
+  try {
+    return JSON.parse(command);
+  } catch {
+    return command;
+  }
 }
 
 function duplicatedIn(read: Access, accesses: readonly Access[]): FaultyValue | null {

@@ -1,0 +1,41 @@
+import type { Document } from '../../scenario/index.js';
+import { ending, type Fields, faultsOf, fieldsOf } from './passes.js';
+import { asDuration, durationOf } from './times.js';
+import type { Failing } from './trial.js';
+
+/** The number of shorter lengths that are tried for each uneventful period. */
+const ATTEMPTS = 40;
+/** A period is worth shortening if it is at least this fraction of the fault phase, and at least this long. */
+const UNEVENTFUL = { fraction: 0.2, leastUs: 200_000 } as const;
+
+/**
+ * Shortens the periods in which no fault starts, by moving all later faults forward together. A moved fault meets
+ * different messages, so each attempt is a new chance to fail, as another seed would be.
+ */
+export function* earlierFaults({ document, result }: Failing): Generator<Document> {
+  const run = fieldsOf(document.run);
+  const [length, settle] = [durationOf(run.for), durationOf(run.settle)];
+  if (length === null || settle === null) return;
+  const starts = result.faults.map(({ startUs }) => startUs).toSorted((a, b) => a - b);
+  for (const [index, startUs] of starts.entries()) {
+    const gap = startUs - (starts[index - 1] ?? 0);
+    if (gap < Math.max(UNEVENTFUL.leastUs, length * UNEVENTFUL.fraction)) continue;
+    for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
+      const kept = (0.75 * attempt) / ATTEMPTS;
+      const shift = Math.floor((gap * (1 - kept)) / 1000) * 1000;
+      const faults = faultsOf(document).map((fault, at) => {
+        const episode = result.faults.find(({ entry }) => entry === `faults[${at}]`);
+        return episode === undefined || episode.startUs < startUs ? fault : moved(fault, episode.startUs, shift);
+      });
+      yield ending({ ...document, faults }, Math.ceil((length - shift) / 100_000) * 100_000, settle);
+    }
+  }
+}
+
+/** A trigger moves by counting fewer events, on the assumption that they occur at a steady rate. */
+function moved(fault: Fields, startUs: number, shift: number): Fields {
+  if (durationOf(fault.at) !== null) return { ...fault, at: asDuration(startUs - shift) };
+  const when = fieldsOf(fault.when);
+  if (typeof when.nth !== 'number') return fault;
+  return { ...fault, when: { ...when, nth: Math.max(1, Math.round(when.nth * (1 - shift / startUs))) } };
+}

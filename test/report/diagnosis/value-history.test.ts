@@ -1,0 +1,87 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { holds, occurrencesIn } from '../../../src/report/diagnosis/holds.js';
+import { diagnose } from '../../../src/report/index.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { scenariosOf } from '../../runner/scenario-of.js';
+
+/** Returns the history of the first seed that is not linearizable. */
+function historyOf(text: string) {
+  const scenario = scenariosOf(
+    `scenario: test\n${text}\nnodes: 3\nexpect: { always: [linearizable], eventually: [] }`,
+  )[0]!;
+  for (let seed = 1; seed <= 30; seed += 1) {
+    const { result, record } = runSeed(scenario, seed, { record: true });
+    const [violation] = result.violations;
+    if (violation === undefined) continue;
+    const { summary, rows } = diagnose(record!.trace, violation, [], 'leader').valueHistory!;
+    return { summary, text: rows.map((row) => `${row.node} ${row.text} | ${row.note}`).join('\n') };
+  }
+  throw new Error('No seed fails.');
+}
+
+const appends = 'clients: { workload: kv, count: 2, rate: 10/s, keys: 1, mix: { append: 1, get: 1 }, timeout: 100ms }';
+
+describe('the history of a value', () => {
+  it('shows a response that preceded a lost write', () => {
+    const { summary, text } = historyOf(`protocol: raft
+bug: sends-before-sync
+${appends}
+disk: { sync: 2..40ms }
+run: { for: 2s, settle: 1s }
+nemesis: [{ when: { send: Reply, from: leader, delay: 1us }, chance: 30%, crash: all, for: 10ms }]`);
+    expect(summary).toMatch(/append x1 \d+; succeeded at .* did not return it/);
+    expect(text).toMatch(
+      /(n\d) sends AppendEntriesReply to n\d before it is durable.*\1 crashes and loses log entry \d+/s,
+    );
+  });
+
+  it('shows both entries of a command that was applied twice', () => {
+    const { summary, text } = historyOf(`protocol: raft
+bug: no-deduplication
+${appends}
+run: { for: 2s, settle: 1s }
+nemesis: [{ when: { send: Reply }, chance: 20%, message: drop }]`);
+    expect(summary).toContain('returned it more than once');
+    const entries = [...text.matchAll(/stores log entry (\d+).* on Request from c/g)].map(([, index]) => index);
+    expect(new Set(entries).size).toBeGreaterThan(1);
+  });
+
+  it('shows that a stale read came from a deposed leader', () => {
+    const { text } = historyOf(`protocol: { use: raft, reads: lease }
+bug: lease-by-role
+clients: { count: 4, rate: 20/s, keys: 1, ask: any, timeout: 100ms, mix: { read: 3, write: 1 } }
+run: { for: 2s, settle: 0s }
+faults: [{ at: 500ms, isolate: leader }]`);
+    expect(text).toMatch(
+      /acknowledges it to c\d . as leader in term 2.*sends the wrong result to c\d . as leader in term 1/s,
+    );
+  });
+});
+
+describe('a value', () => {
+  it.each([
+    [{ term: 1, command: { key: 'x', value: 3 } }, '', true],
+    [{ term: 3, command: { key: 'x', value: 1 } }, '', false],
+    [{ key: 'y', value: 3 }, '', false],
+    [{ key: 'x', value: [1, 3] }, '', true],
+    [{ objects: { x: 3 } }, '', true],
+    [new Map([['x', { value: 3 }]]), '', true],
+    [{ value: 3 }, 'data/x', true],
+    ['{"key":"x","value":3}', '', true],
+    ['{"key":"x","value":33}', '', false],
+    ['{"key":"x1","value":3}', '', false],
+  ])('x = 3 is in %j stored as "%s": %s', (data, name, expected) => {
+    expect(holds(data, { key: 'x', value: 3 }, name)).toBe(expected);
+  });
+
+  it('occurs in a string of appends as often as in the list of them', () => {
+    const token = fc.nat(30).map((number) => `${number};`);
+    fc.assert(
+      fc.property(fc.array(token), token, (all, one) => {
+        expect(occurrencesIn(all.join(''), one)).toBe(all.filter((each) => each === one).length);
+      }),
+      { seed: 1 },
+    );
+  });
+});
