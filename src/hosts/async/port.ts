@@ -1,3 +1,4 @@
+import type { OrphanedConnection } from '../../os/net/segment.js';
 import type { Microseconds } from '../../sim/message.js';
 
 // The boundary between the kernel and a program. The two sides run in different realms and exchange only plain data.
@@ -67,7 +68,8 @@ export interface Failure {
 
 export type ProcessEvent =
   | readonly [kind: 'start' | 'durable' | 'shutdown']
-  | readonly [kind: 'timer' | 'peer-reset', id: number]
+  | readonly [kind: 'timer', id: number]
+  | readonly [kind: 'peer-ended', peer: number, orphans: readonly OrphanedConnection[] | undefined]
   | readonly [kind: 'message', from: number, message: Envelope];
 
 /** One incarnation of a program. */
@@ -75,6 +77,7 @@ export interface GuestProcess {
   /** Handles one kernel event, and then runs ticks and promise jobs until none is left. */
   run(event: ProcessEvent): Failure | null;
   status(): unknown;
+  orphans(): readonly OrphanedConnection[];
   stop(): void;
 }
 

@@ -1,10 +1,11 @@
 import type { Fields } from '../../options/fields.js';
+import { encode } from '../../os/data.js';
+import { orphansIn, orphansMessage } from '../../os/net/segment.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import type { Status } from '../../sim/world.js';
-import { encode } from './data.js';
 import { NotSimulatedError } from './not-simulated.js';
 import type { Envelope, GuestProcess, Port, ProcessEvent, Write } from './port.js';
 
@@ -42,8 +43,12 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
     this.dispatch(['durable']);
   }
 
-  override onConnectionReset(peer: NodeId): void {
-    this.dispatch(['peer-reset', peer]);
+  override onConnectionReset(peer: NodeId, orphans?: Message): void {
+    this.dispatch(['peer-ended', peer, orphansIn(orphans)]);
+  }
+
+  orphanedSockets(): Message {
+    return orphansMessage(this.#guest?.orphans() ?? []);
   }
 
   override onShutdownSignal(): void {

@@ -69,6 +69,8 @@ export class Machine {
   hasQuit = false;
   /** True if the process was killed or stopped but its host is still up. */
   refusesConnections = false;
+  /** What the host still delivers for the last process that ended. It accompanies every connection reset. */
+  orphanedSockets: Message | null = null;
   /** How the running process will end if it is ended now. */
   ending: ProcessEnd = 'crash';
   previousEnd: ProcessEnd | null = null;

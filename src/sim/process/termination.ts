@@ -3,6 +3,7 @@ import { EXIT, RESET, SHUTDOWN, SimulationEvent } from '../events/event.js';
 import type { Microseconds, NodeId } from '../message.js';
 import type { Connections } from '../network/connections.js';
 import type { Network } from '../network/network.js';
+import type { Handler } from '../node.js';
 import type { Executor } from './executor.js';
 import type { Lifecycle } from './lifecycle.js';
 import type { Machine } from './machine.js';
@@ -41,7 +42,7 @@ export class Termination {
   /** Simulates SIGKILL. The node stays down until a matching call to `Lifecycle.restart`. */
   kill(node: NodeId): void {
     const machine = this.core.machines[node]!;
-    if (machine.process !== null) machine.refusesConnections = true;
+    if (machine.process !== null) this.closeSockets(machine);
     this.lifecycle.crash(node, 'killed');
   }
 
@@ -87,7 +88,9 @@ export class Termination {
     if (process === null || this.isBlocked(from.id, to)) return;
     const link = this.network.link(from.id, to);
     const at = link.arrival(this.core.time + link.latency.quantile(from.faultRandom()));
-    this.core.push(new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, null, null, null));
+    this.core.push(
+      new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, from.orphanedSockets, null, null),
+    );
   }
 
   deliver(event: SimulationEvent): void {
@@ -114,16 +117,23 @@ export class Termination {
       return;
     }
     core.count(event, 0);
-    machine.refusesConnections = true;
+    this.closeSockets(machine);
     machine.ending = machine.hasQuit ? 'exited' : 'stopped';
     this.executor.kill(machine, machine.hasQuit);
+  }
+
+  private closeSockets(machine: Machine): void {
+    machine.refusesConnections = true;
+    machine.orphanedSockets = machine.process!.orphanedSockets?.() ?? null;
   }
 
   private reset(event: SimulationEvent, machine: Machine): void {
     const peer = event.from as NodeId;
     if (this.isBlocked(peer, machine.id)) return;
     this.core.count(event, 0);
-    if (machine.process!.onConnectionReset !== undefined) this.executor.handle(machine, 'onConnectionReset', peer);
+    const handler = machine.process!.onConnectionReset as Handler | undefined;
+    if (handler !== undefined)
+      this.executor.run(machine, handler, 'onConnectionReset', peer, event.message ?? undefined);
     if (machine.isUp) this.connections?.notify(machine.id, peer, this.connections.breaks(machine.id, peer));
   }
 

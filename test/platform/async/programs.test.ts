@@ -4,8 +4,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decode, encode } from '../../../src/hosts/async/data.js';
 import { defineAsync } from '../../../src/hosts/async/define.js';
+import { decode, encode } from '../../../src/os/data.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
@@ -45,21 +45,21 @@ describe('a process', () => {
     expect(other![1]).not.toBe(first![1]);
   });
 
-  it('receives SIGTERM from a stop fault, and resets its connections when it exits', async () => {
+  it('receives SIGTERM from a stop fault, and closes its connections when it exits', async () => {
     const { output } = await simulateBody(
       `const net = await import('node:net');
       process.on('SIGTERM', async () => { await sleep(50); console.log('exits'); process.exit(); });
       if (node.name === 'n1') net.createServer().listen(80);
-      else net.connect(80, 'n1').on('error', ({ code }) => console.log(code));`,
+      else net.connect(80, 'n1').on('end', () => console.log('end'));`,
       { nodes: 2, faults: [{ at: '1500ms', stop: 'n1', for: '400ms' }] },
     );
-    expect(output).toEqual(['exits', 'ECONNRESET']);
+    expect(output).toEqual(['exits', 'end']);
   });
 
   it('ends at process.exit(0), and stays down until a fault restarts it', async () => {
     const { output, result, trace } = await simulateBody(
       `const net = await import('node:net');
-      if (node.name === 'n2') return sleep(20).then(() => net.connect(80, 'n1').on('error', ({ code }) => console.log(code)));
+      if (node.name === 'n2') return sleep(20).then(() => net.connect(80, 'n1').on('end', () => console.log('end')));
       console.log('start', Math.round(Date.now() % 10_000 / 100), node.disk.keys());
       net.createServer().listen(80);
       process.on('exit', (code) => console.log('exit', code));
@@ -78,7 +78,7 @@ describe('a process', () => {
       },
     );
     const later = ["start 10 [ 'last' ]", 'exit 0', "start 16 [ 'last' ]", 'exit 0'];
-    expect(output).toEqual(['start 0 []', 'exit 0', 'ECONNRESET', ...later]);
+    expect(output).toEqual(['start 0 []', 'exit 0', 'end', ...later]);
     expect([result.violations, result.inconclusive]).toEqual([[], []]);
     expect(trace.filter(({ kind }) => kind === 'crash').map(({ exited }) => exited)).toEqual([true, true, true]);
   });

@@ -1,3 +1,4 @@
+import type { NetStack } from '../../../os/net/stack.js';
 import { inspect } from './console.js';
 import type { AbortSignal } from './events.js';
 import {
@@ -12,7 +13,6 @@ import {
 } from './http-messages.js';
 import { unsupported } from './state.js';
 import { startTimer, stopTimer } from './timers.js';
-import type { Transport } from './transport.js';
 
 // Each request uses a separate connection, and is sent as a single segment.
 
@@ -39,12 +39,12 @@ function networkError(code: string, detail: string): TypeError {
   return new TypeError('fetch failed', { cause: Object.assign(new Error(`${code} ${detail}`), { code }) });
 }
 
-export async function fetchOver(transport: Transport, input: unknown, init?: RequestInit): Promise<Response> {
+export async function fetchOver(net: NetStack, input: unknown, init?: RequestInit): Promise<Response> {
   const request = new Request(input, init);
   const { method, url, signal, redirect } = request;
   let sent: SentRequest = { method, url: url.split('#')[0]!, body: contentOf(request), $headers: [...request.headers] };
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects += 1) {
-    const { status, body, $statusText, $headers } = await exchange(transport, sent, signal);
+    const { status, body, $statusText, $headers } = await exchange(net, sent, signal);
     const response = new Response(streamOf(body), { status, statusText: $statusText, headers: $headers });
     const location = response.headers.get('location');
     if (location === null || ![301, 302, 303, 307, 308].includes(status) || redirect === 'manual') {
@@ -63,12 +63,12 @@ function redirected(request: SentRequest, status: number, location: string): Sen
   return { method: 'GET', url, body: null, $headers: request.$headers.filter(([name]) => !/^content-/.test(name)) };
 }
 
-function exchange(transport: Transport, request: SentRequest, signal: AbortSignal): Promise<SentResponse> {
+function exchange(net: NetStack, request: SentRequest, signal: AbortSignal): Promise<SentResponse> {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const { protocol, hostname } = new URL(request.url);
     if (protocol !== 'http:' && protocol !== 'https:') unsupported(`fetch of a ${protocol} URL`);
-    const peer = transport.resolve(hostname);
+    const peer = net.resolve(hostname);
     if (peer === null) throw networkError('ENOTFOUND', `${hostname}: no node has this name`);
     const finish = () => {
       stopTimer('Call', timer);
@@ -83,24 +83,25 @@ function exchange(transport: Transport, request: SentRequest, signal: AbortSigna
     const failAfter = (us: number, code: string) => startTimer('Call', us, () => fail(networkError(code, hostname)));
     let timer = failAfter(CONNECT_TIMEOUT_US, 'UND_ERR_CONNECT_TIMEOUT');
     signal.addEventListener('abort', onAbort);
-    const connection = transport.connect(peer, 'http', {
+    const connection = net.connect(peer, 'http', {
       onOpen() {
         stopTimer('Call', timer);
         timer = failAfter(HEADERS_TIMEOUT_US, 'UND_ERR_HEADERS_TIMEOUT');
         connection.send('HttpRequest', request);
       },
-      onData([response]) {
+      onValue(response) {
         finish();
         connection.forget();
         resolve(response as SentResponse);
       },
+      onReadable: () => fail(networkError('UND_ERR_SOCKET', 'other side closed')),
       onError: (code) => fail(networkError(code, hostname)),
     });
   });
 }
 
 /** Implements `node.http`. */
-export function serveHttp(transport: Transport, handler: (request: Request) => unknown): void {
+export function serveHttp(net: NetStack, handler: (request: Request) => unknown): void {
   const respond = async ({ method, url, body, $headers }: SentRequest): Promise<SentResponse> => {
     const headers = new Headers($headers);
     headers.set('host', new URL(url).host);
@@ -116,10 +117,10 @@ export function serveHttp(transport: Transport, handler: (request: Request) => u
       $headers: [...response.headers],
     };
   };
-  transport.servers.set('http', (connection) => {
+  net.servers.set('http', (connection) => {
     connection.listener = {
-      onData: ([request]) => void respond(request as SentRequest).then((sent) => connection.send('HttpResponse', sent)),
-      onAck: () => connection.forget(),
+      onValue: (request) => void respond(request as SentRequest).then((sent) => connection.send('HttpResponse', sent)),
+      onWritable: () => connection.forget(),
       onError() {},
     };
   });

@@ -1,5 +1,5 @@
 import { canonicalText } from '../../../models/json.js';
-import { decode, encode } from '../data.js';
+import { decode, encode } from '../../../os/data.js';
 import type { Envelope, Port, Write } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
 import { inspect } from './console.js';

@@ -27,7 +27,7 @@ function outputStream(fd: number): object {
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
-export function createProcessObject(): {
+export function createProcessObject(closeSockets: () => void): {
   readonly process: { readonly exitCode?: unknown };
   shutDown(): void;
   handlesSignal(): boolean;
@@ -61,6 +61,7 @@ export function createProcessObject(): {
   const exit = (code?: unknown): never => {
     if (isStopping) current.port.exit();
     else exitOnItsOwn(code);
+    closeSockets();
     current.fatal ??= { error: EXITED };
     throw EXITED;
   };

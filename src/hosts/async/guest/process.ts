@@ -1,3 +1,4 @@
+import { isSegment, NetStack } from '../../../os/net/stack.js';
 import type { Failure, GuestProcess, Port, ProcessEvent, ProgramInfo } from '../port.js';
 import { callAsync, sitesBlocking } from './async-call.js';
 import { buffer } from './buffer.js';
@@ -10,7 +11,7 @@ import { createProcessObject, EXITED } from './process-object.js';
 import { promises, type VirtualPromise } from './promise.js';
 import { countIteration, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
-import { Transport } from './transport.js';
+import { startTimer, stopTimer } from './timers.js';
 
 /** Creates one incarnation of a program. Its modules are evaluated when it receives the `start` event. */
 export function createProcess(
@@ -20,15 +21,22 @@ export function createProcess(
   global: Record<PropertyKey, unknown>,
 ): Omit<GuestProcess, 'stop'> {
   const state = new ProcessState(port);
-  const transport = new Transport(port);
-  const endpoint = createNode(port, (handler) => serveHttp(transport, handler as never));
-  const { process, shutDown, handlesSignal } = createProcessObject();
-  const fetch = (input: unknown, init?: RequestInit) => fetchOver(transport, input, init);
+  const net = new NetStack({
+    id: port.id,
+    names: [...port.names],
+    random: () => port.random(),
+    send: (to, segment) => port.send(to, segment as never),
+    startTimer: (delayUs, callback) => startTimer('Retransmit', delayUs, callback),
+    stopTimer: (id) => stopTimer('Retransmit', id),
+  });
+  const endpoint = createNode(port, (handler) => serveHttp(net, handler as never));
+  const { process, shutDown, handlesSignal } = createProcessObject(() => net.orphans());
+  const fetch = (input: unknown, init?: RequestInit) => fetchOver(net, input, init);
   state.global = Object.assign(global, { process, fetch, global });
   const onMainError = (error: unknown) => {
     state.fatal ??= { error };
   };
-  const system: System = { transport, buffer, callAsync, missing, complete, unsupported, onMainError };
+  const system: System = { net, buffer, callAsync, missing, complete, unsupported, onMainError };
   /** The result of the program's main function. */
   let main: VirtualPromise | null = null;
 
@@ -41,8 +49,8 @@ export function createProcess(
   function handle(event: ProcessEvent): void {
     switch (event[0]) {
       case 'message':
-        if (event[2].$from === undefined) endpoint.onMessage(event[1], event[2]);
-        else transport.receive(event[1], event[2]);
+        if (isSegment(event[2])) net.receive(event[1], event[2]);
+        else endpoint.onMessage(event[1], event[2]);
         break;
       case 'timer': {
         const callback = state.timers.get(event[1]);
@@ -53,8 +61,8 @@ export function createProcess(
       case 'durable':
         endpoint.onDurable();
         break;
-      case 'peer-reset':
-        transport.resetPeer(event[1]);
+      case 'peer-ended':
+        net.peerEnded(event[1], event[2]);
         break;
       case 'shutdown':
         shutDown();
@@ -74,7 +82,7 @@ export function createProcess(
     if (state.timers.size > 0 || main === null) return null;
     const isWaiting = promises.outcomeOf(main) === null;
     if (!isWaiting && !Number(process.exitCode)) return null;
-    if (endpoint.expectsEvents() || transport.expectsEvents() || handlesSignal()) return null;
+    if (endpoint.expectsEvents() || net.expectsEvents() || handlesSignal()) return null;
     if (isWaiting) return deadlockAt(sitesBlocking(main), program);
     return { kind: 'error', text: `the program ended with process.exitCode ${process.exitCode}` };
   }
@@ -119,5 +127,5 @@ export function createProcess(
     }
   }
 
-  return { run, status };
+  return { run, status, orphans: () => net.orphans() };
 }

@@ -1,14 +1,14 @@
+import type { NetStack } from '../../../os/net/stack.js';
 import type { callAsync } from './async-call.js';
 import type { complete, missing } from './missing.js';
 import type { VirtualPromise } from './promise.js';
-import type { Transport } from './transport.js';
 
 /**
  * The runtime's interface for the simulated modules that are bundled with the program. Those modules access this
  * interface as `__system`.
  */
 export interface System {
-  readonly transport: Transport;
+  readonly net: NetStack;
   readonly buffer: object;
   readonly callAsync: typeof callAsync;
   readonly missing: typeof missing;

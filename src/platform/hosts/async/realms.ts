@@ -42,12 +42,12 @@ export function launchInContexts(bundles: Readonly<Record<string, Bundle>>): Lau
   return (file, port) => {
     const { bundle, script, idle } = pools.get(file)!;
     const realm = idle.pop() ?? createRealm(runtime, script);
-    const { run, status } = realm.start(port, realm.code, bundle);
+    const guest = realm.start(port, realm.code, bundle);
     let isStopped = false;
     const stop = () => {
       if (!isStopped && realm.pristine.restore()) idle.push(realm);
       isStopped = true;
     };
-    return { run, status, stop };
+    return { ...guest, stop };
   };
 }

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { System } from '../system.js';
 
 declare const __system: System;
-const { transport } = __system;
+const { net } = __system;
 
 const MAX_BYTES = 65_507;
 
@@ -22,18 +22,18 @@ class Socket extends EventEmitter {
   bind(...args: unknown[]): this {
     this.#requireOpen();
     if (this.#port !== null) throw errorWith('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
-    const port = Number((args[0] as { port?: number } | undefined)?.port ?? args[0]) || transport.ephemeralPort();
-    if (transport.datagramSockets.has(port)) {
+    const port = Number((args[0] as { port?: number } | undefined)?.port ?? args[0]) || net.ephemeralPort();
+    if (net.udp.sockets.has(port)) {
       process.nextTick(() => this.emit('error', errorWith('EADDRINUSE', `bind EADDRINUSE :${port}`)));
       return this;
     }
     const callback = callbackIn(args);
     if (callback) this.once('listening', callback);
     this.#port = port;
-    transport.datagramSockets.set(port, (data, address, from) => {
+    net.udp.sockets.set(port, (data, peer, from) => {
+      const address = net.environment.names[peer]!;
       const remote = this.#remote;
-      if (remote !== null && (remote.port !== from || transport.resolve(remote.address) !== transport.resolve(address)))
-        return;
+      if (remote !== null && (remote.port !== from || net.resolve(remote.address) !== net.resolve(address))) return;
       this.emit('message', Buffer.from(data), { address, family: 'IPv4', port: from, size: data.length });
     });
     process.nextTick(() => this.emit('listening'));
@@ -66,14 +66,14 @@ class Socket extends EventEmitter {
     const { port, address } = this.#remote ?? { port: Number(rest[0]), address: String(rest[1] || 'localhost') };
     if (!(port > 0 && port < 65_536))
       throw Object.assign(new RangeError('Port should be > 0 and < 65536.'), { code: 'ERR_SOCKET_BAD_PORT' });
-    const peer = transport.resolve(address);
+    const peer = net.resolve(address);
     if (peer === null) {
       const error = errorWith('ENOTFOUND', `getaddrinfo ENOTFOUND ${address}`);
       setImmediate(() => (callback ? callback(error) : this.emit('error', error)));
     } else if (data.length > MAX_BYTES) {
       if (callback) process.nextTick(callback, errorWith('EMSGSIZE', `send EMSGSIZE ${address}:${port}`));
     } else {
-      transport.sendDatagram(peer, port, this.#port!, data);
+      net.udp.send(peer, port, this.#port!, data);
       // Use `setImmediate` instead of `nextTick`, so that virtual time advances even if the program sends again from
       // the callback.
       if (callback) setImmediate(callback, null, data.length);
@@ -83,13 +83,13 @@ class Socket extends EventEmitter {
   address(): object {
     this.#requireOpen();
     if (this.#port === null) throw errorWith('EBADF', 'getsockname EBADF');
-    return { address: transport.hostName, family: 'IPv4', port: this.#port };
+    return { address: net.hostName, family: 'IPv4', port: this.#port };
   }
 
   close(callback?: Callback): this {
     this.#requireOpen();
     this.#isClosed = true;
-    if (this.#port !== null) transport.datagramSockets.delete(this.#port);
+    if (this.#port !== null) net.udp.sockets.delete(this.#port);
     if (callback) this.once('close', callback);
     process.nextTick(() => this.emit('close'));
     return this;

@@ -1,15 +1,10 @@
 import { EventEmitter } from 'node:events';
 import { Duplex } from 'node:stream';
+import type { Connection, ConnectionListener } from '../../../../os/net/tcp.js';
 import type { System } from '../system.js';
-import type { Connection, ConnectionListener, NetworkErrorCode } from '../transport.js';
 
 declare const __system: System;
-const { transport } = __system;
-
-/** Writes are split at the usual TCP segment size on Ethernet, so a reader must not rely on message boundaries. */
-const SEGMENT_BYTES = 1460;
-/** A write completes once the number of unacknowledged segments is below this limit. */
-const WINDOW_SEGMENTS = 44;
+const { net } = __system;
 
 type Callback = (error?: Error | null) => void;
 
@@ -40,7 +35,7 @@ class Socket extends Duplex {
   remoteAddress: string | undefined;
   remotePort: number | undefined;
   readonly remoteFamily = 'IPv4';
-  readonly localAddress = transport.hostName;
+  readonly localAddress = net.hostName;
   localPort: number | undefined;
   bytesRead = 0;
   bytesWritten = 0;
@@ -78,15 +73,15 @@ class Socket extends Duplex {
     if (callback) this.once('connect', callback);
     if (timeout) this.setTimeout(timeout);
     this.connecting = true;
-    const peer = transport.resolve(host || 'localhost');
+    const peer = net.resolve(host || 'localhost');
     if (peer === null) setImmediate(() => this.destroy(systemError('getaddrinfo', 'ENOTFOUND', host)));
-    else this.#attach(transport.connect(peer, Number(port), this.#listener()));
+    else this.#attach(net.connect(peer, Number(port), this.#listener()));
     return this;
   }
 
   #attach(connection: Connection): void {
     this.#connection = connection;
-    this.remoteAddress = transport.port.names[connection.peer];
+    this.remoteAddress = net.environment.names[connection.peer];
     this.remotePort = connection.remotePort as number;
     this.localPort = connection.localPort as number;
   }
@@ -94,26 +89,26 @@ class Socket extends Duplex {
   #listener(): ConnectionListener {
     return {
       onOpen: () => {
-        this.#connection!.send('TcpEstablished');
         this.connecting = false;
         this.#idle?.refresh();
         this.#flush();
         this.emit('connect');
         this.emit('ready');
       },
-      onData: (payloads) => {
-        const data = Buffer.concat(payloads as Uint8Array[]);
+      onReadable: () => {
+        const data = this.#connection!.read();
         this.bytesRead += data.length;
-        this.#idle?.refresh();
-        this.push(data);
-      },
-      onEnd: () => {
+        if (data.length > 0) {
+          this.#idle?.refresh();
+          this.push(Buffer.from(data));
+        }
+        if (!this.#connection!.isAtEnd) return;
         this.push(null);
         // Emits `end` even if the program never reads.
         this.read(0);
       },
-      onAck: () => this.#flush(),
-      onError: (code: NetworkErrorCode) => {
+      onWritable: () => this.#flush(),
+      onError: (code) => {
         const address = `${this.remoteAddress}:${this.remotePort}`;
         this.destroy(this.connecting ? systemError('connect', code, address) : systemError('read', code));
       },
@@ -124,12 +119,10 @@ class Socket extends Duplex {
     const writing = this.#writing;
     const connection = this.#connection;
     if (writing === null || connection === null || this.connecting) return;
-    while (writing.data.length > 0 && connection.unackedSegments < WINDOW_SEGMENTS) {
-      // Copy the data, because the program may reuse its buffer before the segment is retransmitted.
-      connection.send('TcpData', new Uint8Array(writing.data.subarray(0, SEGMENT_BYTES)));
-      writing.data = writing.data.subarray(SEGMENT_BYTES);
-      this.#idle?.refresh();
-    }
+    const count = connection.write(writing.data);
+    connection.flush();
+    writing.data = writing.data.subarray(count);
+    if (count > 0) this.#idle?.refresh();
     if (writing.data.length > 0) return;
     this.#writing = null;
     writing.done();
@@ -228,14 +221,14 @@ class Server extends EventEmitter {
 
   listen(...args: unknown[]): this {
     const { port: given, callback } = parse(args);
-    const port = Number(given ?? 0) || transport.ephemeralPort();
+    const port = Number(given ?? 0) || net.ephemeralPort();
     if (callback) this.once('listening', callback);
-    if (transport.servers.has(port)) {
+    if (net.servers.has(port)) {
       process.nextTick(() => this.emit('error', systemError('listen', 'EADDRINUSE', `:${port}`)));
       return this;
     }
     this.#port = port;
-    transport.servers.set(port, (connection) => {
+    net.servers.set(port, (connection) => {
       this.#connections += 1;
       const socket = Socket.accepted(connection, this.#options).once('close', () => {
         this.#connections -= 1;
@@ -251,7 +244,7 @@ class Server extends EventEmitter {
     const notRunning = Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' });
     const error = this.listening ? undefined : notRunning;
     if (callback) this.once('close', () => callback(error));
-    if (this.#port !== null) transport.servers.delete(this.#port);
+    if (this.#port !== null) net.servers.delete(this.#port);
     this.#port = null;
     this.#isClosing = true;
     this.#closeIfIdle();
@@ -265,7 +258,7 @@ class Server extends EventEmitter {
   }
 
   address(): object | null {
-    return this.#port === null ? null : { address: transport.hostName, family: 'IPv4', port: this.#port };
+    return this.#port === null ? null : { address: net.hostName, family: 'IPv4', port: this.#port };
   }
 
   getConnections(callback: (error: null, count: number) => void): this {

@@ -4,7 +4,7 @@ declare const __system: System;
 
 export default {
   EOL: '\n',
-  hostname: () => __system.transport.hostName,
+  hostname: () => __system.net.hostName,
   platform: () => 'linux',
   type: () => 'Linux',
   release: () => '6.0.0',

@@ -1,0 +1,37 @@
+// Every node has one host name and one IPv4 address. The node with ID 0 is 10.0.0.1.
+
+export const LOOPBACK_ADDRESS = '127.0.0.1';
+
+const FIRST_ADDRESS = 0x0a_00_00_01;
+const LOOPBACK = /^(localhost|127(\.\d+){3}|0\.0\.0\.0|::1?|\[::1?\]|::ffff:127\.0\.0\.1)$/;
+
+/** Returns a node's IPv4 address as a 32-bit number. */
+export function ipOf(node: number): number {
+  return FIRST_ADDRESS + node;
+}
+
+/** Returns a node's IPv4 address in dotted notation. */
+export function addressOf(node: number): string {
+  return [24, 16, 8, 0].map((shift) => (ipOf(node) >>> shift) & 0xff).join('.');
+}
+
+/** Whether a name or an address always refers to the node that uses it. */
+export function isLoopback(host: string): boolean {
+  return LOOPBACK.test(host);
+}
+
+/** Returns the ID of the node that has this name or address, or null. As in DNS, names ignore case and a final dot. */
+export function resolveHost(host: string, self: number, names: readonly string[]): number | null {
+  const exact = names.indexOf(host);
+  if (exact >= 0) return exact;
+  const wanted = host.toLowerCase().replace(/\.$/, '');
+  if (isLoopback(wanted)) return self;
+  const address = wanted.replace(/^::ffff:/, '');
+  const id = names.findIndex((name, node) => name.toLowerCase() === wanted || addressOf(node) === address);
+  return id < 0 ? null : id;
+}
+
+/** Returns the contents of /etc/hosts. */
+export function hostsFile(names: readonly string[]): string {
+  return [`${LOOPBACK_ADDRESS} localhost`, ...names.map((name, node) => `${addressOf(node)} ${name}`), ''].join('\n');
+}

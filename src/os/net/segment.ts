@@ -1,0 +1,53 @@
+import type { Message, Microseconds } from '../../sim/message.js';
+import { encode } from '../data.js';
+
+/** A port number, or the service `http`, which accepts whole requests for every port. */
+export type Service = number | 'http';
+
+/** A kernel message of the network stack. Fields that start with `$` are internal, and timelines omit them. */
+export interface Segment {
+  readonly type: string;
+  /** The connection IDs at the receiver and at the sender. A datagram has its source port in `$from`. */
+  readonly $to?: number;
+  readonly $from: number;
+  readonly $seq?: number;
+  /** The source and destination ports of a new connection. */
+  readonly $port?: number;
+  readonly port?: Service;
+  /** How often the receiver's buffer has filled up, and how often it has been drained. Absent until it first fills. */
+  readonly $full?: number;
+  readonly $drained?: number;
+  /** What the data means to the application, such as `POST /charges`. */
+  readonly summary?: string;
+  readonly data?: unknown;
+}
+
+/** The state in which an ended process left one connection. */
+export interface OrphanedConnection {
+  readonly peer: number;
+  readonly $to: number;
+  /** The data that the peer has not acknowledged. The end of the stream follows it. Null resets the connection. */
+  readonly segments: readonly Segment[] | null;
+}
+
+/** Copies a stack's orphans into the message that the kernel passes from `orphanedSockets` to `onConnectionReset`. */
+export function orphansMessage(connections: readonly OrphanedConnection[]): Message {
+  return encode({ type: 'TcpOrphans', connections }) as Message;
+}
+
+export function orphansIn(message: Message | undefined): readonly OrphanedConnection[] | undefined {
+  return (message as { readonly connections?: readonly OrphanedConnection[] } | undefined)?.connections;
+}
+
+/** What the network stack needs from its host. */
+export interface NetEnvironment {
+  readonly id: number;
+  /** The host names of all nodes, by ID. */
+  readonly names: readonly string[];
+  random(): number;
+  /** Sends an unreliable message. The host must copy the segment with `encode`. */
+  send(to: number, segment: Segment): void;
+  /** Starts a timer and returns its ID. */
+  startTimer(delayUs: Microseconds, callback: () => void): number;
+  stopTimer(id: number): void;
+}

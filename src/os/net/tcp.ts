@@ -1,0 +1,375 @@
+import type { Microseconds } from '../../sim/message.js';
+import { decode } from '../data.js';
+import { ByteQueue } from './byte-queue.js';
+import type { NetEnvironment, OrphanedConnection, Segment, Service } from './segment.js';
+
+// The Linux defaults: the initial retransmission timeouts for SYN and data segments, the maximum timeout, and the retry
+// counts.
+const OPEN = { waitUs: 1_000_000, retries: 6 };
+const DATA = { waitUs: 200_000, retries: 15 };
+const LONGEST_WAIT_US = 120_000_000;
+/** The number of unacknowledged segments at which a sender waits. With Ethernet's segment size, this is 64 KB. */
+const WINDOW_SEGMENTS = 44;
+/** The amount of unread data at which a receiver closes its window. */
+export const RECEIVE_BUFFER_BYTES = 256 * 1024;
+
+/** A reset that follows the peer's end of stream is EPIPE, which Linux reports to the next write. */
+export type TcpErrorCode = 'ECONNREFUSED' | 'ECONNRESET' | 'EPIPE' | 'ETIMEDOUT';
+
+/** The application's end of a connection. */
+export interface ConnectionListener {
+  onOpen?(): void;
+  /** Called when bytes or the end of the stream have arrived. */
+  onReadable?(): void;
+  /** Receives a value that the peer passed to `send`. */
+  onValue?(value: unknown): void;
+  /** Called when the peer has acknowledged a segment or has reopened its window. */
+  onWritable?(): void;
+  onError(code: TcpErrorCode): void;
+}
+
+/** Names the segments of an application protocol in traces and triggers. */
+export interface Labeller {
+  /** Sees the data of each segment that arrives, in order. */
+  received(bytes: Uint8Array): void;
+  /** Sees the data of each new segment that leaves, in order. Returns null for a segment that starts no message. */
+  label(bytes: Uint8Array): { readonly type: string; readonly summary: string } | null;
+}
+
+export interface KeepAlive {
+  readonly idleUs: Microseconds;
+  readonly intervalUs: Microseconds;
+  readonly probes: number;
+}
+
+/** The Linux defaults: tcp_keepalive_time, tcp_keepalive_intvl and tcp_keepalive_probes. */
+export const DEFAULT_KEEP_ALIVE: KeepAlive = { idleUs: 7_200_000_000, intervalUs: 75_000_000, probes: 9 };
+
+/** What a connection needs from its stack. */
+export interface ConnectionOwner {
+  readonly environment: NetEnvironment;
+  readonly segmentBytes: number;
+  readonly sendBufferBytes: number;
+  accept(connection: Connection): void;
+  forget(connection: Connection, peerId: number | undefined): void;
+}
+
+type Outgoing = Omit<Segment, '$to' | '$from'>;
+
+/** One end of a connection. Data arrives once and in order, and is retransmitted during a partition. */
+export class Connection {
+  readonly id: number;
+  readonly peer: number;
+  readonly localPort: Service;
+  readonly remotePort: Service;
+  /** Null until the server has accepted the connection, and after the application has closed it. */
+  listener: ConnectionListener | null = null;
+  labeller: Labeller | null = null;
+  readonly #owner: ConnectionOwner;
+  #peerId: number | undefined;
+  #state: 'connecting' | 'half-open' | 'open' | 'closed' = 'half-open';
+
+  readonly #outbox = new ByteQueue();
+  #sent = 0;
+  #isSending = false;
+  #end: 'queued' | 'sent' | null = null;
+  /** Segments and their retransmission timers, by sequence number. Sequence number 0 belongs to TcpOpen. */
+  readonly #unacked = new Map<number, { readonly segment: Outgoing; readonly timer: number }>();
+  /** The peer's window is closed while its buffer has filled up more often than it has been drained. */
+  readonly #peerBuffer = { full: 0, drained: 0 };
+
+  readonly #inbox = new ByteQueue();
+  readonly #buffer = { full: 0, drained: 0 };
+  readonly #early = new Map<number, Outgoing>();
+  #received = 0;
+  #hasReceivedEnd = false;
+  #hasPeerEnded = false;
+
+  #keepAlive: KeepAlive | null = null;
+  #probeTimer: number | null = null;
+
+  constructor(owner: ConnectionOwner, id: number, peer: number, localPort: Service, remotePort: Service) {
+    this.#owner = owner;
+    this.id = id;
+    this.peer = peer;
+    this.localPort = localPort;
+    this.remotePort = remotePort;
+  }
+
+  get unreadBytes(): number {
+    return this.#inbox.length;
+  }
+
+  /** Whether the peer has closed its sending direction and all of its data has been read. */
+  get isAtEnd(): boolean {
+    return this.#hasReceivedEnd && this.#inbox.length === 0;
+  }
+
+  /** How many bytes `write` would accept. */
+  get writableBytes(): number {
+    if (this.#state !== 'open' || this.#end !== null) return 0;
+    const { segmentBytes, sendBufferBytes } = this.#owner;
+    return Math.max(0, this.#freeSegments * segmentBytes + sendBufferBytes - this.#outbox.length);
+  }
+
+  get #freeSegments(): number {
+    return this.#peerBuffer.full > this.#peerBuffer.drained ? 0 : Math.max(0, WINDOW_SEGMENTS - this.#unacked.size);
+  }
+
+  open(): void {
+    this.#state = 'connecting';
+    this.#transmit(0, { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort }, OPEN);
+  }
+
+  /** Copies as many bytes as fit into the send buffer, and returns their number. `flush` sends them. */
+  write(bytes: Uint8Array): number {
+    const count = Math.min(bytes.length, this.writableBytes);
+    this.#outbox.push(new Uint8Array(bytes.subarray(0, count)));
+    return count;
+  }
+
+  /** Sends as much of the send buffer as the window allows. The rest follows as the peer acknowledges it. */
+  flush(): void {
+    if (this.#state !== 'open') return;
+    while (this.#outbox.length > 0 && this.#freeSegments > 0) {
+      const data = this.#outbox.take(this.#owner.segmentBytes);
+      this.#sendNext({ type: 'TcpData', ...this.labeller?.label(data), $seq: this.#sent + 1, data });
+    }
+    if (this.#end !== 'queued' || this.#outbox.length > 0) return;
+    this.#end = 'sent';
+    this.#sendNext({ type: 'TcpEnd', $seq: this.#sent + 1 });
+  }
+
+  /**
+   * Sends JSON data as one segment, regardless of the window.
+   *
+   * @param type the name of the segment in traces and triggers
+   */
+  send(type: string, value: unknown): void {
+    if (this.#state === 'open') this.#sendNext({ type, $seq: this.#sent + 1, data: value });
+  }
+
+  /** Removes up to `limit` bytes from the receive buffer. */
+  read(limit?: number): Uint8Array {
+    const bytes = this.#inbox.take(limit);
+    const buffer = this.#buffer;
+    if (buffer.full > buffer.drained && this.#inbox.length <= RECEIVE_BUFFER_BYTES / 2) {
+      buffer.drained = buffer.full;
+      if (this.#state === 'open') this.#acknowledge();
+    }
+    return bytes;
+  }
+
+  /** Closes the sending direction, after the data in the send buffer. */
+  end(): void {
+    this.#end ??= 'queued';
+    this.flush();
+  }
+
+  /**
+   * Closes both directions. Written data is still delivered. As on Linux, unread data and any data that arrives later
+   * cause a reset.
+   */
+  close(): void {
+    this.listener = null;
+    if (this.#state === 'open' && this.#inbox.length === 0) this.end();
+    else this.reset();
+  }
+
+  reset(): void {
+    if (this.#state === 'open') this.#post({ type: 'TcpReset' });
+    this.forget();
+  }
+
+  /** Discards the connection without notifying the peer. */
+  forget(): void {
+    this.#state = 'closed';
+    for (const { timer } of this.#unacked.values()) this.#owner.environment.stopTimer(timer);
+    this.#unacked.clear();
+    this.#stopProbing();
+    this.#owner.forget(this, this.#peerId);
+  }
+
+  /** Probes an idle peer, so that the connection fails if the peer has crashed. Null turns probing off. */
+  setKeepAlive(settings: KeepAlive | null): void {
+    this.#keepAlive = settings;
+    this.#restartProbing();
+  }
+
+  receive(segment: Segment): void {
+    const { type, $from } = segment;
+    if (type === 'TcpReset') this.onReset();
+    else if (type === 'TcpOpen') {
+      this.#peerId = $from;
+      this.#post({ type: 'TcpAccept' });
+    } else if (type === 'TcpAccept') this.#onAccept($from);
+    else if (type === 'TcpAck') this.#onAck(segment);
+    else if (type === 'TcpProbe') this.#acknowledge();
+    else if (this.#admits([segment])) {
+      this.#acknowledge(segment.$seq);
+      if (this.#reassemble([segment])) this.listener?.onReadable?.();
+    }
+    this.#afterReceiving();
+  }
+
+  onReset(): void {
+    // After both ends have closed, a reset only means that the peer has already discarded the connection.
+    if (this.#end === 'sent' && this.#hasReceivedEnd) this.forget();
+    else if (this.#state === 'connecting') this.#fail('ECONNREFUSED');
+    else this.#fail(this.#hasReceivedEnd ? 'EPIPE' : 'ECONNRESET');
+  }
+
+  /** Returns what the peer would still receive if the process ended now. */
+  orphan(): OrphanedConnection | null {
+    if (this.#state !== 'open') return null;
+    const ends = { peer: this.peer, $to: this.#peerId! };
+    if (this.#inbox.length > 0) return { ...ends, segments: null };
+    const last: Outgoing[] = [...this.#unacked.values()].map(({ segment }) => segment);
+    // If a fault ends the process at the moment when it sends a segment, the stream ends before that segment.
+    if (this.#outbox.length > 0 && !this.#isSending)
+      last.push({ type: 'TcpData', $seq: this.#sent + 1, data: this.#outbox.peek() });
+    return { ...ends, segments: last.map((segment) => ({ ...segment, $from: this.id })) };
+  }
+
+  /** Handles the last segments of a peer whose process has ended. They arrive again whenever this end sends anything. */
+  receiveLast(segments: readonly Segment[]): void {
+    if (this.#state === 'closed') return;
+    if (this.#hasPeerEnded) {
+      if (this.#unacked.size > 0 || this.#outbox.length > 0) this.onReset();
+      return;
+    }
+    this.#hasPeerEnded = true;
+    if (!this.#admits(segments)) return;
+    const hasData = this.#reassemble(segments);
+    if (this.#reassemble([{ type: 'TcpEnd', $seq: this.#received + 1 }]) || hasData) this.listener?.onReadable?.();
+    this.#afterReceiving();
+  }
+
+  #afterReceiving(): void {
+    const buffer = this.#buffer;
+    if (this.#inbox.length >= RECEIVE_BUFFER_BYTES && buffer.full === buffer.drained) buffer.full += 1;
+    if (this.#end === 'sent' && this.#hasReceivedEnd && this.#unacked.size === 0) this.forget();
+    else this.#restartProbing();
+  }
+
+  #onAccept(peerId: number): void {
+    if (this.#state !== 'connecting') return;
+    this.#state = 'open';
+    this.#peerId = peerId;
+    this.#stopRetransmitting(0);
+    // A request to the service `http` follows at once, and completes the handshake itself.
+    if (this.remotePort !== 'http') this.#sendNext({ type: 'TcpEstablished', $seq: 1 });
+    this.listener?.onOpen?.();
+    this.flush();
+  }
+
+  #onAck({ $seq, $full = 0, $drained = 0 }: Segment): void {
+    const wasClosed = this.#freeSegments === 0;
+    // Acknowledgements may be reordered, so only the highest counts are current.
+    this.#peerBuffer.full = Math.max(this.#peerBuffer.full, $full);
+    this.#peerBuffer.drained = Math.max(this.#peerBuffer.drained, $drained);
+    const isNew = $seq !== undefined && this.#stopRetransmitting($seq);
+    const hasReopened = wasClosed && this.#freeSegments > 0;
+    this.flush();
+    if (isNew || hasReopened) this.listener?.onWritable?.();
+  }
+
+  /** Resets the connection and returns false if the segments have new data that no application will read. */
+  #admits(segments: readonly Segment[]): boolean {
+    // The client's first segment completes the handshake, so a stale TcpOpen never reaches the application.
+    if (this.#state === 'half-open') {
+      this.#state = 'open';
+      this.#owner.accept(this);
+    }
+    const isRefused =
+      this.listener === null && segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
+    if (isRefused) this.reset();
+    return !isRefused;
+  }
+
+  /** Delivers the segments that are next in order. Returns true if they add to the byte stream or end it. */
+  #reassemble(segments: readonly Outgoing[]): boolean {
+    for (const segment of segments) if (segment.$seq! > this.#received) this.#early.set(segment.$seq!, segment);
+    let isReadable = false;
+    while (this.#early.has(this.#received + 1) && !this.#hasReceivedEnd) {
+      const { type, data } = this.#early.get(++this.#received)!;
+      this.#early.delete(this.#received);
+      this.#hasReceivedEnd = type === 'TcpEnd';
+      const value = decode(data);
+      if (value instanceof Uint8Array) {
+        this.labeller?.received(value);
+        this.#inbox.push(value);
+      } else if (value !== undefined) this.listener?.onValue?.(value);
+      isReadable ||= value instanceof Uint8Array || this.#hasReceivedEnd;
+    }
+    return isReadable;
+  }
+
+  #acknowledge($seq?: number): void {
+    const { full, drained } = this.#buffer;
+    this.#post(full === 0 ? { type: 'TcpAck', $seq } : { type: 'TcpAck', $seq, $full: full, $drained: drained });
+  }
+
+  #sendNext(segment: Outgoing): void {
+    this.#isSending = true;
+    this.#transmit(++this.#sent, segment, DATA);
+    this.#isSending = false;
+  }
+
+  #transmit(sequence: number, segment: Outgoing, { waitUs, retries }: typeof DATA): void {
+    this.#post(segment);
+    const timer = this.#owner.environment.startTimer(waitUs, () => {
+      if (retries === 0) this.#fail('ETIMEDOUT');
+      else this.#transmit(sequence, segment, { waitUs: doubled(waitUs), retries: retries - 1 });
+    });
+    this.#unacked.set(sequence, { segment, timer });
+  }
+
+  #stopRetransmitting(sequence: number): boolean {
+    const timer = this.#unacked.get(sequence)?.timer;
+    if (timer !== undefined) this.#owner.environment.stopTimer(timer);
+    return this.#unacked.delete(sequence);
+  }
+
+  /** A closed window is probed too, because the acknowledgement that reopens it may be lost. */
+  #restartProbing(): void {
+    this.#stopProbing();
+    if (this.#state !== 'open') return;
+    if (this.#peerBuffer.full > this.#peerBuffer.drained) this.#probeAfter(DATA.waitUs, DATA.retries, doubled);
+    else if (this.#keepAlive !== null) {
+      const { idleUs, intervalUs, probes } = this.#keepAlive;
+      this.#probeAfter(idleUs, probes, () => intervalUs);
+    }
+  }
+
+  #probeAfter(waitUs: Microseconds, probes: number, nextWait: (waitUs: Microseconds) => Microseconds): void {
+    this.#probeTimer = this.#owner.environment.startTimer(waitUs, () => {
+      this.#probeTimer = null;
+      // While data is unacknowledged, its retransmissions decide when the connection fails.
+      if (this.#unacked.size > 0) return;
+      if (probes === 0) this.#fail('ETIMEDOUT');
+      else {
+        this.#post({ type: 'TcpProbe' });
+        this.#probeAfter(nextWait(waitUs), probes - 1, nextWait);
+      }
+    });
+  }
+
+  #stopProbing(): void {
+    if (this.#probeTimer !== null) this.#owner.environment.stopTimer(this.#probeTimer);
+    this.#probeTimer = null;
+  }
+
+  #post(segment: Outgoing): void {
+    this.#owner.environment.send(this.peer, { ...segment, $to: this.#peerId, $from: this.id });
+  }
+
+  #fail(code: TcpErrorCode): void {
+    this.forget();
+    this.listener?.onError(code);
+  }
+}
+
+function doubled(waitUs: Microseconds): Microseconds {
+  return Math.min(2 * waitUs, LONGEST_WAIT_US);
+}
