@@ -26,12 +26,13 @@ export function copyOf<T>(value: T, watcher: CopyWatcher): T {
 function copyPlain(value: unknown, depth: number): unknown {
   if (value === null) return null;
   if (depth === 0) return NOT_PLAIN;
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype === Array.prototype) return copyItems(value as unknown[], depth - 1);
-  if (prototype !== Object.prototype) return NOT_PLAIN;
-  const copy = { ...(value as Fields) };
-  for (const field in copy) {
-    const held = copy[field];
+  const fields = value as Fields;
+  // Reading the constructor is faster than `Object.getPrototypeOf`.
+  const type = fields.constructor;
+  if (type !== Object) return type === Array && Array.isArray(value) ? copyItems(value, depth - 1) : NOT_PLAIN;
+  const copy = { ...fields };
+  for (const field in fields) {
+    const held = fields[field];
     if (typeof held !== 'object' && typeof held !== 'function') continue;
     const copied = copyPlain(held, depth - 1);
     if (copied === NOT_PLAIN) return NOT_PLAIN;

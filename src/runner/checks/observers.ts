@@ -44,6 +44,8 @@ export interface Observers {
   readonly trace: TraceRecorder | null;
   readonly listeners: readonly Listener[];
   readonly watchers: readonly FaultWatcher[];
+  /** True if a listener may read a message after its delivery. The metrics that all protocols have do not. */
+  readonly mayKeepMessages: boolean;
 }
 
 export function observersOf(
@@ -115,6 +117,10 @@ export function observersOf(
     trace,
     listeners,
     watchers,
+    mayKeepMessages:
+      trace !== null ||
+      protocol.metrics !== undefined ||
+      [...judge.listeners, ...liveness.listeners].some(({ onSend, onDeliver }) => onSend ?? onDeliver),
   };
 }
 

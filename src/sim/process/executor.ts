@@ -52,10 +52,9 @@ export class Executor {
     if (machine.process === process) this.handle(machine, 'onStart');
   }
 
-  /** Delivers a message to a node's handler. Duplicates and listeners keep the message, so the node may get a copy. */
+  /** Delivers a message to a node's handler. */
   receive(machine: Machine, type: MessageType, from: NodeId, message: Message): void {
-    const handler = machine.handlers[type.index] ?? this.findHandler(machine, type);
-    this.run(machine, handler, type.handler, from, machine.host!.isolated(message));
+    this.run(machine, machine.handlers[type.index] ?? this.findHandler(machine, type), type.handler, from, message);
   }
 
   /** Refuses a connection on behalf of a killed or stopped process, whose host is still up. */

@@ -35,7 +35,7 @@ export class LocalHost implements Host, CopyWatcher {
   /** @param identity the node ID that the process believes it has */
   constructor(machine: Machine, simulation: Simulation, core: Core, identity = machine.id) {
     this.id = identity;
-    this.copies = machine.plan.copies === true;
+    this.copies = machine.copies;
     this.machine = machine;
     this.simulation = simulation;
     this.core = core;

@@ -37,6 +37,8 @@ export class Machine {
   readonly id: NodeId;
   readonly name: string;
   readonly plan: NodePlan;
+  /** See `NodePlan.copies`. */
+  readonly copies: boolean;
   readonly disk: NodeDisk;
   clock: NodeClock;
   random: RandomStream;
@@ -112,6 +114,7 @@ export class Machine {
     this.id = id;
     this.name = plan.name;
     this.plan = plan;
+    this.copies = plan.copies === true;
     this.role = plan.role;
     this.disk = new NodeDisk(instantDisk);
     this.clock = new NodeClock(drift, offset);

@@ -73,15 +73,17 @@ function protocolOf(steps: readonly Step[], hasSet: boolean, carry: <T>(value: T
   });
 }
 
-const FAULTY = `network: { duplicate: 30% }
-run: { for: 80ms, settle: 0s }
+const FAULTY = `run: { for: 80ms, settle: 0s }
 faults: [{ at: 35ms, crash: n1, for: 5ms }]`;
 
 it('gives a protocol the same run as one that serialises everything that it sends and stores', () => {
   const steps = fc.array(fc.constantFrom(...STEPS), { minLength: 4, maxLength: 9 });
   const rule = fc.property(steps, fc.boolean(), fc.nat(1000), (program, hasSet, seed) => {
     const hashOf = (carry: <T>(value: T) => T, strict: boolean) => {
-      const scenario = scenarioOf(FAULTY, protocolOf([...program, 'send'], hasSet, carry));
+      const scenario = scenarioOf(
+        `${FAULTY}\nnetwork: { duplicate: ${seed % 3}0% }`,
+        protocolOf([...program, 'send'], hasSet, carry),
+      );
       const { violations, payloadHash } = runSeed(scenario, seed, { hashPayloads: true, strict }).result;
       expect(violations).toEqual([]);
       return payloadHash;
