@@ -6,13 +6,13 @@ import { linearizable } from './linearizable.js';
 import { nothingLost } from './nothing-lost.js';
 import { nothingSkipped } from './nothing-skipped.js';
 import { orderedSequentialConsistency } from './ordered-sequential-consistency.js';
-import type { PropertyDefinition } from './property.js';
+import { builtIn, type PropertyDefinition } from './property.js';
 import { refusedCommands } from './refused-commands.js';
 import { stateMachineSafety } from './state-machine-safety.js';
 import { uniqueIds } from './unique-ids.js';
 
 /** The protocol-independent safety properties, which workloads and protocol files refer to by name. */
-export const genericProperties: readonly PropertyDefinition[] = [
+export const genericProperties: readonly PropertyDefinition[] = builtIn([
   linearizable,
   orderedSequentialConsistency,
   exactlyOnce,
@@ -25,4 +25,4 @@ export const genericProperties: readonly PropertyDefinition[] = [
   nothingSkipped,
   uniqueIds,
   ...weakerIsolation,
-];
+]);

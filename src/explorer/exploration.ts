@@ -1,7 +1,7 @@
-import { idleProperties, misspelledCallbacks } from '../runner/checks/idle-checks.js';
-import { needsHistory } from '../runner/checks/unsuccessful-operations.js';
+import { isWrittenByUser, needsHistory, whyNothingIsChecked } from '../runner/sweep/missing-evidence.js';
 import type { Interruptible } from '../runner/turns.js';
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
+import { listenerMethod } from '../sim/listening/listener.js';
 import type { Observation } from '../sim/listening/observation.js';
 import { exploredScenario } from './explored-scenario.js';
 import { outOfScope } from './out-of-scope.js';
@@ -56,6 +56,7 @@ export class Exploration {
   private readonly watched: Scenario;
   private readonly levels: readonly BudgetLevel[];
   private pass: Pass;
+  private readonly firstObservers: Observers;
   private part: PartCovered | null = null;
   /** A violation that the kernel detected while replaying a sampled path. */
   private sampledFinding: Finding | null = null;
@@ -91,6 +92,7 @@ export class Exploration {
     this.watched = watchingTime(this.scenario, (property, method) => this.timeUses.set(property, method));
     this.levels = question.by === 'steps' ? [{ plan, hasRequests: true, runs: null }] : budgetLevels(plan);
     this.pass = this.newPass('snapshots', this.levels[0]!);
+    this.firstObservers = this.pass.monitor as Observers;
   }
 
   private newPass(method: Method, level: BudgetLevel, startDraws?: Schedule['startDraws']): Pass {
@@ -271,6 +273,7 @@ export class Exploration {
       part: part !== null && (part.isComplete || part.covered > covered) ? part : null,
       idleTimers: [...timers].sort(),
       unchecked: this.unchecked(),
+      warnings: this.evidenceGaps().warnings,
       assumptions: this.assumptions(),
       fallback: this.fallback,
       replayed: this.replayed,
@@ -303,23 +306,32 @@ export class Exploration {
     return this.observations().some(matches);
   }
 
-  /** Returns the properties that held vacuously, because they received no events. */
-  private idleChecks(): readonly string[] {
+  /** Applies the rule that a pass needs evidence, as a sweep does. */
+  private evidenceGaps(): { readonly unchecked: readonly string[]; readonly warnings: readonly string[] } {
     const { monitor, search } = this.pass;
-    if (search.states === 0) return [];
-    const observed = new Set(this.observations().map(({ kind }) => kind));
-    const listed = this.original.expect.always.filter(({ position }) => position !== null);
-    const properties = monitor instanceof Observers ? monitor.properties : [];
-    return [
-      ...idleProperties(this.original, observed)
-        .filter((idle) => listed.some(({ property }) => property === idle.property))
-        .map(({ property, why }) => `${property}: ${why}`),
-      ...misspelledCallbacks(
-        properties,
-        observed,
-        properties.map(({ listener }) => listener),
-      ),
-    ];
+    // After a fallback to re-execution, the abandoned search still knows which callbacks the handlers trigger.
+    const observers = monitor instanceof Observers ? monitor : this.firstObservers;
+    if (search.states === 0 || this.question.goal !== null || this.finding !== null)
+      return { unchecked: [], warnings: [] };
+    const { expect } = this.original;
+    const { idle, problems } = observers.gaps(this.observations().map(({ kind }) => listenerMethod(kind)));
+    const isNamed = (name: string) =>
+      expect.always.some(({ property, position }) => property === name && position !== null);
+    const isIdle = (name: string) => idle.some(({ property }) => property === name);
+    const hasCheck =
+      expect.never.length + expect.violated.length > 0 || expect.always.some(({ property }) => !isIdle(property));
+    const inWords = ({ property, why }: (typeof idle)[number]) => `${property}: ${why}`;
+    return {
+      unchecked: [
+        ...idle.filter(({ property }) => isNamed(property)).map(inWords),
+        ...problems.filter(({ isDecisive }) => isDecisive).map(inWords),
+        ...(hasCheck || expect.isUnchecked ? [] : [whyNothingIsChecked(this.original)]),
+      ],
+      warnings: [
+        ...idle.filter(({ property }) => !isNamed(property) && isWrittenByUser(property, this.original)),
+        ...problems.filter(({ isDecisive }) => !isDecisive),
+      ].map(inWords),
+    };
   }
 
   private unchecked(): readonly string[] {
@@ -340,7 +352,7 @@ export class Exploration {
       .filter((mark) => !this.wasObserved((each) => each.kind === 'mark' && each.name === mark));
     return [
       ...ofCode,
-      ...this.idleChecks(),
+      ...this.evidenceGaps().unchecked,
       ...this.emptyHistory(),
       ...undecided.map(([property, why]) => `${property}: ${why}`),
       ...[...this.timeUses].map(

@@ -32,6 +32,8 @@ export interface Coverage {
   readonly idleTimers: readonly string[];
   /** The features that the scenario or the code depends on but that the search did not check, each with a reason. */
   readonly unchecked: readonly string[];
+  /** Probable errors in the user's properties, which do not change the verdict. */
+  readonly warnings?: readonly string[];
   /** The assumptions that the result relies on, in addition to the budgets. */
   readonly assumptions: readonly string[];
   /** Why snapshots were abandoned for re-execution; null if they were not. */

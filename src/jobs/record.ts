@@ -1,4 +1,3 @@
-import { runUserCode } from '../runner/checks/custom-run.js';
 import type { RunViolation } from '../runner/result.js';
 import { runSeedInterruptibly, type SeedRun } from '../runner/run.js';
 import { presentable } from '../sim/plain-data.js';
@@ -6,13 +5,11 @@ import type { Job } from './job.js';
 
 /** Runs one seed and keeps its trace and history. */
 export const recordJob: Job<{ readonly seed: number; readonly strict: boolean }, never, SeedRun> = function* (
-  { scenario, isUserCode },
+  { scenario },
   { seed, strict },
 ) {
   const options = { strict, hashPayloads: strict, record: true };
-  return withPlainStates(
-    yield* isUserCode ? runUserCode(scenario, seed, options) : runSeedInterruptibly(scenario, seed, options),
-  );
+  return withPlainStates(yield* runSeedInterruptibly(scenario, seed, options));
 };
 
 /**

@@ -191,7 +191,7 @@ export function exploredNotes({ coverage, found, unconfirmed, scenario, question
     const why = `The search saw a violation of ${unconfirmed} that a replay did not reproduce. The property may depend on time or on a module variable.`;
     return [`${why} Remove it from 'expect.always' to explore the others, and check it with seeds.`];
   }
-  const hasNoProperty = question.goal === null && scenario.expect.always.length + scenario.expect.never.length === 0;
+  const hasNoProperty = question.goal === null && scenario.expect.isUnchecked && scenario.expect.never.length === 0;
   const fewer = scenario.nodes.length > 3 ? '--set nodes=3, or allow fewer' : 'allow fewer';
   return [
     ...method,
@@ -199,6 +199,7 @@ export function exploredNotes({ coverage, found, unconfirmed, scenario, question
     ...(covered < 1 && !isComplete ? [`To search deeper, ${fewer} commands and timers under 'explore'.`] : []),
     ...(isUnanswered ? ['No operation completed in any run. Allow more timers, or a longer search.'] : []),
     ...(hasNoProperty ? ['No property is checked: the search can find only exceptions.'] : []),
+    ...(coverage.warnings ?? []).map((warning) => `Warning: ${warning}.`),
     ...assumptions.map((assumption) => `Assumed: ${assumption}.`),
     ...unchecked.map((gap) => `Not checked: ${gap}.`),
     ...(unchecked.length > 0 && plan.allowUnchecked !== true

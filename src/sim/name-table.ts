@@ -18,9 +18,9 @@ export class NameTable<Item extends { readonly name: string }> {
     this.create = create;
   }
 
-  /** The names that were looked up so far. */
-  names(): ReadonlySet<string> {
-    return new Set(this.byName.keys());
+  /** The items that were looked up so far. */
+  items(): Iterable<Item> {
+    return this.byName.values();
   }
 
   of(name: string): Item {

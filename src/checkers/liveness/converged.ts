@@ -1,10 +1,9 @@
-import { equalJson } from '../../models/json.js';
-import type { Json } from '../../models/model.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
+import { isSameState } from './same-state.js';
 
 /** Checks that every member that is not down durably stores the entries that were committed when the window began. */
 export class Converged implements LivenessMonitor {
@@ -81,6 +80,7 @@ export class AllTheSame implements LivenessMonitor {
     this.look();
     const since = this.open.get(id) ?? null;
     this.open.delete(id);
+    if (this.world.members.filter((node) => !this.world.isDown(node)).length < 2) return { kind: 'idle' };
     if (since !== null) return { kind: 'met', tookUs: since - fromUs };
     const nodes = this.firstThatDiffer()!;
     const [one, other] = nodes.map((node) => this.world.nameOf(node));
@@ -96,9 +96,15 @@ export class AllTheSame implements LivenessMonitor {
   private firstThatDiffer(): readonly NodeId[] | null {
     const [first, ...others] = this.world.members.filter((node) => !this.world.isDown(node));
     if (first === undefined) return null;
-    const held = this.held(first) as Json;
-    const other = others.find((node) => !equalJson(this.held(node) as Json, held));
+    const held = this.stateOf(first);
+    const other = others.find((node) => !isSameState(this.stateOf(node), held));
     return other === undefined ? null : [first, other];
+  }
+
+  private stateOf(node: NodeId): unknown {
+    const state = this.held(node);
+    if (state !== undefined) return state;
+    throw new Error(`convergesOn returned undefined for ${this.world.nameOf(node)}; expected the state of the replica`);
   }
 }
 
@@ -108,7 +114,7 @@ export const converged: LivenessProperty = {
   source: 'Ongaro & Ousterhout 2014, section 5.3',
   whyNotJudged: ({ name, replicatedLog, convergesOn }) =>
     replicatedLog === null && convergesOn === undefined ? `${name} has no replicated log that could converge` : null,
-  whyIdle: "nothing was committed, or no server observes 'commit'",
+  whyIdle: "nothing was committed, no server observes 'commit', or only one server was up",
   create: ({ remaining, held, clientsGoOn, replicatedLogs }) =>
     held === null ? new Converged(remaining, replicatedLogs()) : new AllTheSame(remaining, held, clientsGoOn),
 };

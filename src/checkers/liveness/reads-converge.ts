@@ -48,14 +48,27 @@ class ReadsConverge implements LivenessMonitor {
   private waitingSinceUs: Microseconds | null = null;
   /** The sender of the message that is being delivered. */
   private server = 0 as NodeId;
+  /** The server that most recently received a request from each client. */
+  private readonly latestAsked = new Map<NodeId, NodeId>();
+  /** For each server, the time of the latest request that it received, and of the latest response. */
+  private readonly askedUs = new Map<NodeId, Microseconds>();
+  private readonly respondedUs = new Map<NodeId, Microseconds>();
 
   constructor(world: World, model: Model) {
     this.world = world;
     this.model = model;
   }
 
-  onDeliver(from: NodeId): void {
+  onDeliver(from: NodeId, to: NodeId): void {
     this.server = from;
+    const { clients } = this.world;
+    if (clients.includes(from)) {
+      this.latestAsked.set(from, to);
+      this.askedUs.set(to, this.world.now());
+    } else if (clients.includes(to)) {
+      // Another server may respond for the one that received the request.
+      for (const server of [from, this.latestAsked.get(to) ?? from]) this.respondedUs.set(server, this.world.now());
+    }
   }
 
   onInvoke(client: NodeId, { process, f, key, value }: Observations['invoke']): void {
@@ -102,7 +115,11 @@ class ReadsConverge implements LivenessMonitor {
       const differing = reads.findLastIndex(({ value }) => value !== undefined && !equalJson(value, last.value!));
       settledUs = Math.max(settledUs ?? fromUs, reads[differing + 1]?.endedUs ?? toUs);
     }
-    return settledUs === null ? { kind: 'idle' } : { kind: 'met', tookUs: settledUs - fromUs };
+    // The reads show nothing about a server that was asked and never responded.
+    const isSilent = ([server, askedUs]: readonly [NodeId, Microseconds]) =>
+      askedUs >= fromUs && this.world.isUp(server) && (this.respondedUs.get(server) ?? -1) < fromUs;
+    if (settledUs === null || [...this.askedUs].some(isSilent)) return { kind: 'idle' };
+    return { kind: 'met', tookUs: settledUs - fromUs };
   }
 
   private refusal(key: string, reads: readonly Read[]): Late | null {
@@ -186,6 +203,7 @@ export const readsConverge: LivenessProperty = {
   source: 'Vogels, "Eventually Consistent", 2009',
   needsClients: true,
   awaitsNoMessage: true,
-  whyIdle: "no key was read after its last write had ended; this needs 'clients.finalReads: true'",
+  whyIdle:
+    "a server that is up never responded, or no key was read after its last write had ended (this needs 'clients.finalReads: true')",
   create: ({ world, model }) => new ReadsConverge(world, model!),
 };

@@ -1,3 +1,4 @@
+import { builtIn } from '../property.js';
 import { allDecided } from './all-decided.js';
 import { converged } from './converged.js';
 import { eventualStrongAccuracy } from './eventual-strong-accuracy.js';
@@ -8,7 +9,7 @@ import { readsConverge } from './reads-converge.js';
 import { strongCompleteness } from './strong-completeness.js';
 
 /** The protocol-independent liveness properties, in display order. */
-export const livenessProperties: readonly LivenessProperty[] = [
+export const livenessProperties: readonly LivenessProperty[] = builtIn([
   progress,
   oneLeader,
   allDecided,
@@ -16,7 +17,7 @@ export const livenessProperties: readonly LivenessProperty[] = [
   readsConverge,
   strongCompleteness,
   eventualStrongAccuracy,
-];
+]);
 
 /** The part of a protocol definition that holds its custom liveness properties. */
 interface Owner {

@@ -36,6 +36,7 @@ export class Observers implements PropertyMonitor {
   /** A cache for the common case, in which no property reads the state of another node. */
   private readonly plain = new PairTable();
   private readonly readings = new Map<number, Reading[]>();
+  private heardAtStart: readonly string[] = [];
   private initial: InitialState | null = null;
   /** The states in which no `onEnd` callback reports a violation, regardless of the state of the nodes. */
   private readonly mayEnd: boolean[] = [];
@@ -52,9 +53,24 @@ export class Observers implements PropertyMonitor {
     this.goal = goal;
   }
 
-  /** The listeners of the properties that check events as they happen. */
-  get properties(): readonly { readonly name: string; readonly listener: object }[] {
-    return this.monitors.flatMap(({ name, listeners }) => listeners.map((listener) => ({ name, listener })));
+  /**
+   * Returns the properties that examined nothing in the whole search, and the problems in the code of the others.
+   * Properties of the client history are not included.
+   *
+   * @param alsoCalled the callbacks of events that another search has seen
+   */
+  gaps(alsoCalled: readonly string[]) {
+    const called = [
+      ...new Set([...alsoCalled, ...this.heardAtStart, ...this.runner.transitions.flatMap(({ heard }) => [...heard])]),
+    ];
+    const listeners = this.monitors.flatMap((monitor) => monitor.listeners);
+    const idle = this.monitors
+      .flatMap(({ judge }) => judge.properties)
+      .filter(
+        ({ callbacks, examinesFinalState }) => !examinesFinalState && !callbacks.some((each) => called.includes(each)),
+      )
+      .map(({ name, whyIdle }) => ({ property: name, why: whyIdle }));
+    return { idle, problems: this.monitors.flatMap(({ judge }) => judge.problems(called, listeners)) };
   }
 
   /** The state after all nodes have started. */
@@ -71,6 +87,7 @@ export class Observers implements PropertyMonitor {
       new FeedTable([recorder, ...this.monitors.flatMap(({ listeners }) => listeners)]),
     );
     const started = [...simulation.servers, ...simulation.clients].map((node) => runner.boot(node, listenerSet));
+    this.heardAtStart = started.flatMap(({ result }) => [...result.heard]);
     const observations = started.flatMap(({ result }) => result.observations);
     for (const { result } of started) if (result.failure !== null) this.find('exception', result.failure);
     for (const monitor of this.monitors) {

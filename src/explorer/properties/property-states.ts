@@ -25,9 +25,12 @@ export interface PropertyStep {
  */
 export class PropertyStates {
   readonly name: string;
+  /** The listeners to which events are sent. */
   readonly listeners: readonly Listener[];
+  readonly judge: PropertyChecker;
+  /** The objects that hold the property's state. */
+  private readonly roots: readonly Listener[];
   private readonly runner: HandlerRunner;
-  private readonly judge: PropertyChecker;
   private readonly methods: ReadonlySet<string>;
   private readonly objects = new ObjectStates({ isOrdered: false });
   private readonly numbers = new Map<string, number>();
@@ -66,16 +69,18 @@ export class PropertyStates {
     const model = clients.workload?.model ?? null;
     objects.keep(options, 'options');
     if (model !== null) objects.keep(model, 'model');
-    const create = (context: PropertyContext) => property.create(this.withoutHistory(context));
+    const create = (context: PropertyContext) => property.create(this.withoutHistory(context, history));
     this.judge = new PropertyChecker([{ ...property, create }], {
       world,
       model,
       options,
       leaderRole: protocol.leaderRole,
       history,
+      inspections: () => this.reads.size,
     });
     this.listeners = [world.membership, ...this.judge.listeners];
-    for (const [index, listener] of this.listeners.entries()) objects.keep(listener, `listener ${index}`);
+    this.roots = [world.membership, ...this.judge.states];
+    for (const [index, listener] of this.roots.entries()) objects.keep(listener, `listener ${index}`);
     this.methods = new Set(this.listeners.flatMap((listener) => callbackNames(listener)));
   }
 
@@ -83,16 +88,16 @@ export class PropertyStates {
    * Hides the client history from the property, because the history depends on the whole path and a search state does
    * not record the path. A property that reads the history becomes inconclusive.
    */
-  private withoutHistory(context: PropertyContext): PropertyContext {
+  private withoutHistory(context: PropertyContext, history: HistoryRecorder): PropertyContext {
     const refuse = (empty: unknown) => ({
       get: () => {
         this.hasReadHistory = true;
         return empty;
       },
     });
-    const guarded: PropertyContext = Object.create(context, { history: refuse([]), events: refuse(context.events) });
+    const guarded: PropertyContext = Object.create(context, { history: refuse([]), events: refuse(history) });
     this.objects.keep(guarded, 'context');
-    this.objects.keep(context.events!, 'history');
+    this.objects.keep(history, 'history');
     return guarded;
   }
 
@@ -104,12 +109,12 @@ export class PropertyStates {
 
   /** The id of the listeners' current state. */
   state(): number {
-    const name = this.objects.nameOf(this.listeners);
+    const name = this.objects.nameOf(this.roots);
     let number = this.numbers.get(name);
     if (number === undefined) {
       number = this.saved.length;
       this.numbers.set(name, number);
-      this.saved.push(this.objects.save(this.listeners));
+      this.saved.push(this.objects.save(this.roots));
     }
     this.current = number;
     return number;
@@ -130,7 +135,7 @@ export class PropertyStates {
   }
 
   private enter(state: number, active: NodeId, locals: ArrayLike<number>): void {
-    if (this.current !== state) this.objects.restore(this.listeners, this.saved[state]!);
+    if (this.current !== state) this.objects.restore(this.roots, this.saved[state]!);
     this.judge.violations.length = 0;
     this.locals = locals;
     this.reads.clear();

@@ -95,7 +95,8 @@ export class ClientHistories {
       for (const listener of judge.listeners) listener.onEnd?.();
       const [violation] = judge.violations;
       if (violation !== undefined) return { property: violation.property, message: violation.message };
-      const why = this.hasReadNodes ? READS_HISTORY : judge.inconclusive[0]?.why;
+      const [first] = [...judge.inconclusive, ...judge.problems([], []).filter(({ isDecisive }) => isDecisive)];
+      const why = this.hasReadNodes ? READS_HISTORY : first?.why;
       if (why !== undefined) this.undecided.set(property.name, why);
     }
     return null;

@@ -52,6 +52,8 @@ export interface Port {
   durableWrites(): number;
   becomes(role: string, epoch: number): void;
   observe(observation: object): void;
+  /** Reports that the main function has returned, which is the evidence that its assertions ran. */
+  finishesMain(): void;
   /** Completes a graceful stop. */
   exit(): void;
   /** Ends a process that no fault is stopping. The process has no further effects. */

@@ -98,8 +98,10 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
       durableWrites: () => store.durableLength,
       becomes: (role, epoch) => host.becomes(role, epoch),
       observe: (observation) => host.observe(encode(observation) as Observation),
+      finishesMain: () => host.finishesMain?.(),
       exit: () => host.exit?.(),
       quit() {
+        host.finishesMain?.();
         host.quit?.();
         // `process.exit` unwinds the stack with an exception, which runs the program's `catch` and `finally` blocks.
         const ignore = () => {};

@@ -1,7 +1,9 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
-import { noSuccessfulOperation } from '../../runner/sweep/diagnostics.js';
+import { MAIN_FUNCTIONS } from '../../runner/run-result.js';
+import { ExaminedTotals } from '../../runner/sweep/examined-totals.js';
+import { missingEvidence } from '../../runner/sweep/missing-evidence.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Document } from '../../scenario/text/document.js';
 import { isAboutLateReplies } from '../../workloads/late-replies.js';
@@ -33,7 +35,7 @@ export class HuntTally {
   readonly marks = new Set<string>();
   private readonly scenario: Scenario;
   private readonly document: Document;
-  private readonly operations = { all: 0, ok: 0 };
+  private readonly examined: ExaminedTotals;
   private warnings: readonly string[] = [];
   private firstUndecided: RunResult | null = null;
   private firstVacuous: RunResult | null = null;
@@ -42,6 +44,7 @@ export class HuntTally {
   constructor(scenario: Scenario, document: Document = {}) {
     this.scenario = scenario;
     this.document = document;
+    this.examined = new ExaminedTotals(scenario.clients.workload?.model);
   }
 
   /**
@@ -62,8 +65,7 @@ export class HuntTally {
 
   add(run: RunResult): void {
     for (const mark of run.marks) this.marks.add(mark);
-    this.operations.all += run.operations.ok + run.operations.fail + run.operations.info;
-    this.operations.ok += run.operations.ok;
+    this.examined.add(run);
     if (this.warnings.length === 0 && run.warnings !== undefined)
       this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
     const failure = this.failureIn(run);
@@ -82,8 +84,7 @@ export class HuntTally {
 
   /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
   get diagnostics(): readonly Diagnostic[] {
-    const facts = { scenario: this.scenario, seeds: this.seeds, evidence: { operations: this.operations } };
-    const diagnostics = [...noSuccessfulOperation(facts, { seedsArePartial: false })];
+    const diagnostics = [...this.withoutEvidence];
     if (this.seeds.inconclusive > 0) {
       const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;
       const { property, why } = inconclusive[0]!;
@@ -108,18 +109,40 @@ export class HuntTally {
       const message = `not applied to generated scenarios: ${ignored.map((kind) => `expect.${kind}`).join(', ')}`;
       diagnostics.push({ code: 'scenario', severity: 'note', message, line: null });
     }
-    const { expect, protocol } = this.scenario;
-    // A generated workload adds properties of its own.
-    if ([expect.always, expect.never, expect.eventually, protocol.workloads].every(({ length }) => length === 0)) {
-      const message = 'the scenario has no properties, so a hunt can find only exceptions';
-      diagnostics.push({ code: 'nothing-checked', severity: 'warning', message, line: null });
-    } else if (this.ignoresResults) {
+    if (this.ignoresResults) {
       const message = `no property checks the results that clients get; for an eventually consistent store, add '${readsConverge.name}' to 'liveness'`;
       diagnostics.push({ code: 'nothing-checked', severity: 'warning', message, line: null });
     }
     for (const message of this.warnings)
       diagnostics.push({ code: 'protocol', severity: 'warning', message, line: null });
     return diagnostics;
+  }
+
+  /** Reports the checks that examined nothing in the whole hunt. */
+  private get withoutEvidence(): readonly Diagnostic[] {
+    const { scenario, examined, seeds } = this;
+    if (seeds.run === 0 || seeds.passed < seeds.run) return [];
+    const checks = examined.names.filter((name) => name !== MAIN_FUNCTIONS);
+    const idle = checks.flatMap((name) => {
+      const why = examined.whyIdle(name);
+      return why === null ? [] : [[name, why] as const];
+    });
+    const named = idle.filter(([name]) => {
+      return scenario.expect.always.some(({ property, position }) => property === name && position !== null);
+    });
+    const hasVerdict = idle.length < checks.length || examined.windows > 0 || scenario.expect.never.length > 0;
+    const idleDefaults = idle.filter((each) => !named.includes(each));
+    return [
+      ...named.map(([name, why]): Diagnostic => {
+        return {
+          code: 'nothing-checked',
+          severity: 'inconclusive',
+          message: `${name} examined nothing: ${why}`,
+          line: null,
+        };
+      }),
+      ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }, false),
+    ];
   }
 
   private get ignoresResults(): boolean {

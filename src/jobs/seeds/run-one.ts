@@ -1,4 +1,3 @@
-import { runUserCode } from '../../runner/checks/custom-run.js';
 import { type Divergence, findDivergenceInTurns } from '../../runner/checks/determinism.js';
 import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly, type SeedRun } from '../../runner/run.js';
@@ -11,8 +10,6 @@ export interface SeedOptions {
   readonly checkDeterminism: boolean;
   readonly record?: boolean;
   readonly withoutMetrics?: boolean;
-  /** Set for a user's protocol, whose code gets additional checks. */
-  readonly userCode?: true;
 }
 
 /** The outcome of one seed. Node states are removed from its violations; a recorded rerun provides them if needed. */
@@ -27,13 +24,11 @@ export interface SeedOutcome extends SeedRun {
 export function* runOne(
   scenario: Scenario,
   seed: number,
-  { strict, checkDeterminism, record = false, withoutMetrics = false, userCode }: SeedOptions,
+  { strict, checkDeterminism, record = false, withoutMetrics = false }: SeedOptions,
   isSample = false,
 ): Interruptible<SeedOutcome> {
   const options = { strict, hashPayloads: strict, record, withoutMetrics };
-  const { result: ran, record: recorded } = yield* userCode === undefined
-    ? runSeedInterruptibly(scenario, seed, options)
-    : runUserCode(scenario, seed, options);
+  const { result: ran, record: recorded } = yield* runSeedInterruptibly(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
   // A run in real time is not expected to repeat, so it is compared only on request.

@@ -8,9 +8,9 @@ export interface SeedsInput extends SeedOptions {
 }
 
 /** Runs seeds in order and yields the outcome of each. */
-export const seedsJob: Job<SeedsInput, SeedOutcome, void> = function* ({ scenario, isUserCode }, input) {
+export const seedsJob: Job<SeedsInput, SeedOutcome, void> = function* ({ scenario }, input) {
   for (const seed of input.seeds) {
     yield 'events';
-    yield yield* runOne(scenario, seed, isUserCode ? { ...input, userCode: true } : input, seed === input.sample);
+    yield yield* runOne(scenario, seed, input, seed === input.sample);
   }
 };

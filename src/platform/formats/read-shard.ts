@@ -55,6 +55,7 @@ export function readReport(file: string, hint = HINT): Stored {
 
 const text = v.string();
 const texts = v.array(text);
+const counts = v.record(text, count);
 const flag = v.optional(v.boolean(), false);
 const finite = v.pipe(v.number(), v.finite('a finite number'));
 
@@ -123,6 +124,9 @@ const run = object(
     violations: v.array(violation),
     inconclusive: v.array(v.object({ property: text, why: text })),
     idle: v.optional(v.array(v.object({ property: text, why: text }))),
+    examined: v.optional(v.record(text, counts)),
+    invoked: v.optional(counts),
+    succeeded: v.optional(counts),
     metrics: v.record(text, v.array(sample)),
     latency: v.nullable(
       object({ minMs: time, maxMs: time, meanMs: v.optional(time) }, ({ minMs, maxMs, meanMs }) => ({

@@ -1,3 +1,4 @@
+import { builtIn } from '../../checkers/property.js';
 import type { Message } from '../../sim/message.js';
 import { defineProtocol } from './define.js';
 import type { NodeClass, ProtocolDefinition, ProtocolSource } from './definition.js';
@@ -14,6 +15,7 @@ export function defineBuiltInProtocol<Received extends Message, TimerName extend
 ): ProtocolDefinition {
   const protocol = defineProtocol(source);
   for (const code of nodeClassesOf(protocol)) Object.defineProperty(code, BUILT_IN, { value: true });
+  builtIn([...protocol.properties, ...Object.values(protocol.monitors ?? {})]);
   return protocol;
 }
 

@@ -73,7 +73,8 @@ function checkAlways(
 ): ExpectationResult {
   const broken = evidence.violated.get(name);
   const undecided = evidence.undecided.get(name);
-  const common = { kind: 'always', name, line: lineOf(position) } as const;
+  const examined = evidence.examined.of(name);
+  const common = { kind: 'always', name, line: lineOf(position), ...(examined && { examined }) } as const;
   if (!isJudged) {
     const detail = `cannot be checked for ${scenario.protocol.name} in this scenario`;
     return { ...common, verdict: 'inconclusive', detail, firstSeed: null };
@@ -85,8 +86,8 @@ function checkAlways(
     const detail = `not decided in ${seedCount(undecided.seeds)}: ${undecided.why}`;
     return { ...common, verdict: 'inconclusive', detail, firstSeed: undecided.first };
   }
-  const idle = evidence.idle.get(name);
-  if (idle?.seeds === evidence.runs) return { ...common, ...nothingToCheck(idle.why, seedsArePartial, position) };
+  const why = evidence.examined.whyIdle(name);
+  if (why !== null) return { ...common, ...nothingToCheck(why, seedsArePartial, position) };
   return { ...common, verdict: 'pass', detail: '', firstSeed: null };
 }
 
@@ -101,8 +102,14 @@ function nothingToCheck(why: string, seedsArePartial: boolean, position: Positio
 
 function checkEventually(all: Case, expectation: EventuallyExpectation, index: number): ExpectationResult {
   const { scenario, evidence, seedsArePartial } = all;
-  const common = { kind: 'eventually', name: expectation.property, line: lineOf(expectation.position) } as const;
   const windows = evidence.windows[index];
+  const examined = { windows: windows?.count ?? 0 };
+  const common = {
+    kind: 'eventually',
+    name: expectation.property,
+    line: lineOf(expectation.position),
+    examined,
+  } as const;
   if (windows !== undefined && windows.late.seeds > 0) {
     const detail = `not in ${seedCount(windows.late.seeds)}`;
     return { ...common, verdict: 'fail', detail, firstSeed: windows.late.first };

@@ -8,7 +8,6 @@ import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
 import { leadershipLogOf } from '../../metrics/leadership/leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from '../../metrics/leadership/leadership-watch.js';
 import type { MetricsContext } from '../../metrics/metric.js';
-import type { Model } from '../../models/model.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
@@ -23,8 +22,8 @@ import { Measurement } from '../recording/measure.js';
 import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
 import { replicasOf } from '../replicas.js';
 import { DefinitionWatch } from './definition-watch.js';
+import { DECISION_TIME } from './examined.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
-import { needsHistory, unsuccessfulOperations } from './unsuccessful-operations.js';
 import { PropertyChecker } from './violations.js';
 
 /** All observers of a run. */
@@ -38,6 +37,8 @@ export interface Observers {
   readonly redundancy: ReplicatedLogs | null;
   readonly episodes: EpisodeLog;
   readonly marks: MarkSet;
+  /** The time of the first decision, if the scenario bounds it. Otherwise, the time is infinite. */
+  readonly decision: { readonly atUs: number };
   readonly definition: DefinitionWatch;
   readonly worldMarks: WorldMarks;
   readonly effects: EffectWatch;
@@ -52,14 +53,14 @@ export function observersOf(
   scenario: Scenario,
   world: World,
   record: boolean | TraceWindow,
-  { strict = false, withoutMetrics = false } = {},
+  { strict = false, withoutMetrics = false, inspections = (): number => 0 } = {},
 ): Observers {
   const { protocol, clients } = scenario;
   const history = new HistoryRecorder(world);
   const model = clients.workload?.model ?? null;
   const judge = new PropertyChecker(
     checkedProperties(scenario),
-    { world, model, leaderRole: protocol.leaderRole, options: scenario.options, history },
+    { world, model, leaderRole: protocol.leaderRole, options: scenario.options, history, inspections },
     record !== false,
   );
   const permanentFailures = new PermanentFailures(world);
@@ -96,9 +97,9 @@ export function observersOf(
   if (redundancy !== null) listeners.push(honest(redundancy));
   if (suspicions !== null) listeners.push(honest(suspicions));
   if (asksFor(scenario, 'extra-request-handled')) listeners.push(new FloodWatch(worldMarks.names));
-  if (protocol.runsPrograms && model !== null && needsHistory(scenario)) {
-    listeners.push({ onEnd: () => requireSuccesses(history, model, judge) });
-  }
+  const decision = { atUs: Number.POSITIVE_INFINITY };
+  if (scenario.expect.metrics.some(({ metric }) => metric === DECISION_TIME))
+    listeners.push({ onCommit: () => (decision.atUs = Math.min(decision.atUs, world.now())) });
   if (trace !== null) listeners.unshift(trace);
   // `permanentFailures` must be notified first, because the other watchers query it.
   const watchers = [permanentFailures, ...(trace === null ? [] : [trace]), episodes, liveness, worldMarks, effects];
@@ -111,6 +112,7 @@ export function observersOf(
     redundancy,
     episodes,
     marks,
+    decision,
     definition,
     worldMarks,
     effects,
@@ -122,11 +124,6 @@ export function observersOf(
       protocol.metrics !== undefined ||
       [...judge.listeners, ...liveness.listeners].some(({ onSend, onDeliver }) => onSend ?? onDeliver),
   };
-}
-
-function requireSuccesses(history: HistoryRecorder, model: Model, judge: PropertyChecker): void {
-  const why = judge.violations.length === 0 ? unsuccessfulOperations(history.operations, model) : null;
-  if (why !== null) judge.inconclusive.push({ property: 'history', why, isVacuous: true });
 }
 
 /** Returns true if any fault in a scenario can make nodes Byzantine. */

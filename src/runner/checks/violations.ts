@@ -1,11 +1,18 @@
-import type { Moment, PropertyContext, PropertyDefinition, Violation } from '../../checkers/property.js';
-import type { Listener } from '../../sim/listening/listener.js';
+import {
+  isBuiltIn,
+  type Moment,
+  type PropertyContext,
+  type PropertyDefinition,
+  type Violation,
+} from '../../checkers/property.js';
+import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Status, World } from '../../sim/world.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
 import { stackWithinRun } from '../stack.js';
-import { checkListenerMethods } from './check-listener-methods.js';
+import { RunningProperty } from './running-property.js';
+import { checkListenerMethods, UserListener } from './user-listener.js';
 
 /** A violation with the state of every server at that moment. */
 export interface RecordedViolation extends Omit<Violation, 'evidence'> {
@@ -14,20 +21,52 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   readonly evidence: readonly Moment[];
 }
 
+const INTERNALS = Symbol('internals');
+
+interface Internals {
+  readonly [INTERNALS]: {
+    readonly running: RunningProperty;
+    readonly history: HistoryRecorder;
+    readonly violate: PropertyContext['violate'];
+  };
+}
+
+function recordedHistory({ [INTERNALS]: { running, history } }: Internals): HistoryRecorder {
+  running.readsHistory = true;
+  return history;
+}
+
 /**
- * A getter that all contexts share. An inline getter would give each context its own hidden class, and V8 would retain
- * the whole run until a full garbage collection.
+ * Getters that record what a property uses. All contexts share them, because inline getters would give each context its
+ * own hidden class, and V8 would retain the whole run until a full garbage collection.
  */
-const historyAsList = {
-  enumerable: true,
-  get(this: { readonly events: HistoryRecorder }) {
-    return this.events.events;
+const TRACKED: PropertyDescriptorMap = {
+  events: {
+    enumerable: true,
+    get(this: Internals) {
+      return recordedHistory(this);
+    },
+  },
+  history: {
+    enumerable: true,
+    get(this: Internals) {
+      return recordedHistory(this).events;
+    },
+  },
+  violate: {
+    enumerable: true,
+    get(this: Internals) {
+      this[INTERNALS].running.hasViolate = true;
+      return this[INTERNALS].violate;
+    },
   },
 };
 
 /** The parts of a run that properties check. */
 interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options'> {
   readonly history: HistoryRecorder;
+  /** Returns how often the state of a node has been read. */
+  readonly inspections?: () => number;
 }
 
 /** Runs the properties of one run and keeps the first violation of each. */
@@ -36,26 +75,52 @@ export class PropertyChecker {
   readonly inconclusive: { readonly property: string; readonly why: string; readonly isVacuous?: true }[] = [];
   /** The listeners that properties and metrics share, by name. */
   private readonly common = new Map<string, Listener>();
-  private readonly own: readonly Listener[];
+  readonly properties: readonly RunningProperty[];
   private readonly world: World;
-  private readonly names: readonly string[];
   private readonly isRecorded: boolean;
 
   constructor(properties: readonly PropertyDefinition[], base: Watched, isRecorded = false) {
     this.world = base.world;
     this.isRecorded = isRecorded;
-    this.names = properties.map(({ name }) => name);
-    this.own = properties.map((property) => this.create(property, this.contextOf(property, base)));
+    this.properties = properties.map((property) => {
+      const running = new RunningProperty(property, base.leaderRole ?? null);
+      running.listener = this.create(property, this.contextOf(running, base));
+      if (!isBuiltIn(property)) running.user = new UserListener(running.listener, base.inspections ?? (() => 0));
+      return running;
+    });
   }
 
-  /** The properties' listeners, with the shared ones first. */
+  /** The listeners to which events are sent, with the shared ones first. */
   get listeners(): readonly Listener[] {
-    return [...this.common.values(), ...this.own];
+    return [...this.common.values(), ...this.properties.map(({ user, listener }) => user?.listener ?? listener)];
   }
 
-  /** Each property's own listener. */
-  get properties(): readonly { readonly name: string; readonly listener: Listener }[] {
-    return this.own.map((listener, index) => ({ name: this.names[index]!, listener }));
+  /** The objects that hold the state of the properties, in the order of `listeners`. */
+  get states(): readonly Listener[] {
+    return [...this.common.values(), ...this.properties.map(({ listener }) => listener)];
+  }
+
+  /**
+   * Returns the problems in the code of users' properties. A problem is `isDecisive` if the property cannot pass.
+   *
+   * @param called the callbacks of the events that occurred
+   * @param listeners all listeners of the run
+   */
+  problems(called: readonly string[], listeners: readonly object[]) {
+    const unviolated = this.properties.filter(({ name, user }) => {
+      return user !== null && this.violations.every(({ property }) => property !== name);
+    });
+    if (unviolated.length === 0) return [];
+    const unhandled = customCallbacks(called).filter((method) => listeners.every((each) => !(method in each)));
+    return unviolated.flatMap((running) => {
+      const { name: property, user, hasViolate } = running;
+      const { problem, isConstant } = user!.ignoredVerdict ?? {};
+      const hints = running.misspellings((method) => called.includes(method), unhandled);
+      return [
+        ...(problem === undefined ? [] : [{ property, why: problem, isDecisive: !(isConstant && hasViolate) }]),
+        ...hints.map((why) => ({ property, why, isDecisive: false })),
+      ];
+    });
   }
 
   /** Returns a shared listener, creating it on first use. */
@@ -88,44 +153,41 @@ export class PropertyChecker {
     }
   }
 
-  private contextOf({ name }: PropertyDefinition, base: Watched): PropertyContext {
+  private contextOf(running: RunningProperty, base: Watched): PropertyContext {
+    const { name } = running;
+    const { world, model, leaderRole = null, options = {}, history } = base;
+    const violate: PropertyContext['violate'] = (nodes, message, atUs = world.now(), evidence = () => [], logIndex) => {
+      if (!Array.isArray(nodes) || typeof message !== 'string') {
+        throw new Error(
+          `the property ${name} calls violate(${typeof nodes}, ${typeof message}): expected a list of nodes and a message string`,
+        );
+      }
+      const involved = [...new Set<NodeId>(nodes)];
+      this.record({ property: name, kind: 'safety', nodes: involved, message, atUs, evidence, logIndex });
+    };
     // The context is built field by field, because V8 may give a spread copy its own hidden class, which slows every
     // access.
-    const { world, model, leaderRole = null, options = {}, history } = base;
-    const context: Omit<PropertyContext, 'history'> = {
+    const context: Omit<PropertyContext, 'history' | 'violate'> & Internals = {
       world,
       model,
       leaderRole,
       office: leaderRole,
       options,
-      events: history,
-      shared: (key, create) => this.shared(key, create),
-      violate: (nodes, message, atUs = world.now(), evidence = () => [], logIndex) => {
-        if (!Array.isArray(nodes) || typeof message !== 'string') {
-          throw new Error(
-            `the property ${name} calls violate(${typeof nodes}, ${typeof message}): expected a list of nodes and a message string`,
-          );
-        }
-        this.record({
-          property: name,
-          kind: 'safety',
-          nodes: [...new Set<NodeId>(nodes)],
-          message,
-          atUs,
-          evidence,
-          logIndex,
-        });
+      shared: (key, create) => {
+        const listener = this.shared(key, create);
+        running.shared.push(listener);
+        return listener;
       },
       inconclusive: (why, isVacuous) =>
         this.inconclusive.push({ property: name, why, ...(isVacuous === true && { isVacuous }) }),
+      [INTERNALS]: { running, history, violate },
     };
-    return Object.defineProperty(context, 'history', historyAsList) as typeof context &
-      Pick<PropertyContext, 'history'>;
+    return Object.defineProperties(context, TRACKED) as typeof context & PropertyContext;
   }
 
   /** Marks every property that has not been violated as undecided, because the run ended early. */
   cutShort(why: string): void {
-    for (const property of this.names) {
+    for (const { name: property } of this.properties) {
       if (!this.violations.some((violation) => violation.property === property))
         this.inconclusive.push({ property, why });
     }

@@ -151,13 +151,13 @@ export class LivenessWatch implements FaultWatcher {
    * Validates the outcome, because a monitor from a protocol file can return any value. An invalid outcome fails the
    * run.
    */
-  private outcomeOf(window: OpenWindow): WindowOutcome {
-    const outcome = this.monitors[window.expectation]!.end(window);
+  private outcomeOf(window: OpenWindow, method: 'end' | 'stillHolds' = 'end'): WindowOutcome {
+    const outcome = this.monitors[window.expectation]![method]!(window);
     if (isOutcome(outcome, window)) return outcome;
     const { property } = this.expectations[window.expectation]!;
     const expected =
       "{ kind: 'met', tookUs }, { kind: 'late', nodes, message }, { kind: 'pending', untilUs } or { kind: 'idle' }";
-    const message = `end() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
+    const message = `${method}() of the monitor ${property} returned ${JSON.stringify(outcome)}; expected ${expected}`;
     this.judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: this.world.now() });
     return { kind: 'idle' };
   }
@@ -186,7 +186,7 @@ export class LivenessWatch implements FaultWatcher {
   /** Checks that stable conditions still hold at the end of the run. */
   private checkStability(): void {
     for (const { window, outcome } of this.met) {
-      const lasting = this.monitors[window.expectation]!.stillHolds!(window);
+      const lasting = this.outcomeOf(window, 'stillHolds');
       if (lasting.kind !== 'late') continue;
       this.outcomes[window.expectation]![outcome] = null;
       this.record(window, lasting, this.world.now());

@@ -1,7 +1,7 @@
 import type { MeasuredRun, Meter, MetricsContext, MetricsDefinition, Sample, Samples } from '../../metrics/metric.js';
 import { commonMetrics } from '../../metrics/registry.js';
 import type { Listener } from '../../sim/listening/listener.js';
-import { checkListenerMethods } from '../checks/check-listener-methods.js';
+import { checkListenerMethods } from '../checks/user-listener.js';
 import { stackWithinRun } from '../stack.js';
 
 /** Measures one run with all metrics that apply to its protocol. */

@@ -1,7 +1,7 @@
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
-import type { Metric } from '../../metrics/metric.js';
+import type { Metric, Sample } from '../../metrics/metric.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
-import type { RunResult, Sample } from '../result.js';
+import type { RunResult } from '../run-result.js';
 
 /** Records the first seed with a sample outside the bounds of one expectation. */
 export class BoundWatch {

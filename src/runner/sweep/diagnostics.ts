@@ -1,7 +1,8 @@
 import { describeFault } from '../../faults/describe-fault.js';
 import { expectedEffects } from '../../faults/effects.js';
-import { needsHistory } from '../checks/unsuccessful-operations.js';
+import { displayName } from '../../text/names.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
+import { missingEvidence } from './missing-evidence.js';
 
 type Facts = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
 
@@ -27,8 +28,8 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
     ...neverFired(facts, circumstances),
     ...withoutEffect(facts, circumstances),
     ...undecided(facts),
-    ...noSuccessfulOperation(facts, circumstances),
-    ...nothingChecked(facts),
+    ...withoutEvidence(facts, circumstances),
+    ...turnedOff(facts),
     ...scenarioWarnings(facts),
     ...protocolWarnings(facts),
   ];
@@ -75,21 +76,36 @@ function withoutEffect(
   });
 }
 
-interface OperationCounts {
-  readonly seeds: Pick<Facts['seeds'], 'run' | 'passed'>;
-  readonly evidence: Pick<Facts['evidence'], 'operations'>;
+function withoutEvidence(
+  { scenario, seeds, expectations, evidence }: Facts,
+  { seedsArePartial, isOneSeed }: RunConditions,
+): readonly Diagnostic[] {
+  if (seeds.run === 0 || seeds.passed < seeds.run) return [];
+  const hasVerdict = expectations.some(({ kind, verdict }) => {
+    return verdict !== 'not-judged' || (seedsArePartial && kind !== 'always' && kind !== 'eventually');
+  });
+  const idleDefaults = expectations
+    .filter(({ verdict, line }) => verdict === 'not-judged' && line === null)
+    .map(({ name, detail }) => [name, detail] as const);
+  const gaps = missingEvidence(
+    { scenario, examined: evidence.examined, hasVerdict, idleDefaults },
+    seedsArePartial && !isOneSeed,
+  );
+  // A property that had nothing to check in one seed may examine the others.
+  return gaps.map((gap) =>
+    isOneSeed && gap.severity === 'warning' && hasVerdict ? { ...gap, severity: 'note' } : gap,
+  );
 }
 
-/** A history without a successful operation satisfies every consistency model. */
-export function noSuccessfulOperation(
-  { scenario, seeds, evidence }: Pick<Facts, 'scenario'> & OperationCounts,
-  { seedsArePartial, isOneSeed }: Pick<RunConditions, 'seedsArePartial' | 'isOneSeed'>,
-): readonly Diagnostic[] {
-  const { all, ok } = evidence.operations;
-  if (all === 0 || ok > 0 || seeds.passed < seeds.run) return [];
-  const severity = seedsArePartial && !isOneSeed ? 'note' : needsHistory(scenario) ? 'inconclusive' : 'warning';
-  const message = `no client operation succeeded (${withCommas(all)} were invoked), so the history shows nothing`;
-  return [{ code: 'nothing-checked', severity, message, line: null }];
+function turnedOff({ scenario: { expect }, evidence }: Facts): readonly Diagnostic[] {
+  if (expect.turnedOff === undefined) return [];
+  const lost = evidence.samples.of('lost-writes').statistics('count').max ?? 0;
+  const losses =
+    lost === 0
+      ? ''
+      : `; up to ${withCommas(lost)} acknowledged ${lost === 1 ? 'write was' : 'writes were'} lost in a seed`;
+  const message = `not guaranteed with these options, so not checked: ${expect.turnedOff.map(displayName).join(', ')}${losses}`;
+  return [{ code: 'nothing-checked', severity: 'note', message, line: null }];
 }
 
 /**
@@ -106,12 +122,6 @@ function undecided({ evidence }: Facts): readonly Diagnostic[] {
   return [...byReason].map(([reason, properties]) => {
     return { code: 'undecided', severity: 'inconclusive', message: `${properties.join(', ')} ${reason}`, line: null };
   });
-}
-
-function nothingChecked({ expectations, seeds }: Facts): readonly Diagnostic[] {
-  if (expectations.length > 0 || seeds.passed === 0) return [];
-  const message = 'nothing is checked: the scenario has no properties and no expectations';
-  return [{ code: 'nothing-checked', severity: 'warning', message, line: null }];
 }
 
 function scenarioWarnings({ scenario }: Facts): readonly Diagnostic[] {

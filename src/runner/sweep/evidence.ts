@@ -1,9 +1,10 @@
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { ClientOutage, RunResult, RunViolation, Verdict } from '../result.js';
+import type { ClientOutage, RunResult, RunViolation, Verdict } from '../run-result.js';
 import { BoundWatch } from './bounds.js';
 import { FaultFreeResponses } from './calm.js';
+import { ExaminedTotals } from './examined-totals.js';
 import { Samples } from './samples.js';
 import { entryOf, SeedTally } from './tally.js';
 
@@ -37,6 +38,8 @@ export interface FirstFailure {
 export interface Windows {
   /** The seeds in which the expectation was not met in at least one time window. */
   readonly late: SeedTally;
+  /** The number of time windows that had an outcome. */
+  count: number;
   slowest: { readonly tookUs: number; readonly seed: number } | null;
 }
 
@@ -64,8 +67,7 @@ export class Evidence {
   readonly violated = new Map<string, SeedTally & { expected: boolean }>();
   /** For each property, the seeds in which the check was inconclusive, and the reason given by the first such seed. */
   readonly undecided = new Map<string, SeedTally & { why: string }>();
-  /** The seeds in which each property had nothing to check. */
-  readonly idle = new Map<string, SeedTally & { why: string }>();
+  readonly examined: ExaminedTotals;
   /** The fault entries that fired, in the order in which they first fired. */
   readonly fired = new Map<string, FiredEntry>();
   /** All metrics that apply to the protocol. */
@@ -85,10 +87,11 @@ export class Evidence {
   warnings: readonly string[] | undefined = undefined;
   private readonly bounds: readonly BoundWatch[];
 
-  constructor({ expect, protocol }: Pick<Scenario, 'expect' | 'protocol'>) {
+  constructor({ expect, protocol, clients }: Pick<Scenario, 'expect' | 'protocol'> & Partial<Scenario>) {
+    this.examined = new ExaminedTotals(clients?.workload?.model);
     this.metrics = metricsOf(protocol);
     this.samples = new Samples(this.metrics);
-    this.windows = expect.eventually.map(() => ({ late: new SeedTally(), slowest: null }));
+    this.windows = expect.eventually.map(() => ({ late: new SeedTally(), count: 0, slowest: null }));
     this.bounds = expect.metrics.map((bound) => new BoundWatch(bound, metricNamed(bound.metric, this.metrics)));
   }
 
@@ -104,9 +107,7 @@ export class Evidence {
     for (const { property, why } of run.inconclusive) {
       entryOf(this.undecided, property, () => Object.assign(new SeedTally(), { why })).add(seed);
     }
-    for (const { property, why } of run.idle ?? []) {
-      entryOf(this.idle, property, () => Object.assign(new SeedTally(), { why })).add(seed);
-    }
+    this.examined.add(run);
     this.warnings ??= run.warnings;
     this.addViolations(run);
     this.addFaults(run);
@@ -133,6 +134,7 @@ export class Evidence {
   private addWindows({ seed, eventually }: RunResult): void {
     for (const [index, windows] of this.windows.entries()) {
       const took = eventually[index] ?? [];
+      windows.count += took.length;
       if (took.includes(null)) windows.late.add(seed);
       for (const tookUs of took) {
         if (tookUs !== null && tookUs > (windows.slowest?.tookUs ?? -1)) windows.slowest = { tookUs, seed };

@@ -16,6 +16,8 @@ class ObservationKind {
   readonly name: string;
   /** The value that represents this kind in the trace hash. */
   readonly hash: number;
+  readonly callback: string;
+  count = 0;
   private readonly subscribers: readonly Subscriber[];
 
   constructor(name: string, cast: ListenerIndex) {
@@ -23,11 +25,13 @@ class ObservationKind {
     this.name = name;
     this.hash = hashName(name);
     const method = listenerMethod(name);
+    this.callback = method;
     this.subscribers = cast.implementers(method).map((listener) => ({ listener, callback: listener[method]! }));
   }
 
   report(node: NodeId, observation: Observation): void {
     const { subscribers } = this;
+    this.count += 1;
     for (let index = 0; index < subscribers.length; index += 1) {
       const { listener, callback } = subscribers[index]!;
       callback.call(listener, node, observation);
@@ -56,6 +60,21 @@ export class FeedTable implements Feeds {
   private readonly observation: readonly Required<Pick<Listener, 'onObservation'>>[];
   private readonly end: readonly Required<Pick<Listener, 'onEnd'>>[];
   private readonly cast: ListenerIndex;
+  private readonly counts = {
+    onSend: 0,
+    onDeliver: 0,
+    onDrop: 0,
+    onFaultEffect: 0,
+    onTimeout: 0,
+    onCell: 0,
+    onAppend: 0,
+    onTruncate: 0,
+    onCompact: 0,
+    onMap: 0,
+    onDurable: 0,
+    onStderr: 0,
+    onObservation: 0,
+  };
   private readonly kinds = new NameTable((name) => new ObservationKind(name, this.cast));
 
   constructor(listeners: readonly Listener[]) {
@@ -82,56 +101,67 @@ export class FeedTable implements Feeds {
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type: string): void {
+    this.counts.onSend += 1;
     const { send } = this;
     for (let index = 0; index < send.length; index += 1) send[index]!.onSend(from, to, message, type);
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message, type: string): void {
+    this.counts.onDeliver += 1;
     const { deliver } = this;
     for (let index = 0; index < deliver.length; index += 1) deliver[index]!.onDeliver(from, to, message, type);
   }
 
   onDrop(from: NodeId, to: NodeId, message: Message, reason: DropReason): void {
+    this.counts.onDrop += 1;
     const { drop } = this;
     for (let index = 0; index < drop.length; index += 1) drop[index]!.onDrop(from, to, message, reason);
   }
 
   onFaultEffect(effect: FaultEffect, original?: Message): void {
+    this.counts.onFaultEffect += 1;
     const { faultEffect } = this;
     for (let index = 0; index < faultEffect.length; index += 1) faultEffect[index]!.onFaultEffect(effect, original);
   }
 
   onTimeout(node: NodeId, timer: string): void {
+    this.counts.onTimeout += 1;
     const { timeout } = this;
     for (let index = 0; index < timeout.length; index += 1) timeout[index]!.onTimeout(node, timer);
   }
 
   onCell(node: NodeId, name: string, value: unknown): void {
+    this.counts.onCell += 1;
     const { cell } = this;
     for (let index = 0; index < cell.length; index += 1) cell[index]!.onCell(node, name, value);
   }
 
   onAppend(node: NodeId, name: string, index: number, entry: unknown, forced: boolean): void {
+    this.counts.onAppend += 1;
     const { append } = this;
     for (let at = 0; at < append.length; at += 1) append[at]!.onAppend(node, name, index, entry, forced);
   }
 
   onTruncate(node: NodeId, name: string, length: number): void {
+    this.counts.onTruncate += 1;
     const { truncate } = this;
     for (let index = 0; index < truncate.length; index += 1) truncate[index]!.onTruncate(node, name, length);
   }
 
   onCompact(node: NodeId, name: string, firstKept: number): void {
+    this.counts.onCompact += 1;
     const { compact } = this;
     for (let index = 0; index < compact.length; index += 1) compact[index]!.onCompact(node, name, firstKept);
   }
 
   onMap(node: NodeId, name: string, key: string | number, value: unknown): void {
+    this.counts.onMap += 1;
     const { map } = this;
     for (let index = 0; index < map.length; index += 1) map[index]!.onMap(node, name, key, value);
   }
 
   onDurable(node: NodeId, writes: number, released: boolean): void {
+    this.counts.onDurable += 1;
     const { durable } = this;
     for (let index = 0; index < durable.length; index += 1) durable[index]!.onDurable(node, writes, released);
   }
@@ -141,10 +171,12 @@ export class FeedTable implements Feeds {
   }
 
   onStderr(node: NodeId, text: string): void {
+    this.counts.onStderr += 1;
     for (const listener of this.stderr) listener.onStderr(node, text);
   }
 
   onObservation(node: NodeId, observation: Observation): void {
+    this.counts.onObservation += 1;
     const { observation: listeners } = this;
     for (let index = 0; index < listeners.length; index += 1) listeners[index]!.onObservation(node, observation);
   }
@@ -153,9 +185,11 @@ export class FeedTable implements Feeds {
     for (const listener of this.end) listener.onEnd();
   }
 
-  /** The kinds of observation that were reported so far. */
-  observedKinds(): ReadonlySet<string> {
-    return this.kinds.names();
+  /** How many events there have been so far, by the name of their callback. */
+  eventCounts(): ReadonlyMap<string, number> {
+    const counts = new Map(Object.entries(this.counts));
+    for (const { callback, count } of this.kinds.items()) counts.set(callback, (counts.get(callback) ?? 0) + count);
+    return counts;
   }
 
   kind(name: string): ObservationKind {

@@ -175,6 +175,10 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.warning ??= message;
   }
 
+  finishesMain(): void {
+    this.simulation.finishedMains.add(this.machine.id);
+  }
+
   stderr(read: () => readonly string[]): void {
     const { feeds } = this.core;
     if (!feeds.readsStderr || this.machine.doomed) return;

@@ -45,6 +45,9 @@ export const console = {
   ...Object.fromEntries(PRINTING.map((name) => [name, log])),
   ...Object.fromEntries(SILENT.map((name) => [name, () => {}])),
   assert(condition: unknown, ...values: unknown[]) {
-    if (!condition) log('Assertion failed', ...values);
+    if (condition) return;
+    log('Assertion failed', ...values);
+    // Node only prints the message, but a failed assertion must not pass a test.
+    current.fatal ??= { error: new Error(`console.assert failed${values.length === 0 ? '' : `: ${format(values)}`}`) };
   },
 };

@@ -72,7 +72,7 @@ export function createProcess(
         // `nextTick` callbacks.
         state.jobs.push(() => {
           main = code(endpoint.node, system, countIteration, global, require);
-          main.then(undefined, onMainError);
+          main.then(() => port.finishesMain(), onMainError);
         });
     }
   }

@@ -1,0 +1,43 @@
+/**
+ * Compares the states that `convergesOn` returns. The order of an array matters, but not that of an object, a Map or a
+ * Set.
+ *
+ * @throws Error if a value has contents that cannot be read, because any two such values would seem equal
+ */
+export function isSameState(left: unknown, right: unknown): boolean {
+  if (typeof left === 'function') refuse('a function');
+  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null)
+    return left === right || Object.is(left, right);
+  if (Array.isArray(left) || Array.isArray(right))
+    return Array.isArray(left) && Array.isArray(right) && isSameList(left, right);
+  if (left.constructor !== Object || right.constructor !== Object) {
+    if ((left.constructor?.name ?? 'Object') !== (right.constructor?.name ?? 'Object')) return false;
+    if (left instanceof Map || left instanceof Set) return isSameCollection([...left], [...(right as typeof left)]);
+    if (left instanceof Date) return left.getTime() === (right as Date).getTime();
+    if (Symbol.iterator in left) return isSameList([...(left as Iterable<unknown>)], [...(right as Iterable<unknown>)]);
+    if (left.constructor !== undefined && Object.keys(left).length + Object.keys(right).length === 0)
+      refuse(`an instance of ${left.constructor.name} without public fields`);
+  }
+  const fields = Object.keys(left) as (keyof typeof left)[];
+  if (fields.length !== Object.keys(right).length) return false;
+  return fields.every((field) => Object.hasOwn(right, field) && isSameState(left[field], right[field]));
+}
+
+function isSameList(left: readonly unknown[], right: readonly unknown[]): boolean {
+  if (left.length !== right.length) return false;
+  // Logs and queues usually differ at the end.
+  for (let index = left.length - 1; index >= 0; index -= 1) if (!isSameState(left[index], right[index])) return false;
+  return true;
+}
+
+function isSameCollection(left: readonly unknown[], right: unknown[]): boolean {
+  if (left.length !== right.length) return false;
+  return left.every((item) => {
+    const match = right.findIndex((other) => isSameState(item, other));
+    return match >= 0 && right.splice(match, 1).length > 0;
+  });
+}
+
+function refuse(what: string): never {
+  throw new Error(`convergesOn returned ${what}, which cannot be compared; expected data`);
+}

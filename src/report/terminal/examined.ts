@@ -1,0 +1,22 @@
+import type { ScenarioResult } from '../../runner/result.js';
+import { type Counts, MAIN_FUNCTIONS } from '../../runner/run-result.js';
+import { displayLabel } from '../../text/names.js';
+import type { Painter } from '../painter.js';
+import { flow, headingWidth, printable, section, withCommas } from './text.js';
+
+/** Lists what each check examined in all seeds, such as `linearizable: read 40, write 38`. */
+export function examinedLines({ expectations, evidence }: ScenarioResult, painter: Painter, columns: number) {
+  const checks = [...expectations, { name: MAIN_FUNCTIONS, examined: evidence.examined.of(MAIN_FUNCTIONS) }];
+  const pieces = checks.flatMap(({ name, examined }) =>
+    examined === undefined ? [] : printable(`${displayLabel(name)}: ${inWords(examined)}`),
+  );
+  return section(painter.dim('examined'), flow(pieces, ' · ', columns - headingWidth));
+}
+
+function inWords(counts: Counts): string {
+  return (
+    Object.entries(counts)
+      .map(([unit, count]) => `${unit} ${withCommas(count)}`)
+      .join(', ') || 'nothing'
+  );
+}

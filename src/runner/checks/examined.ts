@@ -1,0 +1,55 @@
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Simulation } from '../../sim/simulation.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
+import type { Observers } from './observers.js';
+
+/** The metric whose bound says nothing about faults that start after the decision. */
+export const DECISION_TIME = 'decision-time';
+
+/** Counts what each check of a run examined, and lists the checks that examined nothing. */
+export function examinedIn(
+  scenario: Scenario,
+  simulation: Simulation,
+  { judge, episodes, decision }: Observers,
+  operations: readonly ClientOperation[],
+  events: ReadonlyMap<string, number>,
+): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle'> {
+  const invoked: Record<string, number> = {};
+  const succeeded: Record<string, number> = {};
+  for (const { f, outcome } of operations) {
+    invoked[f] = (invoked[f] ?? 0) + 1;
+    succeeded[f] = (succeeded[f] ?? 0) + Number(outcome === 'ok');
+  }
+  const examined: Record<string, Counts> = {};
+  const idle: { property: string; why: string }[] = [];
+  for (const property of judge.properties) {
+    const calls = property.callbacks.reduce((sum, callback) => sum + (events.get(callback) ?? 0), 0);
+    const isOfHistory =
+      property.readsHistory && (property.user === null || (calls === 0 && !property.user.readsFinalState));
+    const counts: Counts = isOfHistory
+      ? { operations: total(succeeded) }
+      : { events: calls, ...(property.examinesFinalState && { 'final states': 1 }) };
+    examined[property.name] = counts;
+    if (total(counts) === 0) idle.push({ property: property.name, why: property.whyIdle });
+  }
+  if (scenario.protocol.asyncPrograms !== undefined) examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
+  const [first] = episodes.episodes;
+  if (first !== undefined && decision.atUs < first.startUs)
+    idle.push({ property: DECISION_TIME, why: 'every fault started after the decision' });
+  return { examined, invoked, succeeded, ...(idle.length > 0 && { idle }) };
+}
+
+export function total(counts: Counts = {}): number {
+  return Object.values(counts).reduce((sum, count) => sum + count, 0);
+}
+
+/** Counts the nodes whose main function finished, by role. */
+function finishedMains({ nodes }: Scenario, { servers, finishedMains: finished }: Simulation): Counts {
+  const counts: Record<string, number> = {};
+  for (const node of servers) {
+    const role = nodes[node]!.role ?? 'node';
+    counts[role] = (counts[role] ?? 0) + Number(finished.has(node));
+  }
+  return counts;
+}

@@ -1,0 +1,74 @@
+import { type Listener, unknownCallbacks } from '../../sim/listening/listener.js';
+import { callbackNames } from '../../sim/listening/listener-index.js';
+
+type Callback = ((...args: unknown[]) => unknown) & { readonly [Symbol.toStringTag]?: string };
+
+/**
+ * Rejects listener callbacks that cannot work. Without this check, a property with such a callback would always hold,
+ * and a metric would always be 0.
+ *
+ * @throws Error if the listener is a promise, or has an `on…` method that is never called or does not run synchronously
+ */
+export function checkListenerMethods(listener: object): void {
+  if (listener instanceof Promise) throw new Error('it is created asynchronously. Return the listener, not a promise');
+  const methods = callbackNames(listener);
+  for (const method of methods) {
+    // Only async functions and generators have this tag.
+    if ((listener as Readonly<Record<string, Callback>>)[method]![Symbol.toStringTag] === undefined) continue;
+    throw new Error(
+      `its method ${method} is async or a generator, so it would not finish in time. Make it synchronous`,
+    );
+  }
+  for (const [method, meant] of unknownCallbacks(methods)) {
+    throw new Error(`nothing calls its method ${method}${meant === null ? '' : `. Did you mean ${meant}?`}`);
+  }
+}
+
+/** Describes a callback's result if it may have been meant as a verdict. Other results are those of side effects. */
+function asVerdict(result: unknown): string | null {
+  if (result === false) return 'false';
+  if (typeof result === 'string') return 'a string';
+  return result instanceof Error ? 'an error' : result instanceof Promise ? 'a promise' : null;
+}
+
+/** Calls the callbacks of a user's property, and notes what they return. */
+export class UserListener {
+  /** Receives the events in place of the property's own listener. */
+  readonly listener: Listener;
+  /** True if `onEnd` has read the state of a node. */
+  readsFinalState = false;
+  /** For each callback that returned a verdict, its description. */
+  private readonly verdicts = new Map<string, string>();
+  private readonly returnedOther = new Set<string>();
+
+  /** @param inspections returns how often the state of a node has been read */
+  constructor(own: object, inspections: () => number) {
+    const wrapped = callbackNames(own).map((method) => {
+      const callback = (own as Readonly<Record<string, Callback>>)[method]!;
+      const call = (...args: unknown[]) => {
+        const verdict = asVerdict(callback.apply(own, args));
+        if (verdict === null) this.returnedOther.add(method);
+        else this.verdicts.set(method, verdict);
+      };
+      const end = () => {
+        const before = inspections();
+        call();
+        this.readsFinalState ||= inspections() > before;
+      };
+      return [method, method === 'onEnd' ? end : call];
+    });
+    this.listener = Object.fromEntries(wrapped);
+  }
+
+  /**
+   * Describes a verdict that a callback returned instead of reporting it, or returns null. `isConstant` means that no
+   * such callback ever returned anything else, which is also true of `bad && violate(…)` in a correct run.
+   */
+  get ignoredVerdict(): { readonly problem: string; readonly isConstant: boolean } | null {
+    const varying = [...this.verdicts].find(([method]) => this.returnedOther.has(method));
+    const [method, verdict] = varying ?? [...this.verdicts][0] ?? [];
+    if (method === undefined) return null;
+    const remedy = 'Call violate(nodes, message) to report a violation, and return nothing';
+    return { problem: `${method} returned ${verdict}. ${remedy}`, isConstant: varying === undefined };
+  }
+}

@@ -1,0 +1,131 @@
+import type { Sample } from '../metrics/metric.js';
+import type { Status } from '../sim/world.js';
+import type { HistoryEvent } from '../workloads/history.js';
+
+/** `inconclusive` means that a requested check could not be completed. */
+export type Verdict = 'pass' | 'fail' | 'inconclusive';
+
+export type Counts = Readonly<Record<string, number>>;
+
+/** The key in `RunResult.examined` for the main functions of async programs. */
+export const MAIN_FUNCTIONS = 'main functions';
+
+/** The result of one seed as plain data. Nodes are identified by name, and virtual times are in whole microseconds. */
+export interface RunResult {
+  readonly seed: number;
+  readonly verdict: Verdict;
+  /** The trace hash: 16 hexadecimal digits. */
+  readonly hash: string;
+  /** A hash that also covers all fields of messages, writes, timers and observations; null unless requested. */
+  readonly payloadHash: string | null;
+  readonly events: number;
+  readonly virtualTimeUs: number;
+  readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
+  readonly faults: readonly FaultEpisode[];
+  readonly violations: readonly RunViolation[];
+  /** The properties that could not be decided, with the reason. `isVacuous` means that too few operations succeeded. */
+  readonly inconclusive: readonly { readonly property: string; readonly why: string; readonly isVacuous?: true }[];
+  /** The properties that had nothing to check, with the reason. Absent if there are none. */
+  readonly idle?: readonly { readonly property: string; readonly why: string }[];
+  /**
+   * What each safety property examined, such as `{ events: 12 }`. The entry `main functions` counts, by role, the nodes
+   * in which an async program finished. Results from earlier versions omit this field and the next two.
+   */
+  readonly examined?: Readonly<Record<string, Counts>>;
+  /** The number of client operations of each type. */
+  readonly invoked?: Counts;
+  /** The number of successful client operations of each type. */
+  readonly succeeded?: Counts;
+  /** Samples by metric name. */
+  readonly metrics: Readonly<Record<string, readonly Sample[]>>;
+  /** The samples of `operation-latency` in microseconds, one per successful operation. */
+  readonly latencies: Float64Array;
+  /**
+   * The lowest, highest and mean latency in microseconds, or null if there are no samples. Results from earlier
+   * versions omit the mean.
+   */
+  readonly latencyRange: { readonly minUs: number; readonly maxUs: number; readonly meanUs?: number } | null;
+  readonly marks: readonly string[];
+  /**
+   * For each `eventually` expectation, the time taken to satisfy it in each window, or null for a window in which it
+   * was not satisfied. The list is empty if no window applied.
+   */
+  readonly eventually: readonly (readonly (number | null)[])[];
+  /** The number of completed operations in each equal time slice of the run, for a sparkline. */
+  readonly answers: readonly number[];
+  /** Unusually long periods without a response. Results from earlier versions omit this field. */
+  readonly outages?: readonly ClientOutage[];
+  /** Probable errors in the protocol's code or definition, such as a misspelled role. Absent if there are none. */
+  readonly warnings?: readonly string[];
+}
+
+/** A period in which a client waited and received no response. */
+export interface ClientOutage {
+  /** The affected client, or null if the outage affected all clients. */
+  readonly client: string | null;
+  readonly fromUs: number;
+  readonly lengthUs: number;
+  /** The outage had not ended when the run did. */
+  readonly goesOn: boolean;
+}
+
+/** One firing of one fault entry. */
+export interface FaultEpisode {
+  readonly id: number;
+  /** The path of the fault entry in the scenario, such as `faults[0]`. */
+  readonly entry: string;
+  readonly verb: string;
+  readonly nodes: readonly string[];
+  readonly startUs: number;
+  /** The end time, or null if the fault never ended. */
+  readonly endUs: number | null;
+  /** How long the fault waited for a node to hold its target role. */
+  readonly waitedUs: number;
+  /** For a random fault with a trigger, the 1-based number of the matching event at which it fired. */
+  readonly match?: number;
+  /** Set if a scripted fault had no observable effect, such as a cut link that no message used. */
+  readonly noEffect?: true;
+}
+
+/** A violation of a property in a run. */
+export interface RunViolation {
+  readonly property: string;
+  readonly kind: 'safety' | 'liveness' | 'error';
+  /** True if the scenario lists the property under `violated`. */
+  readonly expected: boolean;
+  readonly atUs: number;
+  readonly nodes: readonly string[];
+  readonly message: string;
+  /** The state of each server at that time, by name; null if the server was down. */
+  readonly status: Readonly<Record<string, Status | null>>;
+  /** In a recorded run, the events that the property cites as evidence for the violation. */
+  readonly evidence?: readonly { readonly node: string; readonly atUs: number }[];
+  /** The index of the replicated log entry that the violation concerns, if the property states one. */
+  readonly logIndex?: number;
+  /** For a liveness violation: none of the listed nodes is waiting for a message. */
+  readonly awaitsNoMessage?: boolean;
+}
+
+/** One event in the trace of a recorded run. */
+export interface TraceRow {
+  readonly timeUs: number;
+  readonly kind: string;
+  readonly node: string | null;
+  readonly [field: string]: unknown;
+}
+
+/** The `intercepted` field of a `fault` row: the message that a `message` fault matched, and what the fault did to it. */
+export interface Intercepted {
+  readonly from: string;
+  readonly to: string;
+  readonly message: { readonly type: string };
+  readonly action: 'drop' | 'duplicate' | 'delay';
+  /** The extra delay, or 0 for other actions. */
+  readonly delayUs: number;
+}
+
+/** The data that `--history` and `--trace` write for a single run. */
+export interface RunRecord {
+  readonly history: readonly HistoryEvent[];
+  readonly trace: readonly TraceRow[];
+}

@@ -1,0 +1,85 @@
+import type { Model } from '../../models/model.js';
+import type { Counts, RunResult } from '../run-result.js';
+import { entryOf, SeedTally } from './tally.js';
+
+/** If a type of operation fails this many times and never succeeds, chance is an unlikely explanation. */
+const MANY = 10;
+
+/** What the checks examined in all runs of a sweep or a hunt. */
+export class ExaminedTotals {
+  /** The number of liveness windows that had an outcome. */
+  windows = 0;
+  private readonly checks = new Map<string, { readonly counts: Record<string, number>; runs: number }>();
+  private readonly idle = new Map<string, SeedTally & { readonly why: string }>();
+  private readonly invoked: Record<string, number> = {};
+  private readonly succeeded: Record<string, number> = {};
+  private readonly model: Model | undefined;
+  private runs = 0;
+
+  constructor(model: Model | undefined) {
+    this.model = model;
+  }
+
+  add({ seed, examined = {}, idle = [], invoked, succeeded, operations, eventually }: RunResult): void {
+    this.runs += 1;
+    for (const [name, counts] of Object.entries(examined)) {
+      const check = entryOf(this.checks, name, () => ({ counts: {}, runs: 0 }));
+      check.runs += 1;
+      addTo(check.counts, counts);
+    }
+    for (const { property, why } of idle)
+      entryOf(this.idle, property, () => Object.assign(new SeedTally(), { why })).add(seed);
+    // Results from earlier versions do not tell the types of operation apart.
+    addTo(this.invoked, invoked ?? { operation: operations.ok + operations.fail + operations.info });
+    addTo(this.succeeded, succeeded ?? { operation: operations.ok });
+    for (const outcomes of eventually) this.windows += outcomes.length;
+  }
+
+  /** The names of the checks that took part in any run. */
+  get names(): readonly string[] {
+    return [...this.checks.keys()];
+  }
+
+  isOfHistory(name: string): boolean {
+    return this.checks.get(name)?.counts['operations'] !== undefined;
+  }
+
+  of(name: string): Counts | undefined {
+    const counts = this.checks.get(name)?.counts;
+    if (!this.isOfHistory(name)) return counts;
+    const { operations: _, ...others } = counts!;
+    return { ...this.succeeded, ...others };
+  }
+
+  /** Explains why a check shows nothing, or returns null if it has evidence. */
+  whyIdle(name: string): string | null {
+    const idle = this.idle.get(name);
+    if (idle?.seeds === (this.checks.get(name)?.runs ?? this.runs)) return idle.why;
+    return this.isOfHistory(name) ? this.unsuccessfulTypes() : null;
+  }
+
+  /** Returns a description if clients invoked operations and none of them succeeded. */
+  withoutSuccess(): string | null {
+    const all = Object.values(this.invoked).reduce((sum, count) => sum + count, 0);
+    if (all === 0 || Object.values(this.succeeded).some((count) => count > 0)) return null;
+    return `no client operation succeeded (${all} were invoked)`;
+  }
+
+  /**
+   * Describes the types of operation that never succeeded, or returns null. A system that rejects every write or every
+   * read satisfies every consistency model. Maelstrom likewise requires one success for each type.
+   */
+  unsuccessfulTypes(): string | null {
+    const types = Object.keys(this.invoked).sort();
+    const isUpdate = (f: string) => f !== 'read' && this.model?.operations[f]?.readOnly !== true;
+    const hasUpdate = types.some((f) => isUpdate(f) && this.succeeded[f]! > 0);
+    // Under contention, every compare-and-set may correctly fail.
+    const isOwed = (f: string) => (isUpdate(f) && !hasUpdate) || (this.invoked[f]! >= MANY && f !== 'cas');
+    const unsuccessful = types.filter((f) => this.succeeded[f] === 0 && this.invoked[f]! > 0 && isOwed(f));
+    return unsuccessful.map((f) => `no ${f} succeeded (${this.invoked[f]} invoked)`).join(', ') || null;
+  }
+}
+
+function addTo(sums: Record<string, number>, counts: Counts): void {
+  for (const [name, count] of Object.entries(counts)) sums[name] = (sums[name] ?? 0) + count;
+}
