@@ -1,5 +1,4 @@
 import type { Verdict } from '../runner/result.js';
-import type { CommandVerdict } from '../runner/verdict.js';
 
 /** The exit codes of the process. */
 export const exitCode = {
@@ -16,21 +15,30 @@ export const exitCode = {
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
-/** If several exit codes apply, the first one in this list wins. */
-const precedence: readonly ExitCode[] = [130, 143, 129, 70, 2, 1, 3, 4, 0];
-
-/** Combines the exit codes of several outcomes. Returns 4 if there are none. */
-export function combine(codes: readonly ExitCode[]): ExitCode {
-  return precedence.find((code) => codes.includes(code)) ?? exitCode.nothingSelected;
+/** How a command that checks something ended. */
+export interface Outcome {
+  /** Null if there was nothing to run. */
+  readonly verdict: Verdict | null;
+  /** True if seeds were lost or a seed was nondeterministic. */
+  readonly isUnreliable?: boolean;
+  /** False if an output could not be written. */
+  readonly isWritten?: boolean;
+  /** True if an input is invalid, although the command went on to the others. */
+  readonly hasInvalidInput?: boolean;
+  /** True if an argument matched nothing. */
+  readonly hasUnmatched?: boolean;
+  /** True if `merge` will give the verdict. */
+  readonly isDeferred?: boolean;
 }
 
-/** The exit code for the verdict of a whole command. */
-export function exitCodeOf({ verdict, isUnreliable }: Pick<CommandVerdict, 'verdict' | 'isUnreliable'>): ExitCode {
-  return isUnreliable ? exitCode.internal : codeOf(verdict);
-}
-
-export function codeOf(verdict: Verdict): ExitCode {
-  return exitCode[verdict];
+/** Maps the outcome of a command to its exit code. */
+export function exitCodeOf(outcome: Outcome): ExitCode {
+  const { verdict, isUnreliable, isWritten, hasInvalidInput, hasUnmatched, isDeferred } = outcome;
+  if (isWritten === false) return exitCode.internal;
+  if (isDeferred) return exitCode.pass;
+  if (isUnreliable) return exitCode.internal;
+  if (hasInvalidInput) return exitCode.usage;
+  return verdict === null || (verdict === 'pass' && hasUnmatched) ? exitCode.nothingSelected : exitCode[verdict];
 }
 
 /** Receives the exit code of the command that ran. */

@@ -30,12 +30,13 @@ export async function scenariosOf(args: readonly string[], flags: ProjectFlags):
 
 /** Returns the flags of `run`, using the project's settings as defaults for omitted flags. */
 export async function withProject<
-  Flags extends ProjectFlags & { readonly seed?: unknown; readonly reporter?: unknown },
->(flags: Flags): Promise<Flags> {
-  const { scenarios: _, seeds, ...settings } = await projectOf(flags);
+  Flags extends ProjectFlags & Partial<Record<'seed' | 'reporter' | 'grep' | 'tag' | 'variant', unknown>>,
+>(flags: Flags, args: readonly string[]): Promise<Flags> {
+  const { scenarios: _, seeds, baseline: _baseline, tolerance: _tolerance, ...settings } = await projectOf(flags);
   // Create the report directories, because a fresh checkout does not contain them.
   for (const each of flags.reporter === undefined ? (settings.reporter ?? []) : []) {
     if (each.includes('=')) makeDirectory(dirname(each.slice(each.indexOf('=') + 1)));
   }
-  return { ...settings, ...(flags.seed === undefined && seeds !== undefined && { seeds }), ...flags };
+  const isSelection = [args, flags.grep ?? [], flags.tag ?? [], flags.variant ?? []].flat().length > 0;
+  return { isSelection, ...settings, ...(flags.seed === undefined && seeds !== undefined && { seeds }), ...flags };
 }

@@ -1,4 +1,4 @@
-import type { RunResult, ScenarioResult, Verdict } from './result.js';
+import type { Diagnostic, RunResult, ScenarioResult, Verdict } from './result.js';
 
 // Every verdict is computed in this module. Reports, pages, exit codes and test runners only present the computed
 // verdict.
@@ -80,6 +80,11 @@ export function commandVerdict(results: readonly Pick<ScenarioResult, 'verdict' 
     verdict: worstVerdict(verdicts),
     scenarios: { pass: count('pass'), fail: count('fail'), inconclusive: count('inconclusive') },
     warnings: diagnostics.filter(({ severity }) => severity === 'warning').length,
-    isUnreliable: diagnostics.some(({ code }) => code === 'lost-seeds' || code === 'nondeterminism'),
+    isUnreliable: diagnostics.some(isUnreliable),
   };
+}
+
+/** Returns true for a diagnostic about lost seeds or nondeterminism, which the runs themselves do not show. */
+export function isUnreliable({ code }: Diagnostic): boolean {
+  return code === 'lost-seeds' || code === 'nondeterminism';
 }

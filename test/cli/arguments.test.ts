@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { combine, exitCode } from '../../src/cli/exit-code.js';
+import { exitCodeOf, type Outcome } from '../../src/cli/exit-code.js';
 import { parseReporters } from '../../src/cli/reporters.js';
 import { eachSeed, parseShard, selectSeeds } from '../../src/jobs/seeds/seeds.js';
 import { UsageError } from '../../src/options/usage-error.js';
@@ -132,14 +132,16 @@ describe('parseReporters', () => {
   });
 });
 
-describe('combine', () => {
-  it('returns the code with the highest precedence', () => {
-    expect(combine([])).toBe(exitCode.nothingSelected);
-    expect(combine([0, 0])).toBe(0);
-    expect(combine([0, 3])).toBe(3);
-    expect(combine([3, 1, 0])).toBe(1);
-    expect(combine([1, 2])).toBe(2);
-    expect(combine([2, 70, 1])).toBe(70);
-    expect(combine([70, 130])).toBe(130);
-  });
+it.each<[Outcome, number]>([
+  [{ verdict: null }, 4],
+  [{ verdict: 'pass' }, 0],
+  [{ verdict: 'pass', hasUnmatched: true }, 4],
+  [{ verdict: 'inconclusive', hasUnmatched: true }, 3],
+  [{ verdict: 'fail', hasUnmatched: true }, 1],
+  [{ verdict: 'fail', hasInvalidInput: true }, 2],
+  [{ verdict: 'fail', isUnreliable: true }, 70],
+  [{ verdict: 'fail', isUnreliable: true, isDeferred: true }, 0],
+  [{ verdict: 'pass', isWritten: false, isDeferred: true }, 70],
+])('the outcome %j has the exit code %i', (outcome, code) => {
+  expect(exitCodeOf(outcome)).toBe(code);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { revisedBetween, revisionsOf } from '../../src/metrics/metric.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import { matchShards } from '../../src/platform/formats/match-shards.js';
-import { readShard } from '../../src/platform/formats/read-shard.js';
+import { readShard } from '../../src/platform/formats/read-report.js';
 import { trendTable } from '../../src/report/terminal/trend.js';
 
 const current = revisionsOf(metricsOf({}));

@@ -3,7 +3,7 @@ import { checkHistories } from '../../platform/operations/check-history.js';
 import { worstOf } from '../../report/histories/combined-report.js';
 import { writeCheckReports } from '../checking/check-output.js';
 import type { GlobalFlags } from '../common-options.js';
-import { codeOf, type ExitCode, exitCode } from '../exit-code.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
 import { checkWritable } from '../outputs.js';
 import { parseReporters } from '../reporters.js';
 import { signals } from '../signals.js';
@@ -31,8 +31,8 @@ export async function checkCommand(paths: readonly string[], flags: CheckFlags):
   statusLine(null);
   // From here on, a signal does not end the process until the reports have been written.
   signals.listen();
-  if (!(await writeCheckReports(reports, reporters, flags.color))) return exitCode.internal;
-  return unreadable > 0 ? exitCode.usage : codeOf(worstOf(reports));
+  const isWritten = await writeCheckReports(reports, reporters, flags.color);
+  return exitCodeOf({ verdict: worstOf(reports), isWritten, hasInvalidInput: unreadable > 0 });
 }
 
 /**

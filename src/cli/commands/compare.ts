@@ -2,7 +2,8 @@ import { type CompareOptions, compare } from '../../platform/operations/compare.
 import { comparisonReport } from '../../report/comparison/report.js';
 import { commandReporters, writeCommandReport } from '../command-output.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { codeOf, type ExitCode, exitCode } from '../exit-code.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
+import { tolerancesOf } from '../sweep/baseline.js';
 
 interface CompareFlags extends CompareOptions, GlobalFlags {
   readonly reporter?: readonly string[];
@@ -12,7 +13,10 @@ interface CompareFlags extends CompareOptions, GlobalFlags {
 export async function compareCommand(baseline: string, current: string, flags: CompareFlags): Promise<ExitCode> {
   const reporters = commandReporters(flags.reporter, { hasPage: true, inputs: [baseline, current] });
   const options = await commonOptions(flags);
-  const { text: _text, ...comparison } = await compare(baseline, current, options);
+  const { text: _text, ...comparison } = await compare(baseline, current, {
+    ...options,
+    tolerance: await tolerancesOf(flags),
+  });
   const isReported = await writeCommandReport(comparisonReport(comparison), reporters, options.painter);
-  return isReported ? codeOf(comparison.verdict) : exitCode.internal;
+  return exitCodeOf({ verdict: comparison.verdict, isWritten: isReported });
 }

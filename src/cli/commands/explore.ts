@@ -4,7 +4,7 @@ import type { CommandReport } from '../../report/reporters/reporter.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 import { commandReporters, writeCommandReport } from '../command-output.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { codeOf, type ExitCode, exitCode } from '../exit-code.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
 import { elapsed, whileShown } from '../sweep/progress.js';
 import { warn } from '../terminal/terminal.js';
 
@@ -30,7 +30,7 @@ export async function exploreCommand(file: string, flags: ExploreFlags): Promise
   const result = await whileShown((ms) => progress && progressLine(progress, ms, flags), work);
   const isWritten = await writeCommandReport(reportOf(result), reporters, options.painter);
   if (result.lost !== null) warn(`✖ LOST  ${result.name}: ${result.lost}`);
-  return isWritten && result.lost === null ? codeOf(result.verdict) : exitCode.internal;
+  return exitCodeOf({ verdict: result.verdict, isWritten, isUnreliable: result.lost !== null });
 }
 
 function reportOf({

@@ -3,7 +3,7 @@ import { huntReport } from '../../report/hunt.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 import { commandReporters, writeCommandReport } from '../command-output.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
 import { signals } from '../signals.js';
 import { finalLine, spokenRate, spokenSeconds, whileShown } from '../sweep/progress.js';
 import { checkDeferral, resolveShard, type ShardFlags } from '../sweep/shard-flags.js';
@@ -29,8 +29,7 @@ export async function huntCommand(target: string, flags: HuntFlags): Promise<Exi
   const { text: _text, isSaved, ...result } = await whileShown((elapsedMs) => line(elapsedMs), work);
   const isReported = await writeCommandReport(huntReport(result), reporters, options.painter);
   warn(finalLine(result.seeds.run, performance.now() - startedMs));
-  if (!isSaved || !isReported) return exitCode.internal;
-  return flags.deferVerdict ? exitCode.pass : exitCodeOf(result);
+  return exitCodeOf({ ...result, isWritten: isSaved && isReported, isDeferred: flags.deferVerdict ?? false });
 }
 
 /**

@@ -16,7 +16,7 @@ import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { version } from '../../version.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { codeOf, type ExitCode, exitCode } from '../exit-code.js';
+import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
 import { elapsed, whileShown } from '../sweep/progress.js';
 import { createPainter } from '../terminal/painter.js';
@@ -63,7 +63,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   if (ran === null) {
     const why = lost ?? (stopped === 'budget' ? 'the time budget ran out' : 'interrupted');
     warn(`✖ LOST  ${scenario.name}, seed ${seed}: ${why}`);
-    return lost === null ? exitCode.inconclusive : exitCode.internal;
+    return exitCodeOf({ verdict: 'inconclusive', isUnreliable: lost !== null });
   }
   const { result, record } = ran;
   const columns = columnsOf(process.stdout);
@@ -71,12 +71,12 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   await present(record?.trace ?? [], scenario, partOf(result.violations), options);
   // Standard output holds the exported file.
   if (options.trace === STANDARD_OUTPUT)
-    return codeOf(artifact?.schedule ? result.verdict : resultOfSeed(scenario, result).verdict);
+    return exitCodeOf(artifact?.schedule ? result : resultOfSeed(scenario, result));
   const schedule = artifact?.schedule;
   if (schedule !== undefined) {
     print(`\n${playedReport({ scenario, schedule, result }, painter, columns)}`);
     print(`\n${compareWith(artifact!, result)}`);
-    return codeOf(result.verdict);
+    return exitCodeOf(result);
   }
   const checked = resultOfSeed(scenario, result);
   const first = checked.evidence.firstFailure?.violation;
@@ -85,7 +85,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const failureOf = () => diagnosis && { ...diagnosis, timeline: [], decisive: null, artifact: null };
   print(`\n${defaultReport([checked], { painter, columns, quiet: true, failureOf })}`);
   if (artifact !== null) print(`\n${compareWith(artifact, result)}`);
-  return codeOf(checked.verdict);
+  return exitCodeOf(checked);
 }
 
 /** Prints the selected part of a run, or exports it if `--trace` is given. */

@@ -3,7 +3,7 @@ import { continueCommand } from '../../report/counterexample/shrunk.js';
 import { quoted } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
-import { type ExitCode, exitCode } from '../exit-code.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
 import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
 import { elapsed, whileShown } from '../sweep/progress.js';
 import { print, printFile, warn } from '../terminal/terminal.js';
@@ -28,7 +28,7 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
   if (shrunk === null) {
     const why = stopped === 'interrupt' ? 'Interrupted' : 'The time budget ran out';
     if (stopped !== null) warn(`${why} before seed ${seed} of ${name} had finished: nothing was found.`);
-    return lost === null ? exitCode.inconclusive : exitCode.internal;
+    return exitCodeOf({ verdict: 'inconclusive', isUnreliable: lost !== null });
   }
   if (output === undefined) {
     for (const line of shrunk.summary) warn(line);
@@ -40,7 +40,7 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
     print([...shrunk.summary, `Written to ${output}: ${again}`, ...next].join('\n'));
   } else {
     printFile(shrunk.text);
-    return exitCode.internal;
+    return exitCodeOf({ verdict: 'pass', isWritten: false });
   }
-  return lost === null ? exitCode.pass : exitCode.internal;
+  return exitCodeOf({ verdict: 'pass', isUnreliable: lost !== null });
 }

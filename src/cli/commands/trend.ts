@@ -3,7 +3,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import { findReports } from '../../platform/files/files.js';
-import { readReport } from '../../platform/formats/read-shard.js';
+import { readReport } from '../../platform/formats/read-report.js';
 import type { CheckedScenario } from '../../platform/testing/check.js';
 import { type TrendPoint, trendTable } from '../../report/terminal/trend.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';

@@ -1,7 +1,8 @@
 import { type ValidateOptions, validate } from '../../platform/operations/validate.js';
 import { validationReport } from '../../report/validation.js';
+import { worstVerdict } from '../../runner/verdict.js';
 import type { GlobalFlags } from '../common-options.js';
-import { codeOf, combine, type ExitCode, exitCode } from '../exit-code.js';
+import { type ExitCode, exitCodeOf } from '../exit-code.js';
 import { scenariosOf } from '../project.js';
 import { createPainter } from '../terminal/painter.js';
 import { columnsOf, print, warn } from '../terminal/terminal.js';
@@ -22,9 +23,11 @@ export async function validateCommand(args: readonly string[], flags: ValidateFl
   const text = output === null ? report.text({ painter, columns: columnsOf(process.stdout) }).trimEnd() : '';
   if (text !== '') print(text);
   const isReported = (await output?.writeCommandReport(report, reporters, painter)) ?? true;
-  return combine([
-    ...result.files.map(({ verdict, errors }) => (errors.length > 0 ? exitCode.usage : codeOf(verdict))),
-    ...result.unmatched.map(() => exitCode.nothingSelected),
-    ...(isReported ? [] : [exitCode.internal]),
-  ]);
+  const { files, unmatched } = result;
+  return exitCodeOf({
+    verdict: files.length === 0 ? null : worstVerdict(files.map(({ verdict }) => verdict)),
+    isWritten: isReported,
+    hasInvalidInput: files.some(({ errors }) => errors.length > 0),
+    hasUnmatched: unmatched.length > 0,
+  });
 }

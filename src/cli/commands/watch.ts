@@ -19,7 +19,7 @@ export async function watchCommand(args: readonly string[], flags: RunFlags & Pr
   if (conflict !== undefined) throw new UsageError(`--watch cannot be combined with --${conflict}.`);
   const projectFile = projectFileOf(flags);
   let paths = await scenariosOf(args, flags);
-  const size = jobsOf((await withProject(flags)).jobs);
+  const size = jobsOf((await withProject(flags, args)).jobs);
   await withPool(undefined, { size, isLongRunning: true }, (pool) =>
     watch({
       paths: () => {
@@ -37,7 +37,11 @@ export async function watchCommand(args: readonly string[], flags: RunFlags & Pr
         if (files !== null || changed.length > 0)
           warn(`\nRERUN  ${(changed.length > 0 ? changed.map(asTyped) : files!).join(', ')}\n`);
         try {
-          await runCommand(files ?? (await scenariosOf(args, flags)), { ...(await withProject(flags)), pool, signal });
+          await runCommand(files ?? (await scenariosOf(args, flags)), {
+            ...(await withProject(flags, files ?? args)),
+            pool,
+            signal,
+          });
         } catch (error) {
           if (error instanceof NothingSelected) warn(error.message);
           else if (error instanceof UsageError || error instanceof OutputError)

@@ -1,24 +1,37 @@
+import { resolve } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
 import type { CompareOptions } from '../../platform/operations/compare.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { refuseOverwriting } from '../outputs.js';
+import { type ProjectFlags, projectOf } from '../project.js';
 import type { ReporterChoice } from '../reporters.js';
 import type { ReportingPlan } from '../reporting.js';
 
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
-export interface BaselineFlags extends Pick<CompareOptions, 'tolerance'> {
+export interface BaselineFlags extends Pick<CompareOptions, 'tolerance'>, ProjectFlags {
   readonly baseline?: string;
+  /** True if the user has named or filtered scenarios, so that the project's baseline may have more of them. */
+  readonly isSelection?: boolean;
+}
+
+/** Returns the project's tolerances, followed by those on the command line, which therefore take precedence. */
+export async function tolerancesOf(flags: BaselineFlags): Promise<readonly string[]> {
+  return [...((await projectOf(flags)).tolerance ?? []), flags.tolerance ?? []].flat();
 }
 
 /** Reads the baseline report before any seed runs. Returns null if no baseline was given. */
 export async function baselineOf(
-  flags: BaselineFlags & { readonly shard?: string | undefined },
+  flags: BaselineFlags & { readonly shard?: string | undefined; readonly seed?: unknown },
   scenarios: readonly Scenario[],
   reporters: readonly ReporterChoice[],
 ): Promise<NonNullable<ReportingPlan['compare']> | null> {
-  const { baseline, tolerance, shard } = flags;
+  const { shard, seed } = flags;
+  const usual = shard === undefined && seed === undefined ? (await projectOf(flags)).baseline : undefined;
+  const isRenewed =
+    usual !== undefined && reporters.some(({ file }) => file !== null && resolve(file) === resolve(usual));
+  const baseline = flags.baseline ?? (isRenewed ? undefined : usual);
   if (baseline === undefined) {
-    if (tolerance === undefined) return null;
+    if (flags.tolerance === undefined) return null;
     throw new UsageError('--tolerance needs --baseline.', 'For example: --baseline main.json --tolerance 20%');
   }
   if (shard !== undefined)
@@ -27,11 +40,9 @@ export async function baselineOf(
       'Give --baseline to merge, which has all seeds.',
     );
   refuseOverwriting([baseline], reporters);
-  const compare = await (await import('../../platform/operations/compare.js')).prepareComparison(
-    baseline,
-    scenarios,
-    flags,
-  );
+  const { prepareComparison } = await import('../../platform/operations/compare.js');
+  const isSelection = flags.baseline === undefined && flags.isSelection === true;
+  const compare = await prepareComparison(baseline, scenarios, { tolerance: await tolerancesOf(flags), isSelection });
   const { comparisonReport } = await import('../../report/comparison/report.js');
   return async (document) => comparisonReport(await compare(document));
 }

@@ -8,6 +8,8 @@ import type { WorkerPool } from '../../platform/pool/pool.js';
 import { Stop } from '../../platform/pool/stop.js';
 import type { Provenance } from '../../report/reporters/json-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
+import { commandVerdict, gatedVerdict } from '../../runner/verdict.js';
+import type { Outcome } from '../exit-code.js';
 import { Reporting, type ReportingPlan } from '../reporting.js';
 import { columnsOf, warn } from '../terminal/terminal.js';
 
@@ -94,4 +96,14 @@ export async function keepNew(
   if (corpus === null) return;
   const { keepFailures } = await import('../../platform/corpus/keep.js');
   await keepFailures(corpus, results, { ...selection, strict, pool, stop: new Stop(signal), onWarning: warn });
+}
+
+/** Returns the outcome of a sweep and of its comparison with a baseline. */
+export function sweepOutcome(
+  results: readonly ScenarioResult[],
+  { comparison }: Reporting,
+  { emptyPaths }: Selection,
+): Outcome {
+  const { isUnreliable } = commandVerdict(results);
+  return { verdict: gatedVerdict(results, comparison), isUnreliable, hasUnmatched: emptyPaths.length > 0 };
 }

@@ -52,13 +52,13 @@ export function addCompare(program: Command, answer: Answer): void {
       'after',
       `
 Exits with 1 for a new failure, or for a metric that is significantly worse by more than the tolerance. Exits with 3 if
-a scenario is missing from the new report, is inconclusive in it, or has fewer than 10 seeds.`,
+a scenario, check or metric is missing from the new report, or if a scenario is inconclusive or has fewer than 10 seeds.`,
     )
     .addHelpText(
       'after',
       examples(
         ['splitbrain compare main.json new.json', 'check for regressions'],
-        ['splitbrain compare main.json new.json --tolerance availability=0.5%', 'set a tighter limit for one metric'],
+        ['splitbrain compare main.json new.json --tolerance failover-time=5%', 'set a tighter limit for one metric'],
         [
           'splitbrain compare main.json new.json --reporter html=compare.html',
           'plot the distributions of both reports',

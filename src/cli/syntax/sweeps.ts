@@ -50,7 +50,7 @@ export function addRun(program: Command, answer: Answer): void {
       if (flags.watch) return answer(await (await import('../commands/watch.js')).watchCommand(scenarios, flags));
       const { runCommand } = await import('../commands/run.js');
       const { scenariosOf, withProject } = await import('../project.js');
-      answer(await runCommand(await scenariosOf(scenarios, flags), await withProject(flags)));
+      answer(await runCommand(await scenariosOf(scenarios, flags), await withProject(flags, scenarios)));
     });
 }
 

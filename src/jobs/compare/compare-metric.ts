@@ -40,8 +40,10 @@ export function compareMetric(series: Series, { tests, tolerance, replayOf }: Me
   const change = { estimate: relative(difference.estimate), low: relative(low), high: relative(high) };
   const pValue = Math.min(1, pValueOf(difference) * Math.max(1, tests));
   const worsening = moreIsBetter ? -change.estimate : change.estimate;
+  // A success rate is judged by its error rate, because 100% and 91% differ by only a tenth.
+  const allowed = unit === 'share' && moreIsBetter ? (tolerance * (1 - base)) / base : tolerance;
   // The small margin prevents rounding errors from pushing a change that equals the tolerance over the limit.
-  const isTolerated = base !== 0 && worsening <= tolerance + 1e-12;
+  const isTolerated = base !== 0 && worsening <= allowed + 1e-12;
   const outcome = pValue >= ALPHA ? 'unchanged' : worsening < 0 ? 'better' : isTolerated ? 'worse' : 'regression';
   return {
     name,

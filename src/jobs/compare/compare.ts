@@ -23,15 +23,17 @@ export function compareScenarios(
 ): Comparison {
   const pairs = pairsOf(baseline, current).map(({ before, after }) => {
     const isComparable = before && after && Math.min(before.runs.length, after.runs.length) >= LEAST_SEEDS;
-    return { before, after, ...(isComparable ? seriesOf(before, after) : { series: [], skipped: [] }) };
+    return { before, after, ...(isComparable ? seriesOf(before, after) : { series: [], unmeasured: [], skipped: [] }) };
   });
   const tests = pairs.flatMap(({ series }) => series).filter(isTestable).length;
-  const scenarios = pairs.map(({ before, after, series, skipped }): ScenarioComparison => {
+  const scenarios = pairs.map(({ before, after, series, unmeasured, skipped }): ScenarioComparison => {
     const scenario = (after ?? before)!;
     const replayOf = (seed: number) => replayCommand(scenario, seed);
     const metrics = series.map((each) => compareMetric(each, { tests, tolerance: tolerance(each.name), replayOf }));
     const remarks = [
       ...remarksOn({ before, after }),
+      ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
+      ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
       ...[...skipped].map(([reason, names]) => remark('note', `skipped, because ${reason}: ${names.join(', ')}`)),
     ];
     const verdict = worstVerdict([
@@ -94,7 +96,31 @@ function failureOf(before: ReportedScenario | null, after: ReportedScenario): Re
   return { severity: 'fail', message, replay: run === undefined ? null : replayCommand(after, run.seed) };
 }
 
-function failedChecksOf({ runs, failedExpectations }: ReportedScenario): readonly string[] {
+/** Returns the checks that have a verdict in the baseline, but not in the new report. */
+function uncheckedOf(before: ReportedScenario, after: ReportedScenario): readonly string[] {
+  const remaining = [...after.expectations];
+  const decided = before.expectations.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
+  const unchecked = decided.filter(({ kind, name, examined }) => {
+    // Earlier versions also passed a safety property that had examined nothing.
+    const mayBeIdle = kind === 'always' && examined === undefined;
+    const index = remaining.findIndex((each) => {
+      return each.kind === kind && each.name === name && (each.verdict !== 'not-judged' || mayBeIdle);
+    });
+    if (index >= 0) remaining.splice(index, 1);
+    return index < 0;
+  });
+  const roles = Object.keys(before.mainFunctions).filter(
+    (role) => before.mainFunctions[role] && !after.mainFunctions[role],
+  );
+  return [...unchecked.map(({ name }) => name), ...roles.map((role) => `the main function of ${role}`)];
+}
+
+function listed(what: string, names: readonly string[]): readonly Remark[] {
+  return names.length === 0 ? [] : [remark('inconclusive', `${what}: ${names.map(displayLabel).join(', ')}`)];
+}
+
+function failedChecksOf({ runs, expectations }: ReportedScenario): readonly string[] {
+  const failedExpectations = expectations.filter(({ verdict }) => verdict === 'fail').map(({ name }) => name);
   return [...new Set([...runs.flatMap(({ violated }) => violated), ...failedExpectations])];
 }
 

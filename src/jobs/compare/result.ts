@@ -62,7 +62,7 @@ export interface MetricComparison {
   readonly change: Interval & { readonly estimate: number };
   /** The p-value, corrected for multiple comparisons. */
   readonly pValue: number;
-  /** The allowed regression, as a fraction of `before`. */
+  /** The allowed regression, as a fraction of `before`, or of `1 - before` for a success rate. */
   readonly tolerance: number;
   /** `worse` means that the change is significant but within the tolerance. Only `regression` fails the comparison. */
   readonly outcome: 'unchanged' | 'better' | 'worse' | 'regression';

@@ -2,7 +2,7 @@ import type { MetricRevisions } from '../../metrics/metric.js';
 import { mean } from '../../metrics/statistics/difference.js';
 import type { Unit } from '../../metrics/statistics/statistics.js';
 import type { ReplayTarget } from '../../report/reproduce.js';
-import type { Verdict } from '../../runner/result.js';
+import type { ExpectationResult, Verdict } from '../../runner/result.js';
 
 /** The parts of a scenario's JSON report that a comparison needs. */
 export interface ReportedScenario extends ReplayTarget {
@@ -13,7 +13,9 @@ export interface ReportedScenario extends ReplayTarget {
   /** The hash of the scenario; null in reports of earlier versions. */
   readonly hash: string | null;
   readonly plannedSeeds: number;
-  readonly failedExpectations: readonly string[];
+  readonly expectations: readonly ExpectationResult[];
+  /** For each role of an async program, how often its main function finished. */
+  readonly mainFunctions: Readonly<Record<string, number>>;
   readonly units: Readonly<Record<string, Unit>>;
   /** For each metric, whether higher values are better. A metric is omitted if this is unknown. */
   readonly moreIsBetter: Readonly<Record<string, boolean>>;
@@ -44,11 +46,12 @@ export const FAILING_SEEDS = 'failing-seeds';
 export const NOT_REACHED = '.not-reached';
 
 /**
- * Returns the series of a scenario that can be compared, and the names of the skipped metrics, grouped by the reason
- * for skipping them.
+ * Returns the series of a scenario that can be compared, the metrics that only the baseline has measured, and the names
+ * of the other skipped metrics, grouped by the reason for skipping them.
  */
 export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   const series: Series[] = [];
+  const unmeasured: string[] = [];
   const skipped = new Map<string, string[]>();
   const skip = (name: string, reason: string) => skipped.set(reason, [...(skipped.get(reason) ?? []), name]);
   const bySeed = (value: (run: ReportedRun) => number | null) => ({
@@ -60,7 +63,9 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   for (const [name, unit] of Object.entries({ ...before.units, ...after.units })) {
     const moreIsBetter = after.moreIsBetter[name] ?? before.moreIsBetter[name];
     const isRevised = (before.metricRevisions[name] ?? 1) !== (after.metricRevisions[name] ?? 1);
-    if (isRevised || (before.units[name] ?? unit) !== unit) skip(name, 'the reports use different definitions');
+    const sampled = bySeed(({ samples }) => samples[name]?.length || null);
+    if (!isRevised && hasVanished(sampled, after)) unmeasured.push(name);
+    else if (isRevised || (before.units[name] ?? unit) !== unit) skip(name, 'the reports use different definitions');
     else if (moreIsBetter === undefined) skip(name, 'neither report says whether higher or lower values are better');
     else {
       const measured = bySeed(({ samples }) => meanOf((samples[name] ?? []).filter((value) => value !== null)));
@@ -74,7 +79,13 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
         series.push({ name: name + NOT_REACHED, unit: 'share', moreIsBetter, ...censored });
     }
   }
-  return { series, skipped };
+  return { series, unmeasured, skipped };
+}
+
+/** Returns true if the new report has too few values for a comparison, and chance does not explain it. */
+function hasVanished({ before, after }: Pick<Series, 'before' | 'after'>, { runs }: ReportedScenario): boolean {
+  if (before.size >= LEAST_SEEDS) return after.size < LEAST_SEEDS;
+  return after.size === 0 && runs.some(({ seed }) => before.has(seed));
 }
 
 function valuesOf({ runs }: ReportedScenario, value: (run: ReportedRun) => number | null): ReadonlyMap<number, number> {

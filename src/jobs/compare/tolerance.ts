@@ -8,6 +8,9 @@ export type Tolerance = (metric: string) => number;
 
 const DEFAULT = 0.1;
 
+/** Matches `10%` and `METRIC=25%`. */
+export const TOLERANCE = /^(?:([^=]+)=)?(\d+(?:\.\d+)?(?= ?%$)|0$)(?: ?%)?$/;
+
 /**
  * Parses `--tolerance 10%` and `--tolerance METRIC=25%`. A metric's tolerance also applies to its parts, such as
  * `recovery-time.leader`.
@@ -18,11 +21,11 @@ export function parseTolerance(texts: readonly string[], metrics: readonly strin
   const known = [...metrics, ...metrics.map((name) => name + NOT_REACHED), FAILING_SEEDS];
   const byName = new Map<string | undefined, number>();
   for (const text of texts) {
-    const match = /^(?:([^=]+)=)?(\d+(?:\.\d+)?(?= ?%$)|0$)(?: ?%)?$/.exec(text);
+    const match = TOLERANCE.exec(text);
     if (match === null) {
       throw new UsageError(
         `--tolerance takes a percentage or METRIC=PERCENTAGE, not '${text}'.`,
-        'For example: --tolerance 10% --tolerance availability=0.5%',
+        'For example: --tolerance 10% --tolerance failover-time=5%',
       );
     }
     const [, written, percent] = match;

@@ -1,7 +1,8 @@
 import type { Shard } from '../../jobs/seeds/seeds.js';
 import { revisedBetween } from '../../metrics/metric.js';
 import { UsageError } from '../../options/usage-error.js';
-import type { ShardReport, ShardScenario } from './read-shard.js';
+import type { ShardReport } from './read-report.js';
+import type { StoredScenario } from './report-schema.js';
 
 /** The report of one shard of a sweep or a hunt. */
 export interface AnyShard {
@@ -86,7 +87,7 @@ function refuseOtherOrigin(shard: AnyShard, first: AnyShard, runId: string | und
 
 /** Rejects shards that ran the same scenario file with different protocol code or different metric definitions. */
 function refuseMixedScenarios(shards: readonly ShardReport[]): void {
-  const seen = new Map<string, { readonly file: string; readonly scenario: ShardScenario }>();
+  const seen = new Map<string, { readonly file: string; readonly scenario: StoredScenario }>();
   for (const { file, scenarios } of shards) {
     for (const scenario of scenarios) {
       const key = JSON.stringify([scenario.file, scenario.name, scenario.variant]);

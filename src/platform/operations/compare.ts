@@ -5,15 +5,15 @@ import { metricsOf } from '../../metrics/registry.js';
 import { comparisonText } from '../../report/comparison/text.js';
 import { plainPainter } from '../../report/painter.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { readSweep, scenariosIn } from '../formats/read-sweep.js';
+import { readSweep, scenariosIn } from '../formats/read-report.js';
 import type { Stored } from '../formats/stored-format.js';
 import type { CommonOptions } from './options.js';
 
 /** Options of `compare`. */
 export interface CompareOptions extends Pick<CommonOptions, 'painter'> {
   /**
-   * The allowed regression: `'10%'` (the default) applies to all metrics, and `'availability=0.5%'` to a single metric.
-   * A list of such values is also accepted.
+   * The allowed regression: `'10%'` (the default) applies to all metrics, and `'failover-time=5%'` to a single metric.
+   * For a success rate, it applies to the error rate. A list of such values is also accepted.
    */
   readonly tolerance?: string | readonly string[] | undefined;
 }
@@ -46,13 +46,17 @@ export async function compare(
 /**
  * Validates a baseline and the tolerances before a sweep starts. Returns a function that compares the sweep's report
  * with the baseline.
+ *
+ * @param options `isSelection` leaves out the scenarios of the baseline that are not among `scenarios`
  */
 export async function prepareComparison(
   baseline: string,
   scenarios: readonly Scenario[],
-  options: CompareOptions,
+  options: CompareOptions & { readonly isSelection?: boolean },
 ): Promise<(report: Stored) => Promise<Comparison>> {
-  const before = await readSweep(baseline);
+  const before = (await readSweep(baseline)).filter(({ name, variant }) => {
+    return !options.isSelection || scenarios.some((each) => each.name === name && each.variant === variant);
+  });
   const tolerance = toleranceOf(options, [
     ...before.flatMap(({ units }) => Object.keys(units)),
     ...scenarios.flatMap(({ protocol }) => metricsOf(protocol).map(({ name }) => name)),

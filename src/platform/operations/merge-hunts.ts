@@ -7,7 +7,7 @@ import { worstVerdict } from '../../runner/verdict.js';
 import { isSameKind, signatureOf } from '../corpus/signature.js';
 import { findReports } from '../files/files.js';
 import { requireAllShards } from '../formats/match-shards.js';
-import { readHuntShard } from '../formats/read-hunt-shard.js';
+import { readHuntShard } from '../formats/read-report.js';
 import type { MergeOptions } from './merge.js';
 
 type HuntShard = ReturnType<typeof readHuntShard>;

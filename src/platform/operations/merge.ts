@@ -5,13 +5,15 @@ import { type MetricRevisions, revisedBetween, revisionsOf } from '../../metrics
 import { UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
+import { isUnreliable, worstVerdict } from '../../runner/verdict.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { version } from '../../version.js';
 import { findReports } from '../files/files.js';
 import { identityOf, type Origin } from '../formats/identity.js';
 import { matchShards } from '../formats/match-shards.js';
-import { readReport, readShard, type ShardReport, type ShardScenario } from '../formats/read-shard.js';
+import { readReport, readShard, type ShardReport } from '../formats/read-report.js';
+import type { StoredScenario } from '../formats/report-schema.js';
 import { forSweep, selectScenarios } from '../load/select.js';
 import { withPool } from '../pool/pool.js';
 import { Stop } from '../pool/stop.js';
@@ -38,13 +40,13 @@ export async function merge(
   files: string | readonly string[],
   options: MergeOptions = {},
 ): Promise<Omit<RunReport, 'lost'>> {
-  const { selection, strict, results } = await mergeShards([files].flat(), options);
+  const { selection, strict, results, comparison } = await mergeShards([files].flat(), options);
   const stop = new Stop(options.signal);
   try {
     const report = await withPool(options.pool, {}, (pool) =>
       reportOf(results, { ...options, selection, strict, pool, stop }),
     );
-    return { ...report, stopped: stop.reason };
+    return { ...report, verdict: worstVerdict([report.verdict, comparison?.verdict ?? 'pass']), stopped: stop.reason };
   } finally {
     stop.release();
   }
@@ -56,7 +58,7 @@ export async function mergeShards(files: readonly string[], options: MergeOption
   const found = findReports(files);
   const only = found.length === 1 ? readReport(found[0]!) : null;
   if (only !== null && only.shard == null && only.command === undefined) {
-    const reopened = await (await import('../formats/saved-report.js')).reopenReport(only, found[0]!, options.runId);
+    const reopened = await (await import('./reopen-report.js')).reopenReport(only, found[0]!, options);
     await warnOfOtherCode(reopened.selection.subjects, reopened.origin, options);
     return reopened;
   }
@@ -90,7 +92,9 @@ export async function mergeShards(files: readonly string[], options: MergeOption
   );
   const origin: Origin = { build, runId, identities };
   await warnOfOtherCode(selection.subjects, origin, options);
-  return { selection, changes: shard.changes, strict: shard.strict, results, origin };
+  const emptyPaths = [...new Set(shards.flatMap(({ unmatched }) => unmatched))];
+  const { changes, strict } = shard;
+  return { selection: { ...selection, emptyPaths }, changes, strict, results, origin, comparison: undefined };
 }
 
 /**
@@ -138,7 +142,8 @@ function gather(
   const sweep = new Sweep(scenario, { seedsArePartial: ran < planned, denyWarnings });
   for (const part of parts) {
     for (const run of part.runs) sweep.add(run);
-    for (const diagnostic of part.reported) sweep.report(diagnostic);
+    // The other diagnostics are computed again from the runs.
+    for (const each of part.diagnostics) if (isUnreliable(each)) sweep.report(each);
     sweep.evidence.samples.ofRuns(LATENCY).addCounted(part.latencies);
   }
   return { sweep, planned, metricRevisions: parts[0]?.metricRevisions ?? revisionsOf(sweep.evidence.metrics) };
@@ -148,7 +153,7 @@ function gather(
  * Describes the planned seeds that did not run, or returns null if all of them ran. The runs and the planned seeds must
  * be in the same order.
  */
-function seedsWithout(runs: ShardScenario['runs'], due: Iterable<number>): string | null {
+function seedsWithout(runs: StoredScenario['runs'], due: Iterable<number>): string | null {
   const missing: number[] = [];
   let next = 0;
   for (const seed of due) {
@@ -159,13 +164,13 @@ function seedsWithout(runs: ShardScenario['runs'], due: Iterable<number>): strin
   return missing.length === 1 ? `seed ${missing[0]}` : `seeds ${seedsInWords(missing)}`;
 }
 
-function isSame({ name, variant, file }: ShardScenario, scenario: Scenario): boolean {
+function isSame({ name, variant, file }: StoredScenario, scenario: Scenario): boolean {
   return name === scenario.name && variant === scenario.variant && file === scenario.file;
 }
 
 /** A shard may have ended early, but it cannot have run the seeds of another shard. */
 function refuseOtherSeeds(
-  runs: ShardScenario['runs'],
+  runs: StoredScenario['runs'],
   due: Iterator<number>,
   { file, shard }: ShardReport,
   scenario: Scenario,

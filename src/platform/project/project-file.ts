@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
+import { TOLERANCE } from '../../jobs/compare/tolerance.js';
 import { atLeastOne, selectSeeds } from '../../jobs/seeds/seeds.js';
 import { UsageError } from '../../options/usage-error.js';
 import { reporters } from '../../report/reporters/registry.js';
@@ -35,9 +36,21 @@ export interface Project {
   readonly jobs?: string;
   readonly timeBudget?: string;
   readonly denyWarnings?: boolean;
+  readonly baseline?: string;
+  readonly tolerance?: readonly string[];
 }
 
-const FIELDS = ['scenarios', 'reporters', 'outputDir', 'seeds', 'jobs', 'timeBudget', 'denyWarnings'];
+const FIELDS = [
+  'scenarios',
+  'reporters',
+  'outputDir',
+  'seeds',
+  'jobs',
+  'timeBudget',
+  'denyWarnings',
+  'baseline',
+  'tolerance',
+];
 
 /**
  * @param isRequired if false, a file that has this name but is not a project file, such as a scenario, is ignored
@@ -94,7 +107,10 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
   };
   const [scenarios, outputs, deny] = [given('scenarios'), given('reporters'), given('denyWarnings')];
   const outputDir = flag('outputDir', String);
+  const [baseline, tolerance] = [flag('baseline', String), given('tolerance')];
   const project = {
+    baseline: baseline && path(baseline),
+    tolerance: tolerance && itemsOf(tolerance).flatMap((item) => readTolerances(item, problems)),
     scenarios: scenarios && scalars(itemsOf(scenarios), problems).map(scenario),
     reporter: outputs && itemsOf(outputs).flatMap((item) => readReporters(item, path, problems)),
     outputDir: outputDir && path(outputDir),
@@ -104,6 +120,21 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
     denyWarnings: deny && readLeaf(deny, { kind: 'flag', about: '', default: false }, problems),
   };
   return Object.fromEntries(Object.entries(project).filter(([, value]) => value != null));
+}
+
+/** Accepts `5%`, `failover-time=5%` and `{ failover-time: 5% }`. Metric names are checked with the reports. */
+function readTolerances(tree: Tree, problems: Problems): readonly string[] {
+  const entries = tree.kind === 'map' ? tree.entries : [{ key: null, value: tree }];
+  return entries.flatMap(({ key, value }) =>
+    scalars([value], problems).map(({ text, span }) => {
+      const tolerance = key === null ? text : `${key}=${text}`;
+      if (!TOLERANCE.test(tolerance))
+        problems.error(span, `'${text}' is not a tolerance`, {
+          expected: 'a percentage, such as 5% or { failover-time: 5% }',
+        });
+      return tolerance;
+    }),
+  );
 }
 
 /** Accepts `junit=out.xml` and `{ junit: out.xml }`. */

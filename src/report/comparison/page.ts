@@ -31,7 +31,9 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
     label: labelOfCompared(scenario),
     verdict: scenario.verdict,
     scope: scopeOf(scenario),
-    isOpen: scenario.verdict !== 'pass' || hasTable(scenario, comparison),
+    isOpen:
+      scenario.verdict !== 'pass' ||
+      (comparison.scenarios.length === 1 ? scenario.metrics.length > 0 : hasTable(scenario)),
     remarks: scenario.remarks,
     worstSeed: worstSeedOf(scenario),
     metrics: scenario.metrics.map((metric): ComparedRow => {

@@ -7,6 +7,7 @@ import { comparisonText } from './text.js';
 import {
   COLUMNS,
   cellsOf,
+  changedOf,
   hasTable,
   labelOfCompared,
   legendOf,
@@ -65,24 +66,24 @@ function caseOf(metric: MetricComparison): ReportCase {
 function comparisonMarkdown(comparison: Comparison): string {
   const ranks = { fail: 0, inconclusive: 1, pass: 2 };
   const shown = comparison.scenarios
-    .filter((each) => hasTable(each, comparison) || each.remarks.length > 0)
+    .filter((each) => hasTable(each) || each.remarks.length > 0)
     .sort((a, b) => ranks[a.verdict] - ranks[b.verdict]);
   const quiet = comparison.scenarios.length - shown.length;
   return [
     `${summaryOf(comparison)}.`,
-    ...shown.flatMap((scenario) => scenarioMarkdown(scenario, comparison)),
+    ...shown.flatMap((scenario) => scenarioMarkdown(scenario)),
     ...(quiet === 0 ? [] : [`No significant change in ${plural(quiet, 'scenario')}.`]),
-    ...(shown.some((each) => hasTable(each, comparison)) ? [escaped(legendOf(comparison))] : []),
+    ...(shown.some((each) => hasTable(each)) ? [escaped(legendOf(comparison))] : []),
   ].join('\n\n');
 }
 
-function scenarioMarkdown(scenario: ScenarioComparison, comparison: Comparison): readonly string[] {
-  const { verdict, remarks, metrics } = scenario;
+function scenarioMarkdown(scenario: ScenarioComparison): readonly string[] {
+  const { verdict, remarks } = scenario;
   const row = (cells: readonly string[]) => `| ${cells.map(escaped).join(' | ')} |`;
   const table = [
     row(['metric', ...COLUMNS, '']),
     '|---|--:|--:|--:|---|---|',
-    ...metrics.map((metric) => row([nameOf(metric), ...cellsOf(metric)])),
+    ...changedOf(scenario).map((metric) => row([nameOf(metric), ...cellsOf(metric)])),
   ];
   const commands = [
     ...remarks.flatMap(({ replay }) => (replay ? `Reproduce: ${replay}` : [])),
@@ -91,7 +92,7 @@ function scenarioMarkdown(scenario: ScenarioComparison, comparison: Comparison):
   return [
     `${glyphs[verdict]}: **${escaped(labelOfCompared(scenario))}** (${scopeOf(scenario)})`,
     remarks.map(({ message }) => `- ${escaped(message)}`).join('\n'),
-    hasTable(scenario, comparison) ? table.join('\n') : '',
+    hasTable(scenario) ? table.join('\n') : '',
     commands.length === 0 ? '' : fenced(commands.join('\n')),
   ].filter((block) => block !== '');
 }

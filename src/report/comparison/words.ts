@@ -25,7 +25,7 @@ export function summaryOf({ scenarios }: Comparison): string {
 
 export function legendOf({ confidence, tests }: Comparison): string {
   const intervals = `${Math.round(confidence * 100)} % confidence, corrected for ${plural(tests, 'test')}`;
-  return `Means over seeds (geometric for times that are never 0). Intervals: ${intervals}. ~ is no significant change.`;
+  return `Means over seeds (geometric for times that are never 0). Intervals: ${intervals}. Metrics without a significant change are omitted.`;
 }
 
 export function labelOfCompared({ name, variant }: ScenarioComparison): string {
@@ -40,12 +40,13 @@ export function scopeOf({ before, after, metrics }: ScenarioComparison): string 
   return `${verdicts}, ${earlier}${plural(seeds, 'seed')}${metrics.some(({ isPaired }) => isPaired) ? ', paired' : ''}`;
 }
 
-/**
- * Returns true if a scenario gets its own table. If several scenarios are compared, only those with a significant
- * change get a table.
- */
-export function hasTable({ metrics }: ScenarioComparison, { scenarios }: Comparison): boolean {
-  return metrics.some(({ outcome }) => scenarios.length === 1 || outcome !== 'unchanged');
+/** Returns the metrics with a significant change, which are the rows of a scenario's table. */
+export function changedOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
+  return metrics.filter(({ outcome }) => outcome !== 'unchanged');
+}
+
+export function hasTable(scenario: ScenarioComparison): boolean {
+  return changedOf(scenario).length > 0;
 }
 
 export function nameOf({ name }: MetricComparison): string {

@@ -33,7 +33,11 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
     ...scenarioWarnings(facts),
     ...protocolWarnings(facts),
   ];
-  if (!circumstances.denyWarnings) return all;
+  return circumstances.denyWarnings ? deniedWarnings(all) : all;
+}
+
+/** Turns warnings into failures, as `--deny-warnings` asks. */
+export function deniedWarnings(all: readonly Diagnostic[]): readonly Diagnostic[] {
   return all.map((each) => (each.severity === 'warning' ? { ...each, severity: 'fail' } : each));
 }
 

@@ -76,7 +76,7 @@ it('passes a property in every command if, and only if, one of its callbacks ran
 });
 
 it('warns about an idle default that a user wrote, if another check has evidence', () => {
-  const { verdict, diagnostics } = swept(withProperty(() => ({ onCrash() {} }), 'expect: { never: [leader-crashed] }'));
+  const { verdict, diagnostics } = swept(withProperty(() => ({ onCrash() {} }), 'expect: { never: [torn-write] }'));
   expect([verdict, diagnostics]).toMatchObject([
     'pass',
     [{ severity: 'warning', message: 'the property mine examined nothing: onCrash was never called' }],

@@ -1,0 +1,245 @@
+import * as v from 'valibot';
+import type { Comparison } from '../../jobs/compare/result.js';
+import { LATENCY } from '../../metrics/availability/operation-latency.js';
+import type { Diagnostic, RunResult } from '../../runner/result.js';
+import { changesSchema, count, sourceSchema } from './read-document.js';
+
+// The fields of JSON reports, as `schema/report.json` describes them. A field that an earlier version did not write is
+// optional.
+
+const text = v.string();
+const texts = v.array(text);
+const counts = v.record(text, count);
+const verdict = v.picklist(['pass', 'fail', 'inconclusive']);
+const flag = v.optional(v.boolean(), false);
+const finite = v.pipe(v.number(), v.finite('a finite number'));
+
+/** A time, which is stored in milliseconds and parsed into microseconds. */
+const time = v.pipe(
+  finite,
+  v.transform((milliseconds) => Math.round(milliseconds * 1000)),
+);
+
+/** An object schema whose parsed fields are then converted. */
+function object<Entries extends v.ObjectEntries, Output>(
+  entries: Entries,
+  convert: (fields: v.InferOutput<v.ObjectSchema<Entries, undefined>>) => Output,
+) {
+  return v.pipe(v.object(entries), v.transform(convert));
+}
+
+const fault = object(
+  {
+    id: count,
+    entry: text,
+    verb: text,
+    nodes: texts,
+    startMs: time,
+    endMs: v.nullable(time),
+    waitedMs: time,
+    noEffect: v.exactOptional(v.literal(true)),
+  },
+  ({ startMs, endMs, waitedMs, ...rest }) => ({ ...rest, startUs: startMs, endUs: endMs, waitedUs: waitedMs }),
+);
+
+const violation = object(
+  {
+    property: text,
+    kind: v.picklist(['safety', 'liveness', 'error']),
+    expected: flag,
+    atMs: time,
+    nodes: texts,
+    message: text,
+  },
+  ({ atMs, ...rest }) => ({ ...rest, atUs: atMs, status: {} }),
+);
+
+const sample = v.pipe(
+  v.object({ value: v.nullish(finite), valueMs: v.nullish(time), fault: v.nullable(count) }),
+  v.check(({ value, valueMs }) => value !== undefined || valueMs !== undefined, 'a sample with a value'),
+  v.transform(({ value, valueMs, fault }) => ({ value: valueMs ?? value ?? null, fault })),
+);
+
+const outage = object(
+  { client: v.nullable(text), fromMs: time, lengthMs: time, goesOn: flag },
+  ({ fromMs, lengthMs, ...rest }) => ({ ...rest, fromUs: fromMs, lengthUs: lengthMs }),
+);
+
+const runFields = v.object({
+  seed: count,
+  verdict: verdict,
+  hash: text,
+  payloadHash: v.nullish(text, null),
+  events: count,
+  virtualTimeMs: time,
+  operations: v.object({ ok: count, fail: count, info: count }),
+  faults: v.array(fault),
+  violations: v.array(violation),
+  inconclusive: v.array(v.object({ property: text, why: text })),
+  idle: v.optional(v.array(v.object({ property: text, why: text }))),
+  examined: v.optional(v.record(text, counts)),
+  invoked: v.optional(counts),
+  succeeded: v.optional(counts),
+  metrics: v.record(text, v.array(sample)),
+  latency: v.nullable(
+    object({ minMs: time, maxMs: time, meanMs: v.optional(time) }, ({ minMs, maxMs, meanMs }) => ({
+      minUs: minMs,
+      maxUs: maxMs,
+      ...(meanMs !== undefined && { meanUs: meanMs }),
+    })),
+  ),
+  marks: texts,
+  eventually: v.array(v.array(v.nullable(time))),
+  answers: v.array(finite),
+  outages: v.optional(v.array(outage), []),
+  warnings: v.optional(texts),
+});
+
+/** Node states are not stored, and latencies are stored per scenario. */
+const run = v.pipe(
+  runFields,
+  v.transform(({ virtualTimeMs, latency, ...rest }): RunResult => {
+    return { ...rest, virtualTimeUs: virtualTimeMs, latencies: new Float64Array(0), latencyRange: latency };
+  }),
+);
+
+const identity = v.nullish(v.object({ scenario: text, protocol: v.nullish(text, null) }), null);
+
+const diagnostic = v.object({
+  code: v.pipe(
+    text,
+    v.transform((code) => code as Diagnostic['code']),
+  ),
+  severity: v.picklist(['fail', 'inconclusive', 'warning', 'note']),
+  message: text,
+  line: v.nullable(count),
+});
+
+const expectation = v.object({
+  kind: v.optional(v.picklist(['always', 'eventually', 'sometimes', 'never', 'violated', 'metric']), 'always'),
+  name: text,
+  verdict: v.picklist([...verdict.options, 'not-judged']),
+  detail: v.optional(text, ''),
+  firstSeed: v.nullish(count, null),
+  line: v.nullish(count, null),
+  examined: v.exactOptional(counts),
+});
+
+const place = { name: text, file: text, variant: v.nullable(text) };
+
+/** The fields of a scenario, without its samples. */
+const summary = {
+  ...place,
+  protocol: text,
+  bug: v.nullable(text),
+  overrides: v.record(text, text),
+  flags: v.optional(v.record(text, text)),
+  identity,
+  kept: flag,
+  verdict,
+  seeds: v.object({ planned: v.optional(count) }),
+  expectations: v.array(expectation),
+  diagnostics: v.optional(v.array(diagnostic), []),
+  mainFunctions: v.optional(counts, {}),
+  metrics: v.record(text, v.object({ unit: v.picklist(['ms', 'share', 'count', '1/s']) })),
+  moreIsBetter: v.optional(texts),
+  metricRevisions: v.optional(counts, {}),
+};
+
+const scenario = object(
+  {
+    ...summary,
+    distributions: v.object({ [LATENCY]: v.object({ values: v.array(time), counts: v.array(finite) }) }),
+    runs: v.array(run),
+  },
+  ({ distributions: { [LATENCY]: latency }, ...rest }) => ({
+    ...rest,
+    /** The latencies of all operations in microseconds, and how often each occurred. */
+    latencies: { values: Float64Array.from(latency.values), counts: Float64Array.from(latency.counts) },
+  }),
+);
+
+export type StoredScenario = v.InferOutput<typeof scenario>;
+
+const origin = { tool: v.object({ version: text }), build: v.nullish(text, null), runId: v.nullish(text, null) };
+
+const comparison = v.pipe(
+  v.looseObject({
+    verdict,
+    scenarios: v.array(v.looseObject({ ...place, verdict, remarks: v.array(v.any()), metrics: v.array(v.any()) })),
+  }),
+  v.transform((fields) => fields as unknown as Comparison),
+);
+
+/** The report of a whole sweep. */
+export const sweepReport = v.object({
+  ...origin,
+  scenarios: v.array(scenario),
+  skipped: v.optional(v.array(v.object({ ...place, reason: v.nullable(text) })), []),
+  unmatched: v.optional(texts, []),
+  comparison: v.optional(comparison),
+});
+
+/** The report of one shard of a sweep. */
+export const shardReport = v.object({
+  ...sweepReport.entries,
+  shard: v.object({
+    index: count,
+    of: count,
+    seeds: v.nullable(text),
+    strict: flag,
+    denyWarnings: flag,
+    changes: changesSchema,
+    filter: v.nullish(v.object({ grep: v.nullable(text), tag: texts }), null),
+    sources: v.array(sourceSchema),
+  }),
+});
+
+/** The part of a sweep's report that a comparison needs. Times stay in milliseconds. */
+export const comparedReport = v.object({
+  scenarios: v.array(
+    v.object({
+      ...summary,
+      runs: v.array(
+        v.object({
+          ...v.pick(runFields, ['seed', 'payloadHash']).entries,
+          violations: v.array(v.object({ property: text, expected: flag })),
+          metrics: v.record(text, v.array(v.object({ value: v.nullish(finite), valueMs: v.nullish(finite) }))),
+          latency: v.nullish(v.object({ meanMs: v.optional(finite) })),
+        }),
+      ),
+    }),
+  ),
+});
+
+const finding = v.object({
+  property: text,
+  message: text,
+  seed: count,
+  needs: text,
+  bug: v.nullable(text),
+  text,
+  isShrunk: v.boolean(),
+  file: v.nullable(text),
+  isKnown: v.boolean(),
+  counterexample: v.nullable(text),
+});
+
+/** The report of one shard of a hunt. */
+export const huntShardReport = v.object({
+  ...origin,
+  shard: v.object({ index: count, of: count, flags: text }),
+  identity,
+  name: text,
+  target: text,
+  verdict,
+  isUnreliable: v.boolean(),
+  stopped: v.nullable(text),
+  seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),
+  generatedScenarios: count,
+  failures: v.record(text, count),
+  findings: v.array(finding),
+  regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),
+  diagnostics: v.array(diagnostic),
+  unreachedMarks: v.array(text),
+});
