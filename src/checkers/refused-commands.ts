@@ -77,5 +77,6 @@ export const refusedCommands: PropertyDefinition = {
   name: 'refused-commands',
   about: 'A membership change that must be refused (reconfigure with expected: refused) never takes effect.',
   source: 'the scenario, which states the expected outcome',
+  subject: { callback: 'onMustRefuse', whyIdle: "no fault with 'expected: refused' fired" },
   create: (context) => new RefusedCommands(context),
 };

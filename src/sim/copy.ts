@@ -9,6 +9,9 @@ type Fields = Record<string, unknown>;
 /** Data that is nested more deeply may be circular, so it takes the slow path, which tracks the objects it has seen. */
 const PLAIN_DEPTH = 32;
 
+/** The built-in types whose contents only `structuredClone` can copy. */
+const CLONED = /^\[object (Date|RegExp|Error|ArrayBuffer)\]$/;
+
 /** Unwinds `copyPlain` when it meets anything but plain objects and arrays. */
 const NOT_PLAIN = {};
 
@@ -89,8 +92,7 @@ function builtInShellOf(value: object): object | null {
   if (Array.isArray(value)) return new Array(value.length);
   if (value instanceof Map) return new Map();
   if (value instanceof Set) return new Set();
-  if (value instanceof Date || value instanceof RegExp || value instanceof Error || value instanceof ArrayBuffer)
-    return structuredClone(value);
+  if (CLONED.test(Object.prototype.toString.call(value))) return structuredClone(value);
   if (value instanceof DataView) return new DataView(bytesOf(value));
   // The `slice` of a Node.js Buffer returns a view, not a copy.
   if (value instanceof Uint8Array) return new Uint8Array(value);

@@ -13,7 +13,8 @@ export function isSameState(left: unknown, right: unknown): boolean {
   if (left.constructor !== Object || right.constructor !== Object) {
     if ((left.constructor?.name ?? 'Object') !== (right.constructor?.name ?? 'Object')) return false;
     if (left instanceof Map || left instanceof Set) return isSameCollection([...left], [...(right as typeof left)]);
-    if (left instanceof Date) return left.getTime() === (right as Date).getTime();
+    // The value of a date is a number.
+    if (typeof left.valueOf?.() === 'number') return left.valueOf() === right.valueOf();
     if (Symbol.iterator in left) return isSameList([...(left as Iterable<unknown>)], [...(right as Iterable<unknown>)]);
     if (left.constructor !== undefined && Object.keys(left).length + Object.keys(right).length === 0)
       refuse(`an instance of ${left.constructor.name} without public fields`);

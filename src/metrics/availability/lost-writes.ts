@@ -9,6 +9,8 @@ export interface Losses extends Listener {
   countLost(commands: readonly { readonly process: number; readonly sequence: number }[]): number;
 }
 
+export const LOST_WRITES = 'lost-writes';
+
 export const lostWrites = defineMetrics(
   {
     'lost-writes': {

@@ -5,6 +5,8 @@ import type { World } from '../../sim/world.js';
 import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, ifAny, type Meter } from '../metric.js';
 
+export const DECISION_TIME = 'decision-time';
+
 /** A protocol with a replicated log has no single decision to measure. */
 const decidesOnce = ({ ballots, replicatedLog }: MeasuredProtocol) => ballots !== undefined && replicatedLog === null;
 

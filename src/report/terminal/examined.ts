@@ -1,12 +1,12 @@
 import type { ScenarioResult } from '../../runner/result.js';
-import { type Counts, MAIN_FUNCTIONS } from '../../runner/run-result.js';
+import type { Counts } from '../../runner/run-result.js';
 import { displayLabel } from '../../text/names.js';
 import type { Painter } from '../painter.js';
 import { flow, headingWidth, printable, section, withCommas } from './text.js';
 
 /** Lists what each check examined in all seeds, such as `linearizable: read 40, write 38`. */
 export function examinedLines({ expectations, evidence }: ScenarioResult, painter: Painter, columns: number) {
-  const checks = [...expectations, { name: MAIN_FUNCTIONS, examined: evidence.examined.of(MAIN_FUNCTIONS) }];
+  const checks = [...expectations, { name: 'main functions', examined: evidence.examined.mainFunctions }];
   const pieces = checks.flatMap(({ name, examined }) =>
     examined === undefined ? [] : printable(`${displayLabel(name)}: ${inWords(examined)}`),
   );

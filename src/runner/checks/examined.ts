@@ -1,11 +1,9 @@
+import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import type { Observers } from './observers.js';
-
-/** The metric whose bound says nothing about faults that start after the decision. */
-export const DECISION_TIME = 'decision-time';
 
 /** Counts what each check of a run examined, and lists the checks that examined nothing. */
 export function examinedIn(

@@ -8,6 +8,7 @@ import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
 import { leadershipLogOf } from '../../metrics/leadership/leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from '../../metrics/leadership/leadership-watch.js';
 import type { MetricsContext } from '../../metrics/metric.js';
+import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
@@ -22,7 +23,6 @@ import { Measurement } from '../recording/measure.js';
 import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
 import { replicasOf } from '../replicas.js';
 import { DefinitionWatch } from './definition-watch.js';
-import { DECISION_TIME } from './examined.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
 import { PropertyChecker } from './violations.js';
 

@@ -1,15 +1,8 @@
-import { isBuiltIn, type PropertyDefinition } from '../../checkers/property.js';
+import type { PropertyDefinition } from '../../checkers/property.js';
 import { nearest } from '../../options/nearest.js';
 import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
 import { callbackNames } from '../../sim/listening/listener-index.js';
 import type { UserListener } from './user-listener.js';
-
-/** The one callback that gives a generic property something to check, and the reason to report if it is never called. */
-const SUBJECTS: Readonly<Record<string, readonly [callback: string, whyIdle: string]>> = {
-  'election-safety': ['onRole', 'no node reported a role'],
-  'state-machine-safety': ['onApply', 'no server reported that it applied a command'],
-  'refused-commands': ['onMustRefuse', "no fault with 'expected: refused' fired"],
-};
 
 /** A safety property in one run, and what it has used of its context. */
 export class RunningProperty {
@@ -20,18 +13,18 @@ export class RunningProperty {
   readonly shared: Listener[] = [];
   readsHistory = false;
   hasViolate = false;
-  private readonly subject: (typeof SUBJECTS)[string] | undefined;
+  private readonly subject: PropertyDefinition['subject'];
   private readonly lacksLeaderRole: boolean;
 
   constructor(property: PropertyDefinition, leaderRole: string | null) {
     this.name = property.name;
-    this.subject = isBuiltIn(property) ? SUBJECTS[property.name] : undefined;
-    this.lacksLeaderRole = this.subject?.[0] === 'onRole' && leaderRole === null;
+    this.subject = property.subject;
+    this.lacksLeaderRole = this.subject?.callback === 'onRole' && leaderRole === null;
   }
 
   /** The callbacks through which the property examines a run before its end. */
   get callbacks(): readonly string[] {
-    if (this.subject !== undefined) return this.lacksLeaderRole ? [] : [this.subject[0]];
+    if (this.subject !== undefined) return this.lacksLeaderRole ? [] : [this.subject.callback];
     return [...new Set([this.listener, ...this.shared].flatMap(callbackNames))].filter((method) => method !== 'onEnd');
   }
 
@@ -44,7 +37,7 @@ export class RunningProperty {
   /** Explains why the property examined nothing. */
   get whyIdle(): string {
     if (this.lacksLeaderRole) return "the protocol has no 'leaderRole'";
-    if (this.subject !== undefined) return this.subject[1];
+    if (this.subject !== undefined) return this.subject.whyIdle;
     if (this.readsHistory) return 'no client operation succeeded';
     if (this.user === null) return 'no event that it checks occurred';
     const { callbacks } = this;

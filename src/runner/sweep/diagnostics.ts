@@ -1,6 +1,6 @@
 import { describeFault } from '../../faults/describe-fault.js';
 import { expectedEffects } from '../../faults/effects.js';
-import { displayName } from '../../text/names.js';
+import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { missingEvidence } from './missing-evidence.js';
 
@@ -103,12 +103,12 @@ function withoutEvidence(
 
 function turnedOff({ scenario: { expect }, evidence }: Facts): readonly Diagnostic[] {
   if (expect.turnedOff === undefined) return [];
-  const lost = evidence.samples.of('lost-writes').statistics('count').max ?? 0;
+  const lost = evidence.samples.of(LOST_WRITES).statistics('count').max ?? 0;
   const losses =
     lost === 0
       ? ''
       : `; up to ${withCommas(lost)} acknowledged ${lost === 1 ? 'write was' : 'writes were'} lost in a seed`;
-  const message = `not guaranteed with these options, so not checked: ${expect.turnedOff.map(displayName).join(', ')}${losses}`;
+  const message = `not guaranteed with these options, so not checked: ${expect.turnedOff.join(', ')}${losses}`;
   return [{ code: 'nothing-checked', severity: 'note', message, line: null }];
 }
 

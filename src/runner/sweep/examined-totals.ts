@@ -1,5 +1,5 @@
 import type { Model } from '../../models/model.js';
-import type { Counts, RunResult } from '../run-result.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import { entryOf, SeedTally } from './tally.js';
 
 /** If a type of operation fails this many times and never succeeds, chance is an unlikely explanation. */
@@ -38,6 +38,11 @@ export class ExaminedTotals {
   /** The names of the checks that took part in any run. */
   get names(): readonly string[] {
     return [...this.checks.keys()];
+  }
+
+  /** For each role of an async program, the number of nodes whose main function finished. */
+  get mainFunctions(): Counts | undefined {
+    return this.of(MAIN_FUNCTIONS);
   }
 
   isOfHistory(name: string): boolean {

@@ -1,9 +1,9 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { isBuiltIn } from '../../checkers/property.js';
+import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { DECISION_TIME, total } from '../checks/examined.js';
+import { total } from '../checks/examined.js';
 import type { Diagnostic } from '../result.js';
-import { MAIN_FUNCTIONS } from '../run-result.js';
 import type { ExaminedTotals } from './examined-totals.js';
 
 type Gap = readonly [severity: Diagnostic['severity'], message: string];
@@ -59,7 +59,7 @@ function historyGaps({ scenario, examined }: Checked): readonly Gap[] {
 }
 
 function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[] {
-  const mains = examined.of(MAIN_FUNCTIONS) ?? {};
+  const mains = examined.mainFunctions ?? {};
   if (!hasVerdict && total(mains) === 0 && scenario.expect.isUnchecked !== true)
     return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`]];
   // A main function may be an endless loop on purpose.

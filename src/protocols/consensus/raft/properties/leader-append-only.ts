@@ -26,5 +26,6 @@ export const leaderAppendOnly: PropertyDefinition = {
   name: 'leader-append-only',
   about: 'A leader never overwrites or deletes entries in its log.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and section 5.3',
+  subject: { callback: 'onAppend', whyIdle: 'no server appended an entry' },
   create: (context) => new LeaderAppendOnly(context),
 };
