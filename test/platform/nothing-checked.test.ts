@@ -85,7 +85,7 @@ describe("a user's property", () => {
     const scenario = withProperty(`() => ({ ${methods} })`);
     const { diagnostics } = (await run(scenario, { pool })).scenarios[0]!;
     expect(diagnostics.some(({ message }) => message.includes('probably onLockHeld'))).toBe(isMisspelled);
-    expect((await explore(scenario, { pool })).verdict).toBe(isMisspelled ? 'inconclusive' : 'pass');
+    expect((await explore(scenario, { pool })).verdict).toBe(methods.includes('onLockHeld') ? 'pass' : 'inconclusive');
   });
 });
 
@@ -97,11 +97,11 @@ it('is inconclusive in run and hunt if the servers never respond', async () => {
 
 it.each([
   ['', true],
-  ["properties: [{ name: 'mine', about: 'A test.', source: 'test', create: () => ({ onCrash() {} }) }]", false],
+  ["properties: [{ name: 'mine', about: 'A test.', source: 'test', create: () => ({ onSend() {} }) }]", false],
 ])('hunt and explore report a protocol without properties: %s', async (fields, isReported) => {
   const file = protocol('', fields);
   const reports = [await hunt(file, { pool, seeds: 1 }), await explore(scenarioOf(file), { pool })];
-  expect(reports.map(({ text }) => /only\s+exceptions/.test(text))).toEqual([isReported, isReported]);
+  expect(reports.map(({ text }) => /only\s+for\s+exceptions/.test(text))).toEqual([isReported, isReported]);
 });
 
 describe('servers that never respond', () => {
@@ -135,7 +135,7 @@ it.each([
   [['--deny-warnings'], 'fail'],
 ])('merges shards that have a warning and ran with %j to %s', async (deny, verdict) => {
   const faults = [{ at: '100ms', heal: 'all' }];
-  const file = written({ 'a.yaml': JSON.stringify({ ...scenarioOf('heartbeat'), faults }) });
+  const file = written({ 'a.yaml': JSON.stringify({ ...scenarioOf('heartbeat', []), faults }) });
   const report = `${file}.json`;
   const flags = ['--jobs', '1', '--shard', '1/1', '--defer-verdict', ...deny, '--reporter', `json=${report}`];
   expect(splitbrain(['run', file, ...flags]).code).toBe(0);
