@@ -19,7 +19,6 @@ import { OBSERVATION_KINDS } from '../../src/scenario/sections/faults/trigger.js
 import { STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
 import { isLeaf } from '../../src/scenario/text/section.js';
 import { sentence } from '../../src/text/display.js';
-import { displayName } from '../../src/text/names.js';
 import {
   EXPECTATION_NOTES,
   NEMESIS_NOTES,
@@ -88,11 +87,7 @@ export function scenarioReference(registry: Registry): string {
       ['mark', 'reached when'],
       Object.entries(worldMarks).map(([name, about]) => [`\`${name}\``, about]),
     ),
-    `The available statistics of a metric are ${STATISTICS.map((name) => `\`${name}\``).join(', ')}, or any other percentile (\`p1\`, \`p95\`, \`p99.9\`). If you name no statistic, every sample must satisfy the bound.`,
-    table(
-      ['metric', 'unit', 'meaning'],
-      registry.metrics.map(({ name, unit, about }) => [`\`${displayName(name)}\``, unit, about]),
-    ),
+    `The available statistics of a metric are ${STATISTICS.map((name) => `\`${name}\``).join(', ')}, or any other percentile (\`p1\`, \`p95\`, \`p99.9\`). If you name no statistic, every sample must satisfy the bound. [Metrics](metrics.md) defines each metric.`,
     '## Workloads',
     table(
       ['workload', 'meaning', 'operations'],

@@ -37,8 +37,8 @@ describe('word limits', () => {
   /** Counts as `wc -w` does. */
   const words = (path: string) => page(path).match(/\S+/g)!.length;
 
-  it('docs/ has at most 85,000 words', () => {
-    expect(pages.reduce((sum, path) => sum + words(path), 0)).toBeLessThanOrEqual(85_000);
+  it('docs/ has at most 70,000 words', () => {
+    expect(pages.reduce((sum, path) => sum + words(path), 0)).toBeLessThanOrEqual(70_000);
   });
 
   it('no page outside reference/ has more than 3,000 words', () => {

@@ -59,10 +59,10 @@ function describeExport({ name, file }: Export): { readonly kind: string; readon
 
 const entryPoints = {
   splitbrain: 'api/index.ts',
-  'splitbrain/node': 'node/index.ts',
-  'splitbrain/check': 'node/testing/check.ts',
-  'splitbrain/vitest': 'node/testing/vitest.ts',
-  'splitbrain/vitest-plugin': 'node/testing/vitest-plugin.ts',
+  'splitbrain/node': 'platform/index.ts',
+  'splitbrain/check': 'platform/testing/check.ts',
+  'splitbrain/vitest': 'platform/testing/vitest.ts',
+  'splitbrain/vitest-plugin': 'platform/testing/vitest-plugin.ts',
 };
 
 function exportsOf(entry: string): readonly Export[] {
@@ -72,15 +72,17 @@ function exportsOf(entry: string): readonly Export[] {
 
 function referencePage(): string {
   const sections = Object.entries(entryPoints).map(([name, entry]) => {
-    const rows = exportsOf(entry).map((each) => {
-      const { kind, summary } = describeExport(each);
-      return `| \`${each.name}\` | ${kind} | ${summary.replaceAll('|', '\\|')} |`;
-    });
-    return [`## ${name}`, '', '| name | kind | summary |', '|---|---|---|', ...rows].join('\n');
+    const all = exportsOf(entry).map((each) => ({ name: `\`${each.name}\``, ...describeExport(each) }));
+    const rows = all
+      .filter(({ kind }) => kind !== 'type')
+      .map((each) => `|${each.name}|${each.summary.replaceAll('|', '\\|')}|`);
+    const types = all.filter(({ kind }) => kind === 'type').map((each) => each.name);
+    const typeList = types.length === 0 ? [] : ['', `Types: ${types.join(', ')}.`];
+    return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows, ...typeList].join('\n');
   });
   const intro =
     'Generated from the doc comments by `npx vitest run test/docs/exports.test.ts -u`. The type declarations have the full\n' +
-    'signatures, and [library.md](../library.md) has examples.';
+    'signatures and describe each type, and [library.md](../library.md) has examples.';
   return `${['# Library reference', intro, ...sections].join('\n\n')}\n`;
 }
 
