@@ -3,6 +3,7 @@ import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/
 import type { RunResult } from '../../src/runner/result.js';
 import { Run, runSeed } from '../../src/runner/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { sized } from '../size.js';
 import { galleryOf, scenarioFor } from './subjects.js';
 
 /** The protocols whose conformance `npm test` checks. The integration tests check all others. */
@@ -20,7 +21,7 @@ export function conformanceTests(protocol: ProtocolDefinition): void {
   });
 
   it('does not mutate messages or values after passing them to the simulator', () => {
-    for (let seed = 1; seed <= 3; seed += 1) expectSound(runSeed(busy, seed, { strict: true }).result);
+    for (let seed = 1; seed <= sized(1, 3); seed += 1) expectSound(runSeed(busy, seed, { strict: true }).result);
   });
 
   it('handles every message and timer in its bundled scenarios without violations', () => {
@@ -50,7 +51,7 @@ export function conformanceTests(protocol: ProtocolDefinition): void {
     const short = scenarioFor(protocol, { clients: true, run: '{ for: 600ms, settle: 2s }' });
     const events = eventsUntil(short, 600_000);
     expect(events).toBeGreaterThan(20);
-    const stride = Math.max(1, Math.ceil(events / 300));
+    const stride = Math.max(1, Math.ceil(events / sized(60, 300)));
     for (let at = 1; at <= events; at += stride) expectSound(crashedAfter(short, at));
   });
 

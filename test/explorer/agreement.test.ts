@@ -1,14 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { drawIndex, randomStream } from '../../src/sim/random/random.js';
+import { sized } from '../size.js';
 import { byDeviations, bySteps, explore, smallScenario, someSeedFails } from './explore.js';
 import { type Design, generated, holders } from './generated.js';
 
 const random = randomStream('1', 'agreement');
 const pick = <T>(items: readonly T[]) => items[drawIndex(random, items.length)]!;
-const cases = (Object.keys(holders) as Design['holder'][]).flatMap((holder) =>
+const all = (Object.keys(holders) as Design['holder'][]).flatMap((holder) =>
   (['node', 'property', 'end of run'] as const).map((place) => {
     return { holder, place, bug: pick([132, 213, 231, 312, 321]), question: pick([byDeviations, bySteps]) };
   }),
+);
+
+/** Each holder has three consecutive cases, and the sample takes a different one from each. */
+const cases = sized(
+  all.filter((_, index) => index % 3 === Math.floor(index / 3) % 3),
+  all,
 );
 
 describe('explore agrees with run', () => {

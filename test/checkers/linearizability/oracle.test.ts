@@ -15,7 +15,7 @@ import { mutations } from './mutate.js';
 import { firstUnexplained, oracle, sorted, statesBefore } from './oracle.js';
 
 /** The number of histories per model. */
-const HISTORIES = sized(1500, 100_000);
+const HISTORIES = sized(700, 100_000);
 const timeout = 30_000 + 10 * HISTORIES;
 
 function smallHistory(model: Model, seed: number): HistoryEvent[] {
