@@ -1,9 +1,14 @@
 import type { FileRecord } from '../../os/fs/storage.js';
 
-/** Describes a record of the log in which a WebAssembly node keeps its files. Returns null for any other log entry. */
+/** Returns an entry of the log in which a node keeps its files, or null for an entry of any other log. */
+export function fileRecordOf(log: unknown, entry: unknown): FileRecord | null {
+  return log === 'files' && typeof entry === 'object' && entry !== null && 'op' in entry ? (entry as FileRecord) : null;
+}
+
+/** Describes a change to a file. Returns null for any other log entry. */
 export function fileRecordInWords(log: unknown, entry: unknown): string | null {
-  const record = entry as FileRecord | null;
-  if (log !== 'files' || typeof record !== 'object' || record === null) return null;
+  const record = fileRecordOf(log, entry);
+  if (record === null) return null;
   if (record.op === 'start') return 'starts changing files';
   if (typeof record.path !== 'string') return null;
   // Paths are stored with one character per byte.

@@ -1,12 +1,13 @@
 import type { TraceRow } from '../../runner/result.js';
 import { changeOf, DISK_WRITES } from '../counterexample/disk-changes.js';
+import { fileRecordOf } from '../counterexample/file-records.js';
 import { valueInWords } from '../counterexample/states.js';
 import { holds, type Sought } from './holds.js';
 
 /** The variables that hold a value, each with the row that wrote it there. */
 export type Holders = ReadonlyMap<string, TraceRow>;
 
-/** Tracks where one node's disk holds a value. */
+/** Tracks which of a node's cells, maps and logs hold a value. */
 export class Copies {
   holders: Holders = new Map();
   /** How each variable last lost the value, such as `deletes log/205`. */
@@ -30,7 +31,7 @@ export class Copies {
     else if (row.kind === 'crash') this.crash(Number(row.lostWrites ?? 0));
     else if (DISK_WRITES.has(row.kind)) {
       this.unsynced.push(this.holders);
-      if (isWritten) this.write(row);
+      if (isWritten && fileRecordOf(row.name, row.entry) === null) this.write(row);
     }
   }
 

@@ -8,6 +8,7 @@ import { moment } from '../quantities.js';
 import { cutAtWord, printable, wrap } from '../terminal/text.js';
 import { Copies } from './copies.js';
 import { type FaultyValue, faultyValueOf } from './faulty-value.js';
+import { FileCopies, type FileEvent } from './file-copies.js';
 import { holds } from './holds.js';
 import type { Senders } from './senders.js';
 import { LATE_US } from './space-time.js';
@@ -76,6 +77,7 @@ class ServerHistory {
   private readonly senders: Senders;
   private readonly words: Words;
   private readonly copies: Copies;
+  private readonly files: FileCopies;
   private readonly rows: TimelineRow[] = [];
   /** The steps that sent the responses to the write and to the wrong read. */
   private readonly responses: ReadonlyMap<Step | null, string>;
@@ -93,6 +95,7 @@ class ServerHistory {
     this.senders = senders;
     this.words = words;
     this.copies = new Copies(value);
+    this.files = new FileCopies(value);
     const { acknowledged, misread } = value;
     const senderOf = (step: Step | null) => step && senders.of(triggerOf(step));
     this.responses = new Map([
@@ -110,18 +113,30 @@ class ServerHistory {
     const { copies } = this;
     const before = copies.holders;
     const isWritten = step.timeUs >= this.value.sinceUs;
+    const events: FileEvent[] = [];
     for (const { row } of step.rows) {
       copies.follow(row, isWritten);
+      events.push(...this.files.follow(row, isWritten));
       if (row.kind === 'role')
         this.role = `${row.role}${Number(row.epoch) > 0 ? ` in ${epochInWords(row.epoch, this.words)}` : ''}`;
     }
     if (isWritten && !this.isAware) this.followMessage(step);
     for (const [variable, row] of copies.holders) {
-      if (!before.has(variable) && triggerOf(step).kind !== 'crash') this.stores(step, variable, changeOf(row)!.value);
+      if (before.has(variable) || triggerOf(step).kind === 'crash') continue;
+      const { value } = changeOf(row)!;
+      events.push({
+        effect: 'stores',
+        text: `stores ${variable} = ${valueInWords(this.words.notation?.value(value) ?? value)}`,
+      });
     }
-    const removed = [...before.keys()].filter((variable) => !copies.holders.has(variable));
-    for (const variable of removed) this.rows.push(this.rowOf(step, '✖', 'bad', copies.removals.get(variable)!));
-    if (triggerOf(step).kind === 'crash') this.crashes(step, removed.length > 0);
+    for (const variable of before.keys()) {
+      if (!copies.holders.has(variable)) events.push({ effect: 'loses', text: copies.removals.get(variable)! });
+    }
+    for (const { effect, text } of events) {
+      if (effect === 'stores') this.stores(step, text);
+      else this.rows.push(this.rowOf(step, '✖', 'bad', text));
+    }
+    if (triggerOf(step).kind === 'crash') this.crashes(step, events.length > 0);
     this.followSends(step);
   }
 
@@ -140,14 +155,13 @@ class ServerHistory {
     }
   }
 
-  private stores(step: Step, variable: string, stored: unknown): void {
+  private stores(step: Step, text: string): void {
     if (this.receipt !== null) this.rows.splice(this.rows.indexOf(this.receipt), 1);
     this.receipt = null;
     this.isAware = true;
     this.source = triggerOf(step).from ?? this.source;
     this.earlyResponse = null;
-    const contents = valueInWords(this.words.notation?.value(stored) ?? stored);
-    this.rows.push(this.rowOf(step, STORED, 'plain', `stores ${variable} = ${contents}`));
+    this.rows.push(this.rowOf(step, STORED, 'plain', text));
   }
 
   /** A response that precedes the sync matters only if the write is then lost. */
@@ -162,7 +176,7 @@ class ServerHistory {
   private followSends(step: Step): void {
     const response = this.responses.get(step);
     if (response !== undefined) this.rows.push(this.rowOf(step, '→', 'plain', response));
-    if (!this.copies.isAtRisk || this.earlyResponse !== null) return;
+    if (!(this.copies.isAtRisk || this.files.isAtRisk) || this.earlyResponse !== null) return;
     const sent = step.rows.find(({ row }) => row.kind === 'send' && row.to === this.source);
     if (sent === undefined) return;
     const text = `sends ${messageTypeOf(sent.row)} to ${this.source} before it is durable`;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FileCopies } from '../../../src/report/diagnosis/file-copies.js';
 import { holds, occurrencesIn } from '../../../src/report/diagnosis/holds.js';
 import { diagnose } from '../../../src/report/index.js';
 import { runSeed } from '../../../src/runner/run.js';
@@ -83,5 +84,28 @@ describe('a value', () => {
       }),
       { seed: 1 },
     );
+  });
+});
+
+describe('a value in a file', () => {
+  const record = (op: string, more = {}) => ({
+    kind: 'append',
+    name: 'files',
+    entry: { op, path: '/wal', inode: 5, ...more },
+  });
+  const write = record('write', { at: 8, data: '\x02x1\x12\x0217' });
+  const crash = { kind: 'crash', lostWrites: 0 };
+
+  it.each([
+    ['is exposed without a sync', [write, { kind: 'durable', writes: 1 }, crash], 'crashes before it has synced /wal'],
+    ['is exposed during its sync', [write, record('sync'), crash], 'crashes before it has synced /wal'],
+    ['is safe after its sync', [write, record('sync'), { kind: 'durable', writes: 2 }, crash], undefined],
+    ['is cut off', [write, record('truncate', { size: 8 })], 'loses it: truncates /wal to 8 bytes'],
+    ['outlasts a later append', [write, record('write', { at: 15, data: 'other' })], undefined],
+  ])('%s', (_, rows, loss) => {
+    const copies = new FileCopies({ key: 'x1', value: 17 });
+    const events = rows.flatMap((row) => copies.follow({ timeUs: 0, node: 'n1', ...row }, true));
+    expect(events[0]!.effect).toBe('stores');
+    expect(events[1]?.text).toBe(loss);
   });
 });

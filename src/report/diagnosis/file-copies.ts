@@ -1,0 +1,70 @@
+import type { FileRecord } from '../../os/fs/storage.js';
+import type { TraceRow } from '../../runner/result.js';
+import { DISK_WRITES } from '../counterexample/disk-changes.js';
+import { fileRecordInWords, fileRecordOf } from '../counterexample/file-records.js';
+import { holds, type Sought } from './holds.js';
+
+type Write = Extract<FileRecord, { readonly op: 'write' }>;
+
+/** Something that happened to a copy of the value in a file. */
+export interface FileEvent {
+  readonly effect: 'stores' | 'loses';
+  readonly text: string;
+}
+
+/** Tracks which of a node's files hold a value, and whether they have been synced since. */
+export class FileCopies {
+  private readonly sought: Sought;
+  /** The latest write of the value to each file, by inode. */
+  private readonly copies = new Map<number, Write>();
+  private readonly synced = new Set<number>();
+  /** For each disk write that is not yet durable, the inode whose copy it syncs, if any. */
+  private unsynced: (number | null)[] = [];
+
+  constructor(sought: Sought) {
+    this.sought = sought;
+  }
+
+  /** Whether a crash at this moment could leave no copy. */
+  get isAtRisk(): boolean {
+    return this.copies.size > 0 && this.synced.size === 0;
+  }
+
+  follow(row: TraceRow, isWritten: boolean): readonly FileEvent[] {
+    if (row.kind === 'crash') return this.crash();
+    if (row.kind === 'durable') {
+      for (const inode of this.unsynced.splice(0, Number(row.writes))) if (inode !== null) this.synced.add(inode);
+    }
+    if (!DISK_WRITES.has(row.kind)) return [];
+    const record = fileRecordOf(row.name, row.entry);
+    this.unsynced.push(record?.op === 'sync' && this.copies.has(record.inode) ? record.inode : null);
+    if (record === null || !isWritten) return [];
+    const text = fileRecordInWords(row.name, record)!;
+    if (record.op === 'write' && holds(record.data, this.sought, record.path)) {
+      const isNew = !this.copies.has(record.inode);
+      this.copies.set(record.inode, record);
+      return isNew ? [{ effect: 'stores', text: `stores it: ${text}` }] : [];
+    }
+    const lost = [...this.copies.values()].filter((copy) => destroys(record, copy));
+    for (const { inode } of lost) {
+      this.copies.delete(inode);
+      this.synced.delete(inode);
+    }
+    return lost.length === 0 ? [] : [{ effect: 'loses', text: `loses it: ${text}` }];
+  }
+
+  /** The trace does not show which unsynced changes survive, so the event states only that the sync was missing. */
+  private crash(): readonly FileEvent[] {
+    const exposed = [...this.copies.values()].filter(({ inode }) => !this.synced.has(inode));
+    for (const { inode } of exposed) this.copies.delete(inode);
+    this.unsynced = [];
+    return exposed.map(({ path }) => ({ effect: 'loses', text: `crashes before it has synced ${path}` }));
+  }
+}
+
+function destroys(record: FileRecord, { inode, path, at, data }: Write): boolean {
+  if (record.op === 'remove') return record.path === path;
+  if (record.op === 'truncate') return record.inode === inode && record.size <= at;
+  if (record.op !== 'write' || record.inode !== inode) return false;
+  return record.at <= at && record.at + record.data.length >= at + data.length;
+}
