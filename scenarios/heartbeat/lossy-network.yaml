@@ -16,7 +16,8 @@ expect:
   always: []
   sometimes: [trusted-again, message-lost]
   metrics:
-    detection-time: { atMost: 250ms }
+    # Detection takes at least the shift, and at most one period more.
+    detection-time: { atLeast: 50ms, atMost: 250ms }
     mistake-rate: {}
     # A false positive ends when the next heartbeat arrives.
     mistake-duration.mean: { atMost: 110ms }

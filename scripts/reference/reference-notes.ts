@@ -20,7 +20,7 @@ expect:
   always: [election-safety, linearizable]
   eventually: [{ progress: true, within: 1s, after: settle }]
   sometimes: [retry-answered]
-  metrics: { recovery-time.p99: { atMost: 2s }, availability: { atLeast: 95% } }
+  metrics: { recovery-time.p99: { atMost: 2s }, available-time: { atLeast: 95% } }
 matrix: { nodes: [3, 5], network.loss: [0%, 5%] }
 \`\`\``,
   'Nodes are named `n1`, `n2`, …, or after their role if the protocol has fixed roles: `coordinator1`, `participant1`, `view1`. ' +

@@ -6,11 +6,15 @@ export type { Moment, PropertyContext, PropertyDefinition, Violation } from '../
 export { TransactionLog } from '../checkers/transactions/index.js';
 export { type AsyncSource, defineAsync } from '../hosts/async/define.js';
 export type { AsyncNode, AsyncResult, CallOptions } from '../hosts/async/guest/api.js';
-export type { Losses } from '../metrics/availability/lost-writes.js';
 export type { Outages } from '../metrics/availability/outages.js';
 export type { Service } from '../metrics/availability/service.js';
-export type { ElectionsDefinition } from '../metrics/leadership/elections.js';
 export type { MeasuredEpisode } from '../metrics/measured-episode.js';
+export type {
+  BallotsDefinition,
+  ElectionsDefinition,
+  Losses,
+  TransactionsDefinition,
+} from '../metrics/measured-protocol.js';
 export type {
   MeasuredProtocol,
   MeasuredRun,
@@ -21,8 +25,6 @@ export type {
   Sample,
   Samples,
 } from '../metrics/metric.js';
-export type { BallotsDefinition } from '../metrics/protocol/ballots.js';
-export type { TransactionsDefinition } from '../metrics/protocol/transactions.js';
 export type { Statistics, Unit } from '../metrics/statistics/statistics.js';
 export type { Operation, Reply, Request, Result } from '../models/client.js';
 export type { Effect, FirstInFirstOut, Growth, Json, Model, OperationDefinition } from '../models/model.js';

@@ -33,8 +33,10 @@ export interface MeasuredEpisode {
    * Whether the leader was already suspected before the fault. This field applies to protocols that retract suspicions.
    */
   wasSuspected: boolean;
-  /** True if the fault disabled the leader, so that it could not run or could not reach a majority. */
-  hitsOffice: boolean;
+  /** True if the fault disabled the leader, so that it could not run or was cut off from the nodes that it needs. */
+  disablesLeader?: boolean;
+  /** @deprecated Use `disablesLeader`. */
+  readonly hitsOffice: boolean;
   /**
    * The time at which the fault disabled the leader, which may be after the fault started. If the fault did not disable
    * the leader, this field holds the fault's start time.

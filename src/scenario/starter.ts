@@ -94,6 +94,6 @@ function expectLines({ properties, liveness, marks, workloads }: ProtocolDefinit
     ...(workloads.length === 0 || !liveness.includes(progress.name)
       ? []
       : [`  eventually: [{ ${progress.name}: true, within: 2s, after: settle }]`]),
-    ...(workloads.length === 0 ? [] : ['  metrics: { availability: { atLeast: 50% } }']),
+    ...(workloads.length === 0 ? [] : ['  metrics: { available-time: { atLeast: 50% } }']),
   ];
 }

@@ -14,7 +14,8 @@ describe('the README', () => {
     const [, command] = /^ {4}npm ci && node bin\/splitbrain\.js (.*)$/m.exec(text)!;
     const { code, stdout } = splitbrain(command!.split(' '));
     expect(code).toBe(0);
-    for (const excerpt of block('text').trim().split('\n\n')) expect(stdout).toContain(`${excerpt}\n`);
+    expect(stdout).toBe(block('text'));
+    expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
   });
 
   it('has a scenario that passes without warnings', () => {

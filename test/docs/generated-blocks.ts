@@ -40,7 +40,8 @@ export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
   const groups = new Map<string, string[][]>();
   for (const { name, unit, about, appliesTo = () => true } of metrics.values()) {
     const users = protocols.filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name));
-    const scope = users.length > 5 ? 'Common metrics' : users.map((each) => each.name).join(', ');
+    const scope =
+      users.length > 5 ? 'Common metrics' : users.map((each) => each.name).join(', ') || 'Maelstrom programs';
     groups.set(scope, [...(groups.get(scope) ?? []), [code(displayName(name)), unit, about]]);
   }
   const tables = [...groups].map(([scope, rows]) => `### ${scope}\n\n${table(['Metric', 'Unit', 'Definition'], rows)}`);

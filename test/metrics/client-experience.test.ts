@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { impactsOf } from '../../src/metrics/availability/fault-impact.js';
 import { Outages } from '../../src/metrics/availability/outages.js';
-import { Service } from '../../src/metrics/availability/service.js';
+import { impactsOf } from '../../src/metrics/availability/recovery.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
 import { runSeed } from '../../src/runner/run.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
 import { id } from '../checkers/fake-world.js';
 import { scenariosOf } from '../runner/scenario-of.js';
-import { episode, operation } from './runs.js';
+import { episode, operation, serviceOf } from './runs.js';
 
 describe('hand-made histories of 30 s', () => {
   /** One request every 50 ms, from and to a time in milliseconds. It succeeds after 10 ms unless `fails` picks it. */
@@ -26,11 +25,11 @@ describe('hand-made histories of 30 s', () => {
   function impacts(faults: readonly MeasuredEpisode[], history: readonly ClientOperation[]) {
     const operations = history.toSorted((a, b) => a.invokedUs - b.invokedUs);
     const endUs = 30_000_000;
-    const run = { operations, service: new Service(operations, endUs), episodes: faults, attemptUs: 100_000, endUs };
+    const run = { service: serviceOf(operations, endUs), episodes: faults, attemptUs: 100_000, endUs };
     const rest = { outages: new Outages(run), settleUs: endUs, wholeAgain: null, boundUs: 2_000_000, unsafe: false };
-    return impactsOf({ ...run, ...rest }).map(({ episode: { hitUs }, recoveredUs, outageUs, isTolerated }) => [
+    return impactsOf({ ...run, ...rest }).map(({ episode: { hitUs }, recoveredUs, stalledUs, isTolerated }) => [
       recoveredUs && (recoveredUs - hitUs) / 1000,
-      outageUs && outageUs / 1000,
+      stalledUs && stalledUs / 1000,
       isTolerated,
     ]);
   }
@@ -40,13 +39,28 @@ describe('hand-made histories of 30 s', () => {
     expect(impacts([fault(5000, 14_000)], history)).toEqual([[10_000, 9000, false]]);
   });
 
-  it('count service that only trickles as an outage', () => {
-    const history = [
+  it('count service that only trickles as an outage if clients go unserved beyond the deadline', () => {
+    const trickle = (every: number) => [
       ...requests(0, 5000),
-      ...requests(5000, 15_000, (index) => index % 3 !== 2),
+      ...requests(5000, 15_000, (index) => index % every !== every - 1),
       ...requests(15_000, 30_000),
     ];
-    expect(impacts([fault(5000, 15_000)], history)).toEqual([[9950, 9950, false]]);
+    expect(impacts([fault(5000, 15_000)], trickle(40))).toEqual([[9960, 1920, false]]);
+    // One answer in three is a high error rate, which `availability` measures.
+    expect(impacts([fault(5000, 15_000)], trickle(3))).toEqual([[110, 70, true]]);
+    expect(serviceOf(trickle(3), 30_000_000).availability()).toBeCloseTo(7 / 9, 2);
+  });
+
+  it('count a wait that spans an abandoned operation and the next one', () => {
+    const abandoned = operation('info', { invokedUs: 5_000_000, endedUs: 5_900_000 });
+    const history = [...requests(0, 5000), abandoned, waiting(5900, 6800), ...requests(6800, 30_000)];
+    expect(impacts([fault(5000, 6000)], history)).toEqual([[1800, 1800, true]]);
+  });
+
+  it('do not count a local read as recovery while a write is waiting', () => {
+    const reads = requests(0, 30_000, undefined, { f: 'read' });
+    expect(impacts([fault(5000, 6000)], [...reads, waiting(5100, 5600)])[0]![0]).toBe(600);
+    expect(impacts([fault(5000, 6000)], reads)[0]![0]).toBe(10);
   });
 
   it('do not count occasional failures as an outage', () => {
@@ -57,7 +71,7 @@ describe('hand-made histories of 30 s', () => {
   it('count failing writes as an outage while reads succeed', () => {
     const reads = [1, 2, 3].flatMap(() => requests(0, 30_000, undefined, { f: 'read' }));
     const writes = requests(0, 30_000, (index) => index >= 100 && index < 300);
-    expect(impacts([fault(5000, 15_000)], [...reads, ...writes])).toEqual([[9950, 9950, false]]);
+    expect(impacts([fault(5000, 15_000)], [...reads, ...writes])).toEqual([[10_010, 9970, false]]);
   });
 
   it('count a stalled majority of clients as an outage, but not a minority', () => {
@@ -80,11 +94,11 @@ describe('hand-made histories of 30 s', () => {
     ]);
   });
 
-  it('give no outage to a fault that falls into the outage of another', () => {
+  it('give the rest of an outage to a fault that starts during it', () => {
     const history = [...requests(0, 5000), waiting(5000, 9000), ...requests(9000, 30_000)];
     expect(impacts([fault(5000, 9000), fault(8000, 8100, { id: 1 })], history)).toEqual([
       [4000, 4000, false],
-      [1010, undefined, true],
+      [1010, 1000, true],
     ]);
   });
 
@@ -97,8 +111,8 @@ describe('hand-made histories of 30 s', () => {
   it('are censored if the run ends in an outage, total or partial', () => {
     const faults = [fault(5000, null)];
     expect(impacts(faults, [...requests(0, 6000), waiting(6000, null)])).toEqual([[null, null, false]]);
-    const trickle = requests(5000, 30_000, (index) => index % 3 !== 2);
-    expect(impacts(faults, [...requests(0, 5000), ...trickle])).toEqual([[null, null, false]]);
+    const others = [4, 5].flatMap((client) => waiting(5000, null, id(client)));
+    expect(impacts(faults, [...requests(0, 30_000), ...others])).toEqual([[null, null, false]]);
   });
 });
 

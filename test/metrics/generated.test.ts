@@ -4,9 +4,8 @@ import { protocols } from '../../src/protocols/registry.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { scenariosOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { referenceMetrics } from './reference.js';
-
-const BOUND = 2_000_000;
 
 const clients = fc.record({
   count: fc.integer({ min: 1, max: 4 }),
@@ -26,81 +25,72 @@ const fault = fc
   })
   .map(({ at, verb, any, lasts }) => ({ at: `${at}ms`, [verb]: { any }, for: lasts }));
 
-function run(protocol: string, given: object, faults: readonly object[], seed: number) {
+function run(protocol: string | object, given: object, faults: readonly object[], seed: number, deadline = '1s') {
   const document = { scenario: 'generated', protocol, clients: given, run: { for: '5s', settle: '1s' }, faults };
-  const scenario = scenariosOf(JSON.stringify({ ...document, expect: { always: [], eventually: [] } }))[0]!;
+  const scenario = scenariosOf(JSON.stringify({ ...document, expect: { always: [], eventually: [], deadline } }))[0]!;
   const { result, record } = runSeed(scenario, seed, { record: true });
-  const [first] = result.faults;
   const setting = {
     clients: scenario.clients.count,
-    timeout: scenario.clients.timeoutUs,
+    deadline: scenario.expect.deadlineUs,
     end: result.virtualTimeUs,
-    fault: first === undefined ? null : { start: first.startUs, end: first.endUs ?? Infinity },
+    rejectable: scenario.protocol.name.endsWith('-commit') ? [] : ['cas', 'acquire', 'release', 'transfer'],
+    reads: ['read', 'get'],
+    faults: result.faults.map(({ startUs, endUs }) => ({ from: startUs, to: endUs ?? Infinity })),
   };
-  return { result, reference: () => referenceMetrics(record!.history, setting) };
+  return { result, trace: record!.trace, reference: referenceMetrics(record!.history, setting) };
 }
 
 function sampleOf({ metrics }: RunResult, name: string, id: number | null = null): number | undefined {
-  const samples =
-    name === 'recovery-time'
-      ? [`${name}.leader`, `${name}.other`].flatMap((each) => metrics[each] ?? [])
-      : metrics[name];
-  const sample = samples?.find(({ fault }) => fault === null || fault === id);
+  const sample = metrics[name]?.find(({ fault }) => fault === id);
   return sample === undefined ? undefined : (sample.value ?? Infinity);
 }
 
-/** `METRIC_RUNS=100` checks more scenarios. */
-const options = (numRuns: number, name: string) => ({
-  numRuns: Number(process.env.METRIC_RUNS ?? numRuns),
-  seed: name.length,
-  endOnFailure: true,
-});
+function expectAgreement({ result, reference }: ReturnType<typeof run>): void {
+  const reported = (expected: object, id: number | null) =>
+    Object.fromEntries(Object.keys(expected).map((name) => [name, sampleOf(result, name, id)]));
+  expect(reported(reference.ofRun, null)).toEqual(reference.ofRun);
+  expect(reference.ofFaults.map(reported)).toEqual(reference.ofFaults);
+}
 
 describe.each(protocols.filter(({ workloads, runsPrograms }) => workloads.length > 0 && !runsPrograms))(
   '$name',
   ({ name }) => {
     it('agrees with a second implementation that reads only the client history', () => {
-      const agrees = fc.property(clients, fault, fc.nat(1000), (given, one, seed) => {
-        const { result, reference } = run(name, given, [one], seed);
-        fc.pre(result.metrics.throughput !== undefined);
-        const { metrics } = reference();
-        expect(Object.fromEntries(Object.keys(metrics).map((metric) => [metric, sampleOf(result, metric, 0)]))).toEqual(
-          metrics,
-        );
+      const faults = fc.array(fault, { minLength: 1, maxLength: 3 });
+      const deadline = fc.constantFrom('200ms', '1s');
+      const agrees = fc.property(clients, faults, fc.nat(1000), deadline, (...given) => {
+        const outcome = run(name, ...given);
+        fc.pre(outcome.result.metrics.throughput !== undefined);
+        expectAgreement(outcome);
       });
-      fc.assert(agrees, options(5, name));
-    });
-
-    it('keeps the relations between metrics under overlapping faults', () => {
-      const holds = fc.property(
-        clients,
-        fc.array(fault, { minLength: 2, maxLength: 3 }),
-        fc.nat(1000),
-        (given, faults, seed) => {
-          const { result } = run(name, given, faults, seed);
-          const outages = result.faults.map(({ id }) => sampleOf(result, 'unavailability', id) ?? 0);
-          for (const [id, outage] of outages.entries()) {
-            if (outage > BOUND) expect(sampleOf(result, 'fault-tolerance', id)).toBe(0);
-            // A shorter outage can be a retry long after service has recovered.
-            if (outage > 1_000_000) expect(sampleOf(result, 'recovery-time', id)).toBeGreaterThanOrEqual(outage);
-          }
-          // No outage is counted twice.
-          const attributed = outages
-            .filter((outage) => outage > BOUND && outage < Infinity)
-            .reduce((sum, outage) => sum + outage, 0);
-          const down = (1 - (sampleOf(result, 'available-time') ?? 1)) * result.virtualTimeUs;
-          expect(attributed).toBeLessThanOrEqual(down + 1);
-        },
-      );
-      fc.assert(holds, options(3, name));
+      fc.assert(agrees, { numRuns: sized(4, 60), seed: name.length, endOnFailure: true });
     });
 
     it('has no outage after start-up and loses no write in a run without faults', () => {
       const { result, reference } = run(name, { count: 3, rate: '4/s', timeout: '500ms' }, [], 1);
-      const { outages, firstResponse, metrics } = reference();
-      expect(outages.filter(({ from }) => from >= firstResponse!)).toEqual([]);
-      expect(sampleOf(result, 'available-time')).toBe(metrics['available-time']);
+      expect(reference.outages.filter(({ from }) => from >= reference.firstAnswer)).toEqual([]);
+      expect(sampleOf(result, 'available-time')).toBe(reference.ofRun['available-time']);
       expect(sampleOf(result, 'lost-writes') ?? 0).toBe(0);
     });
   },
 );
+
+describe.each([
+  ['raft', 'leader'],
+  ['primary-backup', 'primary'],
+])('overlapping faults in %s', (protocol, leader) => {
+  it.each([
+    { at: '1050ms', isolate: 'any', for: '2s' },
+    { at: '1500ms', pause: leader, for: '1500ms' },
+    { at: '500ms', isolate: ['c1', 'c2'], for: '3s' },
+    { at: '2s', crash: 'all', for: '1200ms' },
+    { at: '900ms', crash: 'n3', for: '3s' },
+  ])('have the documented recovery and failover times: %j', (second) => {
+    const outcome = run(protocol, { count: 3, rate: '8/s' }, [{ at: '1s', crash: leader, for: '2s' }, second], 1);
+    expectAgreement(outcome);
+    const { result, trace } = outcome;
+    const { id, startUs, nodes } = result.faults.find(({ entry }) => entry === 'faults[0]')!;
+    const next = trace.find(({ kind, role, timeUs }) => kind === 'role' && role === leader && timeUs > startUs)!;
+    expect(sampleOf(result, 'failover-time', id)).toBe(nodes.includes(next.node!) ? undefined : next.timeUs - startUs);
+  });
+});

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { goodputRecovery } from '../../src/metrics/availability/goodput-recovery.js';
-import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
 import type { MeasuredRun, MetricsContext } from '../../src/metrics/metric.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
-import { episode, operation } from './runs.js';
+import { episode, operation, serviceOf } from './runs.js';
 
 const second = 1_000_000;
 const END = 20 * second;
@@ -20,7 +19,7 @@ function answered(from: number, to: number, latencyUs = 10_000): readonly Client
 const fault = episode({ startUs: 5 * second, endUs: 7 * second });
 
 function measured(operations: readonly ClientOperation[], episodes: readonly MeasuredEpisode[] = [fault]) {
-  const run = { endUs: END, episodes, service: new Service(operations, END), attemptUs: 100_000 };
+  const run = { endUs: END, episodes, service: serviceOf(operations, END), attemptUs: 100_000 };
   return goodputRecovery.create({} as MetricsContext).samples(run as unknown as MeasuredRun);
 }
 

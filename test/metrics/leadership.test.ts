@@ -54,13 +54,15 @@ describe('the leader', () => {
     expect(leadership.isDisabled(id(0))).toBe(true);
   });
 
-  it('does not need replicas that its appointer cannot reach', () => {
+  it('needs no majority if it is appointed', () => {
     const world = new FakeWorld({ servers: 4 });
     world.roles.set(id(3), { role: 'view-service', epoch: 0 });
     const leadership = new LeadershipLog(world, 'primary', true, 'view-service');
     world.down.add(id(1)).add(id(2));
     expect(leadership.isDisabled(id(0))).toBe(false);
     world.down.add(id(3));
+    expect(leadership.isDisabled(id(0))).toBe(false);
+    world.down.add(id(0));
     expect(leadership.isDisabled(id(0))).toBe(true);
   });
 });
@@ -244,11 +246,11 @@ describe('an episode', () => {
       world.down.add(id(2));
       world.roles.delete(id(2));
     });
-    expect(crash).toMatchObject({ holder: 2, holderEpoch: 7, hitsOffice: true });
+    expect(crash).toMatchObject({ holder: 2, holderEpoch: 7, disablesLeader: true });
   });
 
   it('on another node does not disable the leader', () => {
-    expect(struck((world) => world.down.add(id(0)), { nodes: [0] }).hitsOffice).toBe(false);
+    expect(struck((world) => world.down.add(id(0)), { nodes: [0] }).disablesLeader).toBe(false);
   });
 
   it('that takes the majority away disables the leader without targeting it', () => {
@@ -257,14 +259,14 @@ describe('an episode', () => {
       world.cut(2, 1);
     };
     const cut = struck((world) => world.cut(2, 3), { nodes: [3], verb: 'isolate', before });
-    expect(cut.hitsOffice).toBe(true);
+    expect(cut.disablesLeader).toBe(true);
   });
 
   it('on another node does not disable a leader that is already cut off', () => {
     const before = (world: FakeWorld) => {
       for (const other of [0, 1, 3, 4]) world.cut(2, other);
     };
-    expect(struck((world) => world.down.add(id(0)), { nodes: [0], before }).hitsOffice).toBe(false);
-    expect(struck((world) => world.down.add(id(2)), { before }).hitsOffice).toBe(true);
+    expect(struck((world) => world.down.add(id(0)), { nodes: [0], before }).disablesLeader).toBe(false);
+    expect(struck((world) => world.down.add(id(2)), { before }).disablesLeader).toBe(true);
   });
 });

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Outages } from '../../src/metrics/availability/outages.js';
-import { Service } from '../../src/metrics/availability/service.js';
 import type { ClientOperation } from '../../src/workloads/history-recorder.js';
 import { id } from '../checkers/fake-world.js';
-import { episode, operation } from './runs.js';
+import { episode, operation, serviceOf } from './runs.js';
 
 const END = 60_000_000;
-const ATTEMPT = 100_000;
 const second = 1_000_000;
 
 /** A client that sends ten requests per second between two times in seconds. Each takes 10 ms. */
@@ -23,10 +21,14 @@ function asked(client: number, outcome: ClientOperation['outcome'], from: number
   return operation(outcome, { client: id(client), invokedUs: from * second, endedUs });
 }
 
-function outagesOf(operations: readonly ClientOperation[], episodes: ReturnType<typeof episode>[] = []): Outages {
+function outagesOf(
+  operations: readonly ClientOperation[],
+  episodes: ReturnType<typeof episode>[] = [],
+  deadlineUs = second,
+): Outages {
   const inOrder = operations.toSorted((a, b) => a.invokedUs - b.invokedUs);
-  const service = new Service(inOrder, END);
-  return new Outages({ operations: inOrder, service, episodes, attemptUs: ATTEMPT, endUs: END });
+  const service = serviceOf(inOrder, END, deadlineUs);
+  return new Outages({ service, episodes });
 }
 
 describe('the longest outage of a run', () => {
@@ -43,9 +45,9 @@ describe('the longest outage of a run', () => {
     expect(reported).toEqual([]);
   });
 
-  it('ends with any response if a client has several operations in flight', () => {
+  it('ends when a later operation is served, if a client has several operations in flight', () => {
     const { longestByClient } = outagesOf([...served(5, 0, 60), asked(5, 'ok', 20.05, 30)]);
-    expect(longestByClient).toEqual([100_000]);
+    expect(longestByClient).toEqual([60_000]);
   });
 
   it('spans abandoned operations, but not the idle time before the one that completed', () => {
@@ -104,13 +106,13 @@ describe('the longest outage of a client', () => {
     expect(refused.longestByClient).toContain(20_000);
   });
 
-  it('is not reported if every operation is equally slow', () => {
+  it('is not reported if every operation is slow but within the deadline', () => {
     const slow = [5, 6].flatMap((client) =>
       Array.from({ length: 28 }, (_, index) =>
         asked(client, 'ok', index * 2 + client / 10, index * 2 + 1.9 + client / 10),
       ),
     );
-    expect(outagesOf([...slow, asked(5, null, 58)]).reported).toEqual([]);
-    expect(outagesOf([...slow, asked(5, null, 58)]).longestByClient).not.toContain(null);
+    expect(outagesOf([...slow, asked(5, null, 58)], [], 3 * second).reported).toEqual([]);
+    expect(outagesOf([...slow, asked(5, null, 58)], [], 3 * second).longestByClient).not.toContain(null);
   });
 });

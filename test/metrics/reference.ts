@@ -1,11 +1,7 @@
 import type { HistoryEvent } from '../../src/workloads/history.js';
 
-/**
- * A second implementation of the service metrics of docs/reference/metrics.md. It reads only the client history, shares no code with
- * src/metrics, and uses brute force. It handles runs with one fault at most.
- */
-
-const SECOND = 1_000_000;
+// A second implementation of "Outages, recovery and failover" in docs/reference/metrics.md, sentence by sentence. It reads
+// only the client history, shares no code with src/metrics, and uses brute force.
 
 interface Op {
   readonly client: number;
@@ -15,147 +11,107 @@ interface Op {
   type: HistoryEvent['type'];
 }
 
-/** `back` is when service was seen again. */
 interface Span {
   readonly from: number;
   readonly to: number;
-  readonly back: number;
 }
 
-interface Setting {
+export interface Setting {
   readonly clients: number;
-  readonly timeout: number;
+  readonly deadline: number;
   readonly end: number;
-  readonly fault: { readonly start: number; readonly end: number } | null;
+  /** The operations that the data model can reject, and those that only read. */
+  readonly rejectable: readonly string[];
+  readonly reads: readonly string[];
+  readonly faults: readonly Span[];
 }
 
-const isDone = ({ type }: Op) => type === 'ok' || type === 'fail';
 const size = ({ from, to }: Span) => to - from;
-const responses = (ops: readonly Op[]) =>
-  ops
-    .filter(isDone)
-    .map(({ end }) => end)
-    .sort((a, b) => a - b);
 
 function operationsOf(history: readonly HistoryEvent[], { clients, end }: Setting): readonly Op[] {
   const ops: Op[] = [];
   const open = new Map<number, Op>();
-  for (const { process, type, f, timeUs } of history) {
+  for (const { process, type, f, timeUs, rejected } of history) {
     if (type === 'invoke') {
       ops.push({ client: process % clients, f, start: timeUs!, end, type });
       open.set(process, ops.at(-1)!);
-    } else Object.assign(open.get(process)!, { end: timeUs, type });
+    } else Object.assign(open.get(process)!, { end: timeUs, type: rejected ? 'info' : type });
   }
   return ops;
-}
-
-/** One wait per gap between responses: from the first request in the gap, less the idle time before the last burst of requests. */
-function waits(ops: readonly Op[], from = 0, to = Infinity): readonly Span[] {
-  const marks = [from, ...responses(ops).filter((time) => time > from && time <= to)];
-  return marks.flatMap((left, index) => {
-    const back = marks[index + 1] ?? Infinity;
-    const waiting = ops.filter(({ start, end }) => end > left && start <= Math.min(back, to));
-    if (waiting.length === 0) return [];
-    const first = Math.max(left, waiting[0]!.start);
-    if (back === Infinity) return [{ from: first, to: Math.min(to, Math.max(...waiting.map(({ end }) => end))), back }];
-    const idle = waiting
-      .slice(1)
-      .map(({ start }, at) => start - Math.max(...waiting.slice(0, at + 1).map(({ end }) => end)));
-    return [{ from: first, to: back - (idle.findLast((time) => time > 0) ?? 0), back }];
-  });
-}
-
-function mostlyFailing(ops: readonly Op[], slow: number): readonly Span[] {
-  const fails = ({ type, start, end }: Op) => type === 'info' || end - start > slow;
-  const windows = ops.map((_, index) => ops.slice(Math.max(0, index - 19), index + 1).filter(fails));
-  const bad = windows.filter((failed) => failed.length > 10);
-  const rest = ops.slice(ops.indexOf(bad.at(-1)?.at(-1) as Op));
-  const isOver = 2 * rest.filter(isDone).length > rest.length;
-  return bad.map((failed) => {
-    const to = failed.at(-1)!.start;
-    return { from: failed[0]!.start, to, back: failed === bad.at(-1) && !isOver ? Infinity : to };
-  });
-}
-
-function mostlyStalled(ops: readonly Op[], stall: number, slow: number): readonly Span[] {
-  const clients = [...new Set(ops.map(({ client }) => client))];
-  const stalls = clients
-    .flatMap((id) => waits(ops.filter(({ client }) => client === id)))
-    .filter((span) => size(span) > stall);
-  const isMost = (spans: readonly Span[]) => 2 * spans.length > clients.length;
-  const stalledAt = (time: number) => stalls.filter(({ from, to }) => from <= time && time < to);
-  // A response interrupts its client's stall for an instant.
-  const holdsThrough = (time: number) => isMost(stalledAt(time).filter(({ from }) => from < time));
-  const ends = stalls.map(({ to }) => to).sort((a, b) => a - b);
-  return stalls.flatMap(({ from }) => {
-    if (!isMost(stalledAt(from)) || holdsThrough(from)) return [];
-    const to = ends.find((time) => time > from && !holdsThrough(time))!;
-    const served = responses(ops).filter((time) => time > from && time < to);
-    const isForGood = isMost(stalls.filter((span) => span.back === Infinity && span.from < to));
-    const dark = waits(ops).filter(
-      (span) => size(span) > stall && span.from >= served[0]! && span.to <= served.at(-1)!,
-    );
-    const servedFor = served.at(-1)! - served[0]! - dark.reduce((sum, span) => sum + size(span), 0);
-    return servedFor > slow ? [{ from, to, back: isForGood ? Infinity : to }] : [];
-  });
 }
 
 function union(spans: readonly Span[]): readonly Span[] {
   let all: Span[] = [];
   for (const span of spans) {
     const joined = [span, ...all.filter(({ from, to }) => from < span.to && span.from < to)];
-    const most = (field: 'to' | 'back') => Math.max(...joined.map((each) => each[field]));
-    const from = Math.min(...joined.map((each) => each.from));
-    all = [...all.filter((each) => !joined.includes(each)), { from, to: most('to'), back: most('back') }];
+    const whole = { from: Math.min(...joined.map(({ from }) => from)), to: Math.max(...joined.map(({ to }) => to)) };
+    all = [...all.filter((each) => !joined.includes(each)), whole];
   }
-  return all.filter((span) => size(span) > 0).sort((a, b) => a.from - b.from);
+  return all.sort((a, b) => a.from - b.from);
 }
 
 /** Times are in microseconds. Infinity stands for a censored sample, undefined for none. */
 export function referenceMetrics(history: readonly HistoryEvent[], setting: Setting) {
-  const { timeout, end, fault } = setting;
+  const { deadline, end, faults, rejectable, reads } = setting;
   const ops = operationsOf(history, setting);
-  const done = ops.filter(isDone);
-  const [firstResponse] = responses(ops);
-  const warm = done.filter(({ start }) => start >= firstResponse!);
-  const calm = warm.filter((op) => op.end <= (fault?.start ?? end));
-  const latencies = (calm.length > 0 ? calm : warm).map((op) => op.end - op.start).sort((a, b) => a - b);
-  const stall = Math.max(Math.min(timeout, SECOND), 3 * (latencies[Math.floor(latencies.length / 2)] ?? 0));
-  const slow = Math.max(stall, Math.min(3 * stall, 2 * SECOND));
-  const kinds = [...new Set(ops.map(({ f }) => f))].map((kind) => ops.filter(({ f }) => f === kind));
-  const outages = union([
-    ...waits(ops).filter((span) => size(span) > stall),
-    ...[ops, ...kinds].flatMap((group) => mostlyFailing(group, slow)),
-    ...mostlyStalled(ops, stall, slow),
-  ]);
-  const ended = ops.filter(({ type }) => type !== 'invoke');
-  const ofRun = {
-    availability: ended.length === 0 ? undefined : done.length / ended.length,
-    throughput: (done.length * SECOND) / end,
-    goodput: (done.filter((op) => op.type === 'ok' && op.end - op.start <= timeout).length * SECOND) / end,
-    'available-time': done.length === 0 ? 0 : 1 - outages.reduce((sum, span) => sum + size(span), 0) / end,
-  };
-  if (fault === null) return { outages, firstResponse, metrics: ofRun };
+  const isAnswered = ({ type, f }: Op) => type === 'ok' || (type === 'fail' && rejectable.includes(f));
+  const isServed = (op: Op) => isAnswered(op) && op.end - op.start <= deadline;
+  const isStillInTime = (op: Op) => op.type === 'invoke' && end - op.start <= deadline;
 
-  const own: Span[] = [];
-  for (const span of outages.filter(({ to }) => to > fault.start)) {
-    const isLong = size(span) > SECOND || span.back === Infinity;
-    const latest = isLong ? Math.max(fault.end, own.at(-1)?.to ?? 0) + slow : fault.end;
-    if (span.from <= Math.max(latest, fault.start + slow)) own.push(span);
+  const waitEnd = new Map<Op, number>();
+  for (const op of ops.toReversed()) {
+    const later = ops.slice(ops.indexOf(op) + 1);
+    const ofType = later.filter(({ client, f }) => client === op.client && f === op.f);
+    const next = isAnswered(op) ? [] : [later[0], ofType[0]];
+    const idleBefore = (each: Op) => (isServed(each) || isStillInTime(each) ? Math.max(0, each.start - op.end) : 0);
+    const longest = Math.max(op.end, ...next.map((each) => (each ? waitEnd.get(each)! - idleBefore(each) : 0)));
+    waitEnd.set(op, Math.min(longest, ...ofType.filter(isServed).map((each) => each.end)));
   }
-  const delaying = own.filter(
-    (span, index) =>
-      (index === 0 && span.from <= fault.start + slow) || size(span) > Math.min(slow, SECOND) || span.back === Infinity,
-  );
-  const later = ops.filter(({ start }) => start >= fault.start);
-  const answer = responses(later)[0] ?? Infinity;
-  const ends = [...(later.length > 0 ? [answer] : []), ...delaying.map(({ back }) => back)];
-  const foreign = outages.find((span) => span.to > fault.start && !own.includes(span));
-  const unavailability = Math.max(
-    0,
-    ...waits(ops, fault.start, Math.min(answer, foreign?.from ?? end)).map(size),
-    ...own.map(({ from, to, back }) => (back === Infinity ? back : to - Math.max(from, fault.start))),
-  );
-  const recovery = ends.length === 0 ? undefined : Math.max(...ends) - fault.start;
-  return { outages, firstResponse, metrics: { ...ofRun, unavailability, 'recovery-time': recovery } };
+
+  const isStall = ({ from, to }: Span) => {
+    const waiting = new Set(ops.filter((op) => op.start <= from && waitEnd.get(op)! >= to).map(({ client }) => client));
+    const served = ops.filter((op) => isServed(op) && from < op.end && op.end < to && !waiting.has(op.client));
+    return waiting.size > new Set(served.map(({ client }) => client)).size;
+  };
+  const times = [...new Set(ops.flatMap((op) => [op.start, op.end, waitEnd.get(op)!]))].sort((a, b) => a - b);
+  const stalls = times.flatMap((from, index) => {
+    let last = index;
+    while (last + 1 < times.length && isStall({ from, to: times[last + 1]! })) last += 1;
+    return last === index ? [] : [{ from, to: times[last]! }];
+  });
+  const outages = union(stalls.filter((stall) => size(stall) > deadline));
+
+  const answers = ops.filter(isAnswered);
+  const first = (some: readonly Op[]) => Math.min(...some.map((op) => op.end));
+  const resumed = ({ to }: Span) => first(answers.filter((op) => op.end >= to));
+  const ofFaults = faults.map((fault) => {
+    const own = outages.filter(({ from, to }) => {
+      const active = faults.filter((each) => each.from <= from + deadline && each.to >= from - deadline);
+      const isLatest = active.includes(fault) && !active.some((each) => each.from > fault.from);
+      return isLatest || (from <= fault.from && fault.from < to);
+    });
+    const later = ops.filter(({ start }) => start >= fault.from);
+    const writes = later.filter(({ f }) => !reads.includes(f));
+    const answer = first(
+      (writes.some(({ start }) => start <= fault.from + deadline) ? writes : later).filter(isAnswered),
+    );
+    const ends = [...(later.length > 0 ? [answer] : []), ...own.map(resumed)];
+    return {
+      'recovery-time': ends.length === 0 ? undefined : Math.max(...ends) - fault.from,
+      unavailability: Math.max(
+        0,
+        ...stalls.map(({ from, to }) => Math.min(to, answer) - Math.max(from, fault.from)),
+        ...own.map((outage) =>
+          resumed(outage) === Infinity ? Infinity : outage.to - Math.max(outage.from, fault.from),
+        ),
+      ),
+    };
+  });
+  const finished = ops.filter(({ type }) => type !== 'invoke');
+  const ofRun = {
+    availability:
+      finished.length === 0 ? undefined : finished.filter(({ type }) => type !== 'info').length / finished.length,
+    'available-time': answers.length === 0 ? 0 : 1 - outages.reduce((sum, span) => sum + size(span), 0) / end,
+  };
+  return { outages, firstAnswer: first(answers), ofRun, ofFaults };
 }

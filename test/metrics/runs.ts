@@ -1,6 +1,7 @@
+import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
 import type { NodeId } from '../../src/sim/message.js';
-import type { ClientOperation } from '../../src/workloads/history-recorder.js';
+import { type ClientOperation, isAnswered } from '../../src/workloads/history-recorder.js';
 
 /** An operation of a hand-made run. */
 export function operation(outcome: ClientOperation['outcome'], given: Partial<ClientOperation> = {}): ClientOperation {
@@ -17,6 +18,11 @@ export function operation(outcome: ClientOperation['outcome'], given: Partial<Cl
     ...given,
     outcome,
   };
+}
+
+/** The service of a hand-made run, in which every definite failure is an answer. */
+export function serviceOf(operations: readonly ClientOperation[], endUs: number, deadlineUs = 1_000_000): Service {
+  return new Service(operations, endUs, { deadlineUs, isAnswer: isAnswered, isWrite: ({ f }) => f !== 'read' });
 }
 
 /** An operation answered at a time, and invoked just before. */
@@ -37,7 +43,8 @@ export function episode(given: Partial<MeasuredEpisode>): MeasuredEpisode {
     members: [],
     holder: null,
     holderEpoch: 0,
-    hitsOffice: false,
+    disablesLeader: false,
+    hitsOffice: given.disablesLeader === true,
     hitUs: given.startUs ?? 1000,
     hitAgainUs: null,
     ...given,

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Service } from '../../src/metrics/availability/service.js';
 import type { MeasuredEpisode } from '../../src/metrics/measured-episode.js';
-import { answeredAt, episode, operation } from './runs.js';
+import { answeredAt, episode, operation, serviceOf } from './runs.js';
 
 const END = 10_000;
 
@@ -15,7 +14,7 @@ function steady(...stretches: readonly (readonly [number, number])[]) {
 
 describe('availability', () => {
   it('counts rejections as responses and excludes operations in flight at the end', () => {
-    const service = new Service(
+    const service = serviceOf(
       [operation('ok'), operation('fail'), operation('info'), operation('ok'), operation(null)],
       END,
     );
@@ -23,13 +22,13 @@ describe('availability', () => {
   });
 
   it('is null if no operation finished', () => {
-    expect(new Service([operation(null)], END).availability()).toBeNull();
-    expect(new Service([], END).hasOperations).toBe(false);
+    expect(serviceOf([operation(null)], END).availability()).toBeNull();
+    expect(serviceOf([], END).hasOperations).toBe(false);
   });
 });
 
 describe('the first response after a fault', () => {
-  const service = new Service(
+  const service = serviceOf(
     [
       operation('ok', { invokedUs: 900, endedUs: 1500 }),
       operation('ok', { invokedUs: 1000, endedUs: 3000 }),
@@ -51,7 +50,7 @@ describe('the first response after a fault', () => {
 
 describe('Service.longestGapTouching (deprecated)', () => {
   const longest = (stretches: readonly (readonly [number, number])[], at: Partial<MeasuredEpisode>) =>
-    new Service(steady(...stretches), END).longestGapTouching(episode(at));
+    serviceOf(steady(...stretches), END).longestGapTouching(episode(at));
 
   it('is the longest gap between responses that overlaps the episode', () => {
     const run = [
@@ -73,7 +72,7 @@ describe('Service.longestGapTouching (deprecated)', () => {
   it('is censored if the run ends during an outage', () => {
     expect(longest([[100, 2000]], { startUs: 2100, endUs: 3000 })).toBeNull();
     expect(longest([[100, 2000]], { startUs: 1900, endUs: null })).toBeNull();
-    expect(new Service([], END).longestGapTouching(episode({ startUs: 10, endUs: 20 }))).toBeNull();
+    expect(serviceOf([], END).longestGapTouching(episode({ startUs: 10, endUs: 20 }))).toBeNull();
   });
 
   it('is not censored by the ordinary final gap of a healthy run', () => {
@@ -83,34 +82,34 @@ describe('Service.longestGapTouching (deprecated)', () => {
 
 describe('Service.availableShare (deprecated)', () => {
   it('excludes gaps longer than ten mean gaps', () => {
-    const service = new Service(steady([100, 4000], [6000, 10_000]), END);
+    const service = serviceOf(steady([100, 4000], [6000, 10_000]), END);
     expect(service.availableShare([episode({ startUs: 4000, endUs: 5500 })])).toBeCloseTo(0.8, 12);
   });
 
   it('includes the gaps at the start and end of the run', () => {
-    const service = new Service(steady([2000, 8000]), END);
+    const service = serviceOf(steady([2000, 8000]), END);
     expect(service.availableShare([])).toBeCloseTo(0.6, 12);
   });
 
   it('is 1 with ordinary gaps, and 0 or 1 without any', () => {
-    expect(new Service(steady([100, 10_000]), END).availableShare([])).toBe(1);
-    expect(new Service([answeredAt(50)], END).availableShare([])).toBe(1);
-    expect(new Service([answeredAt(50), operation('info')], END).availableShare([])).toBe(0);
-    expect(new Service([operation('info')], END).availableShare([])).toBe(0);
+    expect(serviceOf(steady([100, 10_000]), END).availableShare([])).toBe(1);
+    expect(serviceOf([answeredAt(50)], END).availableShare([])).toBe(1);
+    expect(serviceOf([answeredAt(50), operation('info')], END).availableShare([])).toBe(0);
+    expect(serviceOf([operation('info')], END).availableShare([])).toBe(0);
   });
 
   it('takes the mean gap from outside faults', () => {
     const operations = [...steady([100, 5000]), answeredAt(7000), answeredAt(9000)];
     const near = episode({ startUs: 5100, endUs: 9500 });
-    expect(new Service(operations, END).meanGap([near])).toBe(100);
-    expect(new Service(operations, END).meanGap([])).toBeCloseTo(8900 / 51, 9);
-    expect(new Service(operations, END).meanGap([episode({ startUs: 0, endUs: null })])).toBeCloseTo(8900 / 51, 9);
+    expect(serviceOf(operations, END).meanGap([near])).toBe(100);
+    expect(serviceOf(operations, END).meanGap([])).toBeCloseTo(8900 / 51, 9);
+    expect(serviceOf(operations, END).meanGap([episode({ startUs: 0, endUs: null })])).toBeCloseTo(8900 / 51, 9);
   });
 });
 
 describe('slices', () => {
   it('contain every response once, including one at the last instant', () => {
-    const service = new Service([answeredAt(0), answeredAt(2499), answeredAt(2500), answeredAt(END)], END);
+    const service = serviceOf([answeredAt(0), answeredAt(2499), answeredAt(2500), answeredAt(END)], END);
     expect(service.slices(4)).toEqual([2, 1, 0, 1]);
   });
 });

@@ -47,6 +47,7 @@ const nemesis: ScenarioResult = resultOf(
       faults: [...run.faults, second],
       metrics: {
         ...run.metrics,
+        'recovery-time': [...run.metrics['recovery-time']!, { value: seed === 4 ? null : 21_000 + seed, fault: 1 }],
         'recovery-time.other': [{ value: seed === 4 ? null : 21_000 + seed, fault: 1 }],
         'redundancy-time': [...run.metrics['redundancy-time']!, { value: null, fault: 1 }],
         'lost-writes': [{ value: seed === 4 ? 3 : 0, fault: null }],

@@ -100,6 +100,7 @@ export const leaderCrash: Scenario = {
     sometimes: [{ mark: 'log-truncated', position: null }],
     never: [],
     violated: [],
+    deadlineUs: 1_000_000,
     metrics: [
       {
         name: 'recovery-time.p99',
@@ -156,6 +157,7 @@ export function runOf(seed: number, changes: Partial<RunResult> = {}): RunResult
     metrics: {
       'detection-time': ofFault(detection),
       'failover-time': ofFault(failover),
+      'recovery-time': ofFault(recovery),
       'recovery-time.leader': ofFault(recovery),
       unavailability: ofFault(recovery + 9_000),
       'redundancy-time': ofFault(4_020_000 + between(0, 400_000)),

@@ -27,9 +27,9 @@ describe('the outages of a report', () => {
 
   it('cover all clients if no fault table does', () => {
     expect(told([outage(null, 0.1)])).toEqual([]);
-    expect(told([outage(null, 7)])).toEqual(['no client had a response for 7 s starting at 2 s']);
+    expect(told([outage(null, 7)])).toEqual(['clients had no service for 7 s starting at 2 s']);
     expect(told([outage(null, 0.1, true)])).toEqual([
-      'no client had a response for 100 ms starting at 2 s, until the end of the run',
+      'clients had no service for 100 ms starting at 2 s, until the end of the run',
     ]);
   });
 

@@ -53,13 +53,15 @@ describe('a fault on a leader that is already disabled', () => {
     '{ at: 2050ms, disk: leader, slow: 2x, for: 100ms }',
     '{ at: 2050ms, clock: leader, jump: 10ms }',
   ])('is not a leader fault if it would not have disabled the leader: %s', (fault) => {
-    expect(samples('failover-time', 'raft', [isolated, fault])).toHaveLength(1);
+    expect(samples('recovery-time.leader', 'raft', [isolated, fault])).toHaveLength(1);
   });
 
   it.each(['crash: leader', 'pause: leader', 'isolate: leader', 'partition: [[leader], [all]]'])(
-    'is a leader fault if it would have: %s',
+    'is a leader fault if it would have, but there is only one failover: %s',
     (fault) => {
-      expect(samples('failover-time', 'raft', [isolated, `{ at: 2050ms, ${fault}, for: 100ms }`])).toHaveLength(2);
+      const faults = [isolated, `{ at: 2050ms, ${fault}, for: 100ms }`];
+      expect(samples('recovery-time.leader', 'raft', faults)).toHaveLength(2);
+      expect(samples('failover-time', 'raft', faults)).toEqual([[0, expect.any(Number)]]);
     },
   );
 
@@ -84,12 +86,12 @@ describe('an election', () => {
 });
 
 describe('detection', () => {
-  it('counts a view service that still hears the primary but knows that it is partitioned', () => {
+  it('is charged to the fault that cuts the primary off from the view service', () => {
     const faults = [
       '{ at: 2s, partition: [[n1], [n2, n3]], for: 3s }',
       '{ at: 2s, link: { from: n1, to: view1 }, loss: 100%, for: 3s }',
     ];
-    expect(samples('detection-time', 'primary-backup', faults, 1, 3)).toEqual([[0, 100]]);
+    expect(samples('detection-time', 'primary-backup', faults, 1, 3)).toEqual([[1, 100]]);
   });
 
   it('is zero if the leader was already suspected', () => {

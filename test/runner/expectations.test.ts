@@ -195,10 +195,10 @@ describe('metrics', () => {
     expect(raft('{ operation-latency.max: { atLeast: 1h } }', { partial: true }).verdict).toBe('pass');
   });
 
-  it('do not resolve recovery-time until a fault has hit the leader', () => {
+  it('apply a bound on recovery-time to every fault', () => {
     const bound = '{ recovery-time: { atMost: 1us } }';
     const hits = (target: string) => raft(bound, { partial: true, faults: `faults: [{ at: 1s, crash: ${target} }]\n` });
-    expect(hits('follower').verdict).toBe('pass');
+    expect(hits('follower').verdict).toBe('fail');
     expect(hits('leader').verdict).toBe('fail');
   });
 

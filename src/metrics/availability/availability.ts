@@ -1,22 +1,28 @@
 import { defineMetrics, ifAny, type MeasuredRun } from '../metric.js';
-import { lengthOf } from './waits.js';
+import { lengthOf } from './stalls.js';
 
 /** Service metrics of a whole run. */
 export const availability = defineMetrics(
   {
     availability: {
       unit: 'share',
-      about: "The fraction of a run's finished operations that received a response.",
+      about:
+        "The fraction of a run's finished operations that got a response, even an abort. Blocked clients send few operations, so use available-time to detect outages.",
       moreIsBetter: true,
       words: ['success', 'errors'],
     },
     'available-time': {
       unit: 'share',
-      about:
-        "The fraction of a run's time during which there was no outage. Time without requests counts as available.",
-      revision: 2,
+      about: "The fraction of a run's time outside outages, or 0 if no operation was answered.",
+      revision: 3,
       moreIsBetter: true,
       words: ['available', 'uptime'],
+    },
+    'abort-rate': {
+      unit: 'share',
+      about: "The fraction of a run's finished transactions that were aborted.",
+      words: ['abort', 'aborts', 'aborted'],
+      appliesTo: ({ transactions }) => transactions !== undefined,
     },
     throughput: {
       unit: '1/s',
@@ -33,6 +39,7 @@ export const availability = defineMetrics(
       return {
         availability: ifAny(service.availability()),
         'available-time': [availableTime(run)],
+        'abort-rate': ifAny(abortRate(run)),
         throughput: [service.throughput()],
       };
     },
@@ -40,6 +47,11 @@ export const availability = defineMetrics(
 );
 
 function availableTime({ service, outages, endUs }: MeasuredRun): number {
-  if (service.answers.length === 0) return 0;
-  return 1 - outages.downtime.periods.reduce((sum, period) => sum + lengthOf(period), 0) / endUs;
+  if (service.usefulAnswers.length === 0) return 0;
+  return 1 - outages.periods.reduce((sum, period) => sum + lengthOf(period), 0) / endUs;
+}
+
+function abortRate({ service: { operations, answered, usefulAnswers } }: MeasuredRun): number | null {
+  const finished = operations.filter(({ outcome }) => outcome !== null).length;
+  return finished === 0 ? null : (answered.length - usefulAnswers.length) / finished;
 }

@@ -1,13 +1,7 @@
-import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import { AppliedCommands } from '../../workloads/applied-commands.js';
 import { leadershipLogOf } from '../leadership/leadership-log.js';
 import { defineMetrics, type MetricsContext } from '../metric.js';
-
-/** Counts, at the end of a run, the acknowledged commands that can no longer be read. */
-export interface Losses extends Listener {
-  countLost(commands: readonly { readonly process: number; readonly sequence: number }[]): number;
-}
 
 export const LOST_WRITES = 'lost-writes';
 

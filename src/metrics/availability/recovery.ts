@@ -1,77 +1,57 @@
-import { defineMetrics, type MeasuredRun, since } from '../metric.js';
-import { impactsOf } from './fault-impact.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { MeasuredEpisode } from '../measured-episode.js';
+import type { MeasuredRun } from '../metric.js';
+import { lengthOf, longestOf, type Period } from './stalls.js';
 
-export const RECOVERY_TIME = 'recovery-time';
+/** The impact of one disruptive fault on clients. A time is null if the run ended before service resumed. */
+export interface Impact {
+  readonly episode: MeasuredEpisode;
+  /** The time at which service had recovered, or undefined if no client had a request after the fault. */
+  readonly recoveredUs: Microseconds | null | undefined;
+  /** The longest of the fault's outages, or the longest stall before the first answer if that is longer. */
+  readonly stalledUs: Microseconds | null;
+  readonly isTolerated: boolean;
+}
 
-const [LEADER, OTHER] = ['recovery-time.leader', 'recovery-time.other'] as const;
-
-/** Recovery, outage and redundancy after each disruptive fault. */
-export const recovery = defineMetrics(
-  {
-    [RECOVERY_TIME]: {
-      unit: 'ms',
-      about:
-        'Per disruptive fault: time until service has resumed and stays up. This metric equals recovery-time.leader if that metric has samples, and recovery-time.other otherwise.',
-      revision: 2,
-      words: ['recovery', 'recover', 'mttr', 'rto'],
-      firstOf: [LEADER, OTHER],
-      afterFault: { name: 'recovery', about: () => 'service up and stable' },
-    },
-    [LEADER]: {
-      unit: 'ms',
-      about: 'Recovery time for faults that disable the leader.',
-      revision: 2,
-      afterFault: { name: 'recovery', about: (leaderRole) => `service up, ${leaderRole} hit` },
-    },
-    [OTHER]: {
-      unit: 'ms',
-      about: 'Recovery time for all other disruptive faults.',
-      revision: 2,
-      afterFault: { name: 'recovery', about: () => 'service up, other hit' },
-    },
-    unavailability: {
-      unit: 'ms',
-      about: 'Per disruptive fault: the longest outage attributed to the fault. Time without requests does not count.',
-      revision: 2,
-      words: ['unavailable'],
-      afterFault: { name: 'outage', about: () => 'longest without service', isBetweenAnswers: true },
-    },
-    'redundancy-time': {
-      unit: 'ms',
-      about:
-        'The time until every remaining member has caught up after a temporary disruptive fault. A member has caught up when it has durably stored all entries committed by the end of the fault.',
-      revision: 2,
-      words: ['redundancy', 'replication'],
-      appliesTo: ({ replicatedLog }) => replicatedLog !== null,
-      afterFault: { name: 'redundancy', about: () => 'every replica caught up' },
-    },
-    'fault-tolerance': {
-      unit: 'share',
-      about:
-        'Per disruptive fault: 1 if no safety property was violated and service resumed within the time bound, otherwise 0.',
-      revision: 2,
-      moreIsBetter: true,
-      words: ['tolerance', 'tolerated'],
-    },
-  },
-  () => ({ samples: samplesOf }),
-);
-
-function samplesOf(run: MeasuredRun) {
-  const { episodes, wholeAgain } = run;
-  const impacts = impactsOf(run);
-  const recoveries = (hitsLeader: boolean) =>
-    impacts
-      .filter(({ episode, recoveredUs }) => episode.hitsOffice === hitsLeader && recoveredUs !== undefined)
-      .map(({ episode, recoveredUs }) => since(episode, recoveredUs, episode.hitUs));
-  const ended = episodes.filter(({ disrupts, endUs }) => disrupts && endUs !== null);
-  return {
-    [LEADER]: recoveries(true),
-    [OTHER]: recoveries(false),
-    'redundancy-time': wholeAgain === null ? [] : ended.map((episode) => since(episode, wholeAgain.get(episode.id))),
-    unavailability: impacts.flatMap(({ episode, outageUs }) =>
-      outageUs === undefined ? [] : [{ value: outageUs, fault: episode.id }],
-    ),
-    'fault-tolerance': impacts.map(({ episode, isTolerated }) => ({ value: isTolerated ? 1 : 0, fault: episode.id })),
+export function impactsOf({ episodes, service, outages, boundUs, unsafe }: MeasuredRun): readonly Impact[] {
+  const faults = service.hasOperations ? episodes.filter(({ disrupts }) => disrupts) : [];
+  const { deadlineUs } = service.rule;
+  const faultsOf = ({ fromUs, untilUs }: Period) => {
+    const active = faults.filter(
+      ({ hitUs, endUs }) => hitUs <= fromUs + deadlineUs && (endUs ?? fromUs) >= fromUs - deadlineUs,
+    );
+    const latestUs = Math.max(...active.map(({ hitUs }) => hitUs));
+    const during = faults.filter(({ hitUs }) => fromUs <= hitUs && hitUs < untilUs);
+    return [...active.filter(({ hitUs }) => hitUs === latestUs), ...during];
   };
+  const owners = outages.periods.map(faultsOf);
+  return faults.map((episode) => {
+    const { hitUs } = episode;
+    const own = outages.periods.filter((_, index) => owners[index]!.includes(episode));
+    const answer = firstAnswerAfter(hitUs, service);
+    const ends = [...answer, ...own.map(({ resumedUs }) => resumedUs)];
+    const stalledUs = Math.max(lengthOf(longestOf(own, hitUs)), service.longestWait(hitUs, answer[0] ?? service.endUs));
+    const downUs = own.reduce((sum, period) => sum + period.untilUs - Math.max(period.fromUs, hitUs), 0);
+    const isUnfinished = own.at(-1)?.resumedUs === null;
+    return {
+      episode,
+      recoveredUs: ends.length === 0 ? undefined : ends.includes(null) ? null : Math.max(...(ends as number[])),
+      stalledUs: isUnfinished ? null : stalledUs,
+      isTolerated: !unsafe && !isUnfinished && Math.max(stalledUs, downUs) <= boundUs,
+    };
+  });
+}
+
+/**
+ * Returns the first answer to an operation invoked after a fault, or nothing if there is no such operation. A read can
+ * be answered from a lease or a local copy while the service is down, so a write is required if there is one in time.
+ */
+function firstAnswerAfter(hitUs: Microseconds, service: MeasuredRun['service']): readonly (Microseconds | null)[] {
+  const { operations, usefulAnswers, rule } = service;
+  if (service.askedUntil < hitUs) return [];
+  const write = operations.find((each) => each.invokedUs >= hitUs && rule.isWrite(each));
+  const needsWrite = write !== undefined && write.invokedUs - hitUs <= rule.deadlineUs;
+  return [
+    usefulAnswers.find((each) => each.invokedUs >= hitUs && (!needsWrite || rule.isWrite(each)))?.endedUs ?? null,
+  ];
 }

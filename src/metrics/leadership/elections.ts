@@ -3,9 +3,10 @@ import type { Observations } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
+import type { ElectionsDefinition } from '../measured-protocol.js';
 import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, type MeasuredRun, type Meter, type Sample } from '../metric.js';
-import { leaderSurvived } from './leadership.js';
+import { lostTerms } from './leadership.js';
 import { type LeadershipLog, leadershipLogOf } from './leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';
 
@@ -24,8 +25,9 @@ export const elections = defineMetrics(
     },
     'election-time': {
       unit: 'ms',
-      about: 'Per failover: time from the fault until every unaffected member has heard from the new leader.',
-      revision: 2,
+      about:
+        'Per term that a fault ends: time from the fault until every unaffected member has heard from the new leader.',
+      revision: 3,
       words: ['election', 'elections'],
       appliesTo,
       isDetail: true,
@@ -34,14 +36,14 @@ export const elections = defineMetrics(
       unit: 'share',
       about:
         'For the initial election and for each failover, the value is 1 if no leader was elected in the first term of the election, and 0 otherwise.',
-      revision: 2,
+      revision: 3,
       appliesTo,
       isDetail: true,
     },
     'terms-per-failover': {
       unit: 'count',
       about: "Per failover: the new leader's term minus the old leader's term.",
-      revision: 2,
+      revision: 3,
       words: ['terms'],
       appliesTo,
       isDetail: true,
@@ -56,14 +58,6 @@ export const elections = defineMetrics(
   (context) =>
     new ElectionLog(context.world, leadershipLogOf(context), leadershipWatchOf(context), context.protocol.elections!),
 );
-
-/** Describes a protocol's leader election, for the election metrics. */
-export interface ElectionsDefinition {
-  /** The role of a node that has started an election. */
-  readonly candidate: string;
-  /** The message type by which a leader announces itself, and the field that holds its term. */
-  readonly announcement: { readonly type: string; readonly term: string };
-}
 
 interface Moment {
   readonly timeUs: Microseconds;
@@ -144,9 +138,7 @@ class ElectionLog implements Listener, Meter {
 
   samples({ episodes }: MeasuredRun) {
     const { leadership } = this;
-    const hits = episodes.filter(
-      (episode) => episode.hitsOffice && !leaderSurvived(episode, episodes, leadership, this.watch!),
-    );
+    const hits = lostTerms(episodes, leadership, this.watch!);
     return {
       'first-leader-time': [leadership.entries[0]?.timeUs ?? null],
       'election-time': hits.map((episode) => this.electionTime(episode)),
@@ -155,15 +147,11 @@ class ElectionLog implements Listener, Meter {
         ...hits.flatMap(({ id, holderEpoch }) => this.splitVote(holderEpoch, id)),
       ],
       'terms-per-failover': hits.map(({ id, hitUs, holderEpoch }): Sample => {
-        const entry = this.successor(hitUs, holderEpoch);
+        const entry = this.leadership.firstEntryAbove(holderEpoch, hitUs);
         return { value: entry === undefined ? null : entry.epoch - holderEpoch, fault: id };
       }),
       'spurious-elections': [this.spurious],
     };
-  }
-
-  private successor(fromUs: Microseconds, afterTerm: number) {
-    return this.leadership.entries.find(({ timeUs, epoch }) => timeUs >= fromUs && epoch > afterTerm);
   }
 
   /**
@@ -171,7 +159,7 @@ class ElectionLog implements Listener, Meter {
    * message.
    */
   private electionTime({ id, hitUs, nodes, members, holderEpoch }: MeasuredEpisode): Sample {
-    const entry = this.successor(hitUs, holderEpoch);
+    const entry = this.leadership.firstEntryAbove(holderEpoch, hitUs);
     if (entry === undefined) return { value: null, fault: id };
     let last = entry.timeUs;
     for (const member of members) {

@@ -1,7 +1,8 @@
 import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, type MeasuredRun, type Meter, type MetricsContext, type Sample } from '../metric.js';
-import { detectedAt, succeededAt } from './leadership.js';
+import { detectedAt, failoversAmong, lostTerms, successorOf } from './leadership.js';
 import { type LeadershipLog, leadershipLogOf } from './leadership-log.js';
+import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';
 
 /** These metrics apply to protocols in which a view service appoints the primary. */
 const appliesTo = ({ singleLeader }: MeasuredProtocol) => singleLeader === true;
@@ -13,6 +14,7 @@ export const failoverSteps = defineMetrics(
       unit: 'ms',
       about: 'Per completed primary-backup failover: time until the primary is first suspected.',
       appliesTo,
+      revision: 2,
       isDetail: true,
     },
     'failover-time.promotion': {
@@ -20,6 +22,7 @@ export const failoverSteps = defineMetrics(
       about: 'Per completed primary-backup failover: time from suspicion to promotion.',
       words: ['promotion'],
       appliesTo,
+      revision: 2,
       isDetail: true,
     },
     'failover-time.redirect': {
@@ -27,6 +30,7 @@ export const failoverSteps = defineMetrics(
       about: 'Per completed primary-backup failover: time from promotion to the first response to a new operation.',
       words: ['redirect'],
       appliesTo,
+      revision: 2,
       isDetail: true,
     },
   },
@@ -35,18 +39,20 @@ export const failoverSteps = defineMetrics(
 
 class FailoverSteps implements Meter {
   private readonly leadership: LeadershipLog;
+  private readonly watch: LeadershipWatch | null;
 
   constructor(context: MetricsContext) {
     this.leadership = leadershipLogOf(context);
+    this.watch = leadershipWatchOf(context);
   }
 
   samples({ episodes, service }: MeasuredRun) {
     const [detection, promotion, redirect]: [Sample[], Sample[], Sample[]] = [[], [], []];
-    for (const episode of episodes) {
-      const { id, hitUs, hitsOffice } = episode;
-      if (!hitsOffice) continue;
+    const lost = this.watch === null ? [] : lostTerms(episodes, this.leadership, this.watch);
+    for (const episode of failoversAmong(lost, this.leadership)) {
+      const { id, hitUs } = episode;
       const suspectedUs = detectedAt(episode, this.leadership);
-      const entryUs = succeededAt(episode, this.leadership);
+      const entryUs = successorOf(episode, this.leadership)?.timeUs ?? null;
       if (suspectedUs === null || entryUs === null || entryUs < suspectedUs) continue;
       const answeredUs = service.firstAnswerTo(hitUs, entryUs);
       if (answeredUs === null) continue;

@@ -4,7 +4,8 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { MeasuredProtocol, MetricsContext } from '../metric.js';
 
-interface Entry {
+/** A node that became the leader. */
+export interface Entry {
   readonly timeUs: Microseconds;
   readonly node: NodeId;
   readonly epoch: number;
@@ -137,12 +138,9 @@ export class LeadershipLog implements Listener {
     return this.suspicions.find(({ timeUs, suspect }) => timeUs >= fromUs && suspect === node)?.timeUs ?? null;
   }
 
-  /**
-   * Returns the first time, at or after `fromUs`, at which a leader with a higher epoch was elected, or null if none
-   * was.
-   */
-  firstEntryAbove(epoch: number, fromUs: Microseconds): Microseconds | null {
-    return this.entries.find((entry) => entry.timeUs >= fromUs && entry.epoch > epoch)?.timeUs ?? null;
+  /** Returns the first leader of a higher epoch that was elected at or after `fromUs`. */
+  firstEntryAbove(epoch: number, fromUs: Microseconds): Entry | undefined {
+    return this.entries.find((entry) => entry.timeUs >= fromUs && entry.epoch > epoch);
   }
 
   /** The nodes in the leader role that are not down, including paused and deposed leaders. */
@@ -160,7 +158,7 @@ export class LeadershipLog implements Listener {
     return best;
   }
 
-  /** Whether the node is unable to run, or to reach a majority, for a long time. */
+  /** Whether the node is unable to run, or to reach the nodes that it needs, for a long time. */
   isDisabled(node: NodeId): boolean {
     return this.outFor(node) >= LONG;
   }
@@ -168,7 +166,8 @@ export class LeadershipLog implements Listener {
   /** Returns how long faults will block a node's progress, or Infinity if it is blocked until a fault ends. */
   outFor(node: NodeId): Microseconds {
     const own = this.world.heldFor(node);
-    const others = this.neededBy(node);
+    if (this.appointer !== null) return Math.max(own, this.cutFromAppointers(node));
+    const others = this.world.members;
     const needed = Math.floor(others.length / 2) + 1;
     const waits: Microseconds[] = [];
     let ready = 0;
@@ -183,18 +182,18 @@ export class LeadershipLog implements Listener {
   }
 
   /**
-   * Returns the nodes among which a leader needs a majority. For an elected leader, the result is all members. For an
-   * appointed leader, the result is the members that the appointing node can still reach.
+   * An appointed leader needs no majority of the replicas. It is disabled while most of the appointing nodes are cut off
+   * from it but can reach a replica that could replace it.
    */
-  private neededBy(node: NodeId): readonly NodeId[] {
-    const { members } = this.world;
-    if (this.appointer === null) return members;
-    const appointer = members.find(
-      (member) => this.world.roleOf(member) === this.appointer && this.world.heldFor(member) === 0,
-    );
-    if (appointer === undefined) return members;
-    const known = members.filter((member) => member === appointer || this.waitFor(appointer, member) < LONG);
-    return known.includes(node) ? known : members;
+  private cutFromAppointers(node: NodeId): Microseconds {
+    const { world } = this;
+    const appointers = world.members.filter((member) => world.roleOf(member) === this.appointer);
+    const others = world.members.filter((member) => member !== node && !appointers.includes(member));
+    const waits = appointers.map((appointer) => {
+      const wait = world.heldFor(appointer) === 0 ? this.roundTrip(node, appointer) : 0;
+      return wait > 0 && others.some((other) => this.waitFor(appointer, other) < LONG) ? wait : 0;
+    });
+    return waits.sort((a, b) => b - a)[Math.floor(waits.length / 2)] ?? 0;
   }
 
   /** How long a node must wait for a response from another node. */

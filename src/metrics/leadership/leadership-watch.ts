@@ -128,10 +128,15 @@ export class LeadershipWatch implements Listener {
    */
   private noticeDeposed(successor: NodeId, epoch: number): void {
     const { acting, doubts } = this;
-    const sinceUs = doubts.get(successor);
-    if (acting === null || sinceUs === undefined || epoch <= acting.epoch) return;
-    if (!this.leadership.holders().includes(successor)) return;
-    this.lose(acting, sinceUs, this.watcher?.faultBetween(acting.node, successor) ?? null);
+    if (acting === null || epoch <= acting.epoch || !this.leadership.holders().includes(successor)) return;
+    // The node that noticed the failure need not be the successor: it may be a view service.
+    for (const observer of [successor, ...doubts.keys()]) {
+      const sinceUs = doubts.get(observer);
+      const fault = this.watcher?.faultBetween(acting.node, observer) ?? null;
+      if (sinceUs === undefined || (fault === null && observer !== successor)) continue;
+      this.lose(acting, sinceUs, fault);
+      return;
+    }
   }
 
   onDrop(from: NodeId, to: NodeId): void {

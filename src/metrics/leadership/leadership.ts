@@ -3,14 +3,19 @@ import type { MeasuredEpisode } from '../measured-episode.js';
 import {
   defineMetrics,
   ifAny,
+  type MeasuredProtocol,
   type MeasuredRun,
   type Meter,
   type MetricsContext,
   type Sample,
   since,
 } from '../metric.js';
-import { type LeadershipLog, leadershipLogOf } from './leadership-log.js';
+import { type Entry, type LeadershipLog, leadershipLogOf } from './leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';
+
+/** Each transaction has a fixed coordinator, which no other coordinator replaces. */
+const hasFailovers = ({ leaderRole, transactions }: MeasuredProtocol) =>
+  leaderRole !== null && transactions === undefined;
 
 /** Detection and failover after a fault disables the leader, and the total time without a leader. */
 export const leaderRole = defineMetrics(
@@ -18,7 +23,7 @@ export const leaderRole = defineMetrics(
     'detection-time': {
       unit: 'ms',
       about: 'Per fault that disables the leader: time until the leader is suspected or steps down.',
-      revision: 2,
+      revision: 3,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: ({ leaderRole, runsPrograms, asyncPrograms, isDetector }) =>
         (leaderRole !== null && !runsPrograms && !asyncPrograms) || isDetector === true,
@@ -26,16 +31,16 @@ export const leaderRole = defineMetrics(
     },
     'failover-time': {
       unit: 'ms',
-      about:
-        'Per fault that disables the leader: time until a successor is elected. There is no sample if the same node remains the leader.',
-      revision: 2,
+      about: 'Per failover: time from the fault until another node is the leader.',
+      revision: 3,
       words: ['failover', 'takeover'],
-      appliesTo: (protocol) => protocol.leaderRole !== null,
+      appliesTo: hasFailovers,
       afterFault: { name: 'failover', about: (holder) => `new ${holder} elected` },
     },
     'leaderless-time': {
       unit: 'ms',
-      about: 'Per run: time without a leader that can run and reach a majority, including start-up.',
+      about: 'Per run: time in which there is no leader or it is disabled, including start-up.',
+      revision: 2,
       appliesTo: (protocol) => protocol.leaderRole !== null,
       isDetail: true,
     },
@@ -46,26 +51,32 @@ export const leaderRole = defineMetrics(
 class LeadershipMeter implements Meter {
   private readonly leadership: LeadershipLog;
   private readonly watch: LeadershipWatch | null;
-  private readonly isDetector: boolean;
+  private readonly protocol: MeasuredProtocol;
 
   constructor(context: MetricsContext) {
     this.leadership = leadershipLogOf(context);
     this.watch = leadershipWatchOf(context);
-    this.isDetector = context.protocol.isDetector === true;
+    this.protocol = context.protocol;
   }
 
   samples({ episodes }: MeasuredRun) {
-    const hits = episodes.filter(({ hitsOffice }) => hitsOffice);
-    const failovers = hits.filter((episode) => !leaderSurvived(episode, episodes, this.leadership, this.watch!));
-    const wasSuspected = (episode: MeasuredEpisode) =>
-      (detectedAt(episode, this.leadership) ?? Number.POSITIVE_INFINITY) <= (episode.endUs ?? episode.hitUs);
-    const noticed = hits.filter((episode) => failovers.includes(episode) || wasSuspected(episode));
-    const sinceHit = (timeOf: typeof detectedAt, those: readonly MeasuredEpisode[]) =>
-      those.map((episode) => since(episode, timeOf(episode, this.leadership), episode.hitUs));
+    const { leadership, protocol, watch } = this;
+    const lost = watch !== null && hasFailovers(protocol) ? lostTerms(episodes, leadership, watch) : [];
+    const detections = episodes.flatMap((episode) => {
+      if (!episode.disablesLeader) return [];
+      const detectedUs = detectedAt(episode, leadership);
+      // Detection is needed only until the leader is replaced or has recovered.
+      const neededUs = lost.includes(episode) ? successorOf(episode, leadership)?.timeUs : episode.endUs;
+      if (lost.includes(episode) && neededUs === undefined) return [since(episode, detectedUs, episode.hitUs)];
+      const isInTime = detectedUs !== null && detectedUs <= (neededUs ?? Number.POSITIVE_INFINITY);
+      return isInTime ? [since(episode, detectedUs, episode.hitUs)] : [];
+    });
     return {
       // A failure detector is measured on every server, not only on a leader.
-      'detection-time': this.isDetector ? this.detections(episodes) : sinceHit(detectedAt, noticed),
-      'failover-time': sinceHit(succeededAt, failovers),
+      'detection-time': protocol.isDetector ? this.detections(episodes) : detections,
+      'failover-time': failoversAmong(lost, leadership).map((episode) =>
+        since(episode, successorOf(episode, leadership)?.timeUs, episode.hitUs),
+      ),
       'leaderless-time': ifAny(this.watch?.total() ?? null),
     };
   }
@@ -81,19 +92,36 @@ class LeadershipMeter implements Meter {
   }
 }
 
+/** Returns the faults that ended a leader's term. If several faults disabled the leader, only the first is returned. */
+export function lostTerms(
+  episodes: readonly MeasuredEpisode[],
+  log: LeadershipLog,
+  watch: LeadershipWatch,
+): readonly MeasuredEpisode[] {
+  const hits = episodes.filter((episode) => episode.disablesLeader && !leaderSurvived(episode, episodes, log, watch));
+  const firstOfTerm = ({ holder, holderEpoch }: MeasuredEpisode) =>
+    hits.filter((hit) => hit.holder === holder && hit.holderEpoch === holderEpoch).sort((a, b) => a.hitUs - b.hitUs)[0];
+  return hits.filter((hit) => firstOfTerm(hit) === hit);
+}
+
+/** A leader that is elected again has not failed over. */
+export function failoversAmong(lost: readonly MeasuredEpisode[], log: LeadershipLog): readonly MeasuredEpisode[] {
+  return lost.filter((episode) => successorOf(episode, log)?.node !== episode.holder);
+}
+
 /**
  * Returns true if the node that a fault disabled was still the leader afterwards, in which case there was no failover
  * to measure.
  */
-export function leaderSurvived(
+function leaderSurvived(
   episode: MeasuredEpisode,
   episodes: readonly MeasuredEpisode[],
   log: LeadershipLog,
   watch: LeadershipWatch,
 ): boolean {
   const { holder, holderEpoch, hitUs, endUs, hitAgainUs } = episode;
-  const successorUs = succeededAt(episode, log);
-  if (successorUs === null) return hitAgainUs !== null || watch.isActing(holder!, holderEpoch);
+  const successorUs = successorOf(episode, log)?.timeUs;
+  if (successorUs === undefined) return hitAgainUs !== null || watch.isActing(holder!, holderEpoch);
   // No node had suspected the leader by the time that a later fault, such as a leadership transfer, replaced it.
   const doubtedUs = Math.min(successorUs, log.firstSuspicionOf(holder!, hitUs) ?? successorUs);
   return episodes.some(
@@ -115,9 +143,10 @@ export function detectedAt(episode: MeasuredEpisode, leadership: LeadershipLog):
   return wasSuspected ? hitUs : beforeNextHit(episode, leadership.firstSuspicionOf(holder!, hitUs));
 }
 
-/** When a successor was elected. */
-export function succeededAt(episode: MeasuredEpisode, leadership: LeadershipLog): Microseconds | null {
-  return beforeNextHit(episode, leadership.firstEntryAbove(episode.holderEpoch, episode.hitUs));
+/** The first leader of a later term. */
+export function successorOf(episode: MeasuredEpisode, leadership: LeadershipLog): Entry | undefined {
+  const entry = leadership.firstEntryAbove(episode.holderEpoch, episode.hitUs);
+  return beforeNextHit(episode, entry?.timeUs ?? null) === null ? undefined : entry;
 }
 
 /** If the leader recovered and was then disabled again, later events are attributed to the second fault. */

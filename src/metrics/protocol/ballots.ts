@@ -2,6 +2,7 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import type { BallotsDefinition } from '../measured-protocol.js';
 import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, ifAny, type Meter } from '../metric.js';
 
@@ -39,14 +40,6 @@ export const ballots = defineMetrics(
   },
   ({ world, protocol }) => new BallotCount(world, protocol.ballots!),
 );
-
-/** Describes a protocol's ballots, for the ballot metrics. */
-export interface BallotsDefinition {
-  /** The role that a node enters when it starts a ballot. */
-  readonly role: string;
-  /** The message types that are used to reach a decision, excluding those that only announce it. */
-  readonly messages: readonly string[];
-}
 
 /** Counts ballots until the first decision, and messages per decision. */
 export class BallotCount implements Listener, Meter {

@@ -2,14 +2,19 @@ import { nearest } from '../../options/nearest.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
-import type { Meter, MetricsContext } from '../metric.js';
+import type { World } from '../../sim/world.js';
+
+interface Context {
+  readonly world: World;
+  readonly protocol: { readonly metrics?: readonly { readonly metrics: object }[] };
+}
 
 /** Collects the values that nodes report with `measure`. Each value is one sample. */
-export class MeasuredByNodes<Name extends string> implements Listener, Meter<Name> {
-  private readonly context: MetricsContext;
+export class MeasuredByNodes<Name extends string> implements Listener {
+  private readonly context: Context;
   private readonly values: Readonly<Record<Name, number[]>>;
 
-  constructor(names: readonly Name[], context: MetricsContext) {
+  constructor(names: readonly Name[], context: Context) {
     this.context = context;
     this.values = Object.fromEntries(names.map((name) => [name, []])) as unknown as Record<Name, number[]>;
   }

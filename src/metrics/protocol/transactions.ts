@@ -2,6 +2,7 @@ import type { Hears, Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import type { TransactionsDefinition } from '../measured-protocol.js';
 import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, ifAny, type Meter } from '../metric.js';
 
@@ -20,22 +21,26 @@ export const transactions = defineMetrics(
       unit: 'ms',
       about: 'The portion of the transaction time before the coordinator starts the transaction.',
       appliesTo,
+      isDetail: true,
     },
     'transaction-time.execute': {
       unit: 'ms',
       about: 'The portion of the transaction time in which participants take locks and do their work.',
       appliesTo,
+      isDetail: true,
     },
     'transaction-time.decide': {
       unit: 'ms',
       about: 'The portion of the transaction time from the start of the commit protocol to the decision.',
       appliesTo,
+      isDetail: true,
     },
     'transaction-time.commit': {
       unit: 'ms',
       about: 'The portion of the transaction time from the decision until the last participant commits.',
       words: ['commit'],
       appliesTo,
+      isDetail: true,
     },
     'blocked-time': {
       unit: 'ms',
@@ -48,43 +53,38 @@ export const transactions = defineMetrics(
       about: 'Per participant and transaction: time from acquiring the first lock until the locks are released.',
       words: ['lock', 'locks'],
       appliesTo,
+      isDetail: true,
     },
     'messages-per-transaction': {
       unit: 'count',
       about:
         'The number of commit-protocol messages in a run, excluding acknowledgements, divided by the number of committed transactions.',
       appliesTo,
+      isDetail: true,
     },
     'acknowledgements-per-transaction': {
       unit: 'count',
       about:
         'The number of messages in a run that acknowledge a decision, divided by the number of committed transactions.',
       appliesTo,
+      isDetail: true,
     },
     'forced-writes-to-decide': {
       unit: 'count',
       about:
         'The average number of forced log writes for a committed transaction in a run, up to and including the write of the decision.',
       appliesTo,
+      isDetail: true,
     },
     'forced-writes-per-transaction': {
       unit: 'count',
       about: 'The total number of forced log writes in a run, divided by the number of committed transactions.',
       appliesTo,
+      isDetail: true,
     },
   },
   ({ world, protocol }) => new TransactionMeter(world, protocol.transactions!),
 );
-
-/** Describes a commit protocol's messages, for the transaction metrics. */
-export interface TransactionsDefinition {
-  /**
-   * The message types that are used to reach and announce the decision, excluding those for executing the transaction.
-   */
-  readonly messages: readonly string[];
-  /** The message types that only allow a coordinator to forget a transaction. */
-  readonly acknowledgements: readonly string[];
-}
 
 interface OfTransaction {
   readonly transaction: string;

@@ -1,11 +1,13 @@
 import type { LivenessMonitor } from '../../checkers/liveness/monitor.js';
 import type { LivenessProperty } from '../../checkers/liveness/property.js';
 import type { PropertyDefinition } from '../../checkers/property.js';
-import type { Losses } from '../../metrics/availability/lost-writes.js';
-import type { ElectionsDefinition } from '../../metrics/leadership/elections.js';
+import type {
+  BallotsDefinition,
+  ElectionsDefinition,
+  Losses,
+  TransactionsDefinition,
+} from '../../metrics/measured-protocol.js';
 import type { MetricsDefinition } from '../../metrics/metric.js';
-import type { BallotsDefinition } from '../../metrics/protocol/ballots.js';
-import type { TransactionsDefinition } from '../../metrics/protocol/transactions.js';
 import type { Model } from '../../models/model.js';
 import type { Fields } from '../../options/fields.js';
 import type { AddedMembers } from '../../sim/added-members.js';

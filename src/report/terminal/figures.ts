@@ -2,9 +2,9 @@ import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { ScenarioResult, Statistics } from '../../runner/result.js';
 import { displayName } from '../../text/names.js';
 import type { Painter } from '../painter.js';
-import { figure, number, share } from '../quantities.js';
+import { duration, figure, number, share } from '../quantities.js';
 import { tableLines } from './table.js';
-import { flow, hang, headingWidth, section, widest, withCommas } from './text.js';
+import { flow, hang, headingWidth, section, widest, withCommas, wrap } from './text.js';
 
 type Metrics = ScenarioResult['metrics'];
 
@@ -21,28 +21,36 @@ const inServiceLines: ReadonlySet<string> = new Set([
 ]);
 
 /** Formats the available time, and the failed operations and lost writes if there were any. */
-export function shortServiceLine({ metrics }: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+export function shortServiceLine(
+  { metrics, scenario }: ScenarioResult,
+  painter: Painter,
+  columns: number,
+): readonly string[] {
   const items = [
-    ...(metrics['available-time']?.count ? [availableTime(metrics['available-time'])] : []),
+    ...(metrics['available-time']?.count ? [availableTime(metrics['available-time'], scenario)] : []),
     ...((metrics.availability?.min ?? 1) < 1 ? [availability(metrics.availability!)] : []),
     ...(metrics['lost-writes']?.max ? [lostWrites(metrics['lost-writes'], painter)] : []),
   ];
   return section(painter.dim('service'), flow(items, ' · ', columns - headingWidth));
 }
 
-function availableTime({ mean }: Statistics): string {
-  return `available ${figure(mean, 'share')} of the time`;
+function availableTime({ mean }: Statistics, { expect }: ScenarioResult['scenario']): string {
+  return `available ${figure(mean, 'share')} of the time (deadline ${duration(expect.deadlineUs)})`;
 }
 
 /**
  * Formats the lines that summarize service quality and cost, such as `fault tolerance 100 % (at least 98.1 %) · lost
  * writes 0 · …`
  */
-export function serviceLines({ metrics }: ScenarioResult, painter: Painter, columns: number): readonly string[] {
+export function serviceLines(
+  { metrics, scenario }: ScenarioResult,
+  painter: Painter,
+  columns: number,
+): readonly string[] {
   const has = (name: string) => (metrics[name]?.count ?? 0) > 0;
   const service = [
     has('availability') ? availability(metrics.availability!) : '',
-    has('available-time') ? availableTime(metrics['available-time']!) : '',
+    has('available-time') ? availableTime(metrics['available-time']!, scenario) : '',
     has('fault-tolerance') ? faultTolerance(metrics['fault-tolerance']!) : '',
     has('lost-writes') ? lostWrites(metrics['lost-writes']!, painter) : '',
   ];
@@ -121,7 +129,7 @@ export function otherMetrics(
   const censored = rows.filter((row) => row.censored !== '').map((row) => row.censored);
   return [
     ...(widest(full) <= columns ? full : layout([0, 1, 3])),
-    ...hang('  ', flow(censored, ', ', columns - 2))
+    ...hang('  ', wrap(censored.join(', '), columns - 2))
       .filter((text) => text.trim() !== '')
       .map((text) => painter.warn(text)),
   ];

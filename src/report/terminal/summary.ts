@@ -16,7 +16,7 @@ const columnsByWeight: readonly Column[] = [
   { title: 'seeds', cell: seedsCell },
   { title: 'cause', cell: causeCell },
   { title: 'recovery p99', cell: metricCell('recovery-time', 'p99') },
-  { title: 'availability', cell: metricCell('availability', 'mean') },
+  { title: 'available time', cell: metricCell('available-time', 'mean') },
   { title: 'lost writes', cell: lostWrites },
 ];
 

@@ -80,7 +80,10 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
       holder,
       holderEpoch: holder === null ? 0 : this.world.epochOf(holder),
       wasSuspected: holder !== null && this.isSuspected(holder, startUs),
-      hitsOffice: false,
+      disablesLeader: false,
+      get hitsOffice() {
+        return this.disablesLeader === true;
+      },
       hitUs: startUs,
       hitAgainUs: null,
     };
@@ -139,7 +142,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     }
     // If the leader was already disabled, this fault counts as disabling the leader only if it would have been
     // sufficient on its own.
-    if (wasDisabled && !episode.hitsOffice) episode.hitsOffice = this.wouldSuffice(fault, episode.holder!);
+    if (wasDisabled && !episode.disablesLeader) episode.disablesLeader = this.wouldSuffice(fault, episode.holder!);
   }
 
   private wouldSuffice({ entry, nodes, cut }: Episode, holder: NodeId): boolean {
@@ -171,12 +174,12 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
   /** Each fault produces one sample, which describes the first leader that the fault disables. */
   leadershipLost({ node, epoch, timeUs, fault }: LeadershipLoss): void {
     for (const earlier of this.episodes) {
-      if (!earlier.hitsOffice || earlier.holder !== node || earlier.holderEpoch !== epoch) continue;
+      if (!earlier.disablesLeader || earlier.holder !== node || earlier.holderEpoch !== epoch) continue;
       if (earlier.id !== fault) earlier.hitAgainUs ??= timeUs;
     }
     const episode = fault === null ? undefined : this.episodes[fault];
-    if (episode === undefined || episode.hitsOffice) return;
-    episode.hitsOffice = true;
+    if (episode === undefined || episode.disablesLeader) return;
+    episode.disablesLeader = true;
     // The loss of leadership may appear to predate the fault if an earlier message was dropped for an unrelated reason.
     episode.hitUs = Math.max(timeUs, episode.startUs);
     episode.disrupts = true;

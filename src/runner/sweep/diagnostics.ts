@@ -1,6 +1,7 @@
 import { describeFault } from '../../faults/describe-fault.js';
 import { expectedEffects } from '../../faults/effects.js';
 import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
+import { misleadingMetrics } from '../../metrics/misleading.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { missingEvidence } from './missing-evidence.js';
 
@@ -30,6 +31,7 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
     ...undecided(facts),
     ...withoutEvidence(facts, circumstances),
     ...turnedOff(facts),
+    ...(circumstances.seedsArePartial ? [] : misleading(facts)),
     ...scenarioWarnings(facts),
     ...protocolWarnings(facts),
   ];
@@ -126,6 +128,15 @@ function undecided({ evidence }: Facts): readonly Diagnostic[] {
   return [...byReason].map(([reason, properties]) => {
     return { code: 'undecided', severity: 'inconclusive', message: `${properties.join(', ')} ${reason}`, line: null };
   });
+}
+
+function misleading({ scenario, evidence: { fired, samples } }: Facts): readonly Diagnostic[] {
+  return misleadingMetrics({
+    bounds: scenario.expect.metrics,
+    fired: fired.values(),
+    isDetector: scenario.protocol.isDetector === true,
+    statistics: (metric, unit, entry) => samples.of(metric, entry ? new Set([entry]) : undefined).statistics(unit),
+  }).map((remark) => ({ code: 'scenario', ...remark, line: null }));
 }
 
 function scenarioWarnings({ scenario }: Facts): readonly Diagnostic[] {

@@ -1,5 +1,5 @@
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
-import { RECOVERY_TIME } from '../../metrics/availability/recovery.js';
+import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Metric } from '../../metrics/metric.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
 import type { RunResult } from '../run-result.js';
@@ -44,10 +44,9 @@ export class Samples {
     return [...derived, ...this.byMetric.keys()];
   }
 
-  /** The metric that the alias `recovery-time` resolves to, or null if none of its candidates has samples. */
+  /** @deprecated `recovery-time` covers every fault. Returns the first of its two parts that has samples. */
   get recoveryCase(): string | null {
-    const meaning = this.meaningOf(RECOVERY_TIME);
-    return meaning === RECOVERY_TIME ? null : meaning;
+    return [`${RECOVERY_TIME}.leader`, `${RECOVERY_TIME}.other`].find((name) => this.byMetric.has(name)) ?? null;
   }
 
   /**

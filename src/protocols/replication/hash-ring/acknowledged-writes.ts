@@ -1,4 +1,4 @@
-import type { Losses } from '../../../metrics/availability/lost-writes.js';
+import type { Losses } from '../../../metrics/measured-protocol.js';
 import type { Observations } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { World } from '../../../sim/world.js';

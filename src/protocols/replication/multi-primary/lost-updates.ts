@@ -1,4 +1,4 @@
-import type { Losses } from '../../../metrics/availability/lost-writes.js';
+import type { Losses } from '../../../metrics/measured-protocol.js';
 import { canonicalText, isArray } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import type { Observations } from '../../../sim/listening/observation.js';

@@ -1,0 +1,92 @@
+import { defineMetrics, since } from '../metric.js';
+import { impactsOf } from './recovery.js';
+
+export const RECOVERY_TIME = 'recovery-time';
+
+/** Recovery, outage and redundancy after each disruptive fault. */
+export const recovery = defineMetrics(
+  {
+    [RECOVERY_TIME]: {
+      unit: 'ms',
+      about: 'Per disruptive fault: time until service has resumed and stays up.',
+      revision: 3,
+      words: ['recovery', 'recover', 'mttr', 'rto'],
+      afterFault: { name: 'recovery', about: () => 'service up and stable' },
+    },
+    'recovery-time.leader': {
+      unit: 'ms',
+      about: 'Recovery time for faults that disable the leader.',
+      revision: 3,
+      isDetail: true,
+    },
+    'recovery-time.other': { unit: 'ms', about: 'Recovery time for all other faults.', revision: 3, isDetail: true },
+    unavailability: {
+      unit: 'ms',
+      about: 'Per disruptive fault: its longest outage, or the longest stall before the first answer.',
+      revision: 3,
+      words: ['unavailable'],
+      afterFault: { name: 'stall', about: () => 'longest without service', isBetweenAnswers: true },
+    },
+    'redundancy-time': {
+      unit: 'ms',
+      about:
+        'Per temporary disruptive fault: time until every replica has durably stored what was committed by its end.',
+      revision: 3,
+      words: ['redundancy', 'replication'],
+      appliesTo: ({ replicatedLog }) => replicatedLog !== null,
+      afterFault: { name: 'redundancy', about: () => 'every replica caught up' },
+    },
+    'fault-tolerance': {
+      unit: 'share',
+      about:
+        'Per disruptive fault: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0.',
+      revision: 3,
+      moreIsBetter: true,
+      words: ['tolerance', 'tolerated'],
+    },
+  },
+  () => ({
+    samples: (run) => {
+      const { episodes, caughtUp } = run;
+      const impacts = impactsOf(run);
+      const recoveries = impacts
+        .filter(({ recoveredUs }) => recoveredUs !== undefined)
+        .map(({ episode, recoveredUs }) => since(episode, recoveredUs, episode.hitUs));
+      const ofLeader = new Set(episodes.filter(({ disablesLeader }) => disablesLeader).map(({ id }) => id));
+      const ended = episodes.filter(({ disrupts, endUs }) => disrupts && endUs !== null);
+      return {
+        [RECOVERY_TIME]: recoveries,
+        'recovery-time.leader': recoveries.filter(({ fault }) => ofLeader.has(fault!)),
+        'recovery-time.other': recoveries.filter(({ fault }) => !ofLeader.has(fault!)),
+        unavailability: impacts.map(({ episode, stalledUs }) => ({ value: stalledUs, fault: episode.id })),
+        'redundancy-time': caughtUp ? ended.map((episode) => since(episode, caughtUp.get(episode.id))) : [],
+        'fault-tolerance': impacts.map(({ episode, isTolerated }) => ({ value: +isTolerated, fault: episode.id })),
+      };
+    },
+  }),
+);
+
+export const outages = defineMetrics(
+  {
+    'longest-outage': {
+      unit: 'ms',
+      about: 'Per run: the longest outage, or the longest stall if there is no outage.',
+      revision: 2,
+      words: ['outage', 'outages', 'downtime', 'interruption'],
+      isDetail: true,
+      outages: ({ client }) => client === null,
+    },
+    'client-outage': {
+      unit: 'ms',
+      about: 'Per client: its longest wait.',
+      revision: 2,
+      words: ['client', 'clients'],
+      isDetail: true,
+      outages: () => true,
+    },
+  },
+  () => ({
+    samples: ({ service, outages: { longest, longestByClient } }) =>
+      service.hasOperations ? { 'longest-outage': [longest], 'client-outage': longestByClient } : {},
+  }),
+);

@@ -1,0 +1,106 @@
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+
+// The outage rule of docs/reference/metrics.md.
+
+export interface Period {
+  readonly fromUs: Microseconds;
+  readonly untilUs: Microseconds;
+}
+
+export interface OutageRule {
+  readonly deadlineUs: Microseconds;
+  /** True if the operation succeeded or the data model rejected it. */
+  isAnswer(operation: ClientOperation): boolean;
+  isWrite(operation: ClientOperation): boolean;
+}
+
+/** The time for which one operation kept its client waiting. */
+export interface Wait extends Period {
+  readonly client: NodeId;
+  /** When the operation was answered, or null if it was not answered within the deadline. */
+  readonly servedUs: Microseconds | null;
+  /** False if the operation was served, or could still be served when the run ended. */
+  readonly isMissed: boolean;
+}
+
+export const lengthOf = ({ fromUs, untilUs }: Period): Microseconds => untilUs - fromUs;
+
+/** Returns one wait per operation. A wait depends on later operations, so the history is read backwards. */
+export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule, endUs: Microseconds): Wait[] {
+  let nextOfAll: Wait | undefined;
+  const byClient: Map<string, { next?: Wait; servedUs: Microseconds }>[] = [];
+  const waitOf = (operation: ClientOperation): Wait => {
+    const { client, f, invokedUs, endedUs, outcome } = operation;
+    byClient[client] ??= new Map();
+    if (!byClient[client].has(f)) byClient[client].set(f, { servedUs: endUs });
+    const ofType = byClient[client].get(f)!;
+    const ownUs = endedUs ?? endUs;
+    const isAnswer = rule.isAnswer(operation);
+    const isMissed = ownUs - invokedUs > rule.deadlineUs || (outcome !== null && !isAnswer);
+    // If the next operation is served, service may have resumed at any time while the clients were idle.
+    const through = (next?: Wait) =>
+      next === undefined || isAnswer ? 0 : next.untilUs - (next.isMissed ? 0 : Math.max(0, next.fromUs - ownUs));
+    const untilUs = Math.min(Math.max(ownUs, through(ofType.next), through(nextOfAll)), ofType.servedUs);
+    const wait = { client, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
+    if (wait.servedUs !== null) ofType.servedUs = untilUs;
+    nextOfAll = ofType.next = wait;
+    return wait;
+  };
+  return operations.toReversed().map(waitOf).reverse();
+}
+
+const [ENDS, SERVED, STARTS] = [0, 1, 2];
+
+/**
+ * Returns the longest periods in which the clients that wait throughout outnumber the other clients that are served.
+ * They are in chronological order and may overlap. Every part of such a period also qualifies, so a sliding window
+ * finds them all.
+ */
+export function stallsOf(waits: readonly Wait[]): readonly Period[] {
+  // Event 3n + k is the event of kind k in wait n.
+  const times = waits.flatMap(({ fromUs, untilUs, servedUs }) => [untilUs, servedUs ?? -1, fromUs]);
+  const events = [...times.keys()].filter((event) => times[event]! >= 0);
+  events.sort((a, b) => times[a]! - times[b]! || (a % 3) - (b % 3));
+  const clients: { waits: number; served: number }[] = [];
+  let lead = 0;
+  const count = (event: number, field: 'waits' | 'served', step: number) => {
+    const { client } = waits[Math.floor(event / 3)]!;
+    clients[client] ??= { waits: 0, served: 0 };
+    const own = clients[client];
+    lead -= own.waits > 0 ? 1 : -Math.sign(own.served);
+    own[field] += step;
+    lead += own.waits > 0 ? 1 : -Math.sign(own.served);
+  };
+  // `hasPassed` marks starts that are before the window, and ends that are not after it.
+  const hasPassed = new Uint8Array(times.length);
+  let right = 0;
+  const widen = () => {
+    const event = events[right++]!;
+    if (event % 3 === SERVED) count(event, 'served', 1);
+    if (event % 3 === ENDS && hasPassed[event + STARTS]) count(event, 'waits', -1);
+    if (event % 3 === ENDS) hasPassed[event] = 1;
+  };
+  const stalls: Period[] = [];
+  for (const [left, event] of events.entries()) {
+    while (right <= left) widen();
+    if (event % 3 === SERVED) count(event, 'served', -1);
+    if (event % 3 === STARTS && !hasPassed[event - STARTS]) count(event, 'waits', 1);
+    if (event % 3 === STARTS) hasPassed[event] = 1;
+    if (lead <= 0) continue;
+    while (lead > 0) widen();
+    stalls.push({ fromUs: times[event]!, untilUs: times[events[right - 1]!]! });
+  }
+  return stalls;
+}
+
+/** Returns the longest of the periods after cutting them to an interval. It is empty if none overlaps the interval. */
+export function longestOf(periods: readonly Period[], fromUs: Microseconds, untilUs = Number.POSITIVE_INFINITY) {
+  return periods.reduce<Period>(
+    (longest, period) => {
+      const cut = { fromUs: Math.max(period.fromUs, fromUs), untilUs: Math.min(period.untilUs, untilUs) };
+      return lengthOf(cut) > lengthOf(longest) ? cut : longest;
+    },
+    { fromUs, untilUs: fromUs },
+  );
+}

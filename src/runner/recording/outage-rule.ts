@@ -1,0 +1,16 @@
+import type { OutageRule } from '../../metrics/availability/stalls.js';
+import type { Scenario } from '../../scenario/scenario.js';
+
+/** Takes the deadline from a scenario, and the meaning of a failed operation from its protocol and data model. */
+export function outageRuleOf(scenario: Scenario): OutageRule {
+  const operations = scenario.clients.workload?.model.operations ?? {};
+  const mayBeRejected = (f: string) => {
+    const { readOnly, overwrites, saysNothing } = operations[f] ?? {};
+    return scenario.protocol.transactions === undefined && !(readOnly || overwrites || saysNothing);
+  };
+  return {
+    deadlineUs: scenario.expect.deadlineUs,
+    isAnswer: (operation) => operation.outcome === 'ok' || (operation.outcome === 'fail' && mayBeRejected(operation.f)),
+    isWrite: ({ f }) => operations[f]?.readOnly !== true,
+  };
+}
