@@ -1,3 +1,4 @@
+import { hasLongInteger } from '../models/exact-json.js';
 import { canonicalText, isArray, isRecord } from '../models/json.js';
 import type { Json } from '../models/model.js';
 import type { Offsets } from '../models/streams.js';
@@ -46,6 +47,7 @@ class NothingSkipped implements Listener {
   private readonly committed = new Map<string, number>();
   private lastSendUs: Microseconds = -1;
   private hasFailed = false;
+  private hasLongOffsets = false;
 
   constructor(context: PropertyContext) {
     this.context = context;
@@ -64,6 +66,11 @@ class NothingSkipped implements Listener {
     const asked = this.open.get(process);
     const answer = (value ?? null) as Json;
     const moment = { node, atUs: this.context.world.now() };
+    if (hasLongInteger(answer) && !this.hasLongOffsets) {
+      this.hasLongOffsets = true;
+      this.context.inconclusive('an offset is beyond 2^53, the largest that splitbrain can check');
+    }
+    if (this.hasLongOffsets) return;
     if (asked?.f === 'send') this.sent(asked.value as readonly [string, Json], answer, moment);
     else if (asked?.f === 'poll') this.polled(asked.value as Offsets, asked.beganUs, answer, moment);
     else if (asked?.f === 'list_committed_offsets') this.listed(answer, moment);
@@ -119,6 +126,7 @@ class NothingSkipped implements Listener {
   }
 
   onEnd(): void {
+    if (this.hasLongOffsets) return;
     if (this.hasFailed) return;
     const [missed] = this.missed();
     if (missed !== undefined) this.reportMissed(missed);

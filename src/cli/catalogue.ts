@@ -220,6 +220,19 @@ export function fieldEntries(fields: Shapes = SCENARIO_FIELDS, parent = ''): rea
   });
 }
 
+/** Returns an entry for each option of each protocol. */
+export function optionEntries(protocols: Protocols): readonly Omit<Entry, 'kind'>[] {
+  return protocols.flatMap((protocol) =>
+    Object.entries(protocol.options).map(([name, field]) => {
+      const details = sections({
+        Default: [String(field.default ?? '')],
+        Values: [field.kind === 'choice' ? field.of.join(', ') : ''],
+      });
+      return { name, about: sentence(field.about), protocols: [protocol.name], source: null, details };
+    }),
+  );
+}
+
 function describeMetric(metric: Metric, owners: readonly string[]): Entry {
   const { name, unit, about, words, moreIsBetter = false } = metric;
   return {

@@ -24,3 +24,16 @@ export function parseExact(text: string): unknown {
 export function stringifyExact(value: unknown): string {
   return (JSON.stringify(value) ?? 'null').replace(WRAPPED, '$1');
 }
+
+/** Parses valid JSON, and returns each number that may have too many digits for a double as a string. */
+export function withLongNumbersAsText(text: string): unknown {
+  return JSON.parse(text.replace(STRING_OR_NUMBER, (token) => (/^[\d.]{16,}$/.test(token) ? `"${token}"` : token)));
+}
+
+/** Returns true if a value from `parseExact` contains an integer beyond 2^53. */
+export function hasLongInteger(value: unknown): boolean {
+  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  return (
+    typeof value === 'object' && value !== null && ('$integer' in value || Object.values(value).some(hasLongInteger))
+  );
+}

@@ -166,6 +166,16 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   timeBudget: 'timeout time-limit',
 };
 
+/** For a word whose suggested name does not take the same value, how the two are related. */
+const DIFFERENCES: Readonly<Record<string, string>> = {
+  'timeout shift': "The timeout is 'period' + 'shift'.",
+};
+
+/** Explains how a suggested name differs from the word that the user wrote, or returns null if it means the same. */
+export function differenceBetween(word: string, name: string | null): string | null {
+  return DIFFERENCES[`${folded(word)} ${name}`] ?? null;
+}
+
 function folded(word: string): string {
   return word.toLowerCase().replace(/[-_: ]/g, '');
 }

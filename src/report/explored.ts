@@ -9,6 +9,7 @@ import { type Blocks, violationBlocks } from './failure.js';
 import { labelOf } from './label.js';
 import type { Painter } from './painter.js';
 import { moment } from './quantities.js';
+import { replayFileCommand } from './reproduce.js';
 import { flow, hang, plural, printable, stack, withCommas, wrap } from './terminal/text.js';
 import { verdictLine } from './terminal/verdict.js';
 
@@ -114,7 +115,7 @@ function foundBlocks(
   return [
     ...counterexample,
     wrap(clocks, columns),
-    artifact === null ? [] : [`Reproduce: npx splitbrain replay ${artifact}`],
+    artifact === null ? [] : [`Reproduce: ${replayFileCommand(artifact)}`],
   ];
 }
 

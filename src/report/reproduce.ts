@@ -11,6 +11,7 @@ export function reproduceCommand(
   { scenario, evidence }: Pick<ScenarioResult, 'scenario' | 'evidence'>,
   seed: number,
 ): string {
+  if (scenario.artifact !== undefined) return replayFileCommand(scenario.artifact);
   const { file, variant, bug, flags, protocol, options } = scenario;
   const { firstFailure, isStrict } = evidence;
   const hasDiverged = firstFailure?.seed === seed && firstFailure.violation.property === 'determinism';

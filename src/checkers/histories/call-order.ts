@@ -16,6 +16,7 @@ const TEN = 10;
 export class CallOrder {
   private readonly events = new ColumnHistory();
   private readonly instants = new Column(Float64Array);
+  private readonly rests = new Column(Float64Array);
   private readonly hasKey = new Column(Uint8Array);
   private readonly isOnlyValue = new Column(Uint8Array);
   private highest = 0;
@@ -23,14 +24,17 @@ export class CallOrder {
   private readonly owners = new Map<number, number>();
 
   add({ process, f, key, asked, returned, isOnlyValue, outcome, start, end }: ParsedCall, line: number): void {
-    if (end !== null && end < start) throw new Error(`the operation ends at ${end}, before it starts at ${start}`);
+    if (end !== null && (end[0] - start[0] || end[1] - start[1]) < 0)
+      throw new Error(`the operation ends at ${end[0] + end[1]}, before it starts at ${start[0] + start[1]}`);
     const event = { process, f, key: key ?? '', timeUs: 0 };
     this.events.append({ ...event, type: 'invoke', value: asked }, line);
     // An operation without a response still occupies two event slots, so that an invocation and its response always
     // have adjacent indexes.
     this.events.append({ ...event, type: outcome, value: returned }, line);
-    this.instants.push(start);
-    this.instants.push(end ?? Number.POSITIVE_INFINITY);
+    this.instants.push(start[0]);
+    this.rests.push(start[1]);
+    this.instants.push(end?.[0] ?? Number.POSITIVE_INFINITY);
+    this.rests.push(end?.[1] ?? 0);
     this.hasKey.push(key === null ? 0 : 1);
     this.isOnlyValue.push(isOnlyValue ? 1 : 0);
     this.highest = Math.max(this.highest, process);
@@ -38,10 +42,14 @@ export class CallOrder {
 
   /** Passes every event to `take`, in time order. */
   replay(take: (event: ParsedEvent, line: number) => void): void {
-    const { events, instants } = this;
+    const { events, instants, rests } = this;
     const order = Uint32Array.from({ length: events.length }, (_, event) => event).sort(
       // Invocations have even indexes, and are sorted before responses that have the same time.
-      (left, right) => instants.at(left) - instants.at(right) || (left & 1) - (right & 1) || left - right,
+      (left, right) =>
+        instants.at(left) - instants.at(right) ||
+        rests.at(left) - rests.at(right) ||
+        (left & 1) - (right & 1) ||
+        left - right,
     );
     const processes = this.processes(order);
     for (const index of order) {

@@ -125,7 +125,7 @@ function cellsOf(row: string, delimiter: string): string[] | null {
 /** CSV cells are untyped, so numbers, Booleans and lists are recognized by their syntax. Any other cell is a string. */
 function parseCell(cell: string, field: FieldName): Json {
   if (/^(|null|nil|NULL|None|NaN|N\/?A|\\N)$/.test(cell)) return null;
-  if (field === 'key') return cell;
+  if (field === 'key' || field === 'start' || field === 'end') return cell;
   if (field === 'f' || field === 'type') return cell.replace(/^:/, '').toLowerCase();
   if (/^(true|false)$/i.test(cell)) return cell.toLowerCase() === 'true';
   if (/^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(cell)) {

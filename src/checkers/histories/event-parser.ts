@@ -2,7 +2,7 @@ import { isRecord } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import { FieldNames, type Fields } from './fields.js';
-import { eventTypes, type ParsedCall, type ParsedEvent } from './parsed-event.js';
+import { eventTypes, type Instant, type ParsedCall, type ParsedEvent } from './parsed-event.js';
 
 const example = '{"process":0,"type":"invoke","f":"write","key":"x","value":1}';
 
@@ -21,6 +21,9 @@ const outcomes: Readonly<Record<string, ParsedCall['outcome']>> = {
  * processes.
  */
 const FIRST_NAMED = 1_000_000;
+
+/** Porcupine's users record a timeout as a return at the largest 64-bit integer. */
+const NEVER = 2 ** 63;
 
 /** Parses each record into an event, or into a complete operation if it has both start and end times. */
 export class EventParser {
@@ -93,7 +96,8 @@ export class EventParser {
     const f = asked.f ?? (eventTypes.includes(String(fields.type)) ? undefined : fields.type);
     if (typeof f !== 'string' || f === '')
       throw new Error(`expected f to name an operation, as ${example} does, found ${shown(f)}`);
-    const hasEnded = end !== undefined && end !== null;
+    const ended = end === undefined || end === null ? null : instantOf(end);
+    const hasEnded = ended !== null && ended[0] < NEVER;
     return {
       process: this.numberOf(fields.process ?? 0, 'invoke')!,
       f,
@@ -103,7 +107,7 @@ export class EventParser {
       isOnlyValue: output === undefined,
       outcome: hasEnded ? outcomeOf(f === fields.type ? undefined : fields.type, fields.error) : 'info',
       start: instantOf(start!),
-      end: hasEnded ? instantOf(end) : null,
+      end: hasEnded ? ended : null,
     };
   }
 
@@ -159,6 +163,8 @@ export class EventParser {
 
 function keyOf(key: Json | undefined): string | null {
   if (key === undefined || key === null) return null;
+  if (typeof key === 'number' && Math.abs(key) > Number.MAX_SAFE_INTEGER)
+    throw new Error(`the key ${key} is beyond 2^53, where integers lose precision: write it as a string`);
   return typeof key === 'string' ? key : JSON.stringify(key);
 }
 
@@ -171,14 +177,21 @@ function outcomeOf(type: Json | undefined, error: Json | undefined): ParsedCall[
   return outcome;
 }
 
-/** Converts a time to a number that preserves order. Calendar times are assumed to be in one time zone. */
-function instantOf(time: Json): number {
+/** Converts a time to a form that preserves order. Calendar times are assumed to be in one time zone. */
+function instantOf(time: Json): Instant {
+  const digits = typeof time === 'string' ? /^(\d+)(\.\d*)?$/.exec(time) : null;
+  if (digits !== null && Number.isFinite(Number(time))) {
+    const rounded = Number(digits[1]);
+    return [rounded, Number(BigInt(digits[1]!) - BigInt(rounded)) + Number(`0${digits[2] ?? ''}`)];
+  }
   const number = typeof time === 'string' && time !== '' ? Number(time) : time;
-  if (typeof number === 'number' && !Number.isNaN(number)) return number;
+  if (typeof number === 'number' && !Number.isNaN(number))
+    return [Math.floor(number), number - Math.floor(number) || 0];
   const calendar = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d(?:[.,]\d+)?)/.exec(String(time));
   if (calendar === null) throw new Error(`expected a time, found ${shown(time)}`);
   const [, year, month, day, hour, minute, second] = calendar.map((part) => Number(part.replace(',', '.')));
-  return ((((year! * 12 + month!) * 31 + day!) * 24 + hour!) * 60 + minute!) * 60 + second!;
+  const minutes = (((year! * 12 + month!) * 31 + day!) * 24 + hour!) * 60 + minute!;
+  return [minutes * 60 + Math.floor(second!), second! % 1];
 }
 
 function shown(value: unknown): string {

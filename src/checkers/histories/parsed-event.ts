@@ -11,6 +11,12 @@ export interface ParsedEvent extends Omit<HistoryEvent, 'key'> {
   readonly isFinal?: true;
 }
 
+/**
+ * A time in any unit, as the sum of two numbers. One number cannot hold Unix nanoseconds exactly, and rounding would
+ * make consecutive operations concurrent.
+ */
+export type Instant = readonly [rounded: number, rest: number];
+
 /** A complete operation that was parsed from a single record. */
 export interface ParsedCall {
   readonly process: number;
@@ -20,10 +26,9 @@ export interface ParsedCall {
   readonly returned: Json;
   readonly isOnlyValue: boolean;
   readonly outcome: 'ok' | 'fail' | 'info';
-  /** The start time, in any unit. */
-  readonly start: number;
+  readonly start: Instant;
   /** The end time, or null if the operation never completed. */
-  readonly end: number | null;
+  readonly end: Instant | null;
 }
 
 export const eventTypes: readonly string[] = ['invoke', 'ok', 'fail', 'info'];

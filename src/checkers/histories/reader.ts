@@ -1,10 +1,11 @@
+import { withLongNumbersAsText } from '../../models/exact-json.js';
 import { isRecord } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import { CallOrder } from './call-order.js';
 import { CsvRows, csvHeaderOf, HEADER_WITHIN_LINES } from './csv.js';
 import { EdnProblem, EdnReader } from './edn.js';
 import { EventParser } from './event-parser.js';
-import type { Fields } from './fields.js';
+import { FieldNames, type Fields } from './fields.js';
 import { parseLogLine } from './log-line.js';
 import type { ParsedEvent } from './parsed-event.js';
 import { HistoryProblem } from './problem.js';
@@ -43,6 +44,7 @@ export class HistoryReader {
   /** The start of the text, which is buffered until it is clear whether the file is CSV. */
   private start: string | null = '';
   private csv: CsvRows | null = null;
+  private readonly names = new FieldNames();
   private readonly parser = new EventParser();
   private readonly choose: (first: readonly ParsedEvent[]) => EventTaker;
   private first: FirstEvent[] = [];
@@ -159,11 +161,12 @@ export class HistoryReader {
   private fieldsOf(text: string): Fields | null {
     if (this.csv !== null) return this.csv.fieldsOf(text);
     if (this.format === 'log') return parseLogLine(text);
-    return this.format === 'edn' ? new EdnReader(text).readMap() : parseJson(text);
+    return this.format === 'edn' ? new EdnReader(text).readMap() : parseJson(text, this.names);
   }
 }
 
-function parseJson(text: string): Fields {
+/** Start and end times with many digits are returned as strings, so that they are not rounded. */
+function parseJson(text: string, names: FieldNames): Fields {
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
@@ -171,7 +174,11 @@ function parseJson(text: string): Fields {
     throw new Error(`not JSON (${(error as Error).message}), expected a record like {"process":0,"type":"invoke",…}`);
   }
   if (!isRecord(parsed)) throw new Error('expected a JSON object');
-  return parsed;
+  const fields = parsed;
+  if (!/[\d.]{16}/.test(text)) return fields;
+  const times = Object.keys(fields).filter((name) => ['start', 'end'].includes(names.canonicalName(name) ?? ''));
+  const exact = times.length === 0 ? fields : withLongNumbersAsText(text);
+  return { ...fields, ...Object.fromEntries(times.map((name) => [name, (exact as Fields)[name]!])) };
 }
 
 /**

@@ -59,13 +59,20 @@ export async function completionCommand(
 
 /** @param words the command line after `splitbrain`, up to and including the word being completed */
 async function suggestions(program: Command, words: readonly string[]): Promise<readonly string[]> {
-  const [word = '', previous = ''] = words.toReversed();
+  const [last = '', second = '', third = ''] = words.toReversed();
+  // Bash splits `--flag=value` into three words. The other shells pass one word, and replace all of it.
+  const [, flag, value = ''] = /^(--[\w-]+)=(.*)$/.exec(last) ?? [];
+  if (flag !== undefined) {
+    const values = await suggestions(program, [...words.slice(0, -1), flag, value]);
+    return values.flatMap((each) => (each === FILES ? [] : `${flag}=${each}`));
+  }
+  const [word, previous] = last === '=' ? ['', second] : [last, second === '=' ? third : second];
   const named = (parent: Command | undefined, index: number) =>
     words.length > index + 1 ? parent?.commands.find((each) => each.name() === words[index]) : undefined;
   const command = named(named(program, 0), 1) ?? named(program, 0);
   const option = command?.options.find(({ long, short, required }) => required && [long, short].includes(previous));
   let candidates: readonly string[];
-  if (option !== undefined) candidates = await valuesOf(option.name(), option.flags);
+  if (option !== undefined) candidates = await valuesOf(option.name(), option.flags, words[0]!);
   else if (word.startsWith('-')) candidates = [...flagsOf(command ?? program), ...flagsOf(program)];
   else if (command === undefined) candidates = program.commands.map((each) => each.name());
   else if (command.name() === 'maelstrom') candidates = ['test', 'challenge'];
@@ -88,7 +95,9 @@ async function namesOf(kind: string | null): Promise<readonly string[]> {
   return catalogue().flatMap((entry) => (kind === null || entry.kind === kind ? [displayName(entry.name)] : []));
 }
 
-async function valuesOf(option: string, flags: string): Promise<readonly string[]> {
+async function valuesOf(option: string, flags: string, command: string): Promise<readonly string[]> {
+  if (command === 'maelstrom' && option === 'workload')
+    return Object.keys((await import('../../workloads/maelstrom/generators.js')).generators);
   if (['bug', 'reporter', 'protocol', 'workload'].includes(option)) return namesOf(`${option}s`);
   if (option === 'trend') return namesOf('metrics');
   return /file|directory|report/i.test(flags) ? [FILES] : [];

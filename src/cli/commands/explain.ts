@@ -2,10 +2,11 @@ import { UsageError } from '../../options/usage-error.js';
 import { protocolNamed } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
+import { mixes } from '../../scenario/sections/faults/mixes.js';
 import { STATISTIC_PATTERN } from '../../scenario/sections/metric-bounds.js';
 import { nameMeant } from '../../scenario/sections/metric-words.js';
 import { displayName } from '../../text/names.js';
-import { catalogue, type Entry, fieldEntries, markEntries, protocolsWith } from '../catalogue.js';
+import { catalogue, type Entry, fieldEntries, markEntries, optionEntries, protocolsWith } from '../catalogue.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { glossaryTerm } from '../glossary.js';
 import { createPainter } from '../terminal/painter.js';
@@ -40,7 +41,18 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
     ...catalogue(protocols).map((entry) => ({ ...entry, name: displayName(entry.name), kind: singular[entry.kind] })),
     ...markEntries(protocols).map((entry) => ({ ...entry, kind: 'mark' })),
   ];
-  const fields = fieldEntries().map((entry) => ({ ...entry, kind: 'scenario field' }));
+  const fields = [
+    ...fieldEntries().map((entry) => ({ ...entry, kind: 'scenario field' })),
+    ...optionEntries(protocols).map((entry) => ({ ...entry, kind: 'option' })),
+    ...Object.entries(mixes).map(([mix, { about }]) => ({
+      name: mix,
+      kind: 'nemesis',
+      about,
+      protocols: [],
+      source: null,
+      details: [],
+    })),
+  ];
   const term = glossaryTerm(name);
   const named = entries.filter((entry) =>
     entry.kind === singular.words
@@ -50,7 +62,12 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   // A field can be looked up by the last part of its path, unless another item (other than a glossary term) has that
   // name.
   const isTaken = named.some(({ kind }) => kind !== singular.words);
-  const found = [...named, ...fields.filter((entry) => !isTaken && `.${entry.name}`.endsWith(`.${name}`))];
+  const found = [
+    ...named,
+    ...fields.filter((entry) =>
+      entry.kind === 'option' ? entry.name === name : !isTaken && `.${entry.name}`.endsWith(`.${name}`),
+    ),
+  ];
   if (found.length === 0) {
     const meant = nameMeant(name, [...entries, ...fields]);
     throw new UsageError(

@@ -59,7 +59,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     for (const name of options.node ?? []) refuseUnknownNode(name, subject.scenario);
   });
   const { subject, seed, artifact, ran, stopped, lost } = await whileShown((ms) => `running · ${elapsed(ms)}`, work);
-  const { scenario } = subject;
+  const scenario = artifact === null ? subject.scenario : { ...subject.scenario, artifact: file };
   if (ran === null) {
     const why = lost ?? (stopped === 'budget' ? 'the time budget ran out' : 'interrupted');
     warn(`✖ LOST  ${scenario.name}, seed ${seed}: ${why}`);

@@ -46,8 +46,13 @@ export class BaseScenario {
       const [one, other] = [generated[key], this.fixed[key]];
       return isMap(one) && isMap(other) ? [[key, { ...one, ...other }] as const] : [];
     });
-    const document: Document = { ...generated, ...this.fixed, ...Object.fromEntries(sections) };
+    const document: Document = { ...generated, ...this.singleServer, ...this.fixed, ...Object.fromEntries(sections) };
     return { ...document, run: { ...(document.run as Document), seeds: '1..1' } };
+  }
+
+  /** Copies of a protocol that is defined for one server would be independent systems, so it keeps that size. */
+  get singleServer(): Document {
+    return this.scenario.protocol.nodes === 1 ? { nodes: 1 } : {};
   }
 
   /** Whether the user has set a field of a section, such as `timeout` of `clients`. */

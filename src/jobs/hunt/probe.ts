@@ -33,6 +33,7 @@ export function* probe(base: BaseScenario): Interruptible<Profile> {
   const { faults: _faults, nemesis: _nemesis, expect: _expect, ...fixed } = base.fixed;
   const [scenario] = base.load({
     nodes: probedNodes(protocol),
+    ...base.singleServer,
     ...fixed,
     ...(clients.count > 0 && { clients: { ...CLIENTS, ...(fixed.clients as Document) } }),
     run: { for: '30m', settle: '0s', seeds: 1 },

@@ -3,6 +3,8 @@ import type { RunResult, RunViolation } from '../../runner/result.js';
 import { runSeedInterruptibly, type SeedRun } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { World } from '../../sim/world.js';
+import { ChatterWatch } from './chatter-watch.js';
 
 /** How each seed of a sweep is run. */
 export interface SeedOptions {
@@ -26,8 +28,10 @@ export function* runOne(
   seed: number,
   { strict, checkDeterminism, record = false, withoutMetrics = false }: SeedOptions,
   isSample = false,
+  warn?: (message: string) => void,
 ): Interruptible<SeedOutcome> {
-  const options = { strict, hashPayloads: strict, record, withoutMetrics };
+  const observer = warn && scenario.protocol.runsPrograms ? (world: World) => new ChatterWatch(world, warn) : undefined;
+  const options = { strict, hashPayloads: strict, record, withoutMetrics, observer };
   const { result: ran, record: recorded } = yield* runSeedInterruptibly(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);

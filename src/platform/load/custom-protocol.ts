@@ -1,7 +1,8 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import module from 'node:module';
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { BuildFailure } from 'esbuild';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { entryModule } from '../files/package-root.js';
@@ -53,7 +54,24 @@ export async function importUserFile(path: string, file: string): Promise<{ read
     hookModules();
     return await import(url + protocolMark);
   } catch (error) {
-    throw new CustomProtocolError(path, describeFailure(error, path, placeOf(error, file, url)));
+    const place = placeOf(error, file, url);
+    const located = error instanceof SyntaxError && place === null ? await syntaxErrorIn(file, path) : null;
+    throw new CustomProtocolError(path, located ?? describeFailure(error, path, place));
+  }
+}
+
+/** Finds a syntax error in a file or in its local imports, because Node reports none of their positions. */
+async function syntaxErrorIn(file: string, path: string): Promise<string | null> {
+  const { loadEsbuild } = await import('../hosts/async/tools.js');
+  const options = { bundle: true, write: false, packages: 'external', format: 'esm', logLevel: 'silent' } as const;
+  try {
+    await loadEsbuild().build({ ...options, entryPoints: [file], absWorkingDir: realpathSync(dirname(file)) });
+    return null;
+  } catch (error) {
+    const { text, location } = (error as BuildFailure).errors?.[0] ?? {};
+    if (location == null) return null;
+    const place = `${join(dirname(path), location.file)}:${location.line}:${location.column + 1}`;
+    return `loading ${path} failed: SyntaxError: ${text} (${place})`;
   }
 }
 

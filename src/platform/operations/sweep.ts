@@ -106,7 +106,7 @@ export async function withSweep<Result>(
       stops.push(stop);
       const onSeed = progressOf(total, options);
       const plan = { strict, checkDeterminism, denyWarnings, record, maxFailures, jobs, stop, pool, onSeed };
-      const outcome = await runScenarios(sweeps, { ...hooks, ...plan });
+      const outcome = await runScenarios(sweeps, { ...hooks, ...plan, onWarning: options.onWarning });
       return { ...outcome, stopped: stop.reason, stop };
     };
     return await use({ selection, changes, filter, shard, strict, jobs, total, pool, start });

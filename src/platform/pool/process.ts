@@ -42,7 +42,7 @@ export class WorkerProcess {
       ...(isLongRunning || semiSpaceMb < 16 ? [`--max-semi-space-size=${Math.max(1, semiSpaceMb)}`] : []),
     ];
     this.onResponse = onResponse;
-    this.watchdog = new WorkerWatchdog(heapBytes);
+    this.watchdog = new WorkerWatchdog(heapBytes, Number(process.env.SPLITBRAIN_HANG_SECONDS) || undefined);
     // Loaded here, because a short command with a built-in protocol starts no worker.
     const { fork } = process.getBuiltinModule('node:child_process');
     // A protocol's output goes to standard error, where it cannot corrupt a report.

@@ -30,11 +30,14 @@ const FULL = 0.5;
  */
 export class WorkerWatchdog {
   private readonly heapBytes: number;
+  private readonly handlerSeconds: number;
   private last: WorkerSample = { turns: 0, phase: 'idle', cpuSeconds: 0, bytes: 0 };
   /** The CPU seconds used since the job last yielded. */
   private worked = 0;
 
-  constructor(heapBytes: number) {
+  /** @param handlerSeconds the CPU seconds after which a handler counts as hung */
+  constructor(heapBytes: number, handlerSeconds = LIMITS.events.seconds) {
+    this.handlerSeconds = handlerSeconds;
     this.heapBytes = heapBytes;
   }
 
@@ -45,7 +48,8 @@ export class WorkerWatchdog {
     this.last = sample;
     if (phase === 'events' && bytes > this.heapBytes * FULL && this.worked >= LIMIT_WITH_FULL_MEMORY)
       return 'out of memory: a handler keeps allocating and does not return';
-    return this.worked < LIMITS[phase].seconds ? null : LIMITS[phase].reason;
+    const limit = phase === 'events' ? this.handlerSeconds : LIMITS[phase].seconds;
+    return this.worked < limit ? null : LIMITS[phase].reason;
   }
 
   /** The reason to kill a stopping worker instead of waiting for it, or null if there is no such reason. */

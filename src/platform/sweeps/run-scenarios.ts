@@ -4,7 +4,7 @@ import { Collector, type CollectorPlan, type ScenarioSeeds } from '../../jobs/se
 import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
 import { type Batch, SeedQueue } from '../../jobs/seeds/seed-queue.js';
 import type { SeedSelection } from '../../jobs/seeds/seeds.js';
-import type { SeedsInput } from '../../jobs/seeds/seeds-job.js';
+import type { EarlyWarning, SeedsInput } from '../../jobs/seeds/seeds-job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { RunRecord, RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -34,6 +34,8 @@ export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
   readonly stop: Stop;
   /** Default: a pool that lives as long as the sweep. */
   readonly pool?: WorkerPool | undefined;
+  /** Called with a warning about a seed that is still running. */
+  readonly onWarning?: ((text: string) => void) | undefined;
   /** Called as soon as a seed finishes, in any order. */
   readonly onSeed?: (scenario: Scenario, run: RunResult) => void;
 }
@@ -88,6 +90,7 @@ class SweepRun {
   /** A seed that ran out of memory in this thread. The seed is passed to a worker, which has a separate heap. */
   private handedOver: Batch | null = null;
   private readonly sweeps: readonly (SubjectSeeds & ScenarioSeeds)[];
+  private readonly warned = new Set<Scenario>();
   private readonly plan: RunPlan;
   private readonly queue: SeedQueue;
 
@@ -199,18 +202,24 @@ class SweepRun {
     const { hunt, onSeed } = this.plan;
     const result = runBatch(batch.seeds, (seeds, onOutcome) => {
       const input = this.inputOf({ job: batch.job, seeds });
-      const onUpdate = (outcome: SeedOutcome) => {
+      const onUpdate = (outcome: SeedOutcome | EarlyWarning) => {
+        if ('warning' in outcome) return this.warnOnce(scenario, outcome.warning);
         onOutcome(outcome);
         onSeed?.(scenario, outcome.result);
       };
       return hunt === undefined
-        ? pool.run('seeds', subject, input, { signal, onUpdate })
+        ? pool.run('seeds', subject, { ...input, warnsEarly: true }, { signal, onUpdate })
         : pool.run('hunt', subject, { ...input, settings: hunt }, { signal, onUpdate });
     });
     // Batches are awaited in order. This empty handler prevents a rejection from being reported as unhandled before its
     // batch is awaited.
     result.catch(() => {});
     return result;
+  }
+
+  private warnOnce(scenario: Scenario, warning: string): void {
+    if (!this.warned.has(scenario)) this.plan.onWarning?.(`warning: ${scenario.name}: ${warning}.`);
+    this.warned.add(scenario);
   }
 
   private inputOf({ job, seeds }: Batch): SeedsInput {

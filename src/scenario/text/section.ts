@@ -1,5 +1,5 @@
 import { currentName, withAliasedValues } from '../../options/aliases.js';
-import { suggestName } from '../../options/synonyms.js';
+import { differenceBetween, suggestName } from '../../options/synonyms.js';
 import { defaultOf, type Leaf, readLeaf } from '../fields/leaf.js';
 import type { Shape, Shapes, ValuesOfShapes } from '../fields/shape.js';
 import { didYouMean, type Problems } from './problem.js';
@@ -77,7 +77,7 @@ export function unknownField(
   const where = what === '' ? '' : ` in ${what}`;
   problems.error(span, `unknown field '${shortened(key)}'${where}`, {
     expected: close === null && home === null ? listed(names) : null,
-    suggestion: home === null ? didYouMean(close) : `It belongs under '${home}'.`,
+    suggestion: home === null ? (differenceBetween(key, close) ?? didYouMean(close)) : `It belongs under '${home}'.`,
   });
 }
 

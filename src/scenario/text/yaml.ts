@@ -117,7 +117,9 @@ class Converter {
     const { value } = node;
     const known = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
     const text = typeof value === 'string' ? value : (node.source ?? String(value));
-    return { kind: 'scalar', value: known ? value : null, text, span, size: 1 };
+    // An integer that a number would round keeps its digits as a string, which numeric fields refuse.
+    const isRounded = typeof value === 'number' && /^[-+]?\d{16,}$/.test(text) && !Number.isSafeInteger(value);
+    return { kind: 'scalar', value: isRounded ? text : known ? value : null, text, span, size: 1 };
   }
 
   private alias(node: Alias, offset: number): Tree {

@@ -13,11 +13,13 @@ export interface Schedule {
   readonly generator: OperationGenerator;
   /** The earliest time at which the next operation of any client may start. */
   nextUs: Microseconds;
+  /** The servers that have answered a final read. */
+  readonly readAtEnd: Set<number>;
 }
 
 export function scheduleOf({ maelstrom, workload, count }: ClientsPlan, servers: number): Schedule {
   const generator = generators[workload!.name]!(maelstrom!, { servers, clients: count });
-  return { generator, nextUs: maelstrom!.ratePerSecond > 0 ? 0 : Number.POSITIVE_INFINITY };
+  return { generator, readAtEnd: new Set(), nextUs: maelstrom!.ratePerSecond > 0 ? 0 : Number.POSITIVE_INFINITY };
 }
 
 /** The mean pause between a client's final reads, as in Jepsen's final Kafka polls. */
@@ -25,6 +27,12 @@ const FINAL_READ_GAP_US = 200_000;
 
 /** A process is replaced after this many operations, because message IDs have five digits for the sequence number. */
 const MAX_SEQUENCE = 99_999;
+
+/**
+ * From this session on, a new process continues the message IDs of its predecessor. The IDs then stay below 2^31, which
+ * is enough under Maelstrom.
+ */
+const LAST_NEW_SESSION = 2000;
 
 /**
  * A client that behaves like one of Maelstrom's. It sends each request once, always to the same server. Idle clients
@@ -36,8 +44,12 @@ export class MaelstromClient
 {
   private process = this.options.index;
   private sequence = 0;
+  /** The numbers in the latest request, from which its message ID is derived. */
+  private sent = { session: this.options.index, sequence: 0 };
   private open: Operation | null = null;
   private finalReads = 0;
+  /** The server of the latest final read, if that read names one. */
+  private finalServer: number | undefined = undefined;
   private readonly lateReplies = new LateReplies();
 
   override onStart(): void {
@@ -68,8 +80,11 @@ export class MaelstromClient
       this.invoke(schedule.generator.next(this.caller));
       return;
     }
+    // A server that has not answered any final read is asked again.
+    if (this.finalServer !== undefined && !schedule.readAtEnd.has(this.finalServer)) this.finalReads -= 1;
     const read = schedule.generator.final?.(this.caller, this.finalReads) ?? null;
     this.finalReads += 1;
+    this.finalServer = read?.server === undefined ? undefined : read.server % this.options.servers.length;
     if (read !== null) this.invoke(read.operation, read.server);
   }
 
@@ -80,13 +95,17 @@ export class MaelstromClient
     this.open = operation;
     const { process, sequence } = this;
     this.observe({ kind: 'invoke', process, sequence, ...operation });
-    this.send(servers[server % servers.length]!, { type: 'Request', session: process, sequence, operation });
+    const { session, sequence: latest } = this.sent;
+    if (process < LAST_NEW_SESSION) this.sent = { session: process, sequence };
+    else this.sent = latest < MAX_SEQUENCE ? { session, sequence: latest + 1 } : { session: session + 1, sequence: 1 };
+    this.send(servers[server % servers.length]!, { type: 'Request', ...this.sent, operation });
     this.setTimer('Attempt', plan.timeoutUs);
   }
 
-  onReply(_from: NodeId, { session, sequence, result }: Reply): void {
-    const { open, process } = this;
-    const isAwaited = open !== null && session === process && sequence === this.sequence;
+  onReply(_from: NodeId, reply: Reply): void {
+    const { open, process, sequence, sent } = this;
+    const { result } = reply;
+    const isAwaited = open !== null && reply.session === sent.session && reply.sequence === sent.sequence;
     const warning = this.lateReplies.count(isAwaited, this.options.plan.timeoutUs);
     if (warning !== null) this.host.warn?.(warning);
     if (!isAwaited) return;
@@ -97,7 +116,8 @@ export class MaelstromClient
     }
     this.open = null;
     if (result.outcome === 'ok') {
-      const { generator } = this.options.schedule;
+      const { generator, readAtEnd } = this.options.schedule;
+      if (this.finalServer !== undefined) readAtEnd.add(this.finalServer);
       const value = generator.normalized?.(result.value, (text) => this.host.warn?.(text)) ?? result.value;
       this.observe({ kind: 'ok', process, sequence, value });
       const next = generator.succeeded?.(this.caller, open, value) ?? null;

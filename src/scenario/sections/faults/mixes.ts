@@ -5,6 +5,7 @@ import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 export interface Mix {
   /** Whether each seed uses only a random subset of the entries. A scenario can override this. */
   readonly swarm: boolean;
+  readonly about: string;
   /** Entries of `nemesis`, in YAML flow style. */
   readonly entries: (protocol: ProtocolDefinition, faults: readonly FaultDefinition[]) => readonly string[];
 }
@@ -13,8 +14,17 @@ export interface Mix {
  * The contents of `default` must not change, because the bounds in existing scenarios were measured with these faults.
  */
 export const mixes: Readonly<Record<string, Mix>> = {
-  default: { swarm: false, entries: usual },
-  hostile: { swarm: true, entries: (protocol, faults) => [...usual(protocol, faults), ...worst(protocol, faults)] },
+  default: {
+    about: 'Injects common faults that the protocol tolerates, at random times.',
+    swarm: false,
+    entries: usual,
+  },
+  hostile: {
+    about:
+      "Adds faults that target the protocol's weak points to those of `default`, and enables a random subset in each seed.",
+    swarm: true,
+    entries: (protocol, faults) => [...usual(protocol, faults), ...worst(protocol, faults)],
+  },
 };
 
 export function mixNamed(word: string): Mix | undefined {

@@ -1,0 +1,40 @@
+import { seconds } from '../../checkers/wording.js';
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Message, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+
+/** The number of messages of one type on one link within a virtual second from which an exchange counts as endless. */
+const PER_SECOND = 2000;
+
+/**
+ * Warns during a run if two programs answer each other without a pause. Programs handle only a few thousand messages
+ * per second of real time, so such a run would otherwise seem to hang.
+ */
+export class ChatterWatch implements Listener {
+  private readonly world: World;
+  private readonly warn: (message: string) => void;
+  private readonly counts = new Map<string, number>();
+  private second = 0;
+  private hasWarned = false;
+
+  constructor(world: World, warn: (message: string) => void) {
+    this.world = world;
+    this.warn = warn;
+  }
+
+  onDeliver(from: NodeId, to: NodeId, { type }: Message): void {
+    const { world, counts } = this;
+    if (this.hasWarned || from >= world.servers.length || to >= world.servers.length) return;
+    const second = Math.floor(world.now() / 1_000_000);
+    if (second !== this.second) counts.clear();
+    this.second = second;
+    const link = `${from} ${to} ${type}`;
+    counts.set(link, (counts.get(link) ?? 0) + 1);
+    if (counts.get(link)! < PER_SECOND) return;
+    this.hasWarned = true;
+    this.warn(
+      `${world.nameOf(from)} has sent ${world.nameOf(to)} ${PER_SECOND} '${type}' messages within a second, at ` +
+        `${seconds(world.now())}. If the two nodes answer each other without a pause, this run will take very long`,
+    );
+  }
+}
