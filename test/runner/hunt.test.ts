@@ -50,6 +50,12 @@ describe('the probe', () => {
     expect(profile.progressDespite).toEqual(['minority-down', 'link-cut', 'one-way-cut']);
   });
 
+  it('takes the restart time of a single server as its timeout', () => {
+    const { timeoutUs } = profileOf({ protocol: { use: 'raft', electionTimeout: '2s..3s' }, nodes: 1 });
+    expect(timeoutUs).toBeGreaterThanOrEqual(2_000_000);
+    expect(timeoutUs).toBeLessThan(3_500_000);
+  });
+
   it('does not expect progress during a fault that stops the protocol by design', () => {
     expect(profileOf({ protocol: { use: 'raft', checkQuorum: false } }).progressDespite).not.toContain('one-way-cut');
     expect(profileOf({ protocol: { use: 'two-phase-commit' } }).progressDespite).toEqual([]);
@@ -57,6 +63,20 @@ describe('the probe', () => {
 });
 
 describe('generated scenarios', () => {
+  const boundsOf = (generator: ScenarioGenerator) =>
+    firstSeeds(36).flatMap((seed) => generator.of(seed).scenario.expect.eventually.map(({ withinUs }) => withinUs));
+
+  it('check no liveness property if the scenario has `eventually: []`', () => {
+    expect(boundsOf(generatorOf({ ...RAFT, expect: { eventually: [] } }))).toEqual([]);
+  });
+
+  it('give a cluster that starts slowly several start-up times to recover', () => {
+    const profile = { ...profileOf(RAFT), startupUs: 20_000_000 };
+    const bounds = boundsOf(new ScenarioGenerator(baseOf(RAFT), { name: 'test', profile }));
+    expect(bounds.length).toBeGreaterThan(0);
+    expect(Math.min(...bounds)).toBeGreaterThanOrEqual(60_000_000);
+  });
+
   it("depend only on the seed and the hunt's name", () => {
     const [one, other] = [generatorOf(RAFT), generatorOf(RAFT)];
     const seeds = firstSeeds(6);

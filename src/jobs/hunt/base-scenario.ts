@@ -1,4 +1,6 @@
 import type { FaultDefinition } from '../../faults/definition.js';
+import { equalJson } from '../../models/json.js';
+import type { Json } from '../../models/model.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -104,10 +106,12 @@ export class BaseScenario {
   }
 }
 
-/** Removes the seeds, and the expectations that depend on a particular scenario. */
+/** Removes the seeds, and the expectations that depend on a particular scenario. `eventually: []` is kept. */
 function fixedIn({ run, expect, ...rest }: Document): Document {
   const { seeds: _seeds, seed: _seed, ...lengths } = (run ?? {}) as Document;
-  const kept = Object.entries((expect ?? {}) as Document).filter(([kind]) => kind === 'always' || kind === 'never');
+  const kept = Object.entries((expect ?? {}) as Document).filter(
+    ([kind, list]) => kind === 'always' || kind === 'never' || (kind === 'eventually' && equalJson(list as Json, [])),
+  );
   return { ...rest, run: lengths, ...(kept.length === 0 ? {} : { expect: Object.fromEntries(kept) }) };
 }
 

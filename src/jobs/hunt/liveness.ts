@@ -16,6 +16,8 @@ import { inUs } from './random-options.js';
 
 /** The time that a cluster gets to recover, in timeouts. */
 export const RECOVERY = 8;
+/** The same in start-up times, because a cluster may have to start again when its faults end. */
+const STARTUPS = 3;
 /**
  * A correct protocol is sometimes slow to recover, for example after repeated split votes. A stall is therefore
  * reported only if it lasts this many times as long as the bound.
@@ -34,8 +36,10 @@ export function withLiveness(
   profile: Profile,
   isThroughout: boolean,
 ): { readonly short: Document | null; readonly long: Document } {
-  const properties = propertiesOf(scenario, base, mustConverge(document, base, profile));
-  const recoveryUs = Math.ceil((RECOVERY * profile.timeoutUs) / 100_000) * 100_000;
+  const isTurnedOff = base.sets('expect', 'eventually');
+  const properties = isTurnedOff ? [] : propertiesOf(scenario, base, mustConverge(document, base, profile));
+  const observedUs = Math.max(RECOVERY * profile.timeoutUs, STARTUPS * profile.startupUs);
+  const recoveryUs = Math.ceil(observedUs / 100_000) * 100_000;
   const boundUs = Math.max(
     recoveryUs,
     recoveryAllowanceUs(scenario),

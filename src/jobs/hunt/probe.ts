@@ -103,7 +103,8 @@ class Probe {
     this.isHealthy = false;
     // A leader with a fixed role, such as a coordinator, has no successor.
     const isElected = this.hasLeader && !Object.hasOwn(roles, leaderRole!);
-    const { reactionUs, recovers } = yield* this.crashServers(isElected, startupUs);
+    const isAlone = startsUp && this.scenario.nodes.length === 1;
+    const { reactionUs, recovers } = yield* isAlone ? this.restartServer() : this.crashServers(isElected, startupUs);
     const timeoutUs = reactionUs >= SHORTEST_TIMEOUT_US ? reactionUs : this.typicalTimerUs();
     // With fixed roles, the effect of a cut depends on the roles at its ends, so one trial says little about the others.
     const cuts = recovers && isElected && Object.keys(roles).length === 0 ? yield* this.cutLinks(timeoutUs) : [];
@@ -149,6 +150,21 @@ class Probe {
       yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
     }
     return { reactionUs, recovers: true };
+  }
+
+  /** No other server can take over from a single one, so its reaction to a crash is its slowest restart. */
+  private *restartServer() {
+    const { simulation } = this;
+    let reactionUs = 0;
+    for (let crashes = 0; crashes < MOST_CRASHES; crashes += 1) {
+      this.inject(() => simulation.crash(simulation.servers[0]!));
+      this.inject(() => simulation.restart(simulation.servers[0]!));
+      const isOver = () => (this.hasClients ? this.allClientsProgress : this.reactions.leaderUs !== undefined);
+      if (!(yield* this.waitUntil(isOver))) break;
+      const { leaderUs = 0, responseUs = 0 } = this.reactions;
+      reactionUs = Math.max(reactionUs, leaderUs, responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs);
+    }
+    return { reactionUs, recovers: false };
   }
 
   /** Returns the kinds of link failure at the leader during which every client gets responses. */

@@ -95,9 +95,11 @@ export class ScenarioGenerator {
     const { name, profile } = this.settings;
     const draws = new Draws(randomStream(name, `world ${index}`));
     if (profile === null) return this.oneOff(draws, null);
-    const isSlow = Math.max(profile.timeoutUs, profile.startupUs / 2) > ONE_OFF_TIMEOUT_US;
     const turn = index % ROTATION.length;
     const { runsPrograms } = this.base.scenario.protocol;
+    // A server takes about as long to restart as to start, and may need an election afterwards.
+    const slowestUs = runsPrograms ? profile.timeoutUs + profile.startupUs / 2 : profile.timeoutUs;
+    const isSlow = Math.max(slowestUs, profile.startupUs / 2) > ONE_OFF_TIMEOUT_US;
     const strategy = ROTATION[turn] ?? (runsPrograms ? FOR_PROGRAMS[Math.floor(turn / 4)] : null) ?? null;
     return (
       (strategy && this.recurring(draws, this.adapted(strategy, draws), profile)) ??
