@@ -47,7 +47,8 @@ export interface Subject extends SubjectOrigin {
 export function subjectOf(scenario: Scenario, { source, changes, index }: SubjectOrigin, isUserCode: boolean): Subject {
   const { protocol, variant } = scenario;
   // Derived scenarios start the same programs, which have already been checked.
-  const programs = protocol.runsPrograms ? { protocol, problemWith: () => null } : undefined;
+  const servers = { define: () => protocol, problemWithProgram: () => null, problemWithFile: () => null };
+  const programs = protocol.runsPrograms ? { protocol, servers, problemWith: () => null } : undefined;
   const registry = registryWith([protocol], protocol, undefined, programs);
   let document: Document | null = null;
   return {

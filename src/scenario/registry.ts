@@ -1,6 +1,7 @@
 import type { FaultDefinition } from '../faults/definition.js';
+import type { ServerOptions } from '../hosts/wasm/servers/server-node.js';
 import type { Metric } from '../metrics/metric.js';
-import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
 
 /** Information about the file from which a protocol was loaded. */
@@ -36,11 +37,19 @@ export interface Registry {
 
 /** The information needed to validate a scenario that runs external programs. */
 export interface Programs {
+  readonly servers?: ServerSupport;
   readonly protocol: ProtocolDefinition;
   /** Returns the definition to use instead of `protocol` if the nodes run this command, or null. */
-  protocolFor?(command: readonly string[]): ProtocolDefinition | null;
+  protocolFor?(command: readonly string[], build: GoBuild): ProtocolDefinition | null;
   /** Returns a short reason why the program cannot be started, or null if no problem is found. */
-  problemWith(command: readonly string[]): string | null;
+  problemWith(command: readonly string[], build?: GoBuild): string | null;
+}
+
+/** The information needed to validate a scenario with `speaks: sockets`. Each `problemWith` also loads its argument. */
+export interface ServerSupport {
+  define(run: ServerOptions['run']): ProtocolDefinition;
+  problemWithProgram(path: string): string | null;
+  problemWithFile(path: string): string | null;
 }
 
 export function findProtocol(registry: Registry, name: string): ProtocolDefinition | null {

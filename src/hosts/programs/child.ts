@@ -26,6 +26,8 @@ export interface Child {
   stderr?(): readonly string[];
   /** Whether the program is blocked until the simulated disk completes a sync. */
   readonly waitsForDisk?: boolean;
+  /** A likely reason why the program fails or does not respond. */
+  readonly hint?: string | null;
   /** Kills the process and its descendants. */
   kill(): void;
 }

@@ -45,7 +45,9 @@ export class Handshake {
     else if (body.type === 'error') throw this.failure(`: it replied ${JSON.stringify(body).slice(0, 300)}`);
   }
 
-  failure(detail: string): ProgramError {
-    return new ProgramError(`${this.node} did not answer ${this.awaited} with ${this.awaited}_ok${detail}.`);
+  failure(detail: string, hint: string | null = null): ProgramError {
+    return new ProgramError(
+      `${this.node} did not answer ${this.awaited} with ${this.awaited}_ok${detail}.${hint === null ? '' : `\n${hint}`}`,
+    );
   }
 }

@@ -80,7 +80,8 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
     this.continueHandshake();
     if (this.isRealTime) this.setTimer('Look', POLL_INTERVAL_US);
     else if (this.handshake.awaited === null) return;
-    else if (!this.hasSent && this.wakesAt === null && !this.child.waitsForDisk) throw this.handshake.failure('');
+    else if (!this.hasSent && this.wakesAt === null && !this.child.waitsForDisk)
+      throw this.handshake.failure('', this.child.hint);
     else this.setTimer('Handshake', HANDSHAKE_TIMEOUT_US);
   }
 
@@ -93,7 +94,8 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
 
   onHandshakeTimeout(): void {
     if (this.child!.waitsForDisk) this.setTimer('Handshake', HANDSHAKE_TIMEOUT_US);
-    else if (this.handshake.awaited !== null) throw this.handshake.failure(` within ${HANDSHAKE_TIMEOUT_US / 1e6} s`);
+    else if (this.handshake.awaited !== null)
+      throw this.handshake.failure(` within ${HANDSHAKE_TIMEOUT_US / 1e6} s`, this.child!.hint);
   }
 
   override onStop(): void {

@@ -6,12 +6,38 @@ export interface Section {
   readonly content: Uint8Array;
 }
 
+export const OP = {
+  unreachable: 0x00,
+  block: 0x02,
+  loop: 0x03,
+  if: 0x04,
+  end: 0x0b,
+  br: 0x0c,
+  brIf: 0x0d,
+  brTable: 0x0e,
+  localGet: 0x20,
+  localSet: 0x21,
+  globalGet: 0x23,
+  globalSet: 0x24,
+  const: 0x41,
+  floatConst: 0x43,
+  doubleConst: 0x44,
+  eqz: 0x45,
+  eq: 0x46,
+  add: 0x6a,
+  sub: 0x6b,
+  prefix: 0xfc,
+} as const;
+export const NO_RESULT = 0x40;
+/** The global that holds Go's stack pointer. */
+export const SP = 0;
+
 const decoder = new TextDecoder();
 
 /** Every method throws a RangeError if the input ends too early. */
 export class Reader {
   private readonly input: Uint8Array;
-  private at = 0;
+  at = 0;
 
   constructor(input: Uint8Array) {
     this.input = input;

@@ -6,8 +6,9 @@
  * resume, the host calls Go's wrapper of that system call again, and then the outermost loop. These functions are
  * private to the Go runtime, so they are looked up in the name section and exported here.
  */
-import { concat, encodeNumber, Reader, type Section } from './binary.js';
+import { concat, encodeNumber, NO_RESULT, OP, Reader, type Section, SP } from './binary.js';
 import { engine } from './engine.js';
+import { withDirectJumps } from './jumps.js';
 import { LIMITS } from './limits.js';
 
 export const WASI = 'wasi_snapshot_preview1';
@@ -25,7 +26,7 @@ const MAIN_LOOP = 'wasm_pc_f_loop';
 /** The exports of a rewritten module. */
 export type GoExports = Readonly<Record<BlockingCall, (resumePoint: 0) => void>> & {
   readonly memory: { readonly buffer: ArrayBuffer };
-  /** The number of jumps that remain before the program traps. */
+  /** The number of backward jumps that remain before the program traps. */
   readonly fuel: { value: number };
   _start(): void;
   resume(): void;
@@ -35,6 +36,8 @@ export interface GoModule {
   readonly compiled: object;
   /** The names of the system calls that the program uses. */
   readonly imports: readonly string[];
+  /** Whether the program contains code that accepts TCP connections or receives UDP datagrams. */
+  readonly mayListen: boolean;
 }
 
 /** The message completes a sentence whose subject is the file. */
@@ -45,28 +48,14 @@ const SECTION = { custom: 0, imports: 2, memory: 5, globals: 6, exports: 7, code
 const [FUNCTION, GLOBAL] = [0, 3];
 const FUNCTION_NAMES = 1;
 const PAGE_BYTES = 65536;
-const OP = {
-  unreachable: 0x00,
-  block: 0x02,
-  loop: 0x03,
-  if: 0x04,
-  end: 0x0b,
-  localSet: 0x21,
-  globalGet: 0x23,
-  globalSet: 0x24,
-  const: 0x41,
-  eqz: 0x45,
-  add: 0x6a,
-  sub: 0x6b,
-} as const;
-const [NO_RESULT, I32, MUTABLE] = [0x40, 0x7f, 1];
-/** The global that holds Go's stack pointer. */
-const SP = 0;
+const [I32, MUTABLE] = [0x7f, 1];
 
-/** On wasip1 these functions spin forever after `signal.Notify`. No signal ever arrives, so they can do nothing. */
+/** On wasip1 these functions spin forever after `signal.Notify`. Signals never arrive through them, so they can do nothing. */
 const SIGNAL_LOOPS = ['os_signal.loop', 'os_signal.signalWaitUntilIdle'];
 /** A function without locals that pops the return address from Go's stack and returns 0, for a normal return. */
 const EMPTY_BODY = [0, OP.globalGet, SP, OP.const, 8, OP.add, OP.globalSet, SP, OP.const, 0, OP.end];
+
+const LISTENERS = ['net.__ListenConfig_.Listen', 'net.ListenTCP', 'net.__ListenConfig_.ListenPacket', 'net.ListenUDP'];
 
 const BUILD = 'GOOS=wasip1 GOARCH=wasm go build';
 
@@ -109,7 +98,8 @@ function rewrite(sections: readonly Section[]): GoModule {
     const bytes = replaced[id] ?? content;
     return [[id, ...encodeNumber(bytes.length)], bytes];
   });
-  return { compiled: new engine.Module(concat([HEADER, ...pieces])), imports };
+  const mayListen = LISTENERS.some((name) => functions.has(name));
+  return { compiled: new engine.Module(concat([HEADER, ...pieces])), imports, mayListen };
 }
 
 function customSection(sections: readonly Section[], name: string): Reader | null {
@@ -155,7 +145,7 @@ function exportsFor(imports: readonly string[], functions: ReadonlyMap<string, n
     const index = functions.get(symbol);
     if (index !== undefined) return exportOf(name, FUNCTION, index);
     throw new UnsupportedModule(
-      `was built by an unsupported Go version: it has no function ${symbol}. See docs/go.md for the tested versions`,
+      `was built by an unsupported Go version: it has no function ${symbol}. See docs/any-language.md for the tested versions`,
     );
   });
 }
@@ -178,15 +168,19 @@ function limitedMemory(reader: Reader): Uint8Array {
 }
 
 /**
- * Makes every jump consume fuel, so that an endless loop traps. Go compiles a function that has jumps into a single
+ * Makes every backward jump consume fuel, so that an endless loop traps. Go compiles a function that has jumps into a single
  * loop around a branch table, so one check at the top of that loop covers them all.
  */
 function meteredCode(reader: Reader, fuel: number, emptied: readonly number[]): Uint8Array {
   const [get, set] = [OP.globalGet, OP.globalSet].map((op) => [op, ...encodeNumber(fuel)]) as [number[], number[]];
   const check = [...get, OP.eqz, OP.if, NO_RESULT, OP.unreachable, OP.end, ...get, OP.const, 1, OP.sub, ...set];
-  const bodies = reader.list(() => reader.sized());
+  // The bodies are rewritten in place, and the caller may still need the original bytes.
+  const copy = new Reader(new Uint8Array(reader.rest));
+  const bodies = copy.list(() => copy.sized());
   const pieces = bodies.flatMap((original, index): ArrayLike<number>[] => {
     if (emptied.includes(index)) return [[EMPTY_BODY.length], EMPTY_BODY];
+    const direct = withDirectJumps(original, check);
+    if (direct !== null) return [encodeNumber(direct.reduce((sum, { length }) => sum + length, 0)), ...direct];
     const body = new Reader(original);
     body.list(() => [body.number(), body.byte()]);
     if (body.skip(OP.globalGet, SP, OP.localSet)) body.number();

@@ -1,13 +1,14 @@
+import { PageCache } from '../../os/fs/page-cache.js';
 import { FILES, type FileRecord, Storage } from '../../os/fs/storage.js';
 import { WORKING_DIRECTORY } from '../../os/fs/tree.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { DiskDamage } from '../../sim/disk/disk-health.js';
-import type { OperatingSystem } from '../../sim/process/operating-system.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Launch } from '../programs/child.js';
 import { programs } from '../programs/index.js';
 import { ProgramNode } from '../programs/program-node.js';
 import type { InstancePool } from './instance.js';
+import { processIdOf } from './wasi.js';
 import { WasmProcess } from './wasm-process.js';
 
 /** Returns the instances of the module that a command names, or null if it names a native program. */
@@ -15,19 +16,6 @@ export type FindModule = (file: string) => InstancePool | null;
 
 /** Ordinary programs ignore `SPLITBRAIN`, and the client library reads it. */
 const VARIABLES = [`PWD=/${WORKING_DIRECTORY}`, `HOME=/${WORKING_DIRECTORY}`, 'SPLITBRAIN=virtual'];
-
-/** The operating system of a program that has files but no sockets. */
-class PageCache implements OperatingSystem {
-  storage: Storage | null = null;
-
-  get keepsWrites(): boolean {
-    return this.storage?.isUsed === true;
-  }
-
-  onProcessEnd(keptWrites: boolean): void {
-    if (!keptWrites) this.storage = null;
-  }
-}
 
 /**
  * Defines the protocol whose nodes are Go programs compiled to WebAssembly.
@@ -46,6 +34,7 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
       const environment = {
         args: command,
         variables: VARIABLES,
+        processId: processIdOf(this.host),
         random: this.processRandom,
         storage: this.storage,
         wallClockOffset: () => this.wallClock() - this.now(),

@@ -1,13 +1,14 @@
 import { LimitExceeded, SystemError } from '../../os/errno.js';
+import { NotSimulatedError } from '../async/not-simulated.js';
 import { engine } from './engine.js';
 import { ERRNO } from './errno.js';
 import { type GoExports, type GoModule, WASI } from './go-module.js';
 import { GuestFailure, LIMITS, megabytes } from './limits.js';
 import { Memory } from './memory.js';
-import { SUSPEND, Wasi } from './wasi.js';
+import { SUSPEND, type Wasi } from './wasi.js';
 
 /** Memory never shrinks, so an instance that has grown beyond this size is not reused. */
-const LARGEST_REUSED = 32 * 2 ** 20;
+const LARGEST_REUSED = 192 * 2 ** 20;
 const FUNCTIONS_SHOWN = 4;
 const NO_PREEMPTION = 'Goroutines are not preempted, and virtual time advances only when all of them are blocked.';
 
@@ -41,6 +42,7 @@ export class Instance {
         exports.resume();
       }
     } catch (thrown) {
+      if (thrown instanceof NotSimulatedError) throw thrown;
       if (thrown !== SUSPEND) throw this.failureOf(thrown as Error, wasi);
     } finally {
       this.wasi = null;
@@ -49,11 +51,12 @@ export class Instance {
 
   private systemCall(name: string): (...args: unknown[]) => number {
     // WASI names contain an underscore, unlike the helper methods of the class.
-    const call = /^[a-z]+_/.test(name) ? (Reflect.get(Wasi.prototype, name) as unknown) : undefined;
+    const isCall = /^[a-z]+_/.test(name);
     return (...args) => {
       this.calls += 1;
       if (this.calls > LIMITS.calls)
         throw new GuestFailure(`made ${LIMITS.calls / 1e6} million system calls without blocking, as in a busy wait`);
+      const call = isCall ? (this.wasi as unknown as Record<string, unknown>)[name] : undefined;
       if (typeof call !== 'function') return ERRNO.ENOSYS;
       try {
         call.apply(this.wasi, args);
@@ -71,7 +74,7 @@ export class Instance {
     if (streams.excerpt()[0]?.startsWith('fatal error: out of memory'))
       return new GuestFailure(`ran out of memory (the limit is ${megabytes(LIMITS.memory)})`);
     if (error instanceof GuestFailure) return error;
-    if (error instanceof LimitExceeded) return new GuestFailure(error.message);
+    if (error instanceof LimitExceeded) return new GuestFailure(error.message, null, error);
     if (this.exports.fuel.value === 0) {
       const jumps = `${LIMITS.jumps / 1e6} million jumps without blocking`;
       return new GuestFailure(`is in an endless loop${place} (${jumps})`, NO_PREEMPTION);
@@ -91,7 +94,7 @@ function placeOf({ stack = '' }: Error): string {
 
 /** Reuses the instances of a module, because creating one costs more than starting the program. */
 export class InstancePool {
-  private readonly module: GoModule;
+  readonly module: GoModule;
   private readonly free: Instance[] = [];
   /** The memory of an instance that has not run. */
   private image: Uint8Array | null = null;

@@ -3,7 +3,7 @@
  * limit on every machine or on none.
  */
 export const LIMITS = {
-  /** The jumps that a program may execute in one event. */
+  /** The backward jumps that a program may execute in one event. */
   jumps: 500_000_000,
   /** The system calls that a program may make in one event. */
   calls: 2_000_000,
@@ -18,9 +18,19 @@ export const LIMITS = {
 export class GuestFailure extends Error {
   readonly hint: string | null;
 
-  constructor(message: string, hint: string | null = null) {
-    super(message);
+  constructor(message: string, hint: string | null = null, cause?: Error) {
+    super(message, { cause });
     this.hint = hint;
+  }
+}
+
+/** A program has called `exit`. */
+export class GuestExit extends GuestFailure {
+  readonly code: number;
+
+  constructor(code: number) {
+    super(`exited with code ${code}`);
+    this.code = code;
   }
 }
 

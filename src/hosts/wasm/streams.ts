@@ -104,10 +104,10 @@ export class Streams {
   }
 
   /** The lines of standard error that best explain a failure: the start of a Go panic, or else the last lines. */
-  excerpt(): readonly string[] {
+  excerpt(format = (line: string) => line): readonly string[] {
     const linesOf = ({ content }: Bytes) => stderrLines(decoder.decode(content));
     const lines =
       this.panic === null ? linesOf(this.tail).slice(-LINES_SHOWN) : linesOf(this.panic).slice(0, LINES_SHOWN);
-    return lines.map((line) => line.slice(0, CHARACTERS_SHOWN));
+    return lines.map((line) => format(line).slice(0, CHARACTERS_SHOWN));
   }
 }

@@ -3,10 +3,11 @@ import type { Sync } from '../../os/fs/durability.js';
 import { FileSystem, ROOT, sizeOf, textOf } from '../../os/fs/file-system.js';
 import type { Storage } from '../../os/fs/storage.js';
 import { Directory, type Inode } from '../../os/fs/tree.js';
+import type { Host } from '../../sim/node.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
 import { concat } from './binary.js';
 import type { BlockingCall } from './go-module.js';
-import { GuestFailure } from './limits.js';
+import { GuestExit } from './limits.js';
 import type { Memory } from './memory.js';
 import { Streams } from './streams.js';
 
@@ -15,22 +16,28 @@ export interface Environment {
   readonly args: readonly string[];
   /** Entries of the form `NAME=value`. */
   readonly variables: readonly string[];
+  readonly processId: number;
   readonly random: RandomStream;
   readonly storage: Storage;
   /** The node's wall clock minus its monotonic clock, in microseconds. */
   wallClockOffset(): number;
 }
 
+/** Gives every process of a run its own ID, as on one machine. */
+export function processIdOf({ id, incarnation = 1 }: Pick<Host, 'id' | 'incarnation'>): number {
+  return 1000 * incarnation + id;
+}
+
 /** The system call in which a process is suspended. */
 export type Wait =
-  | { readonly call: 'poll_oneoff'; readonly untilNs: number }
+  | { readonly call: 'poll_oneoff'; readonly untilNs: number; readonly subscriptions: number; readonly length: number }
   | { readonly call: Exclude<BlockingCall, 'poll_oneoff'>; readonly sync: Sync };
 
 /** Thrown through the program to suspend it. It is not an Error, because a stack trace would cost time. */
 export const SUSPEND = {};
 
 /** Go treats a monotonic time of 0 as an error. */
-export const BOOT_NS = 1e9;
+const BOOT_NS = 1e9;
 /** The wall-clock time at the start of a run: 2026-01-01T00:00:00Z. */
 const EPOCH_NS = 1_767_225_600_000_000_000n;
 
@@ -58,9 +65,10 @@ export class Wasi {
   nowNs = BOOT_NS;
   /** Null while the process is running. A resumed process repeats the call, which then clears this field. */
   wait: Wait | null = null;
-  private readonly memory: Memory;
-  private readonly environment: Environment;
-  private readonly files: FileSystem;
+  hasReadInput = false;
+  protected readonly memory: Memory;
+  protected readonly environment: Environment;
+  protected readonly files: FileSystem;
   /** Programs seed generators with the time of day, so nodes that start together must not read the same time. */
   private readonly skewNs: number;
 
@@ -70,6 +78,35 @@ export class Wasi {
     this.files = new FileSystem(environment.storage);
     this.files.open(ROOT, '', { read: true });
     this.skewNs = drawIndex(environment.random, 1e6);
+  }
+
+  advanceTo(nowUs: number): void {
+    this.nowNs = Math.max(this.nowNs, BOOT_NS + nowUs * 1000);
+  }
+
+  /** The time of the suspended process's next timer, if it has one. */
+  get wakesAtUs(): number | null {
+    const { wait } = this;
+    const hasTimer = wait?.call === 'poll_oneoff' && wait.untilNs <= Number.MAX_SAFE_INTEGER;
+    return hasTimer ? Math.ceil((wait.untilNs - BOOT_NS) / 1000) : null;
+  }
+
+  /** False if the process waits for timers and descriptors, and resuming it would only suspend it again. */
+  get canRun(): boolean {
+    const { wait } = this;
+    if (wait?.call !== 'poll_oneoff' || wait.untilNs <= this.nowNs) return true;
+    for (let index = 0; index < wait.length; index += 1)
+      if (this.isSubscriptionReady(wait.subscriptions + index * SIZE.subscription)) return true;
+    return false;
+  }
+
+  private isSubscriptionReady(at: number): boolean {
+    const kind = this.memory.bytes[at + 8];
+    return kind !== EVENT.clock && this.isReady(this.memory.get32(at + 16), kind === EVENT.readable);
+  }
+
+  protected isReady(fd: number, forReading: boolean): boolean {
+    return !forReading || fd !== STDIN || this.streams.hasInput;
   }
 
   private suspend(wait: Wait): never {
@@ -107,18 +144,23 @@ export class Wasi {
       if (kind === EVENT.clock) {
         untilNs = wait?.call === 'poll_oneoff' ? wait.untilNs : this.nowNs + memory.get64(at + 24);
         if (untilNs > this.nowNs) continue;
-      } else if (kind === EVENT.readable && memory.get32(at + 16) === STDIN && !this.streams.hasInput) continue;
+      } else if (!this.isSubscriptionReady(at)) continue;
       const event = events + SIZE.event * count++;
       memory.bytes.copyWithin(event, at, at + 8);
       memory.set32(event + 8, kind << 16);
     }
-    if (count === 0) this.suspend({ call: 'poll_oneoff', untilNs });
+    if (count === 0) this.suspend({ call: 'poll_oneoff', untilNs, subscriptions, length });
     this.wait = null;
     memory.set32(result, count);
   }
 
+  /** Only programs that splitbrain has built make this call. */
+  proc_id(result: number): void {
+    this.memory.set32(result, this.environment.processId);
+  }
+
   proc_exit(code: number): never {
-    throw new GuestFailure(`exited with code ${code}`);
+    throw new GuestExit(code);
   }
 
   // --- Arguments and environment variables ---
@@ -158,6 +200,7 @@ export class Wasi {
 
   fd_read(fd: number, vector: number, _length: number, result: number): void {
     const into = this.memory.buffer(vector);
+    if (fd === STDIN) this.hasReadInput = true;
     if (fd === STDIN && !this.streams.hasInput) fail('EAGAIN');
     this.memory.set32(result, fd === STDIN ? this.streams.readInput(into) : this.files.read(fd, into, null));
   }
@@ -170,18 +213,23 @@ export class Wasi {
     const bytes = this.memory.buffer(vector);
     if (fd === STDOUT) this.streams.writeOutput(bytes);
     else if (fd === STDERR) this.streams.writeError(bytes);
-    else this.writeFile('fd_write', fd, bytes, null);
+    else this.writeFile('fd_write', fd, bytes, null, result);
     this.memory.set32(result, bytes.length);
   }
 
   fd_pwrite(fd: number, vector: number, _length: number, offset: bigint, result: number): void {
-    const bytes = this.memory.buffer(vector);
-    this.writeFile('fd_pwrite', fd, bytes, Number(offset));
-    this.memory.set32(result, bytes.length);
+    this.writeFile('fd_pwrite', fd, this.memory.buffer(vector), Number(offset), result);
   }
 
-  private writeFile(call: 'fd_write' | 'fd_pwrite', fd: number, bytes: Uint8Array, offset: number | null): void {
+  private writeFile(
+    call: 'fd_write' | 'fd_pwrite',
+    fd: number,
+    bytes: Uint8Array,
+    offset: number | null,
+    result: number,
+  ): void {
     if (this.wait === null) this.files.write(fd, bytes, offset);
+    this.memory.set32(result, bytes.length);
     if (this.files.opened(fd).mode.sync) this.sync(call, fd);
   }
 
@@ -190,7 +238,7 @@ export class Wasi {
     this.sync('fd_sync', fd);
   }
 
-  private sync(call: Exclude<BlockingCall, 'poll_oneoff'>, fd: number): void {
+  protected sync(call: Exclude<BlockingCall, 'poll_oneoff'>, fd: number): void {
     const { path, inode } = this.files.opened(fd);
     this.environment.storage.checkRoom();
     if (this.wait === null) this.suspend({ call, sync: { op: 'sync', path, inode: inode.inode } });

@@ -1,7 +1,7 @@
 import { type Child, isIdle, ProgramError } from '../programs/child.js';
 import type { Instance, InstancePool } from './instance.js';
 import { GuestFailure } from './limits.js';
-import { BOOT_NS, type Environment, Wasi } from './wasi.js';
+import { type Environment, Wasi } from './wasi.js';
 
 /** The start of every input line of the wire protocol. */
 const TIMESTAMP = /^\{"now":(\d+),?/;
@@ -28,7 +28,7 @@ export class WasmProcess implements Child {
     this.environment = environment;
     this.instance = pool.take();
     this.wasi = new Wasi(this.instance.memory, environment);
-    this.advanceTo(nowUs);
+    this.wasi.advanceTo(nowUs);
   }
 
   exchange(line: string | null): readonly string[] {
@@ -39,23 +39,19 @@ export class WasmProcess implements Child {
     if (!this.waitsForDisk || this.isSynced) this.run(message);
     const lines = streams.takeOutput();
     if (line === null) this.usesLibrary = lines.some(isIdle);
-    if (!this.usesLibrary) lines.push(`{"idle":${this.wakesAtUs}}`);
+    if (!this.usesLibrary) lines.push(`{"idle":${this.wasi.wakesAtUs}}`);
     return lines;
   }
 
   /** Sets the clock and queues the input. Returns the message, or null if the line contains none. */
   private receive(line: string): string | null {
     const [prefix, nowUs] = TIMESTAMP.exec(line)!;
-    this.advanceTo(Number(nowUs));
+    this.wasi.advanceTo(Number(nowUs));
     const rest = line.slice(prefix.length);
     const message = rest === '}' || rest.startsWith('"seed"') ? null : `{${rest}`;
     const input = this.usesLibrary ? line : message;
     if (input !== null) this.wasi.streams.addInput(input);
     return message;
-  }
-
-  private advanceTo(nowUs: number): void {
-    this.wasi.nowNs = Math.max(this.wasi.nowNs, BOOT_NS + nowUs * 1000);
   }
 
   private run(message: string | null): void {
@@ -77,15 +73,14 @@ export class WasmProcess implements Child {
         `${this.name} ${what}.`,
         ...(message === null ? [] : [`It had just received: ${message.slice(0, LINE_SHOWN)}`]),
         ...(logged.length === 0 ? [] : ['On standard error:', ...logged]),
-        ...(hint === null ? [] : [hint]),
+        ...[hint, this.hint].filter((each) => each !== null),
       ].join('\n'),
     );
   }
 
-  private get wakesAtUs(): number | null {
-    const { wait } = this.wasi;
-    const hasTimer = wait?.call === 'poll_oneoff' && wait.untilNs <= Number.MAX_SAFE_INTEGER;
-    return hasTimer ? Math.ceil((wait.untilNs - BOOT_NS) / 1000) : null;
+  get hint(): string | null {
+    if (!this.pool.module.mayListen || this.wasi.hasReadInput) return null;
+    return "It has not read Maelstrom's messages from standard input. If it is a server that listens on a socket, write 'speaks: sockets'.";
   }
 
   private get pendingSync() {

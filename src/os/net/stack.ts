@@ -61,6 +61,10 @@ export class NetStack {
     return resolveHost(host, this.environment.id, this.environment.names);
   }
 
+  hasConnection(id: number): boolean {
+    return this.#connections.has(id);
+  }
+
   ephemeralPort(): number {
     this.#lastPort = this.#lastPort === 65_535 ? FIRST_EPHEMERAL_PORT : this.#lastPort + 1;
     return this.#lastPort;

@@ -21,7 +21,7 @@ export interface Signature {
 }
 
 /** The fields of `protocol` that identify the protocol rather than set its options. */
-const NAMING = ['use', 'preset', 'run', 'speaks', 'survives', 'main', 'replace'];
+const NAMING = ['use', 'preset', 'run', 'speaks', 'survives', 'main', 'replace', 'goRuntime', 'driver', 'logs'];
 const NETWORK = { loss: 'message loss', duplicate: 'message duplication', corrupt: 'message corruption' };
 
 export function signatureOf(text: string): Signature {

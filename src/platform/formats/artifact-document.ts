@@ -24,6 +24,8 @@ export interface Artifact {
   readonly hash: string;
   /** The WebAssembly binaries that ran, if any. */
   readonly binaries?: Binaries | undefined;
+  /** Absent if the binaries were recorded by a version that never changed Go's runtime. */
+  readonly patchesGo?: true;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];
   /** The command that generated the scenario, such as `splitbrain hunt raft`. */
@@ -47,6 +49,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     seed: run.seed,
     hash: run.hash,
     binaries: binariesOf(scenario.protocol),
+    ...(scenario.protocol.goBuild && { patchesGo: true }),
     strict,
     violation,
     faults: run.faults,

@@ -38,5 +38,13 @@ export function readArtifact(path: string): Artifact {
   }
   const document = migrate(stored, storedFormats.failure, path);
   parseDocument(schemas[stored.kind], document, path, HINT);
-  return document as unknown as Artifact;
+  return withItsGoRuntime(document as unknown as Artifact);
+}
+
+/** Makes a Go package be built as it was when the artifact was recorded. */
+function withItsGoRuntime(artifact: Artifact): Artifact {
+  const { binaries, patchesGo, changes } = artifact;
+  if (binaries === undefined || patchesGo === true) return artifact;
+  const overrides = [...changes.overrides, { path: 'protocol.goRuntime', value: 'unmodified' }];
+  return { ...artifact, changes: { ...changes, overrides } };
 }

@@ -9,7 +9,9 @@ export const userCode: {
   beforeLoad: ((path: string) => void) | null;
   /** The binary of each Go package that has been built in this revision. Workers receive these from their parent. */
   goBuilds: Record<string, string>;
-} = { revision: 0, beforeLoad: null, goBuilds: {} };
+  /** Whether long builds report their progress on standard error. A library must not write there. */
+  showsBuilds: boolean;
+} = { revision: 0, beforeLoad: null, goBuilds: {}, showsBuilds: false };
 
 /**
  * Makes later calls read protocol files and their imports again, in this process and in running workers. Packages in

@@ -13,6 +13,7 @@ import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';
 import { locateScenario } from '../files/bundled-paths.js';
 import { readText } from '../files/text-file.js';
+import type { Servers } from '../hosts/wasm/servers.js';
 import { PROJECT_FILES } from '../project/names.js';
 import { baseFilesOf, withBases } from './bases.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
@@ -55,6 +56,9 @@ export async function loadSource(
   // If there are errors, retry with all protocols loaded. A suggestion may name any protocol, and unusual YAML may have
   // hidden the protocol's name.
   const { scenarios, problems, warnings } = first.problems.length === 0 ? first : read(await allProtocols());
+  const unlinked = problems.length === 0 && programs ? await linkProblem(programs.servers, source, changes) : null;
+  if (unlinked !== null)
+    return { subjects: [], scenarios: [], problems: [format(unlinked)], warnings: [], details: [unlinked] };
   const isUsers = custom !== null || programs !== undefined;
   const subjects = scenarios.map((each, index) => subjectOf(each, { source, changes, index }, isUsers));
   return {
@@ -64,6 +68,26 @@ export async function loadSource(
     warnings: warnings.map(format),
     details: [...problems, ...warnings],
   };
+}
+
+/** Bundles the drivers and other async programs of a scenario with Go servers. */
+async function linkProblem(
+  servers: Servers,
+  { file, text }: ScenarioSource,
+  changes: Changes,
+): Promise<Problem | null> {
+  try {
+    await servers.link(file);
+    return null;
+  } catch (error) {
+    if (!(error instanceof (await import('./custom-protocol.js')).CustomProtocolError)) throw error;
+    return problemOf(
+      { message: error.message, path: error.path, field: 'driver' },
+      file,
+      ownText(text),
+      changes.overrides,
+    );
+  }
 }
 
 function readSource(file: string): ScenarioSource | UsageError {

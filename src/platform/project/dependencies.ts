@@ -55,7 +55,7 @@ async function codeOf({ file, text }: ScenarioSource, overrides: Changes['overri
     return modulesOf(paths.filter((path) => path !== null).map(beside));
   }
   const words = programWords(text, overrides).map(beside);
-  const programs = [...words.filter(isFile), ...words.slice(0, 1).flatMap(goSourcesOf)];
+  const programs = [...words.filter(isFile), ...words.flatMap(goSourcesOf)];
   const modules = await Promise.all(programs.filter((path) => /\.[cm]?[jt]s$/.test(path)).map(localModules));
   return [...new Set([...programs, ...modules.flat()])];
 }

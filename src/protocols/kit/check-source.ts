@@ -73,6 +73,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   singleLeader: rules.optional(rules.flag),
   isDetector: rules.optional(rules.flag),
   runsPrograms: rules.optional(rules.flag),
+  goBuild: rules.optional(rules.text),
   confinesPrograms: rules.optional(rules.callable),
   clientBodies: rules.optional(rules.callable),
   blocksInSyncs: rules.optional(rules.flag),

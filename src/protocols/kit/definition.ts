@@ -70,6 +70,9 @@ interface SurroundingsLiveness {
  */
 export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut';
 
+/** How a Go package is built: for one of the two wire protocols, or for Maelstrom's without changes to Go's runtime. */
+export type GoBuild = 'maelstrom' | 'sockets' | 'unmodified';
+
 /** The source files of nodes that are async programs. Paths are relative to the file that lists them. */
 export interface AsyncPrograms {
   /** The program, or one program per role. */
@@ -242,6 +245,8 @@ export interface ProtocolDefinition {
    * message type or coverage mark, do not report suspected failures, and need not be deterministic.
    */
   readonly runsPrograms?: boolean;
+  /** Set if the programs are Go programs that run as WebAssembly. */
+  readonly goBuild?: GoBuild;
   /** Returns true if every program gets its clock, randomness and scheduling from the simulator, as WebAssembly does. */
   readonly confinesPrograms?: () => boolean;
   /**

@@ -29,13 +29,17 @@ export function readProgramFiles(protocol: MapTree, problems: Problems): AsyncPr
     roles.length > 0
       ? Object.fromEntries(roles.map(({ key, value }) => [key, fileOf(value, FILE)]))
       : fileOf(given, `${FILE}, or one file per role`);
-  for (const { key, keySpan } of roles.filter((role) => !/^[a-z]+(-[a-z]+)*$/.test(role.key))) {
-    problems.error(keySpan, `invalid role name '${key}'`, { expected: 'lowercase words, such as api-server' });
-  }
+  checkRoleNames(roles, problems);
   const replaced = asMap(valueAt(protocol, 'replace'), 'replace', problems)?.entries ?? [];
   const substitute = (tree: Tree) => (dataOf(tree) === null ? null : fileOf(tree, `${FILE}, or null`));
   const replace = Object.fromEntries(replaced.map(({ key, value }) => [key, substitute(value)]));
   return problems.errors.length > before ? null : { main, replace };
+}
+
+export function checkRoleNames(roles: MapTree['entries'], problems: Problems): void {
+  for (const { key, keySpan } of roles.filter((role) => !/^[a-z]+(-[a-z]+)*$/.test(role.key))) {
+    problems.error(keySpan, `invalid role name '${key}'`, { expected: 'lowercase words, such as api-server' });
+  }
 }
 
 /** Reads the field `protocol` of a scenario whose programs the caller has bundled as `registry.custom`. */
@@ -67,7 +71,7 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
       ...registry.custom!,
       name,
       survivesToo: () => registry.faults.map(({ verb }) => verb),
-      ...clientsOf(root, reading),
+      ...clientsOf(root, registry.custom!, reading),
     }),
     options: options === null ? {} : (dataOf(options) as ProtocolChoice['options']),
   };
@@ -78,12 +82,16 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
  * scenario's workload. As a result, a program has no clients by default, and `hunt` does not generate other workloads
  * or operations.
  */
-function clientsOf(root: MapTree, { registry }: Reading): Partial<ProtocolDefinition> {
+export function clientsOf(
+  root: MapTree,
+  protocol: ProtocolDefinition,
+  { registry }: Reading,
+): Partial<ProtocolDefinition> {
   const clients = valueAt(root, 'clients');
   if (clients?.kind !== 'map') return { workloads: [], liveness: [], unsupportedOperations: [] };
   const all = registry.workloads.map(({ name }) => name);
   const workload = findWorkload(registry, textOf(valueAt(clients, 'workload')) ?? all[0]!);
-  const own = registry.custom!.properties.map(({ name }) => name);
+  const own = protocol.properties.map(({ name }) => name);
   const mix = valueAt(clients, 'mix');
   const operations = mix?.kind === 'map' ? Object.keys(workload?.model.operations ?? {}) : [];
   return {

@@ -97,8 +97,11 @@ export class Executor {
     machine.process?.onStop?.();
     machine.previousEnd = machine.ending;
     machine.ending = 'crash';
-    if (machine.previousEnd === 'crash') shutDownSystem(machine);
-    this.simulation.timers.cancelAll(machine);
+    if (machine.previousEnd === 'crash') machine.system = null;
+    for (const timer of machine.timers) timer.active = false;
+    machine.timers = [];
+    for (const timer of machine.timersAbout?.values() ?? []) timer.active = false;
+    machine.timersAbout = null;
     machine.work = null;
     machine.eventLoop = null;
     machine.shutdown = null;
@@ -116,10 +119,10 @@ export class Executor {
     const { system } = machine;
     const keepsWrites = system?.keepsWrites === true && machine.disk.journal.outliveProcess();
     const lostWrites = keepsWrites ? 0 : this.takeWrites(machine);
+    if (!keepsWrites) system?.onWritesLost?.();
     machine.torn = false;
     if (machine.exchange !== null) this.exchangeDisk(machine, machine.exchange);
     this.core.report(machine.id, exited ? { kind: 'crash', lostWrites, exited } : { kind: 'crash', lostWrites });
-    if (machine.system === system) system?.onProcessEnd?.(keepsWrites);
     if (machine.refusesConnections) this.simulation.termination.closeConnections(machine);
     // Restart immediately if the fault ended while the handler was running.
     if (machine.downHolds === 0 && machine.pauseHolds === 0) this.boot(machine);
@@ -128,9 +131,8 @@ export class Executor {
   /** Crashes a node whose process has already ended, but whose operating system may still be running. */
   crashIdleSystem(machine: Machine): void {
     if (machine.system === null) return;
-    shutDownSystem(machine);
+    machine.system = null;
     machine.previousEnd = 'crash';
-    this.simulation.timers.cancelAll(machine);
     this.takeWrites(machine);
   }
 
@@ -208,12 +210,6 @@ export class Executor {
       this.core.feeds.onDurable(machine.id, writes, false);
     }
   }
-}
-
-function shutDownSystem(machine: Machine): void {
-  if (machine.systemHost !== null) machine.systemHost.isRunning = false;
-  machine.system = null;
-  machine.systemHost = null;
 }
 
 /** @throws Error if the process has no such method */

@@ -38,7 +38,7 @@ export class Lifecycle {
     if (this.core.active !== null && this.core.active === machine.host) {
       machine.doomed = true;
       machine.host!.isOpen = false;
-      // TCP delivers what the rest of the handler sends, so the writes that precede those sends must survive too.
+      // The page cache cannot undo the writes that the rest of the handler makes.
       if (ending === 'crash' || machine.system?.keepsWrites !== true) machine.disk.journal.keepBack();
     } else {
       this.executor.kill(machine);

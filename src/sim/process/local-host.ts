@@ -10,7 +10,7 @@ import type { Signed } from '../signatures.js';
 import type { Simulation } from '../simulation.js';
 import { EventLoop } from './event-loop.js';
 import type { Machine } from './machine.js';
-import { type OperatingSystem, type ProcessEnd, SystemHost } from './operating-system.js';
+import type { OperatingSystem, ProcessEnd } from './operating-system.js';
 import { optionsOf } from './release.js';
 
 /**
@@ -126,15 +126,17 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.termination.quit(this.machine);
   }
 
+  get incarnation(): number {
+    return this.machine.incarnation;
+  }
+
   get previousEnd(): ProcessEnd | null {
     return this.machine.previousEnd;
   }
 
-  operatingSystem<System extends OperatingSystem>(create: (host: SystemHost) => System): System {
-    const { machine } = this;
-    machine.systemHost ??= new SystemHost(machine, this.simulation);
-    machine.system ??= create(machine.systemHost);
-    return machine.system as System;
+  operatingSystem<System extends OperatingSystem>(create: () => System): System {
+    this.machine.system ??= create();
+    return this.machine.system as System;
   }
 
   setServiceTime(types: readonly string[], serviceTime: Distribution): void {

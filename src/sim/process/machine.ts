@@ -9,7 +9,7 @@ import { NodeClock } from '../time/clock.js';
 import type { Timer } from '../time/timers.js';
 import type { EventLoop } from './event-loop.js';
 import type { LocalHost } from './local-host.js';
-import type { OperatingSystem, ProcessEnd, SystemHost } from './operating-system.js';
+import type { OperatingSystem, ProcessEnd } from './operating-system.js';
 import type { Release } from './release.js';
 import type { Shutdown } from './termination.js';
 import type { Workload } from './work.js';
@@ -76,9 +76,8 @@ export class Machine {
   /** How the running process will end if it is ended now. */
   ending: ProcessEnd = 'crash';
   previousEnd: ProcessEnd | null = null;
-  /** Both fields are null unless a process has asked for an operating system since the last crash. */
+  /** Null unless a process has asked for an operating system since the last crash. */
   system: OperatingSystem | null = null;
-  systemHost: SystemHost | null = null;
   /** The duration of a new job is multiplied by the product of these factors. */
   readonly slowFactors: number[] = [];
   /** If set, the disk is replaced with an empty disk or the latest backup when the process crashes. */

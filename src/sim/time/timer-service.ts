@@ -16,7 +16,7 @@ export class TimerService {
     this.executor = executor;
   }
 
-  set(machine: Machine, name: string, delayUs: Microseconds, about?: string | number): Timer {
+  set(machine: Machine, name: string, delayUs: Microseconds, about?: string | number): void {
     if (!Number.isSafeInteger(delayUs) || delayUs < 0) throw new Error(wrongDelay(machine.name, name, delayUs));
     const { core } = this;
     if (core.hashPayloads) core.note(setting(machine.name, name, delayUs, about));
@@ -27,7 +27,6 @@ export class TimerService {
     timer.localDeadline = machine.clock.localAt(core.time) + delay;
     timer.deadline = core.time + machine.clock.virtualDelay(delay);
     if (timer.queued === null || timer.queued.time > timer.deadline) this.queue(machine, timer);
-    return timer;
   }
 
   cancel(machine: Machine, name: string, about?: string | number): void {
@@ -35,20 +34,6 @@ export class TimerService {
     if (timer === undefined) return;
     timer.active = false;
     if (about !== undefined) machine.timersAbout!.delete(timerKey(name, about));
-  }
-
-  /** Cancels the timers of a process that has ended, and those of the operating system if it has ended too. */
-  cancelAll(machine: Machine): void {
-    for (const timer of machine.timers) timer.active = false;
-    machine.timers = [];
-    for (const [key, timer] of machine.timersAbout ?? []) {
-      timer.handler = null;
-      if (timer.outlivesProcess && machine.system !== null) continue;
-      timer.active = false;
-      machine.timersAbout!.delete(key);
-    }
-    if (machine.system === null) machine.timersAbout = null;
-    else for (const event of machine.backlog) if (event.timer?.active) this.requeue(event);
   }
 
   private find(machine: Machine, name: string, about: string | number | undefined): Timer | undefined {
@@ -104,7 +89,7 @@ export class TimerService {
     const { core } = this;
     const machine = core.machines[event.node]!;
     const timer = event.timer!;
-    if (machine.pauseHolds > 0 && machine.process !== null) {
+    if (machine.pauseHolds > 0) {
       machine.backlog.push(event);
       return;
     }
@@ -113,13 +98,9 @@ export class TimerService {
     timer.queued = null;
     core.count(event, timer.hash);
     core.feeds.onTimeout(machine.id, timer.name);
+    timer.handler ??= handlerOf(machine, timer.method);
     // Delete expired keyed timers, because there may be one for each of thousands of requests.
     if (timer.about !== undefined) machine.timersAbout!.delete(timerKey(timer.name, timer.about));
-    if (machine.process === null) {
-      machine.system?.onTimeout?.(timer.name, timer.about as number);
-      return;
-    }
-    timer.handler ??= handlerOf(machine, timer.method);
     this.executor.run(machine, timer.handler, timer.method, timer.about);
   }
 

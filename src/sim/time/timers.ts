@@ -18,8 +18,6 @@ export class Timer {
   /** The value that represents this timer in the trace hash. */
   readonly hash: number;
   active = false;
-  /** True if the timer belongs to the node's operating system. */
-  outlivesProcess = false;
   /** The expiry time, in virtual time and in the node's local time. */
   deadline: Microseconds = 0;
   localDeadline: Microseconds = 0;

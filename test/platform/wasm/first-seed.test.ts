@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { runOne } from '../../../src/jobs/seeds/run-one.js';
@@ -12,8 +11,6 @@ vi.mock('../../../src/runner/checks/determinism.js', () => ({
     return null;
   }),
 }));
-
-const hasGo = spawnSync('go', ['version']).status === 0;
 
 function load(program: string, fields: object = {}) {
   const text = JSON.stringify({
@@ -29,18 +26,22 @@ function load(program: string, fields: object = {}) {
   );
 }
 
-it.skipIf(!hasGo).each([
+it.each([
   ['only WebAssembly', {}, false, 0],
   ['only WebAssembly, with --check-determinism', {}, true, 1],
   ['a native program on one node', { options: { n1: { run: ['true'] } } }, false, 1],
   ['an upgrade to a native program', { faults: [{ at: '5ms', deploy: 'all', set: { run: ['true'] } }] }, false, 1],
-])('the first seed of a scenario with %s is compared only if necessary', async (_, fields, checkDeterminism, count) => {
-  const { scenarios, problems } = await load('./probe', fields);
-  expect(problems).toEqual([]);
-  vi.mocked(findDivergenceInTurns).mockClear();
-  withoutPause(runOne(scenarios[0]!, 1, { strict: false, checkDeterminism }));
-  expect(findDivergenceInTurns).toHaveBeenCalledTimes(count);
-});
+])(
+  'the first seed of a scenario with %s is compared only if necessary',
+  async (_, fields, checkDeterminism, count) => {
+    const { scenarios, problems } = await load('./probe', fields);
+    expect(problems).toEqual([]);
+    vi.mocked(findDivergenceInTurns).mockClear();
+    withoutPause(runOne(scenarios[0]!, 1, { strict: false, checkDeterminism }));
+    expect(findDivergenceInTurns).toHaveBeenCalledTimes(count);
+  },
+  600_000,
+);
 
 it('a Go source file as the program gets the advice to name its directory', async () => {
   expect((await load('./probe/main.go')).problems.join()).toContain('name the directory of its package, ./probe');

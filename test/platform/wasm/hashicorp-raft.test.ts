@@ -1,20 +1,22 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
+import { sized } from '../../size.js';
 import { library } from '../built.js';
 
 const example = (name: string) => join(root, 'examples/hashicorp-raft', name);
 
-// Downloads Go modules: npm run test:long -- languages
-describe.runIf(process.env.MODE === 'languages' && spawnSync('go', ['version']).status === 0)('hashicorp/raft', () => {
+describe('hashicorp/raft', { timeout: 600_000 }, () => {
   it('passes with crashes, partitions and loss', async () => {
-    const { verdict, text } = await library.run(example('faults.yaml'), { seeds: 20 });
+    const { verdict, text } = await library.run(example('faults.yaml'), { seeds: sized(3, 20) });
     expect(verdict, text).toBe('pass');
   });
 
-  it.each(['no-fsync', 'leader-reads', 'no-barrier'])('fails with the bug %s, and passes without it', async (bug) => {
-    const { verdict, text } = await library.run(example(`${bug}.yaml`));
-    expect(verdict, text).toBe('pass');
-  });
+  it.each(sized(['no-fsync'], ['no-fsync', 'leader-reads', 'no-barrier']))(
+    'fails with the bug %s, and passes without it',
+    async (bug) => {
+      const { verdict, text } = await library.run(example(`${bug}.yaml`));
+      expect(verdict, text).toBe('pass');
+    },
+  );
 });

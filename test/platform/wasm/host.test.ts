@@ -3,13 +3,13 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { readArtifact } from '../../../src/platform/formats/read-artifact.js';
+import { isInPath } from '../../../src/platform/hosts/programs/programs.js';
 import type { RunResult } from '../../../src/runner/result.js';
 import { directoryWith, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { sized } from '../../size.js';
 import { library, written } from '../built.js';
 
-const hasGo = spawnSync('go', ['version']).status === 0;
-/** `npm run test:long -- languages` also runs the tests that build more programs or exhaust a limit slowly. */
-const isLong = process.env.MODE === 'languages';
 const probe = join(root, 'test/platform/wasm/probe');
 
 const pool = new library.WorkerPool({ size: 1 });
@@ -51,7 +51,7 @@ async function stderrOf(file: string): Promise<readonly string[]> {
   return trace.filter(({ kind }) => kind === 'console:output').map(({ text }) => String(text));
 }
 
-describe.skipIf(!hasGo)('a Go program', () => {
+describe('a Go program', { timeout: 600_000 }, () => {
   it('with goroutines, timers, random numbers and map order repeats, whatever ran before it', async () => {
     const faults = [{ at: '200ms', crash: 'any', for: '50ms' }];
     const file = scenario([], { nodes: 3, network: { loss: '5%' }, faults });
@@ -73,11 +73,25 @@ describe.skipIf(!hasGo)('a Go program', () => {
     ['sync', [{ at: '100ms', disk: 'n1', 'fail-sync': true, for: '200ms' }], []],
     ['sync', [{ at: '100ms', disk: 'n1', full: true, for: '200ms' }], []],
     ['sync', [{ at: '100ms', disk: 'n1', 'lying-sync': true, for: '350ms' }, ...crash], ['nothing-lost']],
+    ['no-sync', [{ at: '400ms', kill: 'n1', for: '10ms' }], []],
+    ['no-sync', [{ at: '400ms', stop: 'n1', for: '10ms' }], []],
     ['no-sync', crash, ['nothing-lost']],
     ['sync-other-file', crash, ['nothing-lost']],
     ['ack-before-sync', afterAck, ['nothing-lost']],
   ])('in mode %s under %j violates %j', async (mode, faults, expected) => {
     expect(violated(await replaysOf(scenario([mode], { faults })))).toEqual(expected);
+  });
+
+  it('has its own process ID, and a goroutine order that depends on the seed', async () => {
+    const lines = await stderrOf(scenario(['identity'], { nodes: 12, clients: 0 }));
+    const distinct = (column: number) => new Set(lines.map((line) => line.split(' ')[column])).size;
+    expect([lines.length, distinct(0)]).toEqual([12, 12]);
+    expect(distinct(1)).toBeGreaterThan(1);
+  });
+
+  it('that listens on a socket instead of reading its input gets a hint', async () => {
+    const { result } = await library.replay(scenario(['listen']), { pool, seed: 1 });
+    expect(result!.violations[0]!.message).toContain("write 'speaks: sockets'");
   });
 
   it('is blocked while its disk stalls', async () => {
@@ -117,13 +131,16 @@ describe.skipIf(!hasGo)('a Go program', () => {
     ['flood-names', /^n1 made more than 50000 file changes/],
     ['flood-memory', /^n1 ran out of memory \(the limit is 512 MB\)/],
   ] as const;
-  it.each([...failures, ...(isLong ? slowFailures : [])])('in mode %s fails only its seed', async (mode, expected) => {
-    const { result } = await library.replay(scenario([mode]), { pool, seed: 2 });
-    expect(result!.violations.map(({ message }) => message)).toEqual([expect.stringMatching(expected)]);
-    expect(result!.violations[0]!.message).not.toMatch(/\.[jt]s:\d/);
-    const next = await library.replay(scenario([]), { pool, seed: 2 });
-    expect(next.result!.violations).toEqual([]);
-  });
+  it.each([...failures, ...sized<readonly (typeof slowFailures)[number][]>(slowFailures.slice(0, 1), slowFailures)])(
+    'in mode %s fails only its seed',
+    async (mode, expected) => {
+      const { result } = await library.replay(scenario([mode]), { pool, seed: 2 });
+      expect(result!.violations.map(({ message }) => message)).toEqual([expect.stringMatching(expected)]);
+      expect(result!.violations[0]!.message).not.toMatch(/\.[jt]s:\d/);
+      const next = await library.replay(scenario([]), { pool, seed: 2 });
+      expect(next.result!.violations).toEqual([]);
+    },
+  );
 
   it('reaches no file, socket or environment variable of the machine', async () => {
     const directory = directoryWith({ 'real.txt': 'real' });
@@ -153,10 +170,10 @@ describe.skipIf(!hasGo)('a Go program', () => {
     await expect(library.run(file)).rejects.toThrow(/does not compile[\s\S]*main\.go:3:15: undefined: missing/);
   });
 
-  it.runIf(isLong)('gets the same results from file calls as it does natively', async () => {
+  it('gets the same results from file calls as it does natively', async () => {
     const native = join(temporaryDirectory(), 'native');
-    execFileSync('go', ['build', '-trimpath', '-o', native], { cwd: probe });
-    for (const seed of ['1', '2', '3', '4', '5']) {
+    execFileSync('go', ['build', '-trimpath', '-o', native], { cwd: probe, env: { ...process.env, CGO_ENABLED: '0' } });
+    for (const seed of sized(['1'], ['1', '2', '3', '4', '5'])) {
       const { stderr } = spawnSync(native, ['files', seed], { cwd: temporaryDirectory(), encoding: 'utf8' });
       const expected = stderr.trimEnd().split('\n');
       expect(expected).toHaveLength(1500);
@@ -164,10 +181,10 @@ describe.skipIf(!hasGo)('a Go program', () => {
     }
   });
 
-  it.runIf(isLong)('is built once, and its artifact says when the binary has changed', () => {
+  it('is built once, and its artifact says when the binary has changed', () => {
     const go = execFileSync('/bin/sh', ['-c', 'command -v go'], { encoding: 'utf8' }).trim();
     const [first, second, tools] = [temporaryDirectory(), temporaryDirectory(), temporaryDirectory()];
-    writeFileSync(join(tools, 'go'), `#!/bin/sh\necho >> "${tools}/calls"\nexec "${go}" "$@"\n`, { mode: 0o755 });
+    writeFileSync(join(tools, 'go'), `#!/bin/sh\necho $1 >> "${tools}/calls"\nexec "${go}" "$@"\n`, { mode: 0o755 });
     const text = readFileSync(scenario(['no-sync'], { faults: crash }), 'utf8').replace(JSON.stringify(probe), '"."');
     for (const directory of [first, second]) {
       cpSync(probe, directory, { recursive: true });
@@ -175,7 +192,7 @@ describe.skipIf(!hasGo)('a Go program', () => {
     }
     const environment = { PATH: `${tools}:${process.env.PATH}` };
     expect(splitbrain(['run', 'probe.yaml', '--jobs', '2'], { directory: first, environment }).code).toBe(1);
-    expect(readFileSync(join(tools, 'calls'), 'utf8')).toBe('\n');
+    expect(readFileSync(join(tools, 'calls'), 'utf8')).toBe('env\nbuild\n');
 
     // The same sources in a different directory give the same binary.
     cpSync(join(first, 'splitbrain-failures'), join(second, 'failures'), { recursive: true });
@@ -184,6 +201,22 @@ describe.skipIf(!hasGo)('a Go program', () => {
     writeFileSync(join(second, 'more.go'), 'package main\n\nfunc init() { seen[-1] = false }\n');
     expect(replay().stderr).toContain("the binary of '.' has changed");
   });
+});
+
+it('an artifact of version 0.3 makes its package be built without changes to the runtime', () => {
+  const source = { file: 'a.yaml', text: '' };
+  const changes = { overrides: [], variant: null, bug: null };
+  const common = { schemaVersion: 1, kind: 'failure', tool: { version: '0.3.0' }, seed: 1, hash: '0'.repeat(16) };
+  const artifact = { ...common, violation: null, source, changes, binaries: { '.': '0' } };
+  const overridesOf = (document: object) =>
+    readArtifact(written({ 'a.json': JSON.stringify(document) })).changes.overrides;
+  expect(overridesOf(artifact)).toEqual([{ path: 'protocol.goRuntime', value: 'unmodified' }]);
+  expect(overridesOf({ ...artifact, patchesGo: true })).toEqual([]);
+});
+
+it('a program is found in the PATH under the extensions that Windows adds', () => {
+  const PATH = directoryWith({ 'go.exe': '' });
+  expect([isInPath('go', { PATH, PATHEXT: '.COM;.EXE' }), isInPath('go', { PATH })]).toEqual([true, false]);
 });
 
 it('a Go package without Go gets installation advice', () => {

@@ -3,39 +3,47 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import { type Launch, ProgramError } from '../../../hosts/programs/child.js';
 import { programs } from '../../../hosts/programs/index.js';
 import { wasmPrograms } from '../../../hosts/wasm/index.js';
+import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Programs } from '../../../scenario/registry.js';
 import { registerBinaries } from '../wasm/binaries.js';
 import { type LoadedModule, loadModule, runsAsWebAssembly } from '../wasm/modules.js';
+import { Servers } from '../wasm/servers.js';
 import { launcher } from './launcher.js';
 
+type MaelstromBuild = Exclude<GoBuild, 'sockets'>;
+
 /** Returns the support for external programs, with paths relative to a scenario's directory. */
-export function programsOf(directory: string): Programs {
+export function programsOf(directory: string): Programs & { readonly servers: Servers } {
   const launch = launcher(directory);
   /** The WebAssembly programs that the scenario names. */
-  const modules = new Map<string, LoadedModule>();
+  const modules: Record<MaelstromBuild, Map<string, LoadedModule>> = { maelstrom: new Map(), unmodified: new Map() };
   const launchNative: Launch = (node, command, time) => {
-    if (!modules.has(command[0]!)) return launch(node, command, time);
+    if (!modules.maelstrom.has(command[0]!)) return launch(node, command, time);
     throw new ProgramError(`${node} can run ${command[0]} only if protocol.run is a WebAssembly program too.`);
   };
   let hasNative = false;
-  const wasm = {
-    ...wasmPrograms((file) => modules.get(file)?.pool ?? null, launch),
-    confinesPrograms: () => !hasNative,
+  const wasm = (goBuild: MaelstromBuild): ProtocolDefinition => {
+    const own = modules[goBuild];
+    const protocol = wasmPrograms((file) => own.get(file)?.pool() ?? null, launch);
+    registerBinaries(protocol, () => Object.fromEntries([...own].map(([file, { digest }]) => [file, digest])));
+    return { ...protocol, goBuild, confinesPrograms: () => !hasNative };
   };
-  registerBinaries(wasm, () => Object.fromEntries([...modules].map(([file, { digest }]) => [file, digest])));
+  const servers = new Servers(directory);
   return {
+    servers,
     protocol: programs(launchNative),
-    protocolFor: ([file = '']) => (modules.has(file) ? wasm : null),
-    problemWith: ([file = '']) => {
+    protocolFor: ([file = ''], build) => (build !== 'sockets' && modules[build].has(file) ? wasm(build) : null),
+    problemWith: ([file = ''], build = 'maelstrom') => {
+      if (build === 'sockets') return servers.problemWithProgram(file);
       const path = resolve(directory, file);
       const isPath = file.includes('/') || !isInPath(file) || /^\.\.?$/.test(file);
       if (!isPath || !runsAsWebAssembly(path)) {
         hasNative = true;
         return problemWithPlatform() ?? problemWith(file, directory);
       }
-      const module = loadModule(path);
+      const module = loadModule(path, build);
       if (typeof module === 'string') return `${file === '.' ? 'this directory' : file} ${module}`;
-      modules.set(file, module);
+      modules[build].set(file, module);
       return null;
     },
   };
@@ -44,12 +52,14 @@ export function programsOf(directory: string): Programs {
 /** Returns the reason why a file or directory that was named on the command line cannot run as a node, or null. */
 export function problemWithPath(path: string): string | null {
   if (!runsAsWebAssembly(resolve(path))) return problemWithPlatform() ?? problemWithFile(path, resolve(path), false);
-  const module = loadModule(resolve(path));
+  const module = loadModule(resolve(path), 'maelstrom');
   return typeof module === 'string' ? `${path} ${module}` : null;
 }
 
-export function isInPath(program: string): boolean {
-  return (process.env.PATH ?? '').split(delimiter).some((each) => existsSync(join(each, program)));
+/** On Windows, `go` stands for `go.exe` or for a file with another extension in PATHEXT. */
+export function isInPath(program: string, { PATH = '', PATHEXT = '' } = process.env): boolean {
+  const names = [program, ...PATHEXT.split(';').map((extension) => program + extension.toLowerCase())];
+  return PATH.split(delimiter).some((each) => names.some((name) => existsSync(join(each, name))));
 }
 
 function problemWithPlatform(): string | null {

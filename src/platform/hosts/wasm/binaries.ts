@@ -1,6 +1,6 @@
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 
-/** The hash of each WebAssembly binary that a scenario runs, by its name in the scenario. */
+/** The hash of each WebAssembly binary, driver and installed file that a scenario runs, by its name in the scenario. */
 export type Binaries = Readonly<Record<string, string>>;
 
 /** The key is the node class, because scenarios copy the definition that contains it. */
@@ -22,7 +22,7 @@ export function changedBinaries(recorded: Binaries | undefined, protocol: Protoc
   );
   return changed.map(
     ([name, digest]) =>
-      `warning: the binary of '${name}' has changed since this run was recorded (${recorded![name]}, now ${digest}). ` +
+      `warning: ${/\.\w+$/.test(name) ? 'the file' : 'the binary of'} '${name}' has changed since this run was recorded (${recorded![name]}, now ${digest}). ` +
       'A different program or Go version gives a different run for the same seed.',
   );
 }

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   accessSync,
@@ -11,35 +10,39 @@ import {
   renameSync,
   rmSync,
   statSync,
+  writeFileSync,
 } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { join } from 'node:path';
-
-/** The message completes a sentence whose subject is the package. */
-export class BuildError extends Error {}
+import { join, relative } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import type { GoBuild } from '../../../protocols/kit/definition.js';
+import { userCode } from '../../load/load-settings.js';
+import { overlayForDependencies } from './go-dependencies.js';
+import { type Overlay, overlayForLibrary } from './go-overlay.js';
+import { BuildError, GoTool } from './go-tool.js';
 
 /** Several builds of a package are kept, because a command that is still running may need an older one. */
 const BUILDS_KEPT = 4;
-const LINES_SHOWN = 20;
 
 export function digestOf(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex').slice(0, 16);
 }
 
 /**
- * Builds a Go package for wasip1, and returns the path of a file that is never modified. The binary depends on the
- * sources, the Go version and `GOFLAGS`, but not on the location of the package or the state of its repository.
+ * Builds a Go package for wasip1, and returns the path of a file that is never modified. All changes to Go's library and
+ * to dependencies are overlays, so no source file is touched. The binary depends on the sources,
+ * the Go version and `GOFLAGS`, but not on the location of the package or the state of its repository.
  *
  * @throws BuildError if Go is missing or the package does not compile
  */
-export function buildGoPackage(directory: string): string {
-  const cache = cacheFor(directory);
+export function buildGoPackage(directory: string, kind: GoBuild): string {
+  const cache = cacheFor(`${kind} ${directory}`);
   const builds = buildsIn(cache);
   const output = join(cache, `${process.pid}.tmp`);
   try {
     // Go skips linking if the output file is up to date.
     if (builds[0] !== undefined) copyFileSync(builds[0], output);
-    compile(directory, output);
+    compile(directory, kind, output);
     const binary = readFileSync(output);
     if (binary.toString('latin1', 0, 7) === '!<arch>') throw new BuildError('is not a program: it is not package main');
     const path = join(cache, `${digestOf(binary)}.wasm`);
@@ -51,27 +54,55 @@ export function buildGoPackage(directory: string): string {
   }
 }
 
-function compile(directory: string, output: string): void {
-  const env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', PWD: directory };
-  const args = ['build', '-trimpath', '-buildvcs=false', '-ldflags=-s=false', '-o', output, '.'];
-  const { error, status, signal, stderr } = spawnSync('go', args, { cwd: directory, env, encoding: 'utf8' });
-  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') {
-    throw new BuildError(
-      "is a Go package, but there is no 'go' in the PATH. Install Go (https://go.dev/dl/), or name a .wasm file built with GOOS=wasip1 GOARCH=wasm",
-    );
+function compile(directory: string, kind: GoBuild, output: string): void {
+  const scratch = mkdtempSync(join(tmpdir(), 'splitbrain-overlay-'));
+  const stopProgress = kind === 'sockets' || process.stderr.isTTY ? showProgress(directory) : null;
+  try {
+    const go = new GoTool(directory, kind, scratch);
+    const overlay = { ...overlayForLibrary(go, kind), ...(kind === 'sockets' && overlayForDependencies(go)) };
+    const flags = kind === 'unmodified' ? [] : ['-overlay', writeOverlay(overlay, scratch)];
+    go.run('build', '-trimpath', '-buildvcs=false', '-ldflags=-s=false', ...flags, '-o', output, '.');
+  } finally {
+    stopProgress?.();
+    rmSync(scratch, { recursive: true, force: true });
   }
-  if (error !== undefined) throw new BuildError(`cannot be built: ${error.message}`);
-  if (status === 0) return;
-  if (signal !== null) throw new BuildError(`was not built, because go was stopped by ${signal}`);
-  const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('go: downloading'));
-  const shown = lines.slice(0, LINES_SHOWN).map((line) => `  ${line}`);
-  throw new BuildError(['does not compile with GOOS=wasip1 GOARCH=wasm:', ...shown].join('\n'));
+}
+
+/** The main thread waits for Go, so another thread prints the lines. Returns a function that stops them. */
+function showProgress(directory: string): (() => void) | null {
+  if (!userCode.showsBuilds) return null;
+  const printer = `
+    const { workerData: { done, name } } = require('node:worker_threads');
+    for (let seconds = 0, wait = 5; Atomics.wait(done, 0, 0, wait * 1000) === 'timed-out'; wait = 30) {
+      const note = seconds === 0 ? ' A first build can take minutes; later ones use the cache.' : '';
+      require('node:fs').writeSync(2, \`Building \${name} (\${(seconds += wait)} s).\${note}\\n\`);
+    }`;
+  const done = new Int32Array(new SharedArrayBuffer(4));
+  const workerData = { done, name: relative('.', directory) || 'this directory' };
+  new Worker(printer, { eval: true, workerData, env: {}, execArgv: [] }).unref();
+  return () => {
+    Atomics.store(done, 0, 1);
+    Atomics.notify(done, 0);
+  };
+}
+
+/** Returns the path of a file for `go build -overlay`. */
+function writeOverlay(overlay: Overlay, scratch: string): string {
+  const write = (name: string, text: string) => {
+    writeFileSync(join(scratch, name), text);
+    return join(scratch, name);
+  };
+  const entries = Object.entries(overlay).map(([path, content], index) => [
+    path,
+    content === null ? '' : 'file' in content ? content.file : write(String(index), content.text),
+  ]);
+  return write('overlay.json', JSON.stringify({ Replace: Object.fromEntries(entries) }));
 }
 
 /** Falls back to a temporary directory if the user's cache is not writable. */
-function cacheFor(directory: string): string {
+function cacheFor(key: string): string {
   try {
-    const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'splitbrain/go', digestOf(directory));
+    const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'splitbrain/go', digestOf(key));
     mkdirSync(cache, { recursive: true });
     accessSync(cache, constants.W_OK);
     return cache;

@@ -1,13 +1,16 @@
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { compileGo, isWebAssembly, UnsupportedModule } from '../../../hosts/wasm/go-module.js';
 import { InstancePool } from '../../../hosts/wasm/instance.js';
+import type { GoBuild } from '../../../protocols/kit/definition.js';
 import { userCode } from '../../load/load-settings.js';
-import { BuildError, buildGoPackage, digestOf } from './go-build.js';
+import { buildGoPackage, digestOf } from './go-build.js';
 import { isGoPackage } from './go-sources.js';
+import { BuildError } from './go-tool.js';
 
 /** A compiled Go program. */
 export interface LoadedModule {
-  readonly pool: InstancePool;
+  pool(): InstancePool;
   /** A hash of the binary. */
   readonly digest: string;
 }
@@ -36,19 +39,29 @@ export function runsAsWebAssembly(path: string): boolean {
  *
  * @returns the module, or the rest of a sentence that explains why the path cannot be run
  */
-export function loadModule(path: string): LoadedModule | string {
+export function loadModule(path: string, build: GoBuild): LoadedModule | string {
   const isPackage = isGoPackage(path);
   const { mtimeMs, size } = statSync(path);
   const version = isPackage ? `${userCode.revision}` : `${mtimeMs} ${size}`;
-  if (loaded.get(path)?.version !== version) loaded.set(path, { version, result: load(path, isPackage) });
-  return loaded.get(path)!.result;
+  const key = isPackage ? `${build} ${path}` : path;
+  if (loaded.get(key)?.version !== version) loaded.set(key, { version, result: load(path, isPackage ? build : null) });
+  return loaded.get(key)!.result;
 }
 
-function load(path: string, isPackage: boolean): LoadedModule | string {
+/** @param build null for a WebAssembly file */
+function load(path: string, build: GoBuild | null): LoadedModule | string {
   try {
-    if (isPackage) userCode.goBuilds[path] ??= buildGoPackage(path);
-    const binary = readFileSync(isPackage ? userCode.goBuilds[path]! : path);
-    return { pool: new InstancePool(compileGo(binary)), digest: digestOf(binary) };
+    if (build === null) {
+      const binary = readFileSync(path);
+      const pool = new InstancePool(compileGo(binary));
+      return { pool: () => pool, digest: digestOf(binary) };
+    }
+    const key = `${build} ${path}`;
+    userCode.goBuilds[key] ??= buildGoPackage(path, build);
+    const file = userCode.goBuilds[key];
+    // Compiling a large module takes a second, and a process that only starts workers does not need it.
+    let pool: InstancePool | null = null;
+    return { pool: () => (pool ??= new InstancePool(compileGo(readFileSync(file)))), digest: basename(file, '.wasm') };
   } catch (error) {
     if (error instanceof BuildError || error instanceof UnsupportedModule) return error.message;
     if ((error as NodeJS.ErrnoException).syscall !== undefined) return `cannot be loaded: ${(error as Error).message}`;

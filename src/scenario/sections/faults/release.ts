@@ -50,7 +50,7 @@ export function readOptions(
   const run = protocol.runsPrograms ? valueAt(map, 'run') : null;
   const others = run === null ? map : { ...map, entries: map.entries.filter(({ key }) => key !== 'run') };
   const options = readGiven(others, protocol.options, protocol.name, problems);
-  return run === null ? options : { ...options, run: readProgram(run, map, reading) };
+  return run === null ? options : { ...options, run: readProgram(run, map, protocol.goBuild, reading) };
 }
 
 /**

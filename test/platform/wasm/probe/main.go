@@ -153,6 +153,14 @@ func main() {
 		if runtime.GOOS != "wasip1" {
 			return
 		}
+	case "identity":
+		order := make(chan string, 3)
+		for _, name := range []string{"a", "b", "c"} {
+			go func(name string) { order <- name }(name)
+		}
+		fmt.Fprintln(os.Stderr, os.Getpid(), <-order+<-order+<-order)
+	case "listen":
+		must(net.Listen("tcp", "127.0.0.1:80")).Accept()
 	case "reach":
 		reach(os.Args[2], os.Args[3], os.Args[4])
 	case "clock":

@@ -1,0 +1,76 @@
+import { progress } from '../../../checkers/liveness/progress.js';
+import { FILES } from '../../../os/fs/storage.js';
+import { crashRecovery } from '../../../protocols/kit/crash-recovery.js';
+import { defineProtocol } from '../../../protocols/kit/define.js';
+import type { NodeClass, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { Host } from '../../../sim/node.js';
+import { type AsyncClass, type Resources, ServerNode, type ServerOptions } from './server-node.js';
+
+/** The faults that a named nemesis injects by default. */
+const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block'];
+
+/** Whether the first word of a command names an async program instead of a Go package. */
+export function isAsyncProgram(path: string): boolean {
+  return /\.[cm]?[jt]s$/.test(path);
+}
+
+/** Makes an async program read `protocol.options` as its options, instead of all fields of `protocol`. */
+export function withOwnOptions(base: AsyncClass): AsyncClass {
+  return class extends (base as unknown as new (host: Host) => object) {
+    constructor(host: Host) {
+      super(host);
+      Object.assign(this, { options: (host.options as ServerOptions).options });
+    }
+  } as unknown as AsyncClass;
+}
+
+/**
+ * Defines the protocol whose nodes are Go servers and async programs that share the simulated TCP and UDP. With one
+ * command per role, each role has one node by default, and clients contact the first role.
+ */
+export function defineServers(run: ServerOptions['run'], resources: Resources): ProtocolDefinition {
+  const roles = Array.isArray(run) ? [] : Object.entries(run as Readonly<Record<string, readonly string[]>>);
+  const first = roles[0]?.[0] ?? '';
+  const classOf = (role: string, [program = '']: readonly string[]): NodeClass =>
+    isAsyncProgram(program)
+      ? resources.asyncProgram(program)
+      : class extends ServerNode {
+          protected get resources() {
+            return resources;
+          }
+
+          protected get fixedRole() {
+            return role;
+          }
+
+          protected get hasDriver() {
+            return role === first;
+          }
+        };
+  const byRole = <Value>(valueFor: (role: string, command: readonly string[]) => Value) =>
+    Object.fromEntries(roles.map(([role, command]) => [role, valueFor(role, command)]));
+  return defineProtocol<never, 'Wake' | 'Socket' | 'Timer' | 'Call' | 'Retransmit'>({
+    name: 'server',
+    about: 'Nodes are Go programs that use sockets and files.',
+    nodes: 3,
+    node: (roles.length === 0 ? classOf(first, run as readonly string[]) : byRole(classOf)) as Record<
+      string,
+      NodeClass
+    >,
+    ...(roles.length > 0 && { roles: byRole(() => 1), countedRole: first, entryRole: first }),
+    heldRoles: ['node', 'follower', 'candidate', 'leader'],
+    leaderRole: 'leader',
+    singleLeader: true,
+    runsPrograms: true,
+    goBuild: 'sockets',
+    confinesPrograms: () => true,
+    blocksInSyncs: true,
+    receives: {},
+    timers: { Wake: true, Socket: true, Timer: true, Call: true, Retransmit: true },
+    disk: [FILES, 'store'],
+    survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
+    nemesisFaults: NEMESIS_FAULTS,
+    properties: ['election-safety'],
+    liveness: [progress],
+  });
+}

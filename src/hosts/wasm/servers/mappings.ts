@@ -1,0 +1,64 @@
+import { LimitExceeded } from '../../../os/errno.js';
+import type { Change, RegularFile } from '../../../os/fs/tree.js';
+import { megabytes } from '../limits.js';
+import type { Memory } from '../memory.js';
+
+/** How much a file may grow while it is mapped, if the mapping is longer than the file. */
+const GROWTH_BYTES = 24 * 2 ** 20;
+const LARGEST_BYTES = 256 * 2 ** 20;
+
+interface Mapping {
+  readonly file: RegularFile;
+  readonly offset: number;
+  /** The length that the program asked for, and the part of it that has memory. */
+  readonly length: number;
+  readonly size: number;
+}
+
+/**
+ * The memory-mapped files of one process. A mapping is a copy that follows every change to its file. All of the file
+ * that lies within a mapping has memory, so only an access beyond the end of the file, which is an error on Linux too,
+ * can miss the copy.
+ */
+export class Mappings {
+  private readonly memory: Memory;
+  private readonly byAddress = new Map<number, Mapping>();
+
+  constructor(memory: Memory) {
+    this.memory = memory;
+  }
+
+  /** Returns how much memory a mapping needs. */
+  sizeFor(file: RegularFile, offset: number, length: number): number {
+    const size = Math.min(length, Math.max(0, file.size - offset) + GROWTH_BYTES);
+    if (size > LARGEST_BYTES) throw new LimitExceeded(`mapped more than ${megabytes(LARGEST_BYTES)} of a file`);
+    return size;
+  }
+
+  /** @param at the address of memory that is filled with zeros */
+  add(at: number, mapping: Mapping): void {
+    mapping.file.read(mapping.offset, this.memory.slice(at, mapping.size));
+    this.byAddress.set(at, mapping);
+  }
+
+  /** Returns the size of the mapping, or null if there is none at this address. */
+  remove(at: number): number | null {
+    const size = this.byAddress.get(at)?.size ?? null;
+    this.byAddress.delete(at);
+    return size;
+  }
+
+  follow(change: Change): void {
+    if (change.op !== 'write' && change.op !== 'truncate') return;
+    for (const [at, { file, offset, length, size }] of this.byAddress) {
+      if (file.inode !== change.inode) continue;
+      if (Math.min(length, file.size - offset) > size)
+        throw new LimitExceeded(`extended ${change.path} by more than ${megabytes(GROWTH_BYTES)} while it was mapped`);
+      const [start, end] = change.op === 'write' ? [change.at, change.at + change.data.length] : [file.size, Infinity];
+      const [from, to] = [Math.max(0, start - offset), Math.min(size, end - offset)];
+      if (from >= to) continue;
+      const part = this.memory.slice(at + from, to - from);
+      part.fill(0, file.read(offset + from, part));
+    }
+  }
+}

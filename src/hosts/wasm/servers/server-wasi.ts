@@ -1,0 +1,259 @@
+import { fail } from '../../../os/errno.js';
+import { RegularFile } from '../../../os/fs/tree.js';
+import { NotSimulatedError } from '../../async/not-simulated.js';
+import type { Memory } from '../memory.js';
+import { type Environment, Wasi } from '../wasi.js';
+import { Mappings } from './mappings.js';
+import { type Address, type Pollable, type Sockets, TcpSocket, UdpSocket } from './sockets.js';
+
+/** Files have lower descriptors. */
+const FIRST_POLLABLE = 2000;
+const [STDIN, STDERR] = [0, 2];
+
+// The constants of go-overlay/std/syscall.
+const DATAGRAM = 2;
+const [SOCKET_LEVEL, TCP_LEVEL] = [0xffff, 6];
+const OPTION = { keepAlive: 8, linger: 0x80, keepIdle: 4, keepInterval: 5, keepCount: 6 } as const;
+const SHUT = { reading: 1, writing: 2 } as const;
+const LOCK = { exclusive: 2, nonblocking: 4, unlock: 8 } as const;
+const [WRITABLE, SHARED] = [2, 1];
+const SIGNAL_ACTIONS = ['default', 'notify', 'ignore'] as const;
+
+/** A descriptor that yields one byte for each event. */
+class Events implements Pollable {
+  readonly isWritable = false;
+  /** Returns the next event, and consumes it unless `peeks` is true. */
+  private readonly next: (peeks: boolean) => number | undefined;
+
+  constructor(next: (peeks: boolean) => number | undefined) {
+    this.next = next;
+  }
+
+  get isReadable(): boolean {
+    return this.next(true) !== undefined;
+  }
+
+  read(into: Uint8Array): number {
+    into[0] = this.next(false) ?? fail('EAGAIN');
+    return 1;
+  }
+
+  write(): never {
+    fail('EBADF');
+  }
+
+  close(): void {}
+}
+
+/**
+ * The system calls of a server: WASI, and the calls for sockets, syncs, locks, mappings and signals that the Go overlay
+ * adds. No call but `poll_oneoff` suspends the process, so anything that waits parks only its own goroutine.
+ */
+export class ServerWasi extends Wasi {
+  private readonly sockets: Sockets;
+  private readonly onLog: (bytes: Uint8Array) => void;
+  private readonly mappings: Mappings;
+  private readonly pollables = new Map<number, Pollable>();
+  private nextFd = FIRST_POLLABLE;
+  private readonly locks = new Map<number, { readonly inode: number; readonly how: number }>();
+  private readonly signalActions = new Map<number, (typeof SIGNAL_ACTIONS)[number]>();
+  private readonly signals: number[] = [];
+
+  constructor(memory: Memory, environment: Environment, sockets: Sockets, onLog: (bytes: Uint8Array) => void) {
+    super(memory, environment);
+    this.sockets = sockets;
+    this.onLog = onLog;
+    this.mappings = new Mappings(memory);
+    environment.storage.onChange = (change) => this.mappings.follow(change);
+  }
+
+  /** Returns false if the program does not handle or ignore the signal, which then ends it. */
+  signal(signal: number): boolean {
+    const action = this.signalActions.get(signal) ?? 'default';
+    if (action === 'notify') this.signals.push(signal);
+    return action !== 'default';
+  }
+
+  protected override isReady(fd: number, forReading: boolean): boolean {
+    const pollable = this.pollables.get(fd);
+    if (pollable === undefined) return super.isReady(fd, forReading);
+    return forReading ? pollable.isReadable : pollable.isWritable;
+  }
+
+  private add(pollable: Pollable, result: number): void {
+    this.pollables.set(this.nextFd, pollable);
+    this.memory.set32(result, this.nextFd++);
+  }
+
+  private pollable(fd: number): Pollable {
+    return this.pollables.get(fd) ?? fail('EBADF');
+  }
+
+  private socket(fd: number): TcpSocket | UdpSocket {
+    const socket = this.pollables.get(fd);
+    return socket instanceof TcpSocket || socket instanceof UdpSocket ? socket : fail('ENOTSOCK');
+  }
+
+  private tcp(fd: number): TcpSocket {
+    const socket = this.socket(fd);
+    return socket instanceof TcpSocket ? socket : fail('EINVAL');
+  }
+
+  private udp(fd: number): UdpSocket {
+    const socket = this.socket(fd);
+    return socket instanceof UdpSocket ? socket : fail('EINVAL');
+  }
+
+  private setAddress({ ip, port }: Address, ipAt: number, portAt: number): void {
+    this.memory.set32(ipAt, ip);
+    this.memory.set32(portAt, port);
+  }
+
+  // --- Descriptors ---
+
+  /** Standard input is empty, as under a service manager. */
+  override fd_read(fd: number, vector: number, length: number, result: number): void {
+    if (fd === STDIN) this.memory.set32(result, 0);
+    else if (fd < FIRST_POLLABLE) super.fd_read(fd, vector, length, result);
+    else this.memory.set32(result, this.pollable(fd).read(this.memory.buffer(vector)));
+  }
+
+  /** Both standard streams are the log. */
+  override fd_write(fd: number, vector: number, length: number, result: number): void {
+    if (fd >= FIRST_POLLABLE) this.memory.set32(result, this.pollable(fd).write(this.memory.buffer(vector)));
+    else if (fd > STDERR) super.fd_write(fd, vector, length, result);
+    else {
+      super.fd_write(STDERR, vector, length, result);
+      this.onLog(this.memory.buffer(vector));
+    }
+  }
+
+  /** The overlay responds to this error by syncing the file. */
+  protected override sync(): void {
+    fail('EINPROGRESS');
+  }
+
+  override fd_close(fd: number): void {
+    this.locks.delete(fd);
+    if (fd < FIRST_POLLABLE) super.fd_close(fd);
+    else this.pollable(fd).close();
+    this.pollables.delete(fd);
+  }
+
+  override fd_fdstat_get(fd: number, result: number): void {
+    super.fd_fdstat_get(fd < FIRST_POLLABLE ? fd : STDIN, result);
+  }
+
+  // --- Sockets ---
+
+  sock_open(kind: number, result: number): void {
+    this.add(new (kind === DATAGRAM ? UdpSocket : TcpSocket)(this.sockets), result);
+  }
+
+  sock_bind(fd: number, ip: number, port: number): void {
+    this.socket(fd).bind({ ip: ip >>> 0, port });
+  }
+
+  sock_listen(fd: number): void {
+    this.tcp(fd).listen();
+  }
+
+  sock_connect(fd: number, ip: number, port: number): void {
+    this.socket(fd).connect({ ip: ip >>> 0, port });
+  }
+
+  sock_accept(fd: number, _flags: number, result: number): void {
+    this.add((this.tcp(fd).backlog ?? fail('EINVAL')).shift() ?? fail('EAGAIN'), result);
+  }
+
+  /** A negative descriptor asks for the address of the node. */
+  sock_name(fd: number, ofPeer: number, ip: number, port: number): void {
+    const { local, remote } = fd < 0 ? { local: { ip: this.sockets.ip, port: 0 }, remote: null } : this.socket(fd);
+    this.setAddress(ofPeer ? (remote ?? fail('ENOTCONN')) : local, ip, port);
+  }
+
+  sock_error(fd: number): void {
+    const socket = this.socket(fd);
+    if (socket.error !== null) fail(socket.error);
+    if (socket instanceof TcpSocket && socket.isConnecting) fail('EINPROGRESS');
+  }
+
+  /** Other options are accepted and have no effect. */
+  sock_option(fd: number, level: number, option: number, value: number): void {
+    const socket = this.socket(fd);
+    if (!(socket instanceof TcpSocket)) return;
+    if (level === SOCKET_LEVEL && option === OPTION.linger) socket.resetsOnClose = value === 0;
+    if (level === SOCKET_LEVEL && option === OPTION.keepAlive) socket.setKeepAlive({ isOn: value !== 0 });
+    // Go passes 0 for its own defaults, and a negative number to keep a setting.
+    if (level !== TCP_LEVEL || value < 0) return;
+    if (option === OPTION.keepIdle) socket.setKeepAlive({ idleUs: (value || 15) * 1e6 });
+    if (option === OPTION.keepInterval) socket.setKeepAlive({ intervalUs: (value || 15) * 1e6 });
+    if (option === OPTION.keepCount) socket.setKeepAlive({ probes: value || 9 });
+  }
+
+  sock_sendto(fd: number, at: number, length: number, ip: number, port: number): void {
+    this.udp(fd).sendTo(this.memory.slice(at, length), { ip: ip >>> 0, port });
+  }
+
+  sock_recvfrom(fd: number, at: number, length: number, result: number, ip: number, port: number): void {
+    const { count, from } = this.udp(fd).receive(this.memory.slice(at, length));
+    this.memory.set32(result, count);
+    this.setAddress(from, ip, port);
+  }
+
+  sock_shutdown(fd: number, how: number): void {
+    this.tcp(fd).shutDown((how & SHUT.reading) !== 0, (how & SHUT.writing) !== 0);
+  }
+
+  // --- Files ---
+
+  /** Returns a descriptor that becomes readable when the sync is complete. */
+  file_sync_start(fd: number, result: number): void {
+    if (fd <= STDERR || fd >= FIRST_POLLABLE) fail('EINVAL');
+    const sync = this.files.sync(fd);
+    this.add(new Events(() => (this.environment.storage.hasSynced(sync) ? 0 : undefined)), result);
+  }
+
+  file_lock(fd: number, how: number): void {
+    const { inode } = this.files.opened(fd).inode;
+    this.locks.delete(fd);
+    if (how & LOCK.unlock) return;
+    const isTaken = [...this.locks.values()].some((lock) => lock.inode === inode && (lock.how | how) & LOCK.exclusive);
+    if (!isTaken) this.locks.set(fd, { inode, how });
+    else if (how & LOCK.nonblocking) fail('EAGAIN');
+    else throw new NotSimulatedError('waited for a file lock, which is not simulated');
+  }
+
+  private mappable(fd: number): RegularFile {
+    const { inode } = this.files.opened(fd);
+    return inode instanceof RegularFile ? inode : fail('EISDIR');
+  }
+
+  file_map_size(fd: number, offset: bigint, length: bigint, result: number): void {
+    if (length <= 0n || offset < 0n) fail('EINVAL');
+    this.memory.set32(result, this.mappings.sizeFor(this.mappable(fd), Number(offset), Number(length)));
+  }
+
+  file_map(fd: number, offset: bigint, length: bigint, at: number, size: number, access: number, flags: number): void {
+    if (access & WRITABLE && flags & SHARED)
+      throw new NotSimulatedError(`mapped ${this.files.opened(fd).path} for writing, which is not simulated`);
+    this.mappings.add(at, { file: this.mappable(fd), offset: Number(offset), length: Number(length), size });
+  }
+
+  file_unmap(at: number, result: number): void {
+    this.memory.set32(result, this.mappings.remove(at) ?? fail('EINVAL'));
+  }
+
+  /** Files have no timestamps. */
+  path_filestat_set_times(): void {}
+
+  // --- Signals ---
+
+  signal_open(result: number): void {
+    this.add(new Events((peeks) => (peeks ? this.signals[0] : this.signals.shift())), result);
+  }
+
+  signal_action(signal: number, action: number): void {
+    this.signalActions.set(signal, SIGNAL_ACTIONS[action]!);
+  }
+}

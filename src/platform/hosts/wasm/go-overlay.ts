@@ -1,0 +1,103 @@
+/** The changes to Go's runtime and standard library. The added files are in the package's `go-overlay` directory. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { GoBuild } from '../../../protocols/kit/definition.js';
+import { packageRoot } from '../../files/package-root.js';
+import { BuildError, type GoTool } from './go-tool.js';
+
+/** What the compiler reads instead of each path. Null hides a file. */
+export type Overlay = Record<string, { readonly file: string } | { readonly text: string } | null>;
+
+/** The minor versions of Go 1 whose library the changes fit. */
+const OLDEST = { maelstrom: 22, sockets: 25 };
+const NEWEST = 26;
+
+type Edit = readonly [path: string, from: RegExp, to: string];
+
+interface Changes {
+  readonly added: readonly string[];
+  readonly hidden: readonly string[];
+  readonly edits: readonly Edit[];
+}
+
+/** Matches the build constraint of a file. */
+export const CONSTRAINT = /^\/\/(go:build| \+build) .*$/gm;
+
+const FOR_ALL: Changes = {
+  added: ['syscall/process_wasip1.go'],
+  hidden: [],
+  edits: [
+    // The scheduler takes a random runnable goroutine instead of the oldest. There is only one thread, so this is safe.
+    // Go's own switch, randomizeScheduler, has almost no effect on WebAssembly.
+    [
+      'runtime/proc.go',
+      /(func runqget\([\s\S]*?)(gp := (pp\.runq\[h%uint32\(len\(pp\.runq\)\)\])\.ptr\(\))/,
+      '$1chosen := &pp.runq[(h+cheaprandn(t-h))%uint32(len(pp.runq))]; $3, *chosen = *chosen, $3; $2',
+    ],
+    ['syscall/syscall_wasip1.go', /(func Getpid\(\) int \{\s+return) 3/, '$1 processID()'],
+  ],
+};
+
+const FOR_SOCKETS: Changes = {
+  added: [
+    ...FOR_ALL.added,
+    ...['runtime', 'syscall', 'internal/poll', 'os/signal'].map((name) => `${name}/server_wasip1.go`),
+    'syscall/net_wasip1.go',
+    'internal/syscall/unix/net_wasip1.go',
+    'net/sockets_wasip1.go',
+  ],
+  // Go's in-memory network gives way to its code for Unix.
+  hidden: ['net_fake', 'fd_fake', 'fd_wasip1', 'file_wasip1', 'sockopt_fake', 'tcpsockopt_stub', 'interface_stub'].map(
+    (name) => `net/${name}.go`,
+  ),
+  edits: [
+    ...FOR_ALL.edits,
+    ...['fd_posix', 'fd_unix', 'sock_posix'].map((name): Edit => [`net/${name}.go`, CONSTRAINT, '']),
+    // Storage engines would adopt WebAssembly's page size of 64 KB.
+    ['runtime/runtime.go', /(func syscall_Getpagesize\(\) int \{ return) int\(physPageSize\)/, '$1 4096'],
+    ['syscall/syscall_wasip1.go', /return "wasip1", nil/, 'name, _ := Getenv("HOSTNAME"); return name, nil'],
+    ['syscall/syscall_wasip1.go', /(func Getrlimit.*\s+)return ENOSYS/, '$1*lim = Rlimit{1024, 1024}; return nil'],
+    ['syscall/fs_wasip1.go', /func Fsync\(/, 'func blockingFsync('],
+    ['syscall/fs_wasip1.go', /(errno := fd_p?write\([^}]*) errnoErr\(errno\)/g, '$1 afterWrite(fd, errno)'],
+    ['os/executable_wasm.go', /return "", (errors.New.*)/, '_ = $1; return "/bin/server", nil'],
+    ['os/signal/signal_unix.go', /watchSignalLoop = loop/, 'watchSignalLoop = watch'],
+    ...Object.entries({ enable: 'Notify', disable: 'Default', ignore: 'Ignore' }).map(
+      ([call, action]): Edit => [
+        'os/signal/signal_unix.go',
+        new RegExp(`signal_${call}\\(uint32\\(sig\\)\\)`),
+        `syscall.SetSignalAction(sig, syscall.Signal${action})`,
+      ],
+    ),
+  ],
+};
+
+export function overlayFile(path: string): { readonly file: string } {
+  return { file: join(packageRoot(), 'go-overlay', path) };
+}
+
+/** @throws BuildError if the changes do not fit this version of Go */
+export function overlayForLibrary({ settings: { GOROOT, GOVERSION } }: GoTool, kind: GoBuild): Overlay {
+  if (kind === 'unmodified') return {};
+  const oldest = OLDEST[kind];
+  const unsupported = (why: string) =>
+    new BuildError(
+      `cannot be built with ${GOVERSION}: ${why}. splitbrain supports Go 1.${oldest} to 1.${NEWEST}. ` +
+        `Install one of them, or let Go download it by setting GOTOOLCHAIN=go1.${NEWEST}.0` +
+        (kind === 'maelstrom' ? ". To build with this version, set 'goRuntime: unmodified' in 'protocol'" : ''),
+    );
+  // A newer version is tried, because the files concerned rarely change.
+  if (Number(/go1\.(\d+)/.exec(GOVERSION)?.[1]) < oldest) throw unsupported('it is too old');
+  const { added, hidden, edits } = kind === 'sockets' ? FOR_SOCKETS : FOR_ALL;
+  const inLibrary = (path: string) => join(GOROOT, 'src', path);
+  const edited = new Map<string, string>();
+  for (const [path, from, to] of edits) {
+    const text = edited.get(path) ?? (existsSync(inLibrary(path)) ? readFileSync(inLibrary(path), 'utf8') : '');
+    if (text.search(from) < 0) throw unsupported(`its file ${path} is not as expected`);
+    edited.set(path, text.replace(from, to));
+  }
+  return Object.fromEntries([
+    ...added.map((path) => [inLibrary(path), overlayFile(`std/${path}`)]),
+    ...hidden.map((path) => [inLibrary(path), null]),
+    ...[...edited].map(([path, text]) => [inLibrary(path), { text }]),
+  ]);
+}

@@ -1,0 +1,96 @@
+import { spawnSync } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import type { GoBuild } from '../../../protocols/kit/definition.js';
+
+/** The message completes a sentence whose subject is the package. */
+export class BuildError extends Error {}
+
+const LINES_SHOWN = 20;
+const LARGEST_OUTPUT = 2 ** 28;
+
+interface Settings {
+  readonly GOROOT: string;
+  readonly GOVERSION: string;
+  readonly GOMODCACHE: string;
+  readonly GOMOD: string;
+}
+
+/** The `go` command, set up to compile one package for wasip1. */
+export class GoTool {
+  readonly settings: Settings;
+  private readonly directory: string;
+  private readonly kind: GoBuild;
+  private readonly env: NodeJS.ProcessEnv;
+  private readonly program: string = 'go';
+
+  /** @param scratch a directory that lasts as long as this object is used */
+  constructor(directory: string, kind: GoBuild, scratch: string) {
+    this.directory = directory;
+    this.kind = kind;
+    this.env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', PWD: directory };
+    this.settings = JSON.parse(this.run('env', '-json', 'GOROOT', 'GOVERSION', 'GOMODCACHE', 'GOMOD')) as Settings;
+    if (!this.isInModuleCache(this.settings.GOROOT)) return;
+    // Go refuses overlays in the module cache, where it also keeps the toolchains that it downloads.
+    const GOROOT = join(scratch, 'go');
+    symlinkSync(this.settings.GOROOT, GOROOT, 'junction');
+    this.settings = { ...this.settings, GOROOT };
+    this.env = { ...this.env, GOROOT, GOTOOLCHAIN: 'local' };
+    this.program = join(GOROOT, 'bin', 'go');
+  }
+
+  isInModuleCache(path: string): boolean {
+    return path.startsWith(this.settings.GOMODCACHE + sep);
+  }
+
+  /**
+   * Returns the standard output of a subcommand.
+   *
+   * @throws BuildError if Go is missing or the subcommand fails
+   */
+  run(...args: readonly string[]): string {
+    const options = { cwd: this.directory, env: this.env, encoding: 'utf8', maxBuffer: LARGEST_OUTPUT } as const;
+    const { error, status, signal, stdout, stderr } = spawnSync(this.program, args, options);
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') {
+      const alternative = this.kind === 'sockets' ? '' : ', or name a .wasm file built with GOOS=wasip1 GOARCH=wasm';
+      throw new BuildError(
+        `is a Go package, but there is no 'go' in the PATH. Install Go (https://go.dev/dl/)${alternative}`,
+      );
+    }
+    if (error !== undefined) throw new BuildError(`cannot be built: ${error.message}`);
+    if (status === 0) return stdout;
+    if (signal !== null) throw new BuildError(`was not built, because go was stopped by ${signal}`);
+    const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('go: downloading'));
+    const shown = lines.slice(0, LINES_SHOWN).map((line) => `  ${line}`);
+    const advice = args[0] === 'build' ? this.adviceFor(lines) : [];
+    throw new BuildError(['does not compile with GOOS=wasip1 GOARCH=wasm:', ...shown, ...advice].join('\n'));
+  }
+
+  /** Names the cause of a failed build and the ways out, unless the error is in the user's own code. */
+  private adviceFor(errors: readonly string[]): readonly string[] {
+    const native =
+      this.kind === 'sockets' ? [] : ["- Build the program natively, and run it in real time with 'time: real'."];
+    const tags =
+      '- If a build tag selects portable code, set it, as in GOFLAGS=-tags=purego or GOFLAGS=-tags=appengine.';
+    const list = (template: string) => this.run('list', '-e', '-deps', '-f', template, '.').split('\n');
+    const isNamed = (path: string) =>
+      path !== '' && errors.some((line) => line === `# ${path}` || line.includes(` ${path}: build constraints`));
+    // With cgo enabled, `go list` reports the files that import "C" instead of ignoring them.
+    this.env['CGO_ENABLED'] = '1';
+    const cgo = list('{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}').filter((path) => path !== '');
+    const broken = list('{{with .Module}}{{if not .Main}}{{$.ImportPath}}{{end}}{{end}}').filter(isNamed);
+    const needsCgo = cgo.find((path) => broken.length === 0 || broken.includes(path));
+    if (needsCgo !== undefined) {
+      const pure = '- Use a package written in pure Go instead.';
+      return [`The package ${needsCgo} uses cgo, and C code cannot be simulated.`, pure, tags, ...native];
+    }
+    if (broken.length === 0) return [];
+    return [
+      `The dependency ${broken[0]} does not compile for WebAssembly.`,
+      `- Try a newer version: go get ${broken[0]}@latest`,
+      tags,
+      "- Add the missing definitions to a copy of the module, in a file named *_wasip1.go, and name the copy in a 'replace' line of go.mod.",
+      ...native,
+    ];
+  }
+}

@@ -1,0 +1,84 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { defineAsync, sourceWithoutFile } from '../../../hosts/async/define.js';
+import { defineServers, isAsyncProgram, withOwnOptions } from '../../../hosts/wasm/servers/index.js';
+import type { AsyncClass, Resources } from '../../../hosts/wasm/servers/server-node.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { ServerSupport } from '../../../scenario/registry.js';
+import { registerBinaries } from './binaries.js';
+import { digestOf } from './go-build.js';
+import { isGoPackage } from './go-sources.js';
+import { type LoadedModule, loadModule } from './modules.js';
+
+/** Loads the Go packages, async programs and files that the scenarios of one file name with `speaks: sockets`. */
+export class Servers implements ServerSupport {
+  private readonly directory: string;
+  private readonly modules = new Map<string, LoadedModule>();
+  private readonly programs = new Map<string, { readonly files: AsyncPrograms; readonly node: AsyncClass }>();
+  private readonly files = new Map<string, string>();
+  /** The hash of everything that has been loaded, by its name in the scenario. */
+  private readonly digests: Record<string, string> = {};
+
+  private readonly resources: Resources = {
+    module: (path) => this.modules.get(path)?.pool() ?? null,
+    asyncProgram: (path) => this.programs.get(path)!.node,
+    file: (path) => this.files.get(path)!,
+  };
+
+  constructor(directory: string) {
+    this.directory = directory;
+  }
+
+  define(run: Parameters<ServerSupport['define']>[0]): ProtocolDefinition {
+    const protocol = defineServers(run, this.resources);
+    registerBinaries(protocol, () => this.digests);
+    return protocol;
+  }
+
+  problemWithProgram(program: string): string | null {
+    const path = resolve(this.directory, program);
+    if (!existsSync(path)) return `there is no ${program} next to the scenario`;
+    if (isAsyncProgram(program)) {
+      if (this.programs.has(program)) return null;
+      const { node, asyncPrograms } = defineAsync(sourceWithoutFile({ main: program, replace: {} }));
+      this.programs.set(program, { files: asyncPrograms!, node: withOwnOptions(node as AsyncClass) });
+      return null;
+    }
+    if (!isGoPackage(path)) {
+      return `${program} is not a Go package. Sockets are simulated only for a package that splitbrain builds itself, or for a .ts or .js file`;
+    }
+    const module = loadModule(path, 'sockets');
+    if (typeof module === 'string') return `${program === '.' ? 'this directory' : program} ${module}`;
+    this.modules.set(program, module);
+    this.digests[program] = module.digest;
+    return null;
+  }
+
+  problemWithFile(file: string): string | null {
+    try {
+      this.files.set(file, readFileSync(resolve(this.directory, file), 'latin1'));
+      this.digests[file] = digestOf(this.files.get(file)!);
+      return null;
+    } catch (error) {
+      const { code, message } = error as NodeJS.ErrnoException;
+      if (code === 'EISDIR') return `${file} is a directory; list its files one by one`;
+      return code === 'ENOENT' ? `there is no file ${file} next to the scenario` : `cannot read ${file}: ${message}`;
+    }
+  }
+
+  /**
+   * Bundles the async programs. This follows the validation of the scenario, which is synchronous.
+   *
+   * @throws CustomProtocolError if a program does not compile
+   */
+  async link(scenario: string): Promise<void> {
+    for (const [program, { files }] of this.programs) {
+      const { linkPrograms } = await import('../async/load.js');
+      const { localModules } = await import('../../load/imports.js');
+      await linkPrograms(files, scenario);
+      // The hash covers only the user's sources, so that it outlasts a change to splitbrain's own modules.
+      const sources = (await localModules(resolve(this.directory, program))).map((file) => readFileSync(file, 'utf8'));
+      this.digests[program] = digestOf(sources.join('\0').replaceAll('\r\n', '\n'));
+    }
+  }
+}
