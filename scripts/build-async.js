@@ -1,21 +1,83 @@
-// Builds dist/async/: the runtime of async programs, and the simulated modules that are bundled with each program.
-import { readdirSync } from 'node:fs';
+// Builds dist/async/: the runtime of async programs, the simulated modules that are bundled with each program, and the
+// packages that those modules use. The packages are compiled in, so that users do not have to install them.
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { licencesOf } from './build-page.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
+const output = join(root, 'dist/async');
 const guest = 'src/hosts/async/guest';
-const common = { absWorkingDir: root, outdir: 'dist/async', target: 'es2022', logLevel: 'warning' };
+const common = { absWorkingDir: root, outdir: output, target: 'es2022', logLevel: 'warning', metafile: true };
 
-export async function buildAsyncRuntime() {
-  await build({
+const fileOf = (specifier) => `packages/${specifier.replace(/\.js$/, '').replace(/[@/]+/g, '-').replace(/^-/, '')}`;
+
+/** Leaves Node's modules to the bundler of each program. Polyfills add a slash to some names to bypass Node's module. */
+const keepBuiltins = {
+  name: 'keep-builtins',
+  setup(plugin) {
+    plugin.onResolve({ filter: /^[^./]/ }, ({ path, kind }) => {
+      const id = path.replace(/\/$/, '');
+      return kind !== 'entry-point' && isBuiltin(id) ? { path: id, external: true } : undefined;
+    });
+  },
+};
+
+function buildRuntime() {
+  return build({
     ...common,
     entryPoints: [`${guest}/runtime.ts`],
     bundle: true,
     globalName: 'runtime',
-    // The runtime must use the same virtual promises as the program.
+    // The runtime and its packages must use the same virtual promises as the program.
     supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
+    inject: [`${guest}/promise.ts`],
   });
-  const modules = readdirSync(`${root}${guest}/modules`).map((name) => `${guest}/modules/${name}`);
-  await build({ ...common, entryPoints: modules });
+}
+
+/** Compiles each module and its imports to one file each. Returns the packages that they import. */
+async function buildModules() {
+  const entryPoints = [`${guest}/modules/**/*.ts`];
+  const graph = await build({
+    ...common,
+    entryPoints,
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    write: false,
+  });
+  const { inputs } = graph.metafile;
+  const imports = Object.values(inputs).flatMap((input) => input.imports.filter(({ external }) => external));
+  const packages = [...new Set(imports.map(({ path }) => path))].filter((path) => !/^(node:|\.|splitbrain)/.test(path));
+  const { outputFiles } = await build({ ...common, entryPoints: Object.keys(inputs), outbase: 'src', write: false });
+  for (const { path, text } of outputFiles) {
+    const back = relative(dirname(path), output).replaceAll('\\', '/');
+    const link = (code, name) =>
+      code.replaceAll(`require("${name}")`, `require("${posix.join(back, fileOf(name))}.cjs")`);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, packages.reduce(link, text));
+  }
+  return packages;
+}
+
+function buildPackages(names) {
+  return build({
+    ...common,
+    entryPoints: Object.fromEntries(names.map((name) => [fileOf(name), name])),
+    bundle: true,
+    format: 'cjs',
+    platform: 'node',
+    outExtension: { '.js': '.cjs' },
+    plugins: [keepBuiltins],
+  });
+}
+
+export async function buildAsyncRuntime() {
+  for (const folder of ['hosts', 'os', 'packages']) rmSync(join(output, folder), { recursive: true, force: true });
+  const builds = [await buildRuntime(), await buildPackages(await buildModules())];
+  const files = builds.flatMap(({ metafile }) => Object.keys(metafile.inputs).map((file) => join(root, file)));
+  writeFileSync(join(output, 'LICENSES.txt'), `${licencesOf(files).join('\n\n---\n\n')}\n`);
+  copyFileSync(join(root, 'src/hosts/async/node-api/modules.json'), join(output, 'node-modules.json'));
 }

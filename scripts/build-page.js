@@ -35,7 +35,7 @@ async function bundle(input) {
 }
 
 /** Returns the licence notices that the bundled packages require. */
-function licencesOf(modules) {
+export function licencesOf(modules) {
   const packages = modules.flatMap(
     (id) => /^.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(id.replaceAll('\\', '/')) ?? [],
   );

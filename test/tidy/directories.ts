@@ -37,7 +37,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   hosts: {
     directories: ['options', 'sim', 'os', 'models', 'checkers', 'protocols'],
     types: ['workloads'],
-    packages: ['buffer', '@jridgewell', '@noble'],
+    packages: ['buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
   },
   faults: { directories: ['options', 'sim'], types: [], packages: [] },
   workloads: { directories: ['options', 'sim', 'models'], types: [], packages: [] },

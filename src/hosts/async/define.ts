@@ -1,9 +1,11 @@
+import { FILES } from '../../os/fs/storage.js';
 import { isRecord } from '../../protocols/kit/check-rules.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../protocols/kit/definition.js';
-import type { Launch, Port, TimerName } from './port.js';
+import type { ProjectCopy } from './node-files.js';
+import type { Launch, Port, Project, TimerName } from './port.js';
 import { ProgramHost } from './program-host.js';
 
 /** The fields of a class definition that do not apply to programs. */
@@ -18,6 +20,8 @@ export interface AsyncSource extends Omit<ProtocolSource<never, never>, (typeof 
   readonly main: AsyncPrograms['main'];
   /** Substitutes for imported modules: a file, or null for a module that is imported but never called. */
   readonly replace?: AsyncPrograms['replace'];
+  /** Environment variables for every node. `{name}` in a value stands for the node's name. */
+  readonly env?: Readonly<Record<string, string>>;
   /** The default number of nodes. Default: 3. */
   readonly nodes?: number;
 }
@@ -25,6 +29,7 @@ export interface AsyncSource extends Omit<ProtocolSource<never, never>, (typeof 
 /** The programs of a protocol definition. The loader sets `launch` after it has bundled the programs. */
 export interface LinkedPrograms extends AsyncPrograms {
   launch: Launch | null;
+  project: Project | null;
 }
 
 /**
@@ -36,8 +41,9 @@ export interface LinkedPrograms extends AsyncPrograms {
  */
 export function defineAsync(source: AsyncSource): ProtocolDefinition {
   checkPrograms(source);
-  const { main, replace = {}, ...rest } = source;
-  const programs: LinkedPrograms = { main, replace, launch: null };
+  const { main, replace = {}, env = {}, ...rest } = source;
+  const programs: LinkedPrograms = { main, replace, launch: null, project: null };
+  const copies = new WeakMap<object, ProjectCopy>();
   const classOf = (file: string) =>
     class extends ProgramHost {
       protected launch(port: Port) {
@@ -45,8 +51,8 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
         throw new Error(`${file} has not been bundled. Run the scenario with the command or with splitbrain/node.`);
       }
 
-      protected optionFields() {
-        return rest.options ?? {};
+      protected settings() {
+        return { optionFields: rest.options ?? {}, env, project: programs.project, copies };
       }
     };
   const roles = typeof main === 'string' ? [] : Object.entries(main);
@@ -61,7 +67,7 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
     node: typeof main === 'string' ? classOf(main) : byRole(classOf),
     receives: {},
     timers: { Timer: true, Call: true, Retransmit: true },
-    disk: ['store'],
+    disk: ['store', FILES],
     asyncPrograms: programs,
   });
 }

@@ -1,5 +1,6 @@
 import type { OrphanedConnection } from '../../os/net/segment.js';
 import type { Microseconds } from '../../sim/message.js';
+import type { NodeFiles } from './node-files.js';
 
 // The boundary between the kernel and a program. The two sides run in different realms and exchange only plain data.
 
@@ -24,6 +25,21 @@ export interface Write {
   readonly value?: unknown;
 }
 
+/** What programs can use of the machine on which the simulation runs. */
+export interface Project {
+  /**
+   * Reads a path under /app, which stands for the project's directory. Returns a file's contents with one character per
+   * byte, the names in a directory, or null if nothing has this path.
+   */
+  read(path: string): string | readonly string[] | null;
+  isBuiltin(module: string): boolean;
+  /** Creates an empty PostgreSQL database. */
+  openDatabase(): Database;
+}
+
+/** Executes messages of the PostgreSQL protocol and returns the responses. Both have one character per byte. */
+export type Database = (input: string, nowMs: number, seed: number) => string;
+
 /** The kernel's services for one process. Every method copies its arguments. */
 export interface Port {
   readonly id: number;
@@ -37,6 +53,15 @@ export interface Port {
   readonly draws: Readonly<Record<string, () => number>>;
   /** The writes of earlier incarnations, oldest first. */
   readonly stored: readonly Write[];
+  readonly env: Readonly<Record<string, string>>;
+  /** Whether the scenario accepts that a database runs its transactions one at a time. */
+  readonly acceptsSerialTransactions: boolean;
+  /** Null in a page, which has no access to the project. */
+  readonly project: Project | null;
+  /** The node's files. They are recovered from the disk when this method is first called. */
+  files(): NodeFiles;
+  /** Delays all later messages and observations until the writes so far are durable, as if the process were blocked. */
+  blockUntilDurable(): void;
   nodesOf(role: string): readonly number[];
   now(): Microseconds;
   wallClock(): Microseconds;
@@ -88,6 +113,10 @@ export type Launch = (file: string, port: Port) => GuestProcess;
 
 /** A bundled program without its code. */
 export interface ProgramInfo {
+  /** The path of the entry point, as the program sees it. */
+  readonly script: string;
+  /** For each module that was moved to the end of the bundle: its first line there, and its line in the source map. */
+  readonly moved: readonly (readonly [line: number, original: number])[];
   /** The source map, as JSON. */
   readonly map: string;
   /** For each module that is not fully simulated, the files through which the program imports it. */

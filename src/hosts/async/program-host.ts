@@ -1,22 +1,36 @@
 import type { Fields } from '../../options/fields.js';
 import { encode } from '../../os/data.js';
+import { FILES, type FileRecord } from '../../os/fs/storage.js';
 import { orphansIn, orphansMessage } from '../../os/net/segment.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import type { Status } from '../../sim/world.js';
+import { FileCache, NodeFiles, type ProjectCopy } from './node-files.js';
 import { NotSimulatedError } from './not-simulated.js';
-import type { Envelope, GuestProcess, Port, ProcessEvent, Write } from './port.js';
+import type { Envelope, GuestProcess, Port, ProcessEvent, Project, Write } from './port.js';
+import { PROCESS_OPTION, type ProcessOptions } from './process-options.js';
+
+export interface HostSettings {
+  readonly optionFields: Fields;
+  readonly env: Readonly<Record<string, string>>;
+  readonly project: Project | null;
+  /** What each node has read of the project, by the node's disk. */
+  readonly copies: WeakMap<object, ProjectCopy>;
+}
 
 /** The kernel node that hosts an async program. Each handler runs the program until the program has to wait. */
 export abstract class ProgramHost extends Node<Message, Readonly<Record<string, unknown>>> {
   /** Writes are stored in a log, because the log's `durableLength` shows which writes have been synced. */
   private readonly store = this.disk.log<Write>('store');
   #guest: GuestProcess | null = null;
+  #files: NodeFiles | null = null;
+  /** The length that the log of file changes must have reached on the disk before the process has further effects. */
+  #blockedUntil = 0;
 
   protected abstract launch(port: Port): GuestProcess;
-  protected abstract optionFields(): Fields;
+  protected abstract settings(): HostSettings;
 
   override onStart(): void {
     this.#guest = this.launch(this.createPort());
@@ -64,22 +78,52 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
   }
 
   private dispatch(event: ProcessEvent): void {
+    this.#files?.storage.beginEvent();
     const failure = this.#guest!.run(event);
     if (failure === null) return;
     if (failure.kind === 'unsupported') throw new NotSimulatedError(failure.text);
     throw Object.assign(new Error(failure.text), { stack: failure.text });
   }
 
+  private openFiles(): NodeFiles {
+    const { copies, project } = this.settings();
+    const copy = copies.get(this.disk) ?? { seen: new Set(), installed: {} };
+    copies.set(this.disk, copy);
+    const log = this.disk.log<FileRecord>(FILES);
+    const cache = this.host.operatingSystem!(() => new FileCache());
+    cache.random = () => this.host.random();
+    return new NodeFiles(cache, log, copy, project);
+  }
+
   private createPort(): Port {
     const { host, store } = this;
+    const { env, project } = this.settings();
+    const { env: scenarioEnv, transactions } = (this.options[PROCESS_OPTION] ?? {}) as ProcessOptions;
+    const variables = Object.entries({ ...env, ...scenarioEnv });
+    const isBlocked = () => this.#blockedUntil > 0 && !this.#files!.storage.hasSynced(this.#blockedUntil);
+    const observe = (observation: Observation) =>
+      isBlocked() ? host.observeWhenDurable!(observation) : host.observe(observation);
     // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
     // `await` must be detectable.
-    const send = (to: number, message: Envelope) => host.sendUnforced(to as NodeId, message);
+    const send = (to: number, message: Envelope) =>
+      isBlocked() ? host.send(to as NodeId, message) : host.sendUnforced(to as NodeId, message);
     const port: Port = {
       id: this.id,
       names: this.nodes.map((node) => host.nodeName!(node)),
       ...this.programOptions(),
       stored: store.slice(1, store.length),
+      env: Object.fromEntries(
+        variables.map(([name, value]) => [name, value.replaceAll('{name}', host.nodeName!(this.id))]),
+      ),
+      acceptsSerialTransactions: transactions === 'serial',
+      project,
+      files: () => {
+        this.#files ??= this.openFiles();
+        return this.#files;
+      },
+      blockUntilDurable: () => {
+        this.#blockedUntil = this.disk.log(FILES).length;
+      },
       nodesOf: (role) => host.nodesOf(role),
       now: () => host.now(),
       wallClock: () => host.wallClock(),
@@ -97,7 +141,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
       },
       durableWrites: () => store.durableLength,
       becomes: (role, epoch) => host.becomes(role, epoch),
-      observe: (observation) => host.observe(encode(observation) as Observation),
+      observe: (observation) => observe(encode(observation) as Observation),
       finishesMain: () => host.finishesMain?.(),
       exit: () => host.exit?.(),
       quit() {
@@ -112,6 +156,9 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
           write: () => 0,
           becomes: ignore,
           observe: ignore,
+          files: () => {
+            throw new Error('the process has exited');
+          },
         });
       },
     };
@@ -120,12 +167,13 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
 
   /** Converts durations to milliseconds, the unit of JavaScript's timers. */
   private programOptions(): Pick<Port, 'options' | 'draws'> {
-    const fields = this.optionFields();
+    const fields = this.settings().optionFields;
     const options: Record<string, unknown> = {};
     const draws: Record<string, () => number> = {};
     for (const [name, value] of Object.entries(this.options)) {
       // The kernel adds the workload's model to the options.
       if (name === 'model' && (typeof value === 'object' || value === undefined)) continue;
+      if (name === PROCESS_OPTION) continue;
       const kind = value === null ? undefined : fields[name]?.kind;
       if (kind === 'durations') draws[name] = () => this.draw(value as Distribution) / 1000;
       else options[name] = kind === 'duration' ? (value as number) / 1000 : value;

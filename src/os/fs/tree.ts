@@ -99,7 +99,7 @@ export class FileTree {
   /**
    * Adds a file and its missing directories, as if they had been on the disk before the run.
    *
-   * @param path an absolute path without `.` or `..`
+   * @param path an absolute path without `.` or `..`; with a final slash, only directories are added
    * @param data one character per byte
    */
   install(path: string, data: string): void {
@@ -108,12 +108,12 @@ export class FileTree {
     for (const [index, name] of names.entries()) {
       if (!(inode instanceof Directory))
         throw new Error(`cannot install ${path}, because a part of its path is a file`);
-      const op = index === names.length - 1 ? 'create' : 'mkdir';
+      const op = index === names.length - 1 && !path.endsWith('/') ? 'create' : 'mkdir';
       if (op === 'create' || !inode.entries.has(name))
         this.apply({ op, path, to: { directory: inode.inode, name }, inode: this.nextInstalled++ });
       inode = inode.entries.get(name)!;
     }
-    (inode as RegularFile).write(0, data);
+    if (inode instanceof RegularFile) inode.write(0, data);
   }
 
   apply(change: Change): void {

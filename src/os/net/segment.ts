@@ -14,6 +14,8 @@ export interface Segment {
   /** The source and destination ports of a new connection. */
   readonly $port?: number;
   readonly port?: Service;
+  /** The port to use if the node has no service `http`. Default: 80. */
+  readonly $tcp?: number;
   /** How often the receiver's buffer has filled up, and how often it has been drained. Absent until it first fills. */
   readonly $full?: number;
   readonly $drained?: number;

@@ -1,6 +1,6 @@
 import { resolveHost } from './names.js';
 import type { NetEnvironment, OrphanedConnection, Segment, Service } from './segment.js';
-import { Connection, type ConnectionListener, type ConnectionOwner } from './tcp.js';
+import { Connection, type ConnectionListener, type ConnectionOwner, HTTP_PORT } from './tcp.js';
 import { Udp } from './udp.js';
 
 const FIRST_EPHEMERAL_PORT = 49_152;
@@ -23,6 +23,8 @@ export class NetStack {
   readonly udp: Udp;
   /** The listening ports. The function must set the listener of each connection that it receives. */
   readonly servers = new Map<Service, (connection: Connection) => void>();
+  /** The listening ports that refuse connections from other nodes. */
+  readonly loopbackOnly = new Set<Service>();
   readonly #connections = new Map<number, Connection>();
   /** Accepted connections by peer and the peer's connection ID, so that a duplicated TcpOpen is accepted only once. */
   readonly #accepted = new Map<string, Connection>();
@@ -77,6 +79,14 @@ export class NetStack {
     return connection;
   }
 
+  /** Connects to the peer's service `http` if it has one, and to the port otherwise. `remotePort` then says which. */
+  connectHttp(peer: number, port: number, listener: ConnectionListener): Connection {
+    const connection = this.#create(peer, this.ephemeralPort(), 'http');
+    connection.listener = listener;
+    connection.open(port);
+    return connection;
+  }
+
   receive(peer: number, segment: Segment): void {
     const { type, $to, $from } = segment;
     if (type === 'Udp') {
@@ -114,9 +124,11 @@ export class NetStack {
     }
   }
 
-  #accept(peer: number, { $from, $port, port }: Segment): Connection | undefined {
+  #accept(peer: number, { $from, $port, $tcp = HTTP_PORT, port: wanted }: Segment): Connection | undefined {
+    const port = wanted === 'http' && !this.servers.has(wanted) ? $tcp : wanted;
+    const isReachable = this.servers.has(port!) && (peer === this.environment.id || !this.loopbackOnly.has(port!));
     const key = `${peer}/${$from}`;
-    if (!this.#accepted.has(key) && this.servers.has(port!)) this.#accepted.set(key, this.#create(peer, port!, $port!));
+    if (!this.#accepted.has(key) && isReachable) this.#accepted.set(key, this.#create(peer, port!, $port!));
     return this.#accepted.get(key);
   }
 

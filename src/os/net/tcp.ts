@@ -13,6 +13,8 @@ const WINDOW_SEGMENTS = 44;
 /** The amount of unread data at which a receiver closes its window. */
 export const RECEIVE_BUFFER_BYTES = 256 * 1024;
 
+export const HTTP_PORT = 80;
+
 /** A reset that follows the peer's end of stream is EPIPE, which Linux reports to the next write. */
 export type TcpErrorCode = 'ECONNREFUSED' | 'ECONNRESET' | 'EPIPE' | 'ETIMEDOUT';
 
@@ -61,7 +63,7 @@ export class Connection {
   readonly id: number;
   readonly peer: number;
   readonly localPort: Service;
-  readonly remotePort: Service;
+  remotePort: Service;
   /** Null until the server has accepted the connection, and after the application has closed it. */
   listener: ConnectionListener | null = null;
   labeller: Labeller | null = null;
@@ -116,9 +118,11 @@ export class Connection {
     return this.#peerBuffer.full > this.#peerBuffer.drained ? 0 : Math.max(0, WINDOW_SEGMENTS - this.#unacked.size);
   }
 
-  open(): void {
+  /** @param fallback the port to use if the peer has no service `http` */
+  open(fallback = HTTP_PORT): void {
+    const $tcp = fallback === HTTP_PORT ? undefined : fallback;
     this.#state = 'connecting';
-    this.#transmit(0, { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort }, OPEN);
+    this.#transmit(0, { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort, $tcp }, OPEN);
   }
 
   /** Copies as many bytes as fit into the send buffer, and returns their number. `flush` sends them. */
@@ -201,8 +205,11 @@ export class Connection {
     if (type === 'TcpReset') this.onReset();
     else if (type === 'TcpOpen') {
       this.#peerId = $from;
-      this.#post({ type: 'TcpAccept' });
-    } else if (type === 'TcpAccept') this.#onAccept($from);
+      this.#post({
+        type: 'TcpAccept',
+        $port: segment.port === this.localPort ? undefined : (this.localPort as number),
+      });
+    } else if (type === 'TcpAccept') this.#onAccept(segment);
     else if (type === 'TcpAck') this.#onAck(segment);
     else if (type === 'TcpProbe') this.#acknowledge();
     else if (this.#admits([segment])) {
@@ -252,10 +259,11 @@ export class Connection {
     else this.#restartProbing();
   }
 
-  #onAccept(peerId: number): void {
+  #onAccept({ $from, $port }: Segment): void {
     if (this.#state !== 'connecting') return;
     this.#state = 'open';
-    this.#peerId = peerId;
+    this.#peerId = $from;
+    this.remotePort = $port ?? this.remotePort;
     this.#stopRetransmitting(0);
     // A request to the service `http` follows at once, and completes the handshake itself.
     if (this.remotePort !== 'http') this.#sendNext({ type: 'TcpEstablished', $seq: 1 });

@@ -11,7 +11,9 @@ export const userCode: {
   goBuilds: Record<string, string>;
   /** Whether long builds report their progress on standard error. A library must not write there. */
   showsBuilds: boolean;
-} = { revision: 0, beforeLoad: null, goBuilds: {}, showsBuilds: false };
+  /** While this is positive, the process only validates scenarios with users' code, and its workers run them. */
+  delegations: number;
+} = { revision: 0, delegations: 0, beforeLoad: null, goBuilds: {}, showsBuilds: false };
 
 /**
  * Makes later calls read protocol files and their imports again, in this process and in running workers. Packages in

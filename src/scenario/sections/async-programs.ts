@@ -1,4 +1,5 @@
 import { progress } from '../../checkers/liveness/progress.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../../hosts/async/process-options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { findWorkload } from '../registry.js';
@@ -7,7 +8,7 @@ import { asMap, unknownName } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
 
-const FIELDS = ['main', 'replace', 'options'];
+const FIELDS = ['main', 'replace', 'options', 'env', 'transactions'];
 const FILE = 'a file such as ./server.ts';
 
 /** Whether nodes are async programs without a definition file: `{ main: ./server.ts }`. */
@@ -60,7 +61,7 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
   }
   if (JSON.stringify([files.main, files.replace]) !== JSON.stringify([loaded.main, loaded.replace])) {
     problems.error(tree.span, "a variant cannot change 'main' or 'replace'", {
-      suggestion: "Vary 'protocol.options' instead, which the program reads as node.options.",
+      suggestion: "Vary 'protocol.env' or 'protocol.options' instead.",
     });
     return null;
   }
@@ -73,8 +74,28 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
       survivesToo: () => registry.faults.map(({ verb }) => verb),
       ...clientsOf(root, registry.custom!, reading),
     }),
-    options: options === null ? {} : (dataOf(options) as ProtocolChoice['options']),
+    options: { ...(options && (dataOf(options) as ProtocolChoice['options'])), ...processOptionsOf(tree, problems) },
   };
+}
+
+/** Reads `env` and `transactions`. */
+function processOptionsOf(protocol: MapTree, problems: Problems): Readonly<Record<string, ProcessOptions>> {
+  const variables = asMap(valueAt(protocol, 'env'), 'env', problems)?.entries ?? [];
+  const env: Record<string, string> = {};
+  for (const { key, value } of variables) {
+    if (value.kind === 'scalar') env[key] = value.value === null ? '' : value.text;
+    else
+      problems.error(value.span, `${described(value)} is not the value of a variable`, {
+        expected: 'text or a number',
+      });
+  }
+  const transactions = valueAt(protocol, 'transactions');
+  if (transactions !== null && textOf(transactions) !== 'serial')
+    problems.error(transactions.span, `${described(transactions)} is not a value of 'transactions'`, {
+      expected: 'serial',
+    });
+  if (variables.length === 0 && transactions === null) return {};
+  return { [PROCESS_OPTION]: { env, ...(transactions && { transactions: 'serial' }) } };
 }
 
 /**

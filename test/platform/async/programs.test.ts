@@ -1,13 +1,10 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defineAsync } from '../../../src/hosts/async/define.js';
 import { decode, encode } from '../../../src/os/data.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';
-import { temporaryDirectory } from '../../cli/binary.js';
 import { load, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
 
 const restart = { faults: [{ at: '500ms', restart: 'n1' }] };
@@ -167,18 +164,16 @@ describe('an error fails the seed, with the source line', () => {
 });
 
 describe('a feature that is not simulated', () => {
-  const library = { 'node_modules/store/index.js': "exports.save = (path) => require('fs').writeFileSync(path, '');" };
+  const library = { 'node_modules/store/index.js': "exports.save = (name) => require('v8').serialize(name);" };
   const saves = (path: string) => `try { (await import('store')).save(${JSON.stringify(path)}); } catch {}`;
 
-  it('is inconclusive even if the program catches the error, and touches no real file', async () => {
-    const path = join(temporaryDirectory(), 'written');
+  it('is inconclusive even if the program catches the error', async () => {
     const expectations = { expect: { sometimes: ['saved'], never: ['lost'] } };
-    const scenario = await scenarioOf(project({ 'main.ts': program(saves(path)), ...library }), expectations);
+    const scenario = await scenarioOf(project({ 'main.ts': program(saves('a')), ...library }), expectations);
     const { result } = simulate(scenario);
     expect(result.inconclusive[0]!.why).toMatch(
-      /^node:fs.writeFileSync is not simulated .* main.ts → store\/index.js → node:fs.* replace: /,
+      /^node:v8.serialize is not simulated .* main.ts → store\/index.js → node:v8.* replace: /,
     );
-    expect(existsSync(path)).toBe(false);
     const sweep = new Sweep(scenario, { seedsArePartial: false });
     sweep.add(result);
     const { verdict, expectations: checked } = sweep.finish();
@@ -186,19 +181,27 @@ describe('a feature that is not simulated', () => {
   });
 
   it('can be replaced', async () => {
-    const protocol = { main: './main.ts', replace: { 'node:fs': './fake.ts' } };
-    const fake = { 'fake.ts': 'export const writeFileSync = (path: string) => console.log(path);' };
+    const protocol = { main: './main.ts', replace: { 'node:v8': './fake.ts' } };
+    const fake = { 'fake.ts': 'export const serialize = (path: string) => console.log(path);' };
     const { output, result } = await simulateBody(saves('a'), { protocol }, { ...library, ...fake });
     expect([output, result.verdict]).toEqual([['a'], 'pass']);
   });
 
   it.each([
-    "(await import('node:fs')).promises.readFile('a')",
+    "(await import('node:fs')).promises.symlink('a', 'b')",
+    "(await import('node:fs')).globSync('*')",
+    "(await import('node:fs')).statSync('.', { bigint: true })",
+    "(await import('node:net')).connect({ port: 1, lookup() {} })",
+    "(await import('node:http')).createServer().listen('/tmp/socket')",
+    "new (await import('node:http')).ServerResponse({}).writeEarlyHints({})",
+    "node.http(() => new Response('')); (await import('node:http')).get('http://n1')",
+    'process.stdin.resume()',
+    'new Response().formData()',
     "(await import('node:crypto')).generateKeyPairSync('rsa')",
-    "new (class extends (await import('node:http')).Agent {})()",
-    'new ReadableStream()',
+    "new (class extends (await import('node:worker_threads')).Worker {})()",
+    'new MessageChannel()',
     "await (0, eval)('(async () => 1)()')",
-    'await import(node.name)',
+    "await import('node:' + node.name)",
   ])('includes %s', async (body) => {
     const { result } = await simulateBody(body);
     expect([result.verdict, result.inconclusive[0]?.why]).toEqual([
@@ -274,8 +277,9 @@ describe('a scenario without a definition', () => {
   it.each<[string, string, object]>([
     ['the file ./other.ts does not exist', '', { protocol: { main: './other.ts' } }],
     ['main.ts:1:7: Expected identifier', 'const = 1;', {}],
-    ['has no default export', 'export const main = 1;', {}],
-    ['has no default export', 'console.log(1);', {}],
+    ['is not the value of a variable', '', { protocol: { main: './main.ts', env: { A: [] } } }],
+    ["is not a value of 'transactions'", '', { protocol: { main: './main.ts', transactions: true } }],
+    ['postgres() needs @electric-sql/pglite 0.6, which is not installed', "import 'splitbrain/postgres';", {}],
     [`Could not resolve "absent". Install the package`, "import 'absent'; export default () => {};", {}],
     ["Did you mean 'replace'?", program(''), { protocol: { main: './main.ts', replce: {} } }],
     ['is not a file name', program(''), { protocol: { main: 3 } }],

@@ -30,6 +30,23 @@ export function identifyAsyncFunctions(): void {
   };
 }
 
+/** Stands in for `async function* () {}`, which packages write only to reach the prototypes of async generators. */
+export function emptyAsyncGenerator(): object {
+  const iterator = {
+    [Symbol.asyncIterator]() {
+      return this;
+    },
+  };
+  const generator = Object.create(iterator);
+  const kind = Object.create(Function.prototype, {
+    prototype: { value: generator },
+    constructor: { value: class AsyncGeneratorFunction {} },
+  });
+  function empty() {}
+  empty.prototype = Object.create(generator);
+  return Object.setPrototypeOf(empty, kind);
+}
+
 function inherit(key: PropertyKey, ifAsync: unknown, otherwise: unknown): void {
   Object.defineProperty(Function.prototype, key, {
     configurable: true,

@@ -18,6 +18,33 @@ Buffer.prototype.toString = function (this: Uint8Array, ...args: unknown[]) {
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 };
 
+const { write } = Buffer.prototype;
+const { byteLength } = Buffer;
+const standard = (argument: unknown) => (argument === 'base64url' ? 'base64' : argument);
+Buffer.byteLength = (value, encoding) => byteLength(value, standard(encoding) as BufferEncoding);
+Buffer.prototype.write = function (this: Uint8Array, text: string, ...args: unknown[]) {
+  return write.call(this, text, ...args.map(standard));
+};
+
+// Packages call these undocumented methods because they are faster.
+for (const encoding of ['utf8', 'latin1', 'ascii', 'hex', 'base64', 'base64url', 'ucs2'] as const) {
+  Object.assign(Buffer.prototype, {
+    [`${encoding}Slice`](this: Buffer, start?: number, end?: number) {
+      return this.toString(encoding, start, end);
+    },
+    [`${encoding}Write`](this: Buffer, text: string, offset = 0, length = this.length - offset) {
+      return this.write(text, offset, length, encoding);
+    },
+  });
+}
+
+const viewOf = (data: ArrayBuffer | ArrayBufferView) =>
+  Buffer.from(ArrayBuffer.isView(data) ? bytesOf(data) : new Uint8Array(data));
+Object.assign(buffer, {
+  isUtf8: (data: ArrayBufferView) => Buffer.from(viewOf(data).toString()).equals(viewOf(data)),
+  isAscii: (data: ArrayBufferView) => viewOf(data).every((byte) => byte < 0x80),
+});
+
 export function bytesOf(view: ArrayBufferView): Uint8Array {
   return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 }

@@ -17,6 +17,10 @@ export function uptimeUs(): number {
 }
 
 export const performance = {
+  // Nothing can observe these entries, because `getEntries` and `PerformanceObserver` are not simulated.
+  mark: (name: string) => ({ name, entryType: 'mark', startTime: uptimeUs() / 1000, duration: 0 }),
+  clearMarks() {},
+  markResourceTiming() {},
   now: () => uptimeUs() / 1000,
   get timeOrigin() {
     return EPOCH_MS + current.startUs / 1000;
@@ -26,7 +30,7 @@ export const performance = {
 /** Parses a string without a time zone as UTC. */
 function parse(value: unknown): number {
   const text = String(value).trim();
-  const hasZone = /\b(UTC?|GMT|[ECMP][SD]T)\b|\dZ$|:\d\d(\.\d+)? ?[+-]\d\d:?\d\d$/i.test(text);
+  const hasZone = /\b(UTC?|GMT|[ECMP][SD]T)\b|\dZ$|:\d\d(\.\d+)? ?[+-]\d\d(:?\d\d)?$/i.test(text);
   if (hasZone || /^([+-]\d\d)?\d{4}(-\d\d){0,2}$/.test(text)) return nativeParse(text);
   return nativeParse(/\dT\d/.test(text) ? `${text}Z` : `${text} GMT`);
 }

@@ -2,10 +2,21 @@ import { timers } from './timers.js';
 
 // The host's own classes cannot be shared with a program, because they use real timers and promises.
 
+const LEGACY_CODES: Readonly<Record<string, number>> = {
+  InvalidCharacterError: 5,
+  AbortError: 20,
+  TimeoutError: 23,
+  DataCloneError: 25,
+};
+
 export class DOMException extends Error {
   constructor(message = '', name = 'Error') {
     super(message);
     this.name = name;
+  }
+
+  get code(): number {
+    return LEGACY_CODES[this.name] ?? 0;
   }
 }
 
@@ -43,8 +54,16 @@ export class CustomEvent extends Event {
 
 type Listener = ((event: Event) => void) | { handleEvent(event: Event): void };
 
+/** Implements `events.getEventListeners`. */
+export let listenersOf: (target: object, type: string) => readonly Listener[];
+
 export class EventTarget {
   #entries: readonly { readonly type: string; readonly listener: Listener; readonly once: boolean }[] = [];
+
+  static {
+    listenersOf = (target, type) =>
+      (target as EventTarget).#entries.filter((each) => each.type === type).map(({ listener }) => listener);
+  }
 
   addEventListener(type: string, listener: Listener, options?: { once?: boolean; signal?: AbortSignal }): void {
     if (options?.signal?.aborted || this.#entries.some((each) => each.type === type && each.listener === listener))

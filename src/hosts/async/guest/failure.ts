@@ -10,6 +10,11 @@ const maps = new WeakMap<ProgramInfo, TraceMap>();
 /** Describes a fatal error with positions in the program's source files. */
 export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Failure {
   const frames = framesOf(error, program);
+  const newer = newerMemberIn(error);
+  if (newer !== undefined) {
+    const place = frames[0] ? ` (used at ${frames[0].place})` : '';
+    return { kind: 'unsupported', text: `${newer} is not simulated, because Node 20 lacks it${place}.` };
+  }
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;
@@ -23,6 +28,13 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
     sentences.push(`Substitute the module or a package that imports it, with replace: { '${module}': './fake.ts' }.`);
   }
   return { kind: 'unsupported', text: sentences.join(' ') };
+}
+
+/** Returns the member of a later Node version that the program has read, if the error is about that member. */
+function newerMemberIn(error: unknown): string | undefined {
+  if (!(error instanceof TypeError)) return undefined;
+  const words = error.message.split(/\W+/);
+  return [...current.newerMembers].find(([name]) => words.includes(name))?.[1];
 }
 
 /** Describes a main function that can never continue. */
@@ -69,7 +81,8 @@ function awaitFrames(sites: readonly AwaitSite[], program: ProgramInfo): readonl
 /** Maps a position in the bundle to the program or a package. Positions in the runtime and the polyfills have no frame. */
 function frameAt([line, column]: AwaitSite, program: ProgramInfo, name: string | undefined): readonly Frame[] {
   if (!maps.has(program)) maps.set(program, new TraceMap(program.map));
-  const found = originalPositionFor(maps.get(program)!, { line, column });
+  const [start, original] = program.moved.findLast(([first]) => first <= line) ?? [0, 0];
+  const found = originalPositionFor(maps.get(program)!, { line: line - start + original, column });
   if (!found.source) return [];
   const place = `${found.source}:${found.line}:${found.column + 1}`;
   return [{ line: `${found.source}:${found.line}`, place, text: name === undefined ? place : `${name} (${place})` }];

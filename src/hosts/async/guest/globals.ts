@@ -1,3 +1,5 @@
+import * as webStreams from 'web-streams-polyfill';
+import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
 import { identifyAsyncFunctions } from './async-function.js';
 import { borrowedGlobals } from './borrowed.js';
 import { Buffer, bytesOf, TextEncoder } from './buffer.js';
@@ -5,18 +7,29 @@ import { fixClockAndLocale, performance, VirtualDate } from './clock.js';
 import { structuredClone } from './clone.js';
 import { console } from './console.js';
 import * as events from './events.js';
-import { Headers, Request, Response } from './http-messages.js';
+import { Blob } from './http/body.js';
+import { Headers, Request, Response } from './http/messages.js';
 import { complete, missing } from './missing.js';
 import { VirtualPromise } from './promise.js';
 import { current } from './state.js';
+import { TextDecoderStream, TextEncoderStream } from './text-streams.js';
 import { timers } from './timers.js';
+import { simulateWebAssembly } from './web-assembly.js';
 
-/** Globals that Node has and that are not simulated. */
-const MISSING = [
-  ...['Blob', 'File', 'FormData', 'WebSocket', 'BroadcastChannel', 'MessageChannel', 'PerformanceObserver'],
-  ...['ReadableStream', 'WritableStream', 'TransformStream', 'CompressionStream', 'DecompressionStream'],
-  ...['TextEncoderStream', 'TextDecoderStream', 'Temporal'],
-];
+/**
+ * The standard ECMAScript globals. All other browser globals are hidden, so that feature detection does not find them.
+ */
+export const STANDARD = new RegExp(
+  `^(${[
+    'Object|Function|Array|Number|Boolean|String|Symbol|BigInt|RegExp|JSON|Math|Intl|Reflect|Proxy|Iterator|Atomics',
+    '(Weak)?(Map|Set)|(Aggregate|Eval|Range|Reference|Syntax|Type|URI|Suppressed)?Error|(Async)?DisposableStack',
+    '(Shared)?ArrayBuffer|DataView|(Big)?(Int|Uint|Float)\\d+(Clamped)?Array|WebAssembly',
+    'parse(Int|Float)|is(NaN|Finite)|(en|de)codeURI(Component)?|(un)?escape|eval|globalThis|undefined|NaN|Infinity',
+  ].join('|')})$`,
+);
+
+/** Globals that each process sets itself, and those by which packages recognise a browser. */
+const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage)$/;
 
 const below = (bound: number) => Math.floor(current.port.random() * bound);
 
@@ -52,13 +65,21 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   Math.random = () => (current === null ? realRandom() : current.port.random());
   fixClockAndLocale();
   identifyAsyncFunctions();
-  return {
-    ...Object.fromEntries(MISSING.map((name) => [name, missing(name, null)])),
+  simulateWebAssembly();
+  // Node 20 adds these symbols only to its main realm.
+  for (const name of ['dispose', 'asyncDispose'])
+    if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) });
+  const { DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController } = events;
+  const globals = {
+    ...webStreams,
+    TextEncoderStream,
+    TextDecoderStream,
+    Blob,
     ...timers,
-    ...events,
+    ...{ DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController },
     Promise: VirtualPromise,
     Date: VirtualDate,
-    performance: complete(performance, 'performance', ['mark', 'measure', 'eventLoopUtilization', 'timerify']),
+    performance,
     crypto: { getRandomValues, randomUUID, subtle: missing('crypto.subtle', null) },
     console,
     structuredClone,
@@ -71,4 +92,11 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     FinalizationRegistry: SilentRegistry,
     ...borrowedGlobals(),
   };
+  const { names, newer, parts } = nodeGlobals;
+  complete(globals, '', { names: '', parts });
+  // A page's realm has other globals than Node's, so the language's own globals are recognised by name.
+  const lacking = `${names} ${newer}`
+    .split(' ')
+    .filter((name) => !(name in globals) && !NOT_STUBBED.test(name) && !STANDARD.test(name));
+  return { ...Object.fromEntries(lacking.map((name) => [name, missing(name, null)])), ...globals };
 }

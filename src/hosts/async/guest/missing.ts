@@ -1,4 +1,19 @@
-import { UnsupportedError, unsupported } from './state.js';
+import { current, unsupported } from './state.js';
+
+/** The members of one of Node's modules or objects, as scripts/record-node-api.js records them. */
+export interface Shape {
+  /** The functions and objects of Node 20, separated by spaces. */
+  readonly names: string;
+  /** The members that later versions of Node have added. */
+  readonly newer?: string;
+  /** Constants, as the JSON text of an object. */
+  readonly values?: string;
+  /** The shapes of members, by paths such as `Socket.prototype`. */
+  readonly parts?: Readonly<Record<string, Shape>>;
+}
+
+/** Marks a stub. */
+const STUB = Symbol('stub');
 
 /**
  * A stub for a module or global that is not simulated. Libraries often import modules that they never use, so reading a
@@ -7,40 +22,67 @@ import { UnsupportedError, unsupported } from './state.js';
 export function missing(feature: string, module: string | null): unknown {
   const refuse = () => unsupported(feature, module);
   const member = (key: string | symbol) => {
-    if (key === Symbol.toPrimitive) return refuse;
+    if (key === Symbol.toPrimitive || key === Symbol.iterator || key === STUB) return refuse;
     if (typeof key === 'symbol' || key === '__esModule' || key === 'then') return undefined;
     return missing(`${feature}.${key}`, module);
   };
   // The bundler copies an imported module to an object with the same prototype.
   const inherited = new Proxy({}, { get: (_, key) => member(key) });
   return new Proxy(function standIn() {}, {
-    apply(_target, _receiver, [path]) {
-      // Packages such as ioredis read their own version from package.json, and continue without it if the read fails.
-      const readsManifest = /^node:fs.*\.readFile(Sync)?$/.test(feature) && /\bpackage\.json$/.test(String(path));
-      if (readsManifest) throw new UnsupportedError(feature, module);
-      return refuse();
-    },
+    apply: refuse,
     construct: refuse,
-    get: (target, key) =>
-      Object.hasOwn(target, key) || ['bind', 'call', 'apply'].includes(key as string)
-        ? Reflect.get(target, key)
-        : member(key),
+    get(target, key) {
+      if (Object.hasOwn(target, key)) return Reflect.get(target, key);
+      return ['bind', 'call', 'apply'].includes(key as string) ? Reflect.get(target, key) : member(key);
+    },
     getPrototypeOf: () => inherited,
   });
 }
 
-/** Adds stubs for the members that Node provides and this implementation lacks. */
+/**
+ * Adds what Node provides and this implementation lacks: a stub for each function or object, and the constants.
+ *
+ * Programs see Node 20, so newer members are undefined, and packages that test for them use their fallbacks. Reading
+ * one is recorded, in case the program then fails because of it.
+ */
 export function complete<Members extends object>(
   members: Members,
   feature: string,
-  names: readonly string[],
+  { names, newer, values, parts = {} }: Shape,
   module: string | null = null,
 ): Members {
-  for (const name of names) {
-    if (name in members) continue;
-    const define = (value: unknown) => Object.defineProperty(members, name, { value, writable: true });
-    const get = () => missing(`${feature}.${name}`, module);
-    Object.defineProperty(members, name, { configurable: true, get, set: define });
+  const nameOf = (member: string) => (feature === '' ? member : `${feature}.${member}`);
+  for (const [path, part] of Object.entries(parts)) {
+    const owner = path.split('.').reduce(ownValue, members);
+    if (Object(owner) === owner && !(STUB in (owner as object)) && !Reflect.get(owner as object, STUB))
+      complete(owner as object, nameOf(path.replace('.prototype', '')), part, module);
   }
+  for (const [name, value] of Object.entries(JSON.parse(values ?? '{}')))
+    if (!(name in members)) Reflect.set(members, name, value);
+  for (const name of names.split(' ')) provide(members, name, () => missing(nameOf(name), module));
+  for (const name of newer?.split(' ') ?? [])
+    provide(members, name, () => void current?.newerMembers.set(name, nameOf(name)));
   return members;
+}
+
+/** Skips getters, which load a package on demand. */
+function ownValue(owner: unknown, key: string): unknown {
+  return owner === undefined ? undefined : Object.getOwnPropertyDescriptor(owner, key)?.value;
+}
+
+function provide(owner: object, name: string, get: () => unknown): void {
+  if (name === '' || name in owner) return;
+  Object.defineProperty(owner, name, {
+    configurable: true,
+    get,
+    set(value) {
+      Object.defineProperty(this, name, { value, writable: true, enumerable: true, configurable: true });
+    },
+  });
+}
+
+/** Ends the run if the program has set one of these options, which are not simulated. */
+export function refuseOptions(feature: string, options: object | undefined, names: readonly string[]): void {
+  const given = names.find((name) => Reflect.get(options ?? {}, name));
+  if (given !== undefined) unsupported(`The option '${given}' of ${feature}`);
 }

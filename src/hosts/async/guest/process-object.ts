@@ -1,59 +1,68 @@
+import EventEmitter from 'events/events.js';
+import nodeGlobals from '../node-api/globals.json' with { type: 'json' };
 import { Buffer } from './buffer.js';
 import { uptimeUs } from './clock.js';
 import { print } from './console.js';
-import { complete } from './missing.js';
-import { current, fatal } from './state.js';
+import { complete, missing } from './missing.js';
+import { current, fatal, unsupported } from './state.js';
 import { nextTick } from './timers.js';
-
-type Listener = (...args: unknown[]) => void;
 
 /** Unwinds the stack after `process.exit()`. */
 export const EXITED = new Error('the process has exited');
 
-const MISSING = ['memoryUsage', 'cpuUsage', 'resourceUsage', 'kill', 'abort', 'chdir', 'binding', 'dlopen', 'stdin'];
+/** Memory use must not depend on the machine, so it is constant. */
+const MEMORY = { rss: 2 ** 26, heapTotal: 2 ** 25, heapUsed: 2 ** 24, external: 0, arrayBuffers: 0 };
+
+export interface ProcessObject extends NodeJS.EventEmitter {
+  exitCode?: unknown;
+}
+
+export interface ProcessSettings {
+  readonly env: Readonly<Record<string, string>>;
+  /** The path of the entry point. */
+  readonly script: string;
+  /** Called when the process starts to exit. What it writes to its sockets afterwards is discarded. */
+  onExit(): void;
+}
 
 function hrtime([seconds, nanoseconds] = [0, 0]): readonly number[] {
   const elapsed = uptimeUs() * 1000 - seconds * 1e9 - nanoseconds;
   return [Math.floor(elapsed / 1e9), elapsed % 1e9];
 }
 
+function createEmitter(): NodeJS.EventEmitter {
+  return new EventEmitter().setMaxListeners(0);
+}
+
 function outputStream(fd: number): object {
+  const stream = createEmitter();
   const write = (data: string | Uint8Array, ...rest: unknown[]) => {
     print(String(typeof data === 'string' ? data : Buffer.from(data)).replace(/\n$/, ''));
-    if (typeof rest.at(-1) === 'function') nextTick(rest.at(-1) as Listener);
+    if (typeof rest.at(-1) === 'function') nextTick(rest.at(-1) as () => void);
     return true;
   };
-  return { fd, isTTY: false, write };
+  const end = (data?: unknown) => {
+    if (typeof data === 'string' || data instanceof Uint8Array) write(data);
+    nextTick(() => stream.emit('finish'));
+    return stream;
+  };
+  Object.assign(stream, { fd, isTTY: false, writable: true, _isStdio: true, write, end, cork() {}, uncork() {} });
+  return complete(stream, fd === 1 ? 'process.stdout' : 'process.stderr', { names: 'destroy setDefaultEncoding pipe' });
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
-export function createProcessObject(closeSockets: () => void): {
-  readonly process: { readonly exitCode?: unknown };
+export function createProcessObject({ env, script, onExit }: ProcessSettings): {
+  readonly process: ProcessObject;
   shutDown(): void;
-  handlesSignal(): boolean;
 } {
-  let entries: readonly { readonly event: string; readonly listener: Listener; readonly once: boolean }[] = [];
+  const process: ProcessObject = createEmitter();
   let isStopping = false;
   let isExiting = false;
-  const listeners = (event: string) => entries.filter((each) => each.event === event).map((each) => each.listener);
-  const update = (next: typeof entries) => {
-    entries = next;
-    return process;
-  };
-  const on = (event: string, listener: Listener) => update([...entries, { event, listener, once: false }]);
-  const off = (event: string, listener: Listener) =>
-    update(entries.filter((each) => each.event !== event || each.listener !== listener));
-  const emit = (event: string, ...args: unknown[]) => {
-    const called = listeners(event);
-    update(entries.filter((each) => each.event !== event || !each.once));
-    for (const listener of called) listener(...args);
-    return called.length > 0;
-  };
   const exitOnItsOwn = (code: unknown) => {
     process.exitCode = code ?? process.exitCode;
     if (!isExiting) {
       isExiting = true;
-      emit('exit', Number(process.exitCode ?? 0));
+      process.emit('exit', Number(process.exitCode ?? 0));
     }
     if (Number(process.exitCode ?? 0) !== 0) fatal(`the program called process.exit(${process.exitCode})`);
     current.port.quit();
@@ -61,47 +70,58 @@ export function createProcessObject(closeSockets: () => void): {
   const exit = (code?: unknown): never => {
     if (isStopping) current.port.exit();
     else exitOnItsOwn(code);
-    closeSockets();
+    onExit();
     current.fatal ??= { error: EXITED };
     throw EXITED;
   };
-  const process: Record<PropertyKey, unknown> = {
+  Object.assign(process, {
     [Symbol.toStringTag]: 'process',
-    env: {},
-    argv: ['node', '/app/main.js'],
+    // Node converts every value that is assigned to a string.
+    env: new Proxy({ ...env }, { set: (target, name, value) => Reflect.set(target, name, String(value)) }),
+    argv: ['node', script],
+    argv0: 'node',
     execArgv: [],
+    execPath: '/usr/bin/node',
+    exitCode: undefined,
     pid: 1,
+    ppid: 0,
     title: 'node',
     platform: 'linux',
     arch: 'x64',
     version: 'v20.19.0',
     versions: { node: '20.19.0' },
     release: { name: 'node' },
+    features: {},
+    config: { variables: {} },
+    domain: null,
+    noDeprecation: undefined,
     stdout: outputStream(1),
     stderr: outputStream(2),
+    stdin: Object.assign(missing('process.stdin', null) as object, { isTTY: undefined }),
     cwd: () => '/app',
+    umask: () => 0o022,
+    getuid: () => 1000,
+    geteuid: () => 1000,
+    getgid: () => 1000,
+    getegid: () => 1000,
     nextTick,
     hrtime: Object.assign((since?: [number, number]) => hrtime(since), { bigint: () => BigInt(uptimeUs()) * 1000n }),
     uptime: () => uptimeUs() / 1e6,
+    memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
+    cpuUsage: () => ({ user: 0, system: 0 }),
+    // Packages call this inside `try` to read a limit, and have a fallback.
+    binding(name: string) {
+      if (name !== 'buffer') unsupported(`process.binding('${name}')`);
+      return {};
+    },
     emitWarning: (warning: unknown) => print(`Warning: ${warning}`),
     exit,
-    on,
-    addListener: on,
-    once: (event: string, listener: Listener) => update([...entries, { event, listener, once: true }]),
-    off,
-    removeListener: off,
-    removeAllListeners: (event?: string) => update(entries.filter((each) => each.event !== (event ?? each.event))),
-    listeners,
-    listenerCount: (event: string) => listeners(event).length,
-    setMaxListeners: () => process,
-    emit,
-  };
+  });
   return {
-    process: complete(process, 'process', MISSING),
-    handlesSignal: () => listeners('SIGTERM').length > 0,
+    process: complete(process, 'process', nodeGlobals.parts.process),
     shutDown() {
       isStopping = true;
-      if (!emit('SIGTERM', 'SIGTERM')) exit();
+      if (!process.emit('SIGTERM', 'SIGTERM')) exit();
     },
   };
 }

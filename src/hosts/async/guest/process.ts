@@ -1,17 +1,35 @@
+import * as webStreams from 'web-streams-polyfill';
 import { isSegment, NetStack } from '../../../os/net/stack.js';
 import type { Failure, GuestProcess, Port, ProcessEvent, ProgramInfo } from '../port.js';
 import { callAsync, sitesBlocking } from './async-call.js';
+import { emptyAsyncGenerator } from './async-function.js';
 import { buffer } from './buffer.js';
+import { bindContext, context } from './context.js';
+import { listenersOf } from './events.js';
 import { deadlockAt, failureOf } from './failure.js';
-import { fetchOver, serveHttp } from './fetch.js';
-import type { RequestInit } from './http-messages.js';
-import { complete, missing } from './missing.js';
+import { fetchOver } from './http/fetch.js';
+import { serveHttp } from './http/handler.js';
+import type { RequestInit } from './http/messages.js';
+import { HttpParser } from './http/parser.js';
+import { complete, missing, refuseOptions } from './missing.js';
 import { createNode } from './node.js';
 import { createProcessObject, EXITED } from './process-object.js';
 import { promises, type VirtualPromise } from './promise.js';
-import { countIteration, ProcessState, switchTo, unsupported } from './state.js';
+import { requireAtRunTime } from './require.js';
+import { countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
-import { startTimer, stopTimer } from './timers.js';
+import { startTimer, stopTimer, timers } from './timers.js';
+
+function createStack(port: Port): NetStack {
+  return new NetStack({
+    id: port.id,
+    names: [...port.names],
+    random: () => port.random(),
+    send: (to, segment) => port.send(to, segment as never),
+    startTimer: (delayUs, callback) => startTimer('Retransmit', delayUs, callback),
+    stopTimer: (id) => stopTimer('Retransmit', id),
+  });
+}
 
 /** Creates one incarnation of a program. Its modules are evaluated when it receives the `start` event. */
 export function createProcess(
@@ -21,30 +39,40 @@ export function createProcess(
   global: Record<PropertyKey, unknown>,
 ): Omit<GuestProcess, 'stop'> {
   const state = new ProcessState(port);
-  const net = new NetStack({
-    id: port.id,
-    names: [...port.names],
-    random: () => port.random(),
-    send: (to, segment) => port.send(to, segment as never),
-    startTimer: (delayUs, callback) => startTimer('Retransmit', delayUs, callback),
-    stopTimer: (id) => stopTimer('Retransmit', id),
-  });
+  const net = createStack(port);
   const endpoint = createNode(port, (handler) => serveHttp(net, handler as never));
-  const { process, shutDown, handlesSignal } = createProcessObject(() => net.orphans());
+  const { process, shutDown } = createProcessObject({
+    env: port.env,
+    script: program.script,
+    onExit: () => net.orphans(),
+  });
   const fetch = (input: unknown, init?: RequestInit) => fetchOver(net, input, init);
   state.global = Object.assign(global, { process, fetch, global });
-  const onMainError = (error: unknown) => {
-    state.fatal ??= { error };
+  const syncs = new Set<{ isDone(): boolean; callback(): void }>();
+  const system: System = {
+    ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
+    ...{ missing, complete, refuseOptions, unsupported, giveUp, hasMainFunction: false, main: null },
+    require: (name) => requireAtRunTime(name, port, program),
+    afterSync(isDone, callback) {
+      if (isDone()) timers.setImmediate(callback);
+      else syncs.add({ isDone, callback: bindContext(callback) });
+    },
   };
-  const system: System = { net, buffer, callAsync, missing, complete, unsupported, onMainError };
   /** The result of the program's main function. */
   let main: VirtualPromise | null = null;
 
-  /** Handles the imports that the bundler could not resolve. */
-  function require(name: string): never {
-    if (!program.absent.includes(name)) unsupported(`Loading '${name}' by a computed name`);
-    throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
+  function end(error: unknown): void {
+    state.fatal ??= { error };
   }
+
+  state.onUncaught = (error, origin = 'uncaughtException') => {
+    try {
+      if (state.fatal === null) process.emit('uncaughtExceptionMonitor', error, origin);
+      if (state.fatal !== null || !process.emit('uncaughtException', error, origin)) end(error);
+    } catch (another) {
+      end(another);
+    }
+  };
 
   function handle(event: ProcessEvent): void {
     switch (event[0]) {
@@ -60,6 +88,7 @@ export function createProcess(
       }
       case 'durable':
         endpoint.onDurable();
+        for (const sync of syncs) if (sync.isDone() && syncs.delete(sync)) state.ticks.push(sync.callback);
         break;
       case 'peer-ended':
         net.peerEnded(event[1], event[2]);
@@ -71,10 +100,23 @@ export function createProcess(
         // Node also evaluates an ES module inside a promise job, so promise jobs that the module queues run before its
         // `nextTick` callbacks.
         state.jobs.push(() => {
-          main = code(endpoint.node, system, countIteration, global, require);
-          main.then(() => port.finishesMain(), onMainError);
+          main = code(endpoint.node, system, countIteration, global, system.require);
+          main.then(() => port.finishesMain(), end);
         });
     }
+  }
+
+  /** Passes unhandled rejections to the program's listeners. Returns false if there is nothing to do. */
+  function reportRejections(): boolean {
+    if (state.unhandled.size === 0 || state.fatal !== null) return false;
+    if (process.listenerCount('unhandledRejection') + process.listenerCount('uncaughtException') === 0) return false;
+    for (const [promise, reason] of state.unhandled) {
+      state.ticks.push(() => {
+        if (!process.emit('unhandledRejection', reason, promise)) state.onUncaught(reason, 'unhandledRejection');
+      });
+    }
+    state.unhandled.clear();
+    return true;
   }
 
   /** Node exits when no event can reach the program: with code 13 if the main function still waits, or with `exitCode`. */
@@ -82,7 +124,8 @@ export function createProcess(
     if (state.timers.size > 0 || main === null) return null;
     const isWaiting = promises.outcomeOf(main) === null;
     if (!isWaiting && !Number(process.exitCode)) return null;
-    if (endpoint.expectsEvents() || net.expectsEvents() || handlesSignal()) return null;
+    if (endpoint.expectsEvents() || net.expectsEvents() || syncs.size + process.listenerCount('SIGTERM') > 0)
+      return null;
     if (isWaiting) return deadlockAt(sitesBlocking(main), program);
     return { kind: 'error', text: `the program ended with process.exitCode ${process.exitCode}` };
   }
@@ -99,15 +142,17 @@ export function createProcess(
     const previous = switchTo(state);
     state.steps = 0;
     state.iterations = 0;
+    state.context = undefined;
     try {
       handle(event);
+    } catch (error) {
+      state.onUncaught(error);
+    }
+    try {
       do {
         state.ticks.drain(state);
         state.jobs.drain(state);
-      } while (state.ticks.length > 0);
-      return outcome();
-    } catch (error) {
-      onMainError(error);
+      } while (state.ticks.length > 0 || reportRejections());
       return outcome();
     } finally {
       switchTo(previous);

@@ -1,10 +1,11 @@
+import { inContext } from './context.js';
 import { countStep, current, unsupported } from './state.js';
 
 type Callback = (value: unknown) => unknown;
 type Executor = (resolve: (value?: unknown) => void, reject: (reason?: unknown) => void) => void;
 type Outcome = 'fulfilled' | 'rejected';
 
-const NativePromise = Promise;
+const NativePromise = globalThis.Promise;
 /** Creates a promise without resolving functions. */
 const INTERNAL: Executor = () => {};
 
@@ -75,14 +76,14 @@ export class VirtualPromise {
       this.#settle('fulfilled', value);
       return;
     }
-    if (value instanceof NativePromise) unsupported('Awaiting a native promise (from WebAssembly or eval)');
+    if (value instanceof NativePromise) unsupported('Awaiting a native promise (from eval)');
     try {
       if (value === this) throw new TypeError('Chaining cycle detected for promise');
       const { then } = value as { readonly then?: Executor };
       if (typeof then !== 'function') this.#settle('fulfilled', value);
       else {
         countStep();
-        current.jobs.push(() => this.#follow(then, value));
+        current.jobs.push(inContext(() => this.#follow(then, value)));
       }
     } catch (error) {
       this.#settle('rejected', error);
@@ -98,7 +99,8 @@ export class VirtualPromise {
     this.#reactions = null;
   }
 
-  #subscribe(job: () => void): void {
+  #subscribe(reaction: () => void): void {
+    const job = inContext(reaction);
     countStep();
     if (this.#outcome !== null) current.jobs.push(job);
     else if (this.#reactions === null) this.#reactions = [job];
@@ -142,6 +144,9 @@ export class VirtualPromise {
   }
   // biome-ignore-end lint/complexity/noThisInStatic: see above
 }
+
+// The build replaces every use of the global `Promise` in the runtime with this export.
+export { VirtualPromise as Promise };
 
 // The engine's own implementations of these methods can be reused, because they depend only on `this` and `then`.
 borrow(VirtualPromise, NativePromise, ['name', 'all', 'allSettled', 'any', 'race', 'reject']);

@@ -1,6 +1,6 @@
 // The entry point of the runtime, which the build compiles to dist/async/runtime.js.
 import type { GuestProcess, Launch, Port, ProgramInfo } from '../port.js';
-import { createGlobals } from './globals.js';
+import { createGlobals, STANDARD } from './globals.js';
 import { createProcess } from './process.js';
 import { current } from './state.js';
 import type { ProgramCode } from './system.js';
@@ -15,18 +15,6 @@ export function inPrivateRealm(): StartProcess {
   Object.assign(realm, createGlobals(), { process: null, fetch: null, global: realm });
   return (port, code, program) => createProcess(port, code, program, realm);
 }
-
-/**
- * The standard ECMAScript globals. All other browser globals are hidden, so that feature detection does not find them.
- */
-const STANDARD = new RegExp(
-  `^(${[
-    'Object|Function|Array|Number|Boolean|String|Symbol|BigInt|RegExp|JSON|Math|Intl|Reflect|Proxy|Iterator|Atomics',
-    '(Weak)?(Map|Set)|(Aggregate|Eval|Range|Reference|Syntax|Type|URI|Suppressed)?Error|(Async)?DisposableStack',
-    '(Shared)?ArrayBuffer|DataView|(Big)?(Int|Uint|Float)\\d+(Clamped)?Array|WebAssembly',
-    'parse(Int|Float)|is(NaN|Finite)|(en|de)codeURI(Component)?|(un)?escape|eval|globalThis|undefined|NaN|Infinity',
-  ].join('|')})$`,
-);
 
 /**
  * Runs all processes in the caller's realm, because a web worker cannot create new realms. While a process is running,

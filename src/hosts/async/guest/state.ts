@@ -19,8 +19,8 @@ export class UnsupportedError extends Error {
   /** The module that the user could replace, if there is one. */
   readonly module: string | null;
 
-  constructor(feature: string, module: string | null) {
-    super(`${feature} is not simulated`);
+  constructor(message: string, module: string | null) {
+    super(message);
     this.module = module;
   }
 }
@@ -39,7 +39,12 @@ class TaskQueue {
     for (let at = 0; at < this.length && state.fatal === null; at += 1) {
       const task = this.#tasks[at]!;
       this.#tasks[at] = null;
-      task();
+      state.context = undefined;
+      try {
+        task();
+      } catch (error) {
+        state.onUncaught(error);
+      }
     }
     this.length = 0;
   }
@@ -56,6 +61,10 @@ export class ProcessState {
   /** The `await` expressions through which each error has propagated, innermost first. Stack traces lack them. */
   readonly awaitSites = new WeakMap<object, readonly AwaitSite[]>();
   readonly timers = new Map<number, () => void>();
+  /** The members of later Node versions that the program has read, and their full names. */
+  readonly newerMembers = new Map<string, string>();
+  context: ReadonlyMap<object, unknown> | undefined;
+  onUncaught!: (error: unknown, origin?: string) => void;
   lastTimer = 0;
   steps = 0;
   iterations = 0;
@@ -88,7 +97,12 @@ export function fatal(message: string): never {
 }
 
 export function unsupported(feature: string, module: string | null = null): never {
-  current.fatal ??= { error: new UnsupportedError(feature, module) };
+  return giveUp(`${feature} is not simulated`, module);
+}
+
+/** Ends the run as inconclusive. */
+export function giveUp(explanation: string, module: string | null = null): never {
+  current.fatal ??= { error: new UnsupportedError(explanation, module) };
   throw current.fatal.error;
 }
 

@@ -1,6 +1,11 @@
 import type { NetStack } from '../../../os/net/stack.js';
+import type { Port } from '../port.js';
+import type { AsyncNode } from './api.js';
 import type { callAsync } from './async-call.js';
-import type { complete, missing } from './missing.js';
+import type { bindContext, context } from './context.js';
+import type { listenersOf } from './events.js';
+import type { HttpParser } from './http/parser.js';
+import type { complete, missing, refuseOptions } from './missing.js';
 import type { VirtualPromise } from './promise.js';
 
 /**
@@ -8,14 +13,30 @@ import type { VirtualPromise } from './promise.js';
  * interface as `__system`.
  */
 export interface System {
+  readonly port: Port;
   readonly net: NetStack;
   readonly buffer: object;
+  readonly webStreams: object;
+  readonly HttpParser: typeof HttpParser;
   readonly callAsync: typeof callAsync;
+  readonly emptyAsyncGenerator: () => object;
+  readonly context: typeof context;
+  readonly bindContext: typeof bindContext;
+  readonly listenersOf: typeof listenersOf;
   readonly missing: typeof missing;
   readonly complete: typeof complete;
-  unsupported(feature: string, module: string): never;
-  /** Ends the run if the program's main function fails. */
-  onMainError(error: unknown): void;
+  readonly refuseOptions: typeof refuseOptions;
+  /** Whether the entry point exports a main function. This is known once the entry point has been evaluated. */
+  hasMainFunction: boolean;
+  /** Replaces the entry point's default export. A test file sets it to the function of the node's host. */
+  main: ((node: AsyncNode) => unknown) | null;
+  unsupported(feature: string, module?: string): never;
+  /** Ends the run as inconclusive, with this explanation. */
+  giveUp(explanation: string): never;
+  /** Loads a module that the bundler could not resolve. */
+  require(name: string): unknown;
+  /** Calls the function in a later event, once the condition holds. It is tested whenever the disk completes a sync. */
+  afterSync(isDone: () => boolean, callback: () => void): void;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { TimerName } from '../port.js';
+import { inContext } from './context.js';
 import { countStep, current } from './state.js';
 
 /**
@@ -37,12 +38,15 @@ class Timeout {
   #hasRef = true;
 
   constructor(callback: Callback, args: unknown[], delayUs: number, repeats: boolean) {
-    if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be of type function');
+    if (typeof callback !== 'function')
+      throw Object.assign(new TypeError('The "callback" argument must be of type function'), {
+        code: 'ERR_INVALID_ARG_TYPE',
+      });
     this.#delayUs = delayUs;
-    this.#fire = () => {
+    this.#fire = inContext(() => {
       if (repeats) this.refresh();
       callback.apply(this, args);
-    };
+    });
     this.refresh();
   }
 
@@ -84,7 +88,7 @@ function clear(handle: unknown): void {
 
 export function nextTick(callback: Callback, ...args: unknown[]): void {
   countStep();
-  current.ticks.push(() => callback(...args));
+  current.ticks.push(inContext(() => callback(...args)));
 }
 
 export const timers = {
@@ -96,7 +100,7 @@ export const timers = {
   clearImmediate: clear,
   queueMicrotask(callback: () => void): void {
     countStep();
-    current.jobs.push(callback);
+    current.jobs.push(inContext(callback));
   },
 };
 

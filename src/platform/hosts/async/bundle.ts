@@ -1,22 +1,22 @@
-import { statSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import module from 'node:module';
 import { join, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import type { ProgramInfo } from '../../../hosts/async/port.js';
 import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
-import { packageRoot } from '../../files/package-root.js';
 import { CustomProtocolError } from '../../load/custom-protocol.js';
+import { readCached, stampOf, writeCached } from './cache.js';
 import { instrument, programStart } from './instrument.js';
-import { moduleCode } from './modules.js';
+import { moduleCodes, OWN_MODULES, runtimeDirectory } from './modules.js';
+import { pathInProject, projectRoot } from './project.js';
+import { declaresStrictMode } from './sloppy-mode.js';
+import { sourceFiles } from './source-files.js';
 import { loadEsbuild } from './tools.js';
 
 /** A program and its packages, as one function expression of the type `ProgramCode`. */
 export interface Bundle extends ProgramInfo {
   readonly code: string;
 }
-
-/** The directory of the compiled runtime and modules. */
-export const runtimeDirectory = (): string => join(packageRoot(), 'dist', 'async');
 
 const ENTRY = '<entry>';
 const VIRTUAL = 'virtual';
@@ -25,27 +25,82 @@ const VIRTUAL = 'virtual';
  * jobs run. Optional chains are compiled too, because `super.method?.()` would otherwise be left inside a generator.
  */
 const LOWERED = { 'async-await': false, 'async-generator': false, 'for-await': false, 'optional-chain': false };
-/** The fixed file location that programs see, so that a run does not depend on the project's real location. */
+/** The location that files see if their language is neither JavaScript nor TypeScript, such as JSX. */
 const META = { url: 'file:///app/main.js', filename: '/app/main.js', dirname: '/app' };
+/** Smaller bundles are built as quickly as they are read from the cache. */
+const CACHED_FROM_BYTES = 200_000;
+/** Files that decide how imports are resolved and compiled. */
+const SETTINGS_FILES = ['package.json', 'tsconfig.json', 'node_modules', 'node_modules/.package-lock.json'];
+
+interface Built {
+  readonly bundle: Bundle;
+  /** The files and directories that the bundle depends on. */
+  readonly files: readonly string[];
+}
 
 /**
- * @param file the program, relative to `directory`
+ * @param file the program, relative to `given`
  * @throws CustomProtocolError if a file is missing or does not compile
  */
-export async function bundleProgram(
-  file: string,
-  replace: AsyncPrograms['replace'],
-  directory: string,
-): Promise<Bundle> {
+export async function bundleProgram(file: string, replace: AsyncPrograms['replace'], given: string): Promise<Bundle> {
   for (const path of [file, ...Object.values(replace)]) {
-    if (path !== null && !statSync(resolve(directory, path), { throwIfNoEntry: false })?.isFile()) {
-      throw new CustomProtocolError(path, `the file ${path} does not exist in ${directory}`);
+    if (path !== null && !statSync(resolve(given, path), { throwIfNoEntry: false })?.isFile()) {
+      throw new CustomProtocolError(path, `the file ${path} does not exist in ${given}`);
     }
   }
-  const esbuild = loadEsbuild();
+  // The bundler resolves symbolic links, and names its inputs relative to the working directory.
+  const directory = realpathSync(given);
+  const key = JSON.stringify([file, replace, directory, runtimeDirectory()]);
+  const cached: (Built & { readonly stamp: string }) | null = JSON.parse(String(readCached(key)));
+  if (cached !== null && cached.stamp === stampOf(cached.files)) return cached.bundle;
   try {
-    const { outputFiles, metafile } = await esbuild.build({
-      stdin: { contents: entryCode(file, directory), resolveDir: directory, sourcefile: ENTRY },
+    const { bundle, files } = await build(file, replace, directory);
+    if (bundle.code.length >= CACHED_FROM_BYTES)
+      writeCached(key, JSON.stringify({ bundle, files, stamp: stampOf(files) }));
+    return bundle;
+  } catch (error) {
+    const { errors } = error as Partial<Esbuild.BuildFailure>;
+    if (errors?.[0] === undefined) throw error;
+    throw new CustomProtocolError(file, describe(errors[0], file));
+  }
+}
+
+async function build(file: string, replace: AsyncPrograms['replace'], directory: string): Promise<Built> {
+  const [entry, root] = [realpathSync(resolve(directory, file)), projectRoot(directory)];
+  const { outputFiles, metafile } = await link(entry, directory, [
+    virtualModules(replace, directory),
+    sourceFiles(entry, root),
+  ]);
+  const lowered = await loadEsbuild().transform(outputFiles[0]!.text, {
+    sourcemap: true,
+    sourcesContent: false,
+    supported: LOWERED,
+    logLevel: 'silent',
+  });
+  const { chains, internal } = importsOf(metafile);
+  const inputs = Object.entries(metafile.inputs);
+  const absent = inputs.flatMap(([, { imports }]) =>
+    imports.filter(({ external }) => external).map(({ path }) => path),
+  );
+  const own = inputs.filter(([path]) => !internal.has(path));
+  const isSloppy = (path: string) =>
+    /\.c?js$/.test(path) && !declaresStrictMode(readFileSync(resolve(directory, path), 'utf8'));
+  const sloppy = own.filter(([path, { format }]) => format !== 'esm' && isSloppy(path)).map(([path]) => path);
+  const { code, moved } = instrument(lowered.code, new Set(sloppy));
+  const map = withoutSources(lowered.map, internal);
+  const files = own.map(([path]) => resolve(directory, path));
+  const settings = [directory, root].flatMap((each) => SETTINGS_FILES.map((name) => join(each, name)));
+  return {
+    bundle: { code: asExpression(code), map, moved, chains, absent, script: pathInProject(entry, root) },
+    files: [...files, ...settings, join(runtimeDirectory(), 'runtime.js')],
+  };
+}
+
+/** Combines the program's files. Packages may refer to optional packages that are not installed, as they can in Node. */
+async function link(entry: string, directory: string, plugins: Esbuild.Plugin[]) {
+  const attempt = (absent: string[]) =>
+    loadEsbuild().build({
+      stdin: { contents: entryCode(entry), resolveDir: directory, sourcefile: ENTRY },
       absWorkingDir: directory,
       bundle: true,
       write: false,
@@ -68,33 +123,29 @@ export async function bundleProgram(
       sourcemap: 'inline',
       sourcesContent: false,
       logLevel: 'silent',
-      plugins: [virtualModules(replace, directory)],
+      external: absent,
+      plugins,
     });
-    // A file without exports passes for CommonJS, so the bundler does not report the missing import.
-    const input = metafile.inputs[metafile.inputs[ENTRY]!.imports[0]!.path];
-    if (input !== undefined && input.format === undefined) throw new CustomProtocolError(file, noDefaultExport(file));
-    const { code, map } = await esbuild.transform(outputFiles[0]!.text, {
-      sourcemap: true,
-      sourcesContent: false,
-      supported: LOWERED,
-      logLevel: 'silent',
-    });
-    const { chains, internal } = importsOf(metafile);
-    const imports = Object.values(metafile.inputs).flatMap((input) => input.imports);
-    const absent = imports.filter(({ external }) => external).map(({ path }) => path);
-    return { code: asExpression(instrument(code)), map: withoutSources(map, internal), chains, absent };
-  } catch (error) {
-    const { errors } = error as Partial<Esbuild.BuildFailure>;
-    if (errors?.[0] === undefined) throw error;
-    throw new CustomProtocolError(file, describe(errors[0], file));
-  }
+  return attempt([]).catch((failure: Partial<Esbuild.BuildFailure>) => {
+    const absent = failure.errors?.flatMap(optionalPackageIn) ?? [];
+    if (absent.length === 0) throw failure;
+    return attempt(absent);
+  });
 }
 
-function entryCode(file: string, directory: string): string {
-  const problem = `The default export of ${file} must be a function, such as: export default async function (node) {}`;
-  return `import main from ${JSON.stringify(resolve(directory, file))};
-    if (typeof main !== 'function') throw new TypeError(${JSON.stringify(problem)});
-    await main(__node);`;
+/** Returns the package that another package loads on demand, if the error is that it is not installed. */
+function optionalPackageIn({ text, location }: Esbuild.Message): readonly string[] {
+  const [, name] = /^Could not resolve "([^.].*)"/.exec(text) ?? [];
+  const isCall = /\(\s*(\/\*.*\*\/\s*)?$/.test(location?.lineText.slice(0, location.column) ?? '');
+  return name !== undefined && isCall && location!.file.includes('node_modules/') ? [name] : [];
+}
+
+/** A script has started by the time it is loaded. It may export nothing, or something such as an Express application. */
+function entryCode(entry: string): string {
+  return `import * as program from ${JSON.stringify(entry)};
+    const main = __system.main ?? { ...program }.default;
+    __system.hasMainFunction = typeof main === 'function' && !('listen' in main) && !/^class\\b/.test(main);
+    if (__system.hasMainFunction) await main(__node);`;
 }
 
 /**
@@ -103,15 +154,10 @@ function entryCode(file: string, directory: string): string {
  */
 function asExpression(code: string): string {
   const start = programStart(code);
-  return `(() => { ${code.slice(0, start)}return ${code.slice(start)}})()`;
-}
-
-function noDefaultExport(file: string): string {
-  return `${file} has no default export; it needs \`export default async function (node) { … }\``;
+  return `(() => { ${code.slice(0, start)}return ${code.slice(start)}\n})()`;
 }
 
 function describe({ text, location }: Esbuild.Message, file: string): string {
-  if (location?.file.endsWith(ENTRY)) return noDefaultExport(file);
   const place = location === null ? file : `${location.file}:${location.line}:${location.column + 1}`;
   const advice = /^Could not resolve "[^.]/.test(text) ? ". Install the package, or list it under 'replace'" : '';
   return `${place}: ${text}${advice}`;
@@ -124,14 +170,19 @@ function virtualModules(replace: AsyncPrograms['replace'], directory: string): E
   return {
     name: VIRTUAL,
     setup(build) {
-      build.onResolve({ filter: /^[^./]|\.node$/ }, ({ path, importer }) => {
+      // Each match costs a message from the bundler's process, so the filter names the modules.
+      const names = [...module.builtinModules, ...Object.keys({ ...replace, ...OWN_MODULES }), 'process/', 'util/'];
+      const escaped = names.map((name) => name.replace(/[^\w/-]/g, '\\$&'));
+      const moduleCode = moduleCodes();
+      build.onResolve({ filter: new RegExp(`^(node:.*|${escaped.join('|')})$|\\.node$`) }, ({ path, importer }) => {
         // Polyfills import `process` and `util` with a trailing slash, which would bypass the simulated versions.
         const id = idOf(path.replace(/^(process|util)\/$/, '$1'));
         const file = replaced.get(id);
         // A substitute may import the module that it wraps.
         if (typeof file === 'string' && resolve(directory, file) !== importer)
           return { path: resolve(directory, file) };
-        const isVirtual = file === null || module.isBuiltin(id) || id.endsWith('.node');
+        const isVirtual =
+          file === null || Object.hasOwn(OWN_MODULES, id) || module.isBuiltin(id) || id.endsWith('.node');
         return isVirtual ? { path: id, namespace: VIRTUAL } : undefined;
       });
       build.onLoad({ filter: /./, namespace: VIRTUAL }, ({ path }) => ({

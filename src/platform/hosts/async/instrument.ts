@@ -1,4 +1,4 @@
-import type { CallExpression, Node, Statement } from 'acorn';
+import type { CallExpression, FunctionExpression, Node, Statement } from 'acorn';
 import {
   ASYNC_HELPER,
   isAsyncCall,
@@ -7,20 +7,24 @@ import {
   missingReceivers,
   reuseGenerator,
 } from './async-functions.js';
-import { applyEdits, type Edit, insertion } from './edits.js';
+import { type Edit, insertion } from './edits.js';
+import { withSloppyModules } from './sloppy-mode.js';
 import { loadParser, loadWalker } from './tools.js';
 
 /**
  * Makes every loop call `__loop`, which detects endless loops, and makes async functions run through the runtime's
  * `callAsync`. Line numbers do not change, so the source map still applies.
+ *
+ * @param sloppy the paths of the modules that are not in strict mode
  */
-export function instrument(code: string): string {
+export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnType<typeof withSloppyModules> {
   // The program's function shadows the compiler's helper.
   const edits = [insertion(code.indexOf('{', programStart(code)) + 1, `const ${ASYNC_HELPER} = __system.callAsync;`)];
   const count = ({ body }: Node & { readonly body: Statement }) => {
     if (body.type === 'BlockStatement') edits.push(insertion(body.start + 1, '__loop();'));
     else edits.push(insertion(body.start, '{__loop();'), insertion(body.end, '}'));
   };
+  let statements: readonly Statement[] = [];
   const receivers = new Set<Node>();
   loadWalker().ancestor(loadParser().parse(code, { ecmaVersion: 'latest', locations: true }), {
     WhileStatement: count,
@@ -35,11 +39,14 @@ export function instrument(code: string): string {
     },
     CallExpression(node, _, ancestors) {
       edits.push(...withoutNaming(node, code));
-      if (isAsyncCall(node)) edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
+      if (!isAsyncCall(node)) return;
+      edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
+      // The program's function encloses all others, so it is visited last.
+      statements = (node.arguments[2] as FunctionExpression).body.body;
     },
   });
   for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
-  return applyEdits(code, [...edits, ...finishCleanup(code)]);
+  return withSloppyModules(code, [...edits, ...finishCleanup(code)], statements, sloppy);
 }
 
 /**

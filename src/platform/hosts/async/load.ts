@@ -1,18 +1,27 @@
+import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../../../hosts/async/define.js';
-import { PROGRAM_SCRIPT } from '../../../hosts/async/port.js';
+import { NotSimulatedError } from '../../../hosts/async/not-simulated.js';
+import { PROGRAM_SCRIPT, type Project } from '../../../hosts/async/port.js';
 import { ProtocolSourceError } from '../../../protocols/kit/check-source.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { CarriedModules } from '../../../report/page/opening.js';
 import { CustomProtocolError } from '../../load/custom-protocol.js';
 import { userCode } from '../../load/load-settings.js';
 import { type Bundle, bundleProgram } from './bundle.js';
+import { POSTGRES } from './modules.js';
+import { bootPostgres, findPglite } from './postgres.js';
+import { projectRoot, readableProject } from './project.js';
 import { launchInContexts, runtimeCode } from './realms.js';
 
 type Bundles = Readonly<Record<string, Bundle>>;
 
 /** Scenarios that run the same programs share their bundles until `reloadProtocols` is called. */
-const cache = { revision: 0, bundles: new Map<string, Bundles>() };
+const cache = {
+  revision: 0,
+  bundles: new Map<string, Bundles>(),
+  postgres: null as Promise<Project['openDatabase']> | null,
+};
 
 async function bundlesOf({ main, replace }: AsyncPrograms, directory: string): Promise<Bundles> {
   if (cache.revision !== userCode.revision) Object.assign(cache, { revision: userCode.revision, bundles: new Map() });
@@ -34,7 +43,28 @@ async function bundlesOf({ main, replace }: AsyncPrograms, directory: string): P
  * @throws CustomProtocolError if a program is missing or does not compile
  */
 export async function linkPrograms(programs: AsyncPrograms, file: string): Promise<void> {
-  (programs as LinkedPrograms).launch = launchInContexts(await bundlesOf(programs, dirname(resolve(file))));
+  const directory = dirname(resolve(file));
+  const bundles = await bundlesOf(programs, directory);
+  const root = projectRoot(realpathSync(directory));
+  const project = readableProject(root, await databasesFor(bundles, root));
+  Object.assign(programs as LinkedPrograms, { launch: launchInContexts(bundles), project });
+}
+
+function databaseProgramIn(bundles: Bundles): string | undefined {
+  return Object.keys(bundles).find((file) => POSTGRES in bundles[file]!.chains);
+}
+
+/** Boots PostgreSQL if a program imports it. That takes seconds, so a process whose workers run the seeds skips it. */
+async function databasesFor(bundles: Bundles, root: string): Promise<Project['openDatabase']> {
+  const program = databaseProgramIn(bundles);
+  const installation = program === undefined ? null : findPglite(root, program);
+  if (installation === null || userCode.delegations > 0) {
+    return () => {
+      throw new NotSimulatedError('PostgreSQL was not started in this process');
+    };
+  }
+  cache.postgres ??= bootPostgres(installation);
+  return cache.postgres;
 }
 
 /** Loads the protocol of a scenario that has `protocol: { main }`. */

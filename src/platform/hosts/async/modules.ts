@@ -1,49 +1,55 @@
-/**
- * The built-in modules that programs can use, each as a CommonJS expression. The expressions are resolved from
- * dist/async/. They may require npm polyfills and the compiled files of src/hosts/async/guest/modules/.
- */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Shape } from '../../../hosts/async/guest/missing.js';
+import { packageRoot } from '../../files/package-root.js';
+
+/** The directory of the compiled runtime and modules. */
+export const runtimeDirectory = (): string => join(packageRoot(), 'dist', 'async');
+
+export const POSTGRES = 'splitbrain/postgres';
+
+const compiled = (file: string) => `require('./hosts/async/guest/modules/${file}.js')`;
+const IMPLEMENTED =
+  'assert async_hooks crypto diagnostics_channel events os path querystring readline stream string_decoder url util ' +
+  'zlib fs/fs http/http http/https net/dgram net/dns net/net net/tls';
+
+/** The built-in modules that programs can use, each as a CommonJS expression that is resolved from dist/async/. */
 const simulated: Readonly<Record<string, string>> = {
-  assert: "require('assert/build/assert.js')",
+  ...Object.fromEntries(IMPLEMENTED.split(' ').map((file) => [file.replace(/.*\//, ''), `${compiled(file)}.default`])),
   'assert/strict': "require('assert').strict",
-  buffer: 'Object.assign({ atob, btoa }, __system.buffer)',
-  console: 'console',
-  crypto: "require('./crypto.js').default",
-  dgram: "require('./dgram.js').default",
-  diagnostics_channel: "require('./diagnostics_channel.js').default",
-  events: "require('./events.js').default",
-  net: "require('./net.js').default",
-  os: "require('./os.js').default",
-  path: "require('path-browserify')",
+  buffer: 'Object.assign({ atob, btoa, Blob }, __system.buffer)',
+  'dns/promises': "require('dns').promises",
+  'fs/promises': "require('fs').promises",
+  module: `{ createRequire: () => __system.require, isBuiltin: (id) => /^node:/.test(id) || module.exports.builtinModules.includes(id) }`,
   'path/posix': "require('path')",
   perf_hooks: '{ performance }',
-  process: 'process',
-  stream: "require('readable-stream/lib/stream.js')",
+  'stream/consumers': `${compiled('stream-consumers')}.default`,
   'stream/promises': "require('stream').promises",
-  string_decoder: "require('string_decoder/lib/string_decoder.js')",
+  'stream/web': '{ ...__system.webStreams, TextEncoderStream, TextDecoderStream }',
   timers: '{ setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate }',
-  'timers/promises': "require('./timers-promises.js').default",
+  'timers/promises': `${compiled('timers-promises')}.default`,
   tty: '{ isatty: () => false }',
-  url: "require('./url.js').default",
-  util: "require('./util.js').default",
+  'util/types': "require('util').types",
+  worker_threads: '{ markAsUncloneable() {} }',
 };
 
-/** Returns the code of a module that is a built-in, a native addon, or replaced by null. */
-export function moduleCode(id: string): string {
-  const name = id.replace(/^node:/, '');
-  const quoted = JSON.stringify(id);
-  if (name === id || !Object.hasOwn(simulated, name)) return `module.exports = __system.missing(${quoted}, ${quoted});`;
-  // Importing the `process` or `console` module must return the same object as the global variable of that name.
-  if (name === simulated[name]) return `module.exports = ${name};`;
-  return `module.exports = __system.complete(${simulated[name]}, ${quoted}, ${JSON.stringify(functionsOf(id))}, ${quoted});`;
-}
+/** Modules that are the global variable of the same name. */
+const GLOBALS = ['process', 'console'];
 
-/**
- * Returns the functions that the real module exports. A call to one that is not simulated must be reported as
- * unsupported, not as a bug in the program.
- */
-function functionsOf(id: string): readonly string[] {
-  const members = Object.entries(Object.getOwnPropertyDescriptors(process.getBuiltinModule(id)));
-  return members
-    .filter(([, { value, enumerable, get }]) => enumerable && (typeof value === 'function' || get !== undefined))
-    .map(([name]) => name);
+/** The modules of splitbrain itself that have a version for simulated processes. */
+export const OWN_MODULES: Readonly<Record<string, string>> = {
+  [POSTGRES]: "export * from './hosts/async/guest/modules/postgres/server.js';",
+};
+
+/** Returns a function that gives the code of a module that is built in, is a native addon, or is replaced by null. */
+export function moduleCodes(): (id: string) => string {
+  const shapes: Record<string, Shape> = JSON.parse(readFileSync(join(runtimeDirectory(), 'node-modules.json'), 'utf8'));
+  return (id) => {
+    const name = /^node:(.*)/.exec(id)?.[1] ?? '';
+    const quoted = JSON.stringify(id);
+    if (Object.hasOwn(OWN_MODULES, id)) return OWN_MODULES[id]!;
+    if (GLOBALS.includes(name)) return `module.exports = ${name};`;
+    if (!Object.hasOwn(shapes, name)) return `module.exports = __system.missing(${quoted}, ${quoted});`;
+    return `module.exports = __system.complete(${simulated[name] ?? '{}'}, ${quoted}, ${JSON.stringify(shapes[name])}, ${quoted});`;
+  };
 }

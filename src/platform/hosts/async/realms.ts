@@ -4,7 +4,8 @@ import vm from 'node:vm';
 import type { StartProcess } from '../../../hosts/async/guest/runtime.js';
 import type { ProgramCode } from '../../../hosts/async/guest/system.js';
 import { type Launch, PROGRAM_SCRIPT } from '../../../hosts/async/port.js';
-import { type Bundle, runtimeDirectory } from './bundle.js';
+import type { Bundle } from './bundle.js';
+import { runtimeDirectory } from './modules.js';
 import { Snapshot } from './snapshot.js';
 
 /** The runtime, as an expression whose value has the exports of guest/runtime.ts. */

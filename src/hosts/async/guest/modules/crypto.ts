@@ -1,61 +1,129 @@
 import type { CHash } from '@noble/hashes/utils';
-import type { System } from '../system.js';
+import { codedError } from './errors.js';
+import { bufferOf, type Data, popCallback, system } from './support.js';
 
-declare const __system: System;
+type Encoding = BufferEncoding | 'buffer';
 
-type Data = string | Uint8Array;
+const HASHES = ['md5', 'sha1', 'sha224', 'sha256', 'sha384', 'sha512'];
 
 /** Loads a hash function when it is first used, because every restart evaluates the modules again. */
 function hashNamed(algorithm: string): CHash {
-  const name = algorithm.toLowerCase().replace('-', '');
-  if (name === 'md5' || name === 'sha1') return require('@noble/hashes/legacy')[name];
-  if (/^sha(224|256|384|512)$/.test(name)) return require('@noble/hashes/sha2')[name];
-  return __system.unsupported(`The hash function ${algorithm}`, 'node:crypto');
+  const name = algorithm.toLowerCase().replace(/^rsa-|-/g, '');
+  if (!HASHES.includes(name)) system.unsupported(`The hash function ${algorithm}`, 'node:crypto');
+  return (name === 'md5' || name === 'sha1' ? require('@noble/hashes/legacy') : require('@noble/hashes/sha2'))[name];
 }
 
-const bytesOf = (data: Data, encoding?: BufferEncoding) =>
-  typeof data === 'string'
-    ? Buffer.from(data, encoding)
-    : new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
+/** Only secret keys are simulated. */
+class KeyObject {
+  readonly type = 'secret';
+  readonly #bytes: Buffer;
 
-function digester(state: ReturnType<CHash['create']>): object {
-  return {
-    update(data: Data, encoding?: BufferEncoding) {
-      state.update(bytesOf(data, encoding));
-      return this;
-    },
-    copy: () => digester(state.clone()),
-    digest(encoding?: BufferEncoding) {
-      const digest = Buffer.from(state.digest());
-      return encoding === undefined ? digest : digest.toString(encoding);
-    },
+  constructor(bytes: Buffer) {
+    this.#bytes = Buffer.from(bytes);
+  }
+
+  get symmetricKeySize(): number {
+    return this.#bytes.length;
+  }
+
+  get [Symbol.toStringTag](): string {
+    return 'KeyObject';
+  }
+
+  export(): Buffer {
+    return Buffer.from(this.#bytes);
+  }
+}
+
+const keyOf = (key: Data | KeyObject) => (key instanceof KeyObject ? key.export() : bufferOf(key));
+
+/** Packages tell secrets from asymmetric keys by whether this function throws. */
+function parseAsymmetricKey(key: unknown): never {
+  const isSecret = (typeof key === 'string' || Buffer.isBuffer(key)) && !key.includes('-----BEGIN');
+  if (isSecret) throw codedError('ERR_OSSL_UNSUPPORTED', 'error:1E08010C:DECODER routines::unsupported');
+  return system.unsupported('An asymmetric key', 'node:crypto');
+}
+
+class Hash {
+  #state: ReturnType<CHash['create']> | null;
+
+  constructor(state: ReturnType<CHash['create']>) {
+    this.#state = state;
+  }
+
+  get #open(): ReturnType<CHash['create']> {
+    if (this.#state === null) throw codedError('ERR_CRYPTO_HASH_FINALIZED', 'Digest already called');
+    return this.#state;
+  }
+
+  update(data: Data, encoding?: BufferEncoding): this {
+    this.#open.update(bufferOf(data, encoding));
+    return this;
+  }
+
+  copy(): Hash {
+    return new Hash(this.#open.clone());
+  }
+
+  digest(encoding: Encoding = 'buffer'): Buffer | string {
+    const digest = Buffer.from(this.#open.digest());
+    this.#state = null;
+    return encoding === 'buffer' ? digest : digest.toString(encoding);
+  }
+}
+const STREAM_METHODS = 'write end read pipe on once emit setEncoding';
+system.complete(Hash.prototype, 'crypto.Hash', { names: STREAM_METHODS }, 'node:crypto');
+
+/** Returns the result, or passes it to the callback if the caller gave one. */
+function delivering(compute: (...args: never[]) => unknown) {
+  return (...args: unknown[]) => {
+    const callback = popCallback(args);
+    const value = compute(...(args as never[]));
+    if (callback === undefined) return value;
+    setImmediate(() => callback(null, value));
+    return undefined;
   };
 }
 
-/** Returns the value, or passes it to the callback if the caller gave one. */
-function deliver<Value>(value: Value, callback: unknown): Value | undefined {
-  if (typeof callback !== 'function') return value;
-  setImmediate(() => callback(null, value));
-  return undefined;
-}
-
 function randomFillSync(view: Uint8Array, offset = 0, size = view.byteLength - offset): Uint8Array {
-  crypto.getRandomValues(bytesOf(view).subarray(offset, offset + size));
+  crypto.getRandomValues(bufferOf(view).subarray(offset, offset + size));
   return view;
 }
 
+function pbkdf2Sync(password: Data, salt: Data, c: number, dkLen: number, digest: string): Buffer {
+  const { pbkdf2 } = require('@noble/hashes/pbkdf2');
+  return Buffer.from(pbkdf2(hashNamed(digest), bufferOf(password), bufferOf(salt), { c, dkLen }));
+}
+
+const createHash = (algorithm: string) => new Hash(hashNamed(algorithm).create());
+
 export default {
   webcrypto: crypto,
+  subtle: crypto.subtle,
   getRandomValues: crypto.getRandomValues,
   randomUUID: crypto.randomUUID,
   randomFillSync,
-  randomBytes: (size: number, callback?: unknown) => deliver(randomFillSync(Buffer.alloc(size)), callback),
-  randomInt(...args: unknown[]) {
-    const [min, max] = (typeof args[1] === 'number' ? args : [0, args[0]]) as [number, number];
-    return deliver(min + Math.floor(Math.random() * (max - min)), args.at(-1));
+  randomFill: delivering(randomFillSync),
+  randomBytes: delivering((size: number) => randomFillSync(Buffer.alloc(size))),
+  randomInt: delivering((first: number, second?: number) => {
+    const [min, max] = second === undefined ? [0, first] : [first, second];
+    return min + Math.floor(Math.random() * (max - min));
+  }),
+  getHashes: () => [...HASHES],
+  getFips: () => 0,
+  createHash,
+  hash: (algorithm: string, data: Data, encoding: Encoding = 'hex') =>
+    createHash(algorithm).update(data).digest(encoding),
+  createHmac: (algorithm: string, key: Data | KeyObject) =>
+    new Hash(require('@noble/hashes/hmac').hmac.create(hashNamed(algorithm), keyOf(key))),
+  pbkdf2Sync,
+  pbkdf2: delivering(pbkdf2Sync),
+  KeyObject,
+  createSecretKey: (key: Data, encoding?: BufferEncoding) => new KeyObject(bufferOf(key, encoding)),
+  createPrivateKey: parseAsymmetricKey,
+  createPublicKey: parseAsymmetricKey,
+  timingSafeEqual(a: Data, b: Data): boolean {
+    if (bufferOf(a).length === bufferOf(b).length) return bufferOf(a).equals(bufferOf(b));
+    throw codedError('ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH', 'Input buffers must have the same byte length', RangeError);
   },
-  createHash: (algorithm: string) => digester(hashNamed(algorithm).create()),
-  createHmac: (algorithm: string, key: Data) =>
-    digester(require('@noble/hashes/hmac').hmac.create(hashNamed(algorithm), bytesOf(key))),
-  timingSafeEqual: (a: Uint8Array, b: Uint8Array) => Buffer.from(a).equals(Buffer.from(b)),
 };

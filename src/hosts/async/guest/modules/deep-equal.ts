@@ -1,5 +1,3 @@
-// The comparison of the `assert` polyfill is not used, because it ignores the contents of URLs and the causes of errors.
-
 type Fields = Record<PropertyKey, unknown>;
 type Equal = (a: unknown, b: unknown) => boolean;
 
@@ -12,14 +10,16 @@ const HIDDEN: Readonly<Record<string, readonly string[]>> = {
 };
 const BOXED = ['Number', 'String', 'Boolean', 'BigInt', 'Symbol'];
 
-/** `util.isDeepStrictEqual`, as in Node 20. */
-export function isDeepStrictEqual(first: unknown, second: unknown): boolean {
+/** The comparison of `assert.deepStrictEqual` or `assert.deepEqual`, as in Node 20. */
+export function isDeepEqual(first: unknown, second: unknown, isStrict: boolean): boolean {
   /** The pairs that are being compared. A pair that is reached again through a cycle counts as equal. */
   const open: (readonly [object, object])[] = [];
   const equal: Equal = (a, b) => {
     if (Object.is(a, b)) return true;
-    if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-    if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b) || typeOf(a) !== typeOf(b)) return false;
+    if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
+      // biome-ignore lint/suspicious/noDoubleEquals: this is the definition of loose equality
+      return !isStrict && Object(a) !== a && Object(b) !== b && a == b;
+    if ((isStrict && Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) || typeOf(a) !== typeOf(b)) return false;
     if (open.some((pair) => pair[0] === a && pair[1] === b)) return true;
     open.push([a, b]);
     const result = haveEqualContents(a, b, equal) && haveEqualFields(a as Fields, b as Fields, equal);

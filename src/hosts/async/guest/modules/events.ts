@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'node:events';
-import { abortError } from './abort-error.js';
+import { abortError } from './errors.js';
+import { system } from './support.js';
 
 type Source = EventEmitter | EventTarget;
 type Listener = (...args: unknown[]) => void;
@@ -97,4 +98,41 @@ function on(source: Source, name: string, options: OnOptions = {}): AsyncIterabl
   return iterator;
 }
 
-export default Object.assign(require('events/events.js'), { on, once, setMaxListeners() {} });
+const Emitter = require('events/events.js');
+const errorMonitor = Symbol('events.errorMonitor');
+const { init, prototype } = Emitter;
+const { emit } = prototype;
+
+prototype.emit = function (this: EventEmitter, event: string | symbol, ...args: unknown[]) {
+  if (event === 'error') emit.call(this, errorMonitor, ...args);
+  return emit.call(this, event, ...args);
+};
+
+// Node's constructor passes its options to this function, but the polyfill's does not.
+function EventEmitterWithOptions(this: EventEmitter, options?: object): void {
+  init.call(this);
+  if (options !== undefined) system.refuseOptions('EventEmitter', options, ['captureRejections']);
+}
+Object.defineProperties(EventEmitterWithOptions, Object.getOwnPropertyDescriptors(Emitter));
+prototype.constructor = EventEmitterWithOptions;
+
+function addAbortListener(signal: AbortSignal, listener: Listener): object {
+  if (signal.aborted) queueMicrotask(listener);
+  else signal.addEventListener('abort', listener, { once: true });
+  return { [Symbol.dispose]: () => signal.removeEventListener('abort', listener) };
+}
+
+export default Object.assign(EventEmitterWithOptions, {
+  EventEmitter: EventEmitterWithOptions,
+  errorMonitor,
+  captureRejectionSymbol: Symbol.for('nodejs.rejection'),
+  on,
+  once,
+  addAbortListener,
+  getEventListeners: (source: Source, name: string) =>
+    'listeners' in source ? source.listeners(name) : system.listenersOf(source, name),
+  getMaxListeners: (source: Source) => ('getMaxListeners' in source ? source.getMaxListeners() : 10),
+  setMaxListeners(limit: number, ...sources: Source[]) {
+    for (const source of sources) if ('setMaxListeners' in source) source.setMaxListeners(limit);
+  },
+});

@@ -1,4 +1,4 @@
-import { abortError } from './abort-error.js';
+import { abortError } from './errors.js';
 
 interface Options {
   readonly signal?: AbortSignal;

@@ -1,21 +1,26 @@
-/** The legacy functions are loaded when they are first used, because every restart evaluates the modules again. */
-const legacy =
-  (name: string) =>
-  (...args: unknown[]) =>
-    require('url/url.js')[name](...args);
+import { codedError } from './errors.js';
+import { onDemand } from './support.js';
 
 /** ES modules commonly call this with `import.meta.url` as soon as they are loaded. */
 function fileURLToPath(url: string | URL): string {
   const { protocol, pathname } = new URL(url);
   if (protocol === 'file:') return decodeURIComponent(pathname);
-  throw Object.assign(new TypeError('The URL must be of scheme file'), { code: 'ERR_INVALID_URL_SCHEME' });
+  throw codedError('ERR_INVALID_URL_SCHEME', 'The URL must be of scheme file', TypeError);
 }
 
-export default {
-  URL,
-  URLSearchParams,
-  fileURLToPath,
-  parse: legacy('parse'),
-  format: legacy('format'),
-  resolve: legacy('resolve'),
-};
+const url = { URL, URLSearchParams, fileURLToPath };
+const ported = () => require('unenv/node/url');
+onDemand(url, 'Url', () => ported().Url);
+// These are loaded when they are first called, because every restart evaluates the modules again.
+for (const name of [
+  'parse',
+  'format',
+  'resolve',
+  'pathToFileURL',
+  'urlToHttpOptions',
+  'domainToASCII',
+  'domainToUnicode',
+])
+  Object.assign(url, { [name]: (...args: unknown[]) => ported()[name](...args) });
+
+export default url;

@@ -1,19 +1,23 @@
 import { EventEmitter } from 'node:events';
-import type { System } from '../system.js';
+import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
+import { MAX_DATAGRAM_BYTES } from '../../../../../os/net/udp.js';
+import { codedError } from '../errors.js';
+import { bufferOf, type Data, system } from '../support.js';
 
-declare const __system: System;
-const { net } = __system;
-
-const MAX_BYTES = 65_507;
+const { net } = system;
 
 type Callback = (error?: Error | null, bytes?: number) => void;
-type Data = string | Uint8Array;
 
-const errorWith = (code: string, message: string) => Object.assign(new Error(message), { code });
 const callbackIn = (args: readonly unknown[]) =>
   args.find((each) => typeof each === 'function') as Callback | undefined;
 
-/** A UDP socket. Datagrams are sent as kernel messages, and node names serve as addresses. */
+/** A program that receives `node` sees node names as addresses, so that it can compare them with `node.peers`. */
+function shownAddress(peer: number): string {
+  const { id, names } = net.environment;
+  return system.hasMainFunction ? names[peer]! : peer === id ? LOOPBACK_ADDRESS : addressOf(peer);
+}
+
+/** A UDP socket. */
 class Socket extends EventEmitter {
   #port: number | null = null;
   #remote: { readonly port: number; readonly address: string } | null = null;
@@ -21,17 +25,17 @@ class Socket extends EventEmitter {
 
   bind(...args: unknown[]): this {
     this.#requireOpen();
-    if (this.#port !== null) throw errorWith('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
+    if (this.#port !== null) throw codedError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
     const port = Number((args[0] as { port?: number } | undefined)?.port ?? args[0]) || net.ephemeralPort();
     if (net.udp.sockets.has(port)) {
-      process.nextTick(() => this.emit('error', errorWith('EADDRINUSE', `bind EADDRINUSE :${port}`)));
+      process.nextTick(() => this.emit('error', codedError('EADDRINUSE', `bind EADDRINUSE :${port}`)));
       return this;
     }
     const callback = callbackIn(args);
     if (callback) this.once('listening', callback);
     this.#port = port;
     net.udp.sockets.set(port, (data, peer, from) => {
-      const address = net.environment.names[peer]!;
+      const address = shownAddress(peer);
       const remote = this.#remote;
       if (remote !== null && (remote.port !== from || net.resolve(remote.address) !== net.resolve(address))) return;
       this.emit('message', Buffer.from(data), { address, family: 'IPv4', port: from, size: data.length });
@@ -58,7 +62,7 @@ class Socket extends EventEmitter {
     if (this.#port === null) this.bind();
     const callback = callbackIn(args);
     const rest = args.filter((each) => each !== callback);
-    let data = Buffer.concat([message].flat().map((part) => Buffer.from(part)));
+    let data = Buffer.concat([message].flat().map((part) => bufferOf(part)));
     if (rest.length > (this.#remote === null ? 2 : 1)) {
       const [offset, length] = rest.splice(0, 2) as [number, number];
       data = data.subarray(offset, offset + length);
@@ -68,10 +72,10 @@ class Socket extends EventEmitter {
       throw Object.assign(new RangeError('Port should be > 0 and < 65536.'), { code: 'ERR_SOCKET_BAD_PORT' });
     const peer = net.resolve(address);
     if (peer === null) {
-      const error = errorWith('ENOTFOUND', `getaddrinfo ENOTFOUND ${address}`);
+      const error = codedError('ENOTFOUND', `getaddrinfo ENOTFOUND ${address}`);
       setImmediate(() => (callback ? callback(error) : this.emit('error', error)));
-    } else if (data.length > MAX_BYTES) {
-      if (callback) process.nextTick(callback, errorWith('EMSGSIZE', `send EMSGSIZE ${address}:${port}`));
+    } else if (data.length > MAX_DATAGRAM_BYTES) {
+      if (callback) process.nextTick(callback, codedError('EMSGSIZE', `send EMSGSIZE ${address}:${port}`));
     } else {
       net.udp.send(peer, port, this.#port!, data);
       // Use `setImmediate` instead of `nextTick`, so that virtual time advances even if the program sends again from
@@ -82,8 +86,8 @@ class Socket extends EventEmitter {
 
   address(): object {
     this.#requireOpen();
-    if (this.#port === null) throw errorWith('EBADF', 'getsockname EBADF');
-    return { address: net.hostName, family: 'IPv4', port: this.#port };
+    if (this.#port === null) throw codedError('EBADF', 'getsockname EBADF');
+    return { address: system.hasMainFunction ? net.hostName : '0.0.0.0', family: 'IPv4', port: this.#port };
   }
 
   close(callback?: Callback): this {
@@ -96,7 +100,7 @@ class Socket extends EventEmitter {
   }
 
   #requireOpen(): void {
-    if (this.#isClosed) throw errorWith('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
+    if (this.#isClosed) throw codedError('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
   }
 
   setRecvBufferSize(): void {}
@@ -111,9 +115,6 @@ class Socket extends EventEmitter {
     return this;
   }
 }
-
-const MULTICAST = ['addMembership', 'dropMembership', 'setBroadcast', 'setMulticastTTL', 'setMulticastLoopback'];
-__system.complete(Socket.prototype, 'dgram.Socket', [...MULTICAST, 'setMulticastInterface'], 'node:dgram');
 
 export default {
   Socket,

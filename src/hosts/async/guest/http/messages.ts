@@ -1,11 +1,8 @@
-import { Buffer, bytesOf } from './buffer.js';
-import { AbortSignal } from './events.js';
-import { complete } from './missing.js';
+import { AbortSignal } from '../events.js';
+import { Blob, BodySource, type ByteStream, type Content, readAll, toBytes } from './body.js';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 type HeadersInit = Iterable<readonly string[]> | Readonly<Record<string, unknown>>;
-/** A complete HTTP body. String bodies are not converted to bytes, so that traces can show them. */
-export type Content = string | Uint8Array | null;
 
 export class Headers {
   #list: HeaderList = [];
@@ -63,6 +60,10 @@ export class Headers {
     for (const [name, value] of this) callback(value, name, this);
   }
 
+  get [Symbol.toStringTag](): string {
+    return 'Headers';
+  }
+
   [Symbol.iterator](): Generator<[string, string]> {
     return this.entries();
   }
@@ -73,92 +74,71 @@ function normalized(name: string): string {
   return String(name).toLowerCase();
 }
 
-/** The `body` of a request or response: a stream with one chunk. */
-class BodyStream {
-  readonly content: string | Uint8Array;
-  isUsed = false;
+/** Consumes the body of a request or response. */
+export let takeBody: (message: Body) => Content | ByteStream;
 
-  constructor(content: string | Uint8Array) {
-    this.content = content;
-  }
-
-  take(): string | Uint8Array {
-    if (this.isUsed) throw new TypeError('Body is unusable: Body has already been read');
-    this.isUsed = true;
-    return this.content;
-  }
-
-  async cancel(): Promise<void> {
-    this.isUsed = true;
-  }
-
-  getReader(): object {
-    const read = async () => (this.isUsed ? { done: true } : { done: false, value: toBytes(this.take()) });
-    return { read, cancel: () => this.cancel(), releaseLock() {} };
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
-    if (!this.isUsed) yield toBytes(this.take());
-  }
+export function isWhole(body: Content | ByteStream): body is Content {
+  return body === null || typeof body === 'string' || body instanceof Uint8Array;
 }
-complete(BodyStream.prototype, 'body', ['pipeTo', 'pipeThrough', 'tee']);
 
-export function toBytes(content: Content): Uint8Array {
-  return new Uint8Array(typeof content === 'string' ? Buffer.from(content) : (content ?? []));
+/** Wraps a received body, so that no content type is inferred from it. */
+export function sourceOf(body: Content | ByteStream): BodySource | null {
+  return body === null ? null : new BodySource(body);
 }
 
 class Body {
   readonly headers: Headers;
-  readonly body: BodyStream | null;
+  readonly #source: BodySource | null;
+
+  static {
+    takeBody = (message) => message.#source?.take() ?? null;
+  }
 
   constructor(body: unknown, headers: HeadersInit | undefined) {
+    const [source, type] = BodySource.of(body);
     this.headers = new Headers(headers);
-    if (body === undefined || body === null || body instanceof BodyStream) this.body = body ?? null;
-    else if (body instanceof ArrayBuffer) this.body = new BodyStream(new Uint8Array(body.slice(0)));
-    else if (ArrayBuffer.isView(body)) this.body = new BodyStream(bytesOf(body).slice());
-    else {
-      this.body = new BodyStream(String(body));
-      const type = body instanceof URLSearchParams ? 'application/x-www-form-urlencoded' : 'text/plain';
-      if (!this.headers.has('content-type')) this.headers.set('content-type', `${type};charset=UTF-8`);
-    }
+    this.#source = source;
+    if (type !== undefined && !this.headers.has('content-type')) this.headers.set('content-type', type);
+  }
+
+  get body(): ByteStream | null {
+    return this.#source?.stream ?? null;
   }
 
   get bodyUsed(): boolean {
-    return this.body?.isUsed ?? false;
+    return this.#source?.isUsed ?? false;
   }
 
   async bytes(): Promise<Uint8Array> {
-    return toBytes(contentOf(this));
+    const body = takeBody(this);
+    return isWhole(body) ? toBytes(body) : await readAll(body);
   }
 
   async arrayBuffer(): Promise<ArrayBufferLike> {
-    return toBytes(contentOf(this)).buffer;
+    const body = takeBody(this);
+    return (isWhole(body) ? toBytes(body) : await readAll(body)).buffer;
+  }
+
+  async blob(): Promise<Blob> {
+    return new Blob([await this.bytes()], { type: this.headers.get('content-type') ?? '' });
   }
 
   async text(): Promise<string> {
-    const content = contentOf(this) ?? '';
-    return typeof content === 'string' ? content : new TextDecoder().decode(content);
+    const body = takeBody(this) ?? '';
+    return typeof body === 'string' ? body : new TextDecoder().decode(isWhole(body) ? body : await readAll(body));
   }
 
   async json(): Promise<unknown> {
     return JSON.parse(await this.text());
   }
 
-  protected clonedBody(): BodyStream | null {
-    if (this.bodyUsed) throw new TypeError('Body has already been consumed.');
-    return streamOf(this.body?.content ?? null);
+  protected get hasBody(): boolean {
+    return this.#source !== null;
   }
-}
-complete(Body.prototype, 'Body', ['blob', 'formData']);
 
-/** Consumes a body. */
-export function contentOf({ body }: Body): Content {
-  return body?.take() ?? null;
-}
-
-/** Wraps a received body in a stream, so that no content type is inferred from it. */
-export function streamOf(content: Content): BodyStream | null {
-  return content === null ? null : new BodyStream(content);
+  protected clonedBody(): BodySource | null {
+    return this.#source?.clone() ?? null;
+  }
 }
 
 export interface RequestInit {
@@ -167,6 +147,7 @@ export interface RequestInit {
   readonly body?: unknown;
   readonly signal?: AbortSignal | null;
   readonly redirect?: string;
+  readonly duplex?: 'half';
 }
 
 export class Request extends Body {
@@ -174,10 +155,12 @@ export class Request extends Body {
   readonly method: string;
   readonly signal: AbortSignal;
   readonly redirect: string;
+  readonly duplex = 'half';
+  readonly credentials = 'same-origin';
 
   constructor(input: unknown, init: RequestInit = {}) {
     const base = input instanceof Request ? input : undefined;
-    super(init.body ?? (base && streamOf(contentOf(base))), init.headers ?? base?.headers);
+    super(init.body ?? (base && sourceOf(takeBody(base))), init.headers ?? base?.headers);
     try {
       this.url = new URL(base?.url ?? String(input)).href;
     } catch {
@@ -187,9 +170,15 @@ export class Request extends Body {
     this.method = /^(delete|get|head|options|post|put)$/i.test(method) ? method.toUpperCase() : method;
     this.signal = init.signal ?? base?.signal ?? new AbortSignal();
     this.redirect = init.redirect ?? base?.redirect ?? 'follow';
-    if (this.body !== null && ['GET', 'HEAD'].includes(this.method)) {
+    if (this.hasBody && ['GET', 'HEAD'].includes(this.method)) {
       throw new TypeError('Request with GET/HEAD method cannot have body.');
     }
+    if (Symbol.asyncIterator in Object(init.body) && init.duplex === undefined)
+      throw new TypeError('RequestInit: duplex option is required when sending a body.');
+  }
+
+  get [Symbol.toStringTag](): string {
+    return 'Request';
   }
 
   clone(): Request {
@@ -209,6 +198,7 @@ export class Response extends Body {
   readonly ok: boolean;
   url = '';
   redirected = false;
+  type = 'default';
 
   constructor(body?: unknown, init?: ResponseInit | null) {
     super(body, init?.headers);
@@ -216,11 +206,15 @@ export class Response extends Body {
     if (this.status < 200 || this.status > 599) {
       throw new RangeError('init["status"] must be in the range of 200 to 599, inclusive.');
     }
-    if (this.body !== null && [204, 205, 304].includes(this.status)) {
+    if (this.hasBody && [204, 205, 304].includes(this.status)) {
       throw new TypeError(`Response constructor: Invalid response status code ${this.status}`);
     }
     this.statusText = init?.statusText ?? '';
     this.ok = this.status < 300;
+  }
+
+  get [Symbol.toStringTag](): string {
+    return 'Response';
   }
 
   clone(): Response {
@@ -228,7 +222,7 @@ export class Response extends Body {
   }
 
   static json(value: unknown, init?: ResponseInit): Response {
-    const response = new Response(streamOf(JSON.stringify(value)), init);
+    const response = new Response(sourceOf(JSON.stringify(value)), init);
     if (!response.headers.has('content-type')) response.headers.set('content-type', 'application/json');
     return response;
   }

@@ -1,0 +1,30 @@
+// The async context carries the stores of `AsyncLocalStorage` through promise jobs, ticks, timers and sockets.
+import { current } from './state.js';
+
+export type Context = ReadonlyMap<object, unknown> | undefined;
+
+/** Returns a function that runs in the async context of this call, and restores the caller's context afterwards. */
+export function bindContext<Args extends unknown[], Result>(action: (...args: Args) => Result) {
+  const { context } = current;
+  return function (this: unknown, ...args: Args): Result {
+    const outer = current.context;
+    current.context = context;
+    try {
+      return action.apply(this, args);
+    } finally {
+      current.context = outer;
+    }
+  };
+}
+
+/** As `bindContext` for a task of the event loop, which starts without a context. It costs nothing if there is none. */
+export function inContext(task: () => void): () => void {
+  return current.context === undefined ? task : bindContext(task);
+}
+
+export const context = {
+  get: (): Context => current.context,
+  set(stores: Context): void {
+    current.context = stores;
+  },
+};

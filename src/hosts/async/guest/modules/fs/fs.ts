@@ -1,0 +1,113 @@
+import { onDemand, popCallback, system } from '../support.js';
+import { calls, exists, type Path } from './calls.js';
+import { promised, synchronous, withCallback } from './forms.js';
+import { Dirent, Stats } from './stats.js';
+
+const PROMISIFY = Symbol.for('nodejs.util.promisify.custom');
+const READ_BYTES = 16_384;
+
+type Members = Record<string, (...args: unknown[]) => unknown>;
+
+/** Streams are loaded on first use, because many programs only read a file or two. */
+const streams = (): typeof import('./streams.js') => require('./streams.js');
+
+/** `read` may be called without a buffer, or with the buffer among its options. */
+function readArguments(args: readonly unknown[]): readonly unknown[] {
+  if (ArrayBuffer.isView(args[0])) return args;
+  const options = (args[0] ?? {}) as { readonly buffer?: Buffer };
+  return [options.buffer ?? Buffer.alloc(READ_BYTES), options];
+}
+
+/** The operations that report their buffer as well as a count, and the names of both results. */
+const TRANSFERS = {
+  read: ['bytesRead', 'buffer'],
+  write: ['bytesWritten', 'buffer'],
+  writev: ['bytesWritten', 'buffers'],
+} as const;
+
+class FileHandle {
+  fd: number;
+
+  constructor(fd: number) {
+    this.fd = fd;
+  }
+
+  async close(): Promise<void> {
+    const { fd } = this;
+    this.fd = -1;
+    if (fd !== -1) await promised(calls.close)(fd);
+  }
+
+  createReadStream(options?: object): unknown {
+    return fs.createReadStream!(undefined, { ...options, fd: this });
+  }
+
+  createWriteStream(options?: object): unknown {
+    return fs.createWriteStream!(undefined, { ...options, fd: this });
+  }
+}
+
+const fs: Members = {
+  existsSync: exists as never,
+  exists: Object.assign(
+    (path: unknown, done: unknown) => void setImmediate(done as () => void, ...([exists(path as Path)] as never as [])),
+    {
+      [PROMISIFY]: promised(exists),
+    },
+  ),
+  createReadStream: (...args) => Reflect.construct(streams().ReadStream, args),
+  createWriteStream: (...args) => Reflect.construct(streams().WriteStream, args),
+};
+const promises: Members = {};
+const handleMethods = FileHandle.prototype as unknown as Members;
+
+for (const [name, operation] of Object.entries(calls)) {
+  fs[name] = withCallback(operation);
+  fs[`${name}Sync`] = synchronous(operation);
+  if (!/^(f.*|close|read|writev?)$/.test(name)) promises[name] = promised(operation);
+}
+
+for (const [name, [countName, bufferName]] of Object.entries(TRANSFERS)) {
+  const operation = calls[name as keyof typeof TRANSFERS];
+  const complete = (args: readonly unknown[]) => (name === 'read' ? readArguments(args) : args);
+  const transfer = async (fd: unknown, ...given: unknown[]) => {
+    const args = complete(given);
+    return { [countName]: await promised(operation)(fd, ...args), [bufferName]: args[0] };
+  };
+  const transferWithCallback = (fd: unknown, ...given: unknown[]) => {
+    const done = popCallback(given)!;
+    const args = complete(given);
+    withCallback(operation)(fd, ...args, (error: unknown, count = 0) => done(error, count, args[0]));
+  };
+  fs[name] = Object.assign(transferWithCallback, { [PROMISIFY]: transfer });
+  handleMethods[name] = function (this: FileHandle, ...args) {
+    return transfer(this.fd, ...args);
+  };
+}
+
+const ON_HANDLES = {
+  ...{ sync: calls.fsync, datasync: calls.fdatasync, stat: calls.fstat, truncate: calls.ftruncate },
+  ...{ chmod: calls.fchmod, chown: calls.fchown, utimes: calls.futimes },
+  ...{ readFile: calls.readFile, writeFile: calls.writeFile, appendFile: calls.appendFile },
+};
+for (const [name, operation] of Object.entries(ON_HANDLES)) {
+  handleMethods[name] = function (this: FileHandle, ...args) {
+    return promised(operation)(this.fd, ...args);
+  };
+}
+system.complete(handleMethods, 'FileHandle', { names: 'readLines readableWebStream readv on once' }, 'node:fs');
+
+fs.close = (fd, done = () => {}) => withCallback(calls.close)(fd, done);
+for (const name of ['realpath', 'realpathSync']) Object.assign(fs[name]!, { native: fs[name] });
+promises.open = async (...args) => new FileHandle((await promised(calls.open)(...args)) as number);
+promises.writeFile = async (file, data, options) => {
+  if (typeof data === 'string' || ArrayBuffer.isView(data) || typeof data !== 'object' || data === null)
+    return promised(calls.writeFile)(file, data, options);
+  const chunks = [];
+  for await (const chunk of data as AsyncIterable<string>) chunks.push(Buffer.from(chunk));
+  return promised(calls.writeFile)(file, Buffer.concat(chunks), options);
+};
+onDemand(promises, 'constants', () => fs.constants);
+for (const name of ['ReadStream', 'WriteStream'] as const) onDemand(fs, name, () => streams()[name]);
+
+export default Object.assign(fs, { promises, Stats, Dirent });

@@ -1,0 +1,40 @@
+// HTTPS is HTTP over the plain-text sockets of `node:tls`.
+import 'node:http';
+import type { Options, Socket } from '../net/socket.js';
+import { connect, secured } from '../net/tls.js';
+import { callable, popCallback } from '../support.js';
+import { Agent as HttpAgent } from './agent.js';
+import { ClientRequest } from './client.js';
+import { Server as HttpServer } from './server.js';
+
+class Agent extends HttpAgent {
+  override defaultPort = 443;
+  override protocol = 'https:';
+
+  override createConnection(options: Options): Socket {
+    return connect(options);
+  }
+}
+
+class Server extends HttpServer {
+  constructor(...args: unknown[]) {
+    super(...args);
+    this.prependListener('connection', (socket) => this.emit('secureConnection', secured(socket)));
+  }
+}
+
+function request(...args: unknown[]): ClientRequest {
+  const listener = popCallback(args);
+  return new ClientRequest(...args, { _defaultAgent: https.globalAgent }, listener);
+}
+
+const https = {
+  Agent: callable(Agent, 'https.Agent'),
+  Server: callable(Server, 'https.Server'),
+  globalAgent: new Agent({ keepAlive: true, timeout: 5000 }),
+  createServer: (...args: unknown[]) => new Server(...args),
+  request,
+  get: (...args: unknown[]) => request(...args).end(),
+};
+
+export default https;

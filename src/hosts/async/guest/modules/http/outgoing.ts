@@ -1,0 +1,267 @@
+import { Stream } from 'node:stream';
+import { type Callback, codedError, invalidType } from '../errors.js';
+import type { Socket } from '../net/socket.js';
+import { bufferOf, popCallback, system } from '../support.js';
+
+export type HeaderValue = string | number | readonly string[];
+export type HeaderSet = Readonly<Record<string, HeaderValue>> | readonly unknown[];
+
+export function validateHeaderName(name: unknown, label = 'Header name'): void {
+  if (typeof name !== 'string' || !/^[\w!#$%&'*+.^`|~-]+$/.test(name))
+    throw codedError('ERR_INVALID_HTTP_TOKEN', `${label} must be a valid HTTP token ["${name}"]`, TypeError);
+}
+
+export function validateHeaderValue(name: string, value: unknown): void {
+  if (value === undefined)
+    throw codedError('ERR_HTTP_INVALID_HEADER_VALUE', `Invalid value "undefined" for header "${name}"`, TypeError);
+  if (/[^\t\x20-\x7e\x80-\xff]/.test(String(value)))
+    throw codedError('ERR_INVALID_CHAR', `Invalid character in header content ["${name}"]`, TypeError);
+}
+
+export function headersSentError(verb: string): Error {
+  return codedError('ERR_HTTP_HEADERS_SENT', `Cannot ${verb} headers after they are sent to the client`);
+}
+
+/** Accepts an object, a list of pairs, or a list of names and values in alternation. */
+export function entriesOf(headers: HeaderSet | undefined): readonly (readonly [string, HeaderValue])[] {
+  if (!Array.isArray(headers)) return Object.entries((headers ?? {}) as Record<string, HeaderValue>);
+  return Array.isArray(headers[0])
+    ? headers
+    : headers.flatMap((name, at) => (at % 2 ? [] : [[name, headers[at + 1]] as const]));
+}
+
+function linesOf(fields: readonly (readonly [string, HeaderValue])[]): string {
+  const valuesOf = (name: string, value: HeaderValue) =>
+    name.toLowerCase() === 'cookie' ? [[value].flat().join('; ')] : [value].flat();
+  return fields.flatMap(([name, value]) => valuesOf(name, value).map((each) => `${name}: ${each}\r\n`)).join('');
+}
+
+function chunkOf(chunk: unknown, encoding: unknown): Buffer {
+  if (typeof chunk === 'string' || chunk instanceof Uint8Array) return bufferOf(chunk, encoding as string);
+  throw invalidType('chunk', 'of type string or an instance of Buffer or Uint8Array');
+}
+
+export class OutgoingMessage extends Stream {
+  socket: Socket | null = null;
+  finished = false;
+  destroyed = false;
+  closed = false;
+  writable = true;
+  writableFinished = false;
+  writableNeedDrain = false;
+  writableCorked = 0;
+  writableHighWaterMark = 16_384;
+  writableObjectMode = false;
+  chunkedEncoding = false;
+  shouldKeepAlive = true;
+  useChunkedEncodingByDefault = true;
+  sendDate = false;
+  _header: string | null = null;
+  _headerSent = false;
+  _hasBody = true;
+  _contentLength: number | null = null;
+  _trailer = '';
+  /** By lowercase name. */
+  _fields = new Map<string, readonly [name: string, value: HeaderValue]>();
+  /** The data that waits for a socket. */
+  _queue: (readonly [Buffer, Callback | undefined])[] = [];
+  // Streams recognise a message by these members.
+  _closed = false;
+  _defaultKeepAlive = true;
+  _removedConnection = false;
+  _removedContLen = false;
+
+  get connection(): Socket | null {
+    return this.socket;
+  }
+
+  set connection(socket: Socket | null) {
+    this.socket = socket;
+  }
+
+  get headersSent(): boolean {
+    return this._header !== null;
+  }
+
+  get writableEnded(): boolean {
+    return this.finished;
+  }
+
+  get writableLength(): number {
+    return this._queue.reduce((sum, [data]) => sum + data.length, this.socket?.writableLength ?? 0);
+  }
+
+  setHeader(name: string, value: HeaderValue): this {
+    if (this._header) throw headersSentError('set');
+    validateHeaderName(name);
+    validateHeaderValue(name, value);
+    this._fields.set(name.toLowerCase(), [name, value]);
+    return this;
+  }
+
+  setHeaders(headers: Iterable<readonly [string, HeaderValue]>): this {
+    for (const [name, value] of headers) this[name === 'set-cookie' ? 'appendHeader' : 'setHeader'](name, value);
+    return this;
+  }
+
+  appendHeader(name: string, value: HeaderValue): this {
+    const [known, earlier] = this._fields.get(name.toLowerCase()) ?? [];
+    return known === undefined
+      ? this.setHeader(name, value)
+      : this.setHeader(known, [earlier, value].flat() as string[]);
+  }
+
+  getHeader(name: string): HeaderValue | undefined {
+    return this._fields.get(name.toLowerCase())?.[1];
+  }
+
+  hasHeader(name: string): boolean {
+    return this._fields.has(name.toLowerCase());
+  }
+
+  removeHeader(name: string): void {
+    if (this._header) throw headersSentError('remove');
+    this._fields.delete(name.toLowerCase());
+    if (/^date$/i.test(name)) this.sendDate = false;
+    this._removedConnection ||= /^connection$/i.test(name);
+    this._removedContLen ||= /^content-length$/i.test(name);
+  }
+
+  getHeaderNames(): string[] {
+    return [...this._fields.keys()];
+  }
+
+  getRawHeaderNames(): string[] {
+    return [...this._fields.values()].map(([name]) => name);
+  }
+
+  getHeaders(): Record<string, HeaderValue> {
+    return Object.setPrototypeOf(Object.fromEntries([...this._fields].map(([key, [, value]]) => [key, value])), null);
+  }
+
+  addTrailers(trailers: HeaderSet): void {
+    this._trailer = linesOf(entriesOf(trailers));
+  }
+
+  /** Corking only combines writes into fewer segments. */
+  cork(): void {}
+  uncork(): void {}
+
+  _implicitHeader(): void {}
+
+  /** @param keepAliveSeconds the value for the field Keep-Alive, or 0 for no such field */
+  _storeHeader(line: string, keepAliveSeconds = 0): void {
+    const fields = [...this._fields.values()];
+    const has = (name: string) => this._fields.has(name);
+    if (this.sendDate && !has('date')) fields.push(['Date', new Date().toUTCString()]);
+    if (has('connection')) this.shouldKeepAlive = !/close/i.test(String(this.getHeader('connection')));
+    else if (!this._removedConnection) {
+      fields.push(['Connection', this.shouldKeepAlive ? 'keep-alive' : 'close']);
+      if (this.shouldKeepAlive && keepAliveSeconds > 0 && !has('keep-alive'))
+        fields.push(['Keep-Alive', `timeout=${keepAliveSeconds}`]);
+    }
+    this.chunkedEncoding = /chunked/i.test(String(this.getHeader('transfer-encoding')));
+    if (this._hasBody && this.useChunkedEncodingByDefault && !has('transfer-encoding') && !has('content-length')) {
+      this.chunkedEncoding = this._contentLength === null || this._removedContLen || has('trailer');
+      fields.push(this.chunkedEncoding ? ['Transfer-Encoding', 'chunked'] : ['Content-Length', this._contentLength!]);
+    }
+    this._header = `${line}\r\n${linesOf(fields)}\r\n`;
+  }
+
+  flushHeaders(): void {
+    this._send(Buffer.alloc(0), false);
+  }
+
+  write(chunk: unknown, ...rest: unknown[]): boolean {
+    const done = popCallback<Callback>(rest);
+    const data = chunkOf(chunk, rest[0]);
+    if (!this.finished && !this.destroyed) return this._send(data, false, done);
+    const error = this.finished
+      ? codedError('ERR_STREAM_WRITE_AFTER_END', 'write after end')
+      : codedError('ERR_STREAM_DESTROYED', 'Cannot call write after a stream was destroyed');
+    const { destroyed } = this;
+    process.nextTick(() => {
+      done?.(error);
+      if (!destroyed && !this._closed) this.emit('error', error);
+    });
+    return false;
+  }
+
+  end(...args: unknown[]): this {
+    const done = popCallback<Callback>(args);
+    if (this.finished && args[0]) OutgoingMessage.prototype.write.call(this, args[0], done);
+    else if (this.writableFinished)
+      done?.(codedError('ERR_STREAM_ALREADY_FINISHED', 'Cannot call end after a stream was finished'));
+    else if (done) this.once('finish', done);
+    if (this.finished) return this;
+    const body = args[0] ? chunkOf(args[0], args[1]) : Buffer.alloc(0);
+    if (this._header === null) this._contentLength = body.length;
+    this._send(body, true, (error) => {
+      if (error) return;
+      this.writableFinished = true;
+      this.emit('finish');
+    });
+    this.finished = true;
+    return this;
+  }
+
+  _send(body: Buffer, isLast: boolean, done?: Callback): boolean {
+    if (this._header === null) this._implicitHeader();
+    const parts: (string | Buffer)[] = this._headerSent ? [] : [this._header!];
+    this._headerSent = true;
+    if (this._hasBody && !this.chunkedEncoding) parts.push(body);
+    else if (this._hasBody) {
+      if (body.length > 0) parts.push(`${body.length.toString(16)}\r\n`, body, '\r\n');
+      if (isLast) parts.push(`0\r\n${this._trailer}\r\n`);
+    }
+    this._queue.push([Buffer.concat(parts.map((part) => bufferOf(part, 'latin1'))), done && system.bindContext(done)]);
+    return this._flush();
+  }
+
+  /** Writes the queue to the socket, if there is one. Returns false if the program should wait for `drain`. */
+  _flush(): boolean {
+    const { socket } = this;
+    const wasWaiting = this.writableNeedDrain;
+    if (socket === null) {
+      this.writableNeedDrain = this.writableLength >= this.writableHighWaterMark;
+      return !this.writableNeedDrain;
+    }
+    if (!socket.writable) return false;
+    // The head and the first part of the body share a segment, as they do when Node corks the socket.
+    socket.cork();
+    const hasRoom =
+      this._queue
+        .splice(0)
+        .map(([data, done]) => socket.write(data, done))
+        .at(-1) ?? true;
+    process.nextTick(() => socket.uncork());
+    if (!hasRoom && !socket.listeners('drain').includes(this._onDrain)) socket.once('drain', this._onDrain);
+    this.writableNeedDrain = !hasRoom;
+    if (hasRoom && wasWaiting) process.nextTick(this._onDrain);
+    return hasRoom;
+  }
+
+  _onDrain = (): void => {
+    this.writableNeedDrain = false;
+    if (!this.finished) this.emit('drain');
+  };
+
+  _close(): void {
+    if (this._closed) return;
+    Object.assign(this, { destroyed: true, closed: true, _closed: true }).emit('close');
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    if (listener) this.once('timeout', listener);
+    if (this.socket) this.socket.setTimeout(ms);
+    else this.once('socket', (socket) => socket.setTimeout(ms));
+    return this;
+  }
+
+  destroy(error?: Error): this {
+    if (this.destroyed) return this;
+    this.destroyed = true;
+    this.socket?.destroy(error);
+    return this;
+  }
+}

@@ -1,0 +1,255 @@
+import type { Head } from '../../http/parser.js';
+import { type Callback, codedError } from '../errors.js';
+import { Server as TcpServer } from '../net/server.js';
+import type { Socket } from '../net/socket.js';
+import { listenTo, popCallback, system } from '../support.js';
+import { endBody, IncomingMessage, pushBody, setHead, wantsClose } from './incoming.js';
+import { httpModule } from './module.js';
+import { entriesOf, type HeaderSet, headersSentError, OutgoingMessage } from './outgoing.js';
+
+/** Node keeps an idle connection open for this much longer than it announces. */
+const KEEP_ALIVE_MARGIN_MS = 1000;
+
+export class ServerResponse extends OutgoingMessage {
+  req: IncomingMessage;
+  statusCode = 200;
+  statusMessage: string | undefined;
+  _keepAliveTimeout = 0;
+
+  constructor(req: IncomingMessage) {
+    super();
+    this.req = req;
+    this.sendDate = true;
+    this._hasBody = req.method !== 'HEAD';
+    // Without chunks, a body can only end with its connection.
+    this.useChunkedEncodingByDefault = req.httpVersion !== '1.0';
+  }
+
+  override _implicitHeader(): void {
+    this.writeHead(this.statusCode);
+  }
+
+  writeContinue(done?: Callback): void {
+    this._queue.push([Buffer.from('HTTP/1.1 100 Continue\r\n\r\n'), done]);
+    this._flush();
+  }
+
+  assignSocket(socket: Socket): void {
+    this.socket = Object.assign(socket, { _httpMessage: this });
+    this.emit('socket', socket);
+    this._flush();
+  }
+
+  detachSocket(socket: Socket): void {
+    Object.assign(socket, { _httpMessage: null });
+    this.socket = null;
+  }
+
+  writeHead(given: number, reason?: string | HeaderSet, headers?: HeaderSet): this {
+    if (this._header) throw headersSentError('write');
+    const status = given | 0;
+    if (status < 100 || status > 999)
+      throw codedError('ERR_HTTP_INVALID_STATUS_CODE', `Invalid status code: ${given}`, RangeError);
+    this.statusCode = status;
+    this.statusMessage =
+      typeof reason === 'string' ? reason : this.statusMessage || httpModule().STATUS_CODES[status] || 'unknown';
+    const entries = entriesOf(typeof reason === 'string' ? headers : (headers ?? reason));
+    for (const [at, [name, value]] of entries.entries()) {
+      const isRepeated = entries.findIndex(([other]) => other.toLowerCase() === name.toLowerCase()) < at;
+      this[isRepeated ? 'appendHeader' : 'setHeader'](name, value);
+    }
+    if (status < 200 || status === 204 || status === 304) this._hasBody = false;
+    if (!this.useChunkedEncodingByDefault && !this.hasHeader('content-length')) this.shouldKeepAlive = false;
+    this._storeHeader(`HTTP/1.1 ${status} ${this.statusMessage}`, Math.floor(this._keepAliveTimeout / 1000));
+    return this;
+  }
+}
+
+interface ServerOptions {
+  readonly IncomingMessage?: typeof IncomingMessage;
+  readonly ServerResponse?: typeof ServerResponse;
+  readonly keepAliveTimeout?: number;
+  readonly headersTimeout?: number;
+  readonly requestTimeout?: number;
+  readonly maxHeaderSize?: number;
+  readonly requireHostHeader?: boolean;
+}
+
+export class Server extends TcpServer {
+  timeout = 0;
+  keepAliveTimeout: number;
+  headersTimeout: number;
+  requestTimeout: number;
+  maxRequestsPerSocket = 0;
+  maxHeadersCount: number | null = null;
+  readonly _options: ServerOptions;
+  readonly _served = new Set<ServedConnection>();
+
+  constructor(...args: unknown[]) {
+    const listener = popCallback(args);
+    const options = (args[0] ?? {}) as ServerOptions;
+    super({ ...options, allowHalfOpen: true });
+    system.refuseOptions('http.createServer', options, ['insecureHTTPParser', 'joinDuplicateHeaders', 'uniqueHeaders']);
+    this._options = options;
+    this.keepAliveTimeout = options.keepAliveTimeout ?? 5000;
+    this.requestTimeout = options.requestTimeout ?? 300_000;
+    this.headersTimeout = options.headersTimeout ?? Math.min(60_000, this.requestTimeout);
+    if (listener) this.on('request', listener);
+    this.on('connection', (socket) => this._served.add(new ServedConnection(this, socket)));
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    this.timeout = ms;
+    return listener ? this.on('timeout', listener) : this;
+  }
+
+  override close(done?: Callback): this {
+    this.closeIdleConnections();
+    return super.close(done);
+  }
+
+  closeIdleConnections(): void {
+    for (const { socket, isIdle } of this._served) if (isIdle) socket.destroy();
+  }
+
+  closeAllConnections(): void {
+    for (const { socket } of this._served) socket.destroy();
+  }
+}
+
+/** Reads the requests of one connection, and sends their responses in order. */
+class ServedConnection {
+  readonly socket: Socket;
+  readonly #server: Server;
+  /** The responses that have not finished. Only the first may write. */
+  readonly #responses: ServerResponse[] = [];
+  readonly #detach: () => void;
+  #request: IncomingMessage | null = null;
+  #requests = 0;
+  #isKeptAlive = false;
+  /** Ends a request that arrives too slowly. */
+  #deadline: NodeJS.Timeout | undefined;
+
+  constructor(server: Server, socket: Socket) {
+    this.#server = server;
+    this.socket = socket;
+    if (server.timeout) socket.setTimeout(server.timeout);
+    const parser = new system.HttpParser('request', {
+      onHead: (head) => this.#onHead(head),
+      onBody: (chunk) => pushBody(this.#request!, chunk),
+      onEnd: (trailers) => {
+        this.#expireAfter(0);
+        endBody(this.#request!, trailers);
+      },
+      onUpgrade: (rest) => this.#onUpgrade(rest),
+      onError: (code) => this.#refuse(codedError(code, 'Parse Error'), code === 'HPE_HEADER_OVERFLOW' ? 431 : 400),
+    });
+    parser.maxHeadBytes = server._options.maxHeaderSize ?? httpModule().maxHeaderSize;
+    this.#detach = listenTo(socket, {
+      data: (data: Buffer) => {
+        if (this.#deadline === undefined) this.#expireAfter(server.headersTimeout);
+        parser.push(data);
+      },
+      end: () => {
+        this.#abortRequests();
+        socket.end();
+      },
+      error: (error: Error) => server.emit('clientError', error, socket),
+      timeout: () => this.#onTimeout(),
+      close: () => this.#onClose(),
+    });
+  }
+
+  get isIdle(): boolean {
+    return this.#responses.length === 0 && this.#deadline === undefined;
+  }
+
+  #expireAfter(ms: number): void {
+    clearTimeout(this.#deadline);
+    const expire = () => this.#refuse(codedError('ERR_HTTP_REQUEST_TIMEOUT', 'Request timeout'), 408);
+    this.#deadline = ms > 0 ? setTimeout(expire, ms) : undefined;
+  }
+
+  #refuse(error: Error, status: number): void {
+    const { socket } = this;
+    if (this.#server.emit('clientError', error, socket)) return;
+    if (socket.writable && !this.#responses[0]?._headerSent)
+      socket.write(`HTTP/1.1 ${status} ${httpModule().STATUS_CODES[status]}\r\nConnection: close\r\n\r\n`);
+    socket.destroySoon();
+  }
+
+  #onHead({ line: [method, url, version], raw }: Head): 'upgrade' | undefined {
+    const [server, socket] = [this.#server, this.socket];
+    const { IncomingMessage: Request = IncomingMessage, ServerResponse: Response = ServerResponse } = server._options;
+    const req = Object.assign(setHead(new Request(socket), version, raw), { method, url });
+    this.#request = req;
+    this.#expireAfter(server.requestTimeout);
+    if (this.#isKeptAlive) socket.setTimeout(server.timeout);
+    this.#isKeptAlive = false;
+    const wantsUpgrade = req.headers.upgrade !== undefined && /upgrade/i.test(String(req.headers.connection));
+    req.upgrade = method === 'CONNECT' || (wantsUpgrade && server.listenerCount('upgrade') > 0);
+    if (req.upgrade) return 'upgrade';
+    const res = new Response(req);
+    res.shouldKeepAlive = !wantsClose(req) && ++this.#requests !== server.maxRequestsPerSocket;
+    res._keepAliveTimeout = server.keepAliveTimeout;
+    if (this.#responses.push(res) === 1) res.assignSocket(socket);
+    res.on('finish', () => this.#onFinish(req, res));
+    if (version === '1.1' && req.headers.host === undefined && server._options.requireHostHeader !== false)
+      res.writeHead(400, ['Connection', 'close']).end();
+    else this.#dispatch(req, res);
+    return undefined;
+  }
+
+  #dispatch(req: IncomingMessage, res: ServerResponse): void {
+    const server = this.#server;
+    const { expect } = req.headers;
+    if (expect === undefined) server.emit('request', req, res);
+    else if (!/100-continue/i.test(String(expect))) {
+      if (!server.emit('checkExpectation', req, res)) res.writeHead(417).end();
+    } else if (!server.emit('checkContinue', req, res)) {
+      res.writeContinue();
+      server.emit('request', req, res);
+    }
+  }
+
+  #onFinish(req: IncomingMessage, res: ServerResponse): void {
+    const { socket } = this;
+    this.#responses.shift();
+    if (!req._consuming) req.resume();
+    res.detachSocket(socket);
+    process.nextTick(() => res._close());
+    if (!res.shouldKeepAlive) socket.destroySoon();
+    else if (this.#responses[0] !== undefined) this.#responses[0].assignSocket(socket);
+    else if (this.#server.keepAliveTimeout > 0) {
+      this.#isKeptAlive = true;
+      socket.setTimeout(this.#server.keepAliveTimeout + KEEP_ALIVE_MARGIN_MS);
+    }
+  }
+
+  #onUpgrade(rest: Buffer): void {
+    const [request, socket] = [this.#request!, this.socket];
+    this.#detach();
+    this.#expireAfter(0);
+    this.#server._served.delete(this);
+    Object.assign(socket, { readableFlowing: null });
+    request.complete = true;
+    if (!this.#server.emit(request.method === 'CONNECT' ? 'connect' : 'upgrade', request, socket, rest))
+      socket.destroy();
+  }
+
+  #onTimeout(): void {
+    const owners = [this.#request?.complete === false ? this.#request : null, this.#responses[0], this.#server];
+    if (!owners.map((owner) => owner?.emit('timeout', this.socket)).includes(true)) this.socket.destroy();
+  }
+
+  #abortRequests(): void {
+    for (const { req } of this.#responses) req.destroy(codedError('ECONNRESET', 'aborted'));
+  }
+
+  #onClose(): void {
+    this.#expireAfter(0);
+    this.#server._served.delete(this);
+    this.#abortRequests();
+    for (const res of this.#responses.splice(0)) res._close();
+  }
+}

@@ -1,0 +1,24 @@
+import { callable } from '../support.js';
+import { Server } from './server.js';
+import { connect, Socket } from './socket.js';
+
+const isIPv4 = (text: string) => /^((25[0-5]|(2[0-4]|1\d|[1-9]|)\d)(\.(?!$)|$)){4}$/.test(text);
+const isIPv6 = (text: string) => /^[\da-f:.]+$/i.test(text) && URL.canParse(`http://[${text}]`);
+const CallableSocket = callable(Socket, 'net.Socket');
+
+export default {
+  Socket: CallableSocket,
+  Stream: CallableSocket,
+  Server: callable(Server, 'net.Server'),
+  connect,
+  createConnection: connect,
+  createServer: (...args: unknown[]) => new Server(...args),
+  isIPv4,
+  isIPv6,
+  isIP: (text: string) => (isIPv4(text) ? 4 : isIPv6(text) ? 6 : 0),
+  // Nodes have only IPv4 addresses, so there is no family to select.
+  getDefaultAutoSelectFamily: () => true,
+  setDefaultAutoSelectFamily() {},
+  getDefaultAutoSelectFamilyAttemptTimeout: () => 250,
+  setDefaultAutoSelectFamilyAttemptTimeout() {},
+};

@@ -1,0 +1,114 @@
+import { EventEmitter } from 'node:events';
+import { addressOf, isLoopback, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
+import type { Connection } from '../../../../../os/net/tcp.js';
+import { type Callback, codedError, describeCode, destroyOnAbort, systemError } from '../errors.js';
+import { popCallback, system } from '../support.js';
+import { notFound, type Options, parseAddress, Socket } from './socket.js';
+
+const { net, bindContext } = system;
+const ANY_ADDRESS = '0.0.0.0';
+
+/** Returns the address that a host name stands for when a socket is bound to it, or null. */
+export function boundAddress(host: string | undefined): string | null {
+  if (!host || host === ANY_ADDRESS || host === '::') return ANY_ADDRESS;
+  const node = net.resolve(host);
+  return isLoopback(host) ? LOOPBACK_ADDRESS : node === null ? null : addressOf(node);
+}
+
+export class Server extends EventEmitter {
+  maxConnections: number | undefined;
+  readonly #options: Options;
+  #bound: { readonly address: string; readonly family: string; readonly port: number } | null = null;
+  #connections = 0;
+  #isClosing = false;
+
+  constructor(...args: unknown[]) {
+    super();
+    const listener = popCallback(args);
+    this.#options = (args[0] ?? {}) as Options;
+    if (listener) this.on('connection', listener);
+  }
+
+  get listening(): boolean {
+    return this.#bound !== null;
+  }
+
+  listen(...args: unknown[]): this {
+    const [options, callback] = parseAddress(args);
+    system.refuseOptions('server.listen', options, ['fd', 'handle', 'reusePort']);
+    if (this.listening)
+      throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
+    const port = Number(options.port ?? 0) || net.ephemeralPort();
+    const address = boundAddress(options.host);
+    if (callback) this.once('listening', callback);
+    const error = address === null ? notFound(options.host!) : bindError(address, port);
+    if (error !== null) {
+      process.nextTick(() => this.emit('error', error));
+      return this;
+    }
+    this.#bound = { address: address!, family: 'IPv4', port };
+    if (address === LOOPBACK_ADDRESS) net.loopbackOnly.add(port);
+    net.servers.set(
+      port,
+      bindContext((connection) => this.#accept(connection)),
+    );
+    destroyOnAbort(this, options.signal, () => this.close());
+    process.nextTick(() => this.emit('listening'));
+    return this;
+  }
+
+  #accept(connection: Connection): void {
+    if (this.#connections >= (this.maxConnections ?? Number.POSITIVE_INFINITY)) {
+      connection.close();
+      this.emit('drop', { localPort: connection.localPort, remotePort: connection.remotePort });
+      return;
+    }
+    this.#connections += 1;
+    const socket = Socket.accepted(connection, this.#options).once('close', () => {
+      this.#connections -= 1;
+      this.#closeIfIdle();
+    });
+    this.emit('connection', Object.assign(socket, { server: this }));
+  }
+
+  close(callback?: Callback): this {
+    const error = this.listening ? undefined : codedError('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
+    if (callback) this.once('close', () => callback(error));
+    if (this.#bound !== null) for (const ports of [net.servers, net.loopbackOnly]) ports.delete(this.#bound.port);
+    this.#bound = null;
+    this.#isClosing = true;
+    this.#closeIfIdle();
+    return this;
+  }
+
+  #closeIfIdle(): void {
+    if (!this.#isClosing || this.#connections > 0) return;
+    this.#isClosing = false;
+    process.nextTick(() => this.emit('close'));
+  }
+
+  address(): object | null {
+    return this.#bound && { ...this.#bound };
+  }
+
+  getConnections(callback: (error: null, count: number) => void): this {
+    process.nextTick(callback, null, this.#connections);
+    return this;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+}
+
+function bindError(address: string, port: number): Error | null {
+  const isOwn = [ANY_ADDRESS, LOOPBACK_ADDRESS, addressOf(net.environment.id)].includes(address);
+  const code = !isOwn ? 'EADDRNOTAVAIL' : net.servers.has(port) ? 'EADDRINUSE' : null;
+  return (
+    code && systemError('listen', code, `listen ${code}: ${describeCode(code)} ${address}:${port}`, { address, port })
+  );
+}

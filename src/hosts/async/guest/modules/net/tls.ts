@@ -1,0 +1,47 @@
+// TLS is plain text. There is no handshake, and certificates are neither read nor verified.
+import { popCallback, system } from '../support.js';
+import { Server as TcpServer } from './server.js';
+import { connect as connectTcp, parseAddress, Socket } from './socket.js';
+
+/** Gives a socket the members of a TLS socket that has verified its peer. */
+export function secured(socket: Socket): Socket {
+  Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: false, getProtocol: () => 'TLSv1.3' });
+  const names = 'getPeerCertificate getPeerX509Certificate getCertificate getCipher getSession exportKeyingMaterial';
+  return system.complete(socket, 'tls.TLSSocket', { names }, 'node:tls');
+}
+
+export function connect(...args: unknown[]): Socket {
+  const [options, callback] = parseAddress(args);
+  // The socket under a TLS socket is a different object in Node, with its own listeners and buffer.
+  system.refuseOptions('tls.connect', options, ['socket']);
+  const socket = secured(connectTcp(options));
+  if (callback) socket.once('secureConnect', callback);
+  return socket.once('connect', () => process.nextTick(() => socket.emit('secureConnect')));
+}
+
+class Server extends TcpServer {
+  constructor(...args: unknown[]) {
+    const listener = popCallback(args);
+    super(...args);
+    this.on('connection', (socket) => this.emit('secureConnection', secured(socket)));
+    if (listener) this.on('secureConnection', listener);
+  }
+}
+
+class TLSSocket {
+  constructor() {
+    system.unsupported('new tls.TLSSocket', 'node:tls');
+  }
+
+  static [Symbol.hasInstance](value: unknown): boolean {
+    return value instanceof Socket && 'encrypted' in value;
+  }
+}
+
+export default {
+  connect,
+  Server,
+  TLSSocket,
+  createServer: (...args: unknown[]) => new Server(...args),
+  createSecureContext: () => ({ context: {} }),
+};

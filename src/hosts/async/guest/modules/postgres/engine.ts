@@ -1,0 +1,57 @@
+import type { AsyncNode } from '../../api.js';
+import { system } from '../support.js';
+import { frame, outcomesIn, query, split, type WireMessage } from './wire.js';
+
+const LOG = 'postgres';
+
+interface Input {
+  readonly $input: string;
+  readonly $ms: number;
+  readonly $seed: number;
+}
+
+/**
+ * The database of one node, with its single session. The engine is deterministic, so the log of its inputs on the
+ * node's disk serves as its write-ahead log.
+ */
+export class Engine {
+  /** Resolves when everything that has been executed is durable. */
+  durable: Promise<void> = Promise.resolve();
+  readonly #node: AsyncNode;
+  readonly #database = system.port.project?.openDatabase() ?? system.unsupported('PostgreSQL in a page');
+
+  constructor(node: AsyncNode, schema: string) {
+    this.#node = node;
+    const log = [...system.port.stored].filter(({ key }) => key === LOG);
+    for (const { value } of log) this.#run(value as Input);
+    if (log.length > 0) {
+      this.rollBack();
+      this.execute(query('DISCARD ALL'));
+      return;
+    }
+    const error = outcomesIn(split(this.execute(query(schema)))[0]).find((outcome) => outcome.startsWith('ERROR'));
+    if (error !== undefined) throw new Error(`The schema of postgres() failed with ${error}`);
+  }
+
+  execute(input: string): string {
+    const record = { $input: input, $ms: Date.now(), $seed: Math.floor(Math.random() * 2 ** 32) };
+    this.durable = this.#node.disk.set(LOG, record);
+    return this.#run(record);
+  }
+
+  /** Ends the open transaction, even if its client stopped in the middle of a statement. */
+  rollBack(): void {
+    // After an error, the engine skips everything up to a Sync message. Without an error, Sync would commit.
+    for (const input of [query('ROLLBACK'), frame('S'), query('ROLLBACK')]) this.execute(input);
+  }
+
+  #run({ $input, $ms, $seed }: Input): string {
+    return this.#database($input, $ms, $seed);
+  }
+}
+
+/** Whether the last response says that no transaction is open. */
+export function isIdle(responses: readonly WireMessage[]): boolean {
+  const last = responses.at(-1);
+  return last?.type === 'Z' && last.body === 'I';
+}

@@ -1,0 +1,19 @@
+import { bufferOf } from './support.js';
+
+type Source = AsyncIterable<unknown>;
+
+async function buffer(source: Source): Promise<Buffer> {
+  const chunks = [];
+  for await (const chunk of source) chunks.push(bufferOf(chunk));
+  return Buffer.concat(chunks);
+}
+
+const text = async (source: Source) => new TextDecoder().decode(await buffer(source));
+
+export default {
+  buffer,
+  text,
+  json: async (source: Source) => JSON.parse(await text(source)),
+  arrayBuffer: async (source: Source) => new Uint8Array(await buffer(source)).buffer,
+  blob: async (source: Source) => new Blob([await buffer(source)]),
+};

@@ -1,0 +1,135 @@
+// PGlite is PostgreSQL compiled to WebAssembly. It boots once per process, and is reset from a snapshot whenever a
+// database node starts. Its clocks and randomness come from the simulation, so equal inputs give equal outputs.
+import { readFileSync } from 'node:fs';
+import module from 'node:module';
+import { dirname, join } from 'node:path';
+import type { Database } from '../../../hosts/async/port.js';
+import { CustomProtocolError } from '../../load/custom-protocol.js';
+import { readCached, writeCached } from './cache.js';
+import { type Emscripten, snapshotOf } from './postgres-snapshot.js';
+
+const PACKAGE = '@electric-sql/pglite';
+/** The snapshot depends on PGlite's internals, so other versions are refused. */
+const SUPPORTED = '0.6';
+const BOOT_MS = Date.UTC(2025, 0, 1);
+/** Loading a shared library changes state outside the snapshot, so PL/pgSQL is loaded first. The rest fills the caches. */
+const WARM_UP = `do $$ begin end $$; create table w (a text primary key, b serial);
+  insert into w values (1) on conflict do nothing; update w set b = 1; select * from w; drop table w`;
+
+/** The part of PGlite that is used here. */
+interface Pglite {
+  readonly Module: Emscripten;
+  exec(sql: string): Promise<unknown>;
+  dumpDataDir(compression: 'none'): Promise<Blob>;
+  execProtocolRawStream(
+    input: Uint8Array,
+    options: { syncToFs: false; onRawData(bytes: Uint8Array): void },
+  ): Promise<void>;
+}
+
+interface Installation {
+  readonly version: string;
+  load(): { readonly defaultStartParams: readonly string[]; create(options: object): Promise<Pglite> };
+}
+
+/** @throws CustomProtocolError if the project lacks a supported version of PGlite */
+export function findPglite(root: string, program: string): Installation {
+  const require = module.createRequire(join(root, 'package.json'));
+  const refuse = (problem: string) =>
+    new CustomProtocolError(
+      program,
+      `postgres() needs ${PACKAGE} ${SUPPORTED}, ${problem}. Run: npm install --save-dev ${PACKAGE}@${SUPPORTED}`,
+    );
+  let entry: string;
+  try {
+    entry = require.resolve(PACKAGE);
+  } catch {
+    throw refuse('which is not installed');
+  }
+  const { version } = JSON.parse(readFileSync(join(dirname(entry), '../package.json'), 'utf8'));
+  if (!version.startsWith(`${SUPPORTED}.`)) throw refuse(`but ${version} is installed`);
+  return { version, load: () => require(PACKAGE).PGlite };
+}
+
+/** The clock and the random numbers that the engine sees while it runs. */
+class VirtualInputs {
+  #seed = 0;
+
+  readonly randomByte = (): number => {
+    this.#seed = (Math.imul(this.#seed, 1_664_525) + 1_013_904_223) >>> 0;
+    return this.#seed >>> 24;
+  };
+
+  /** Replaces the functions that the engine calls, and returns the function that restores them. */
+  install(nowMs: number, seed: number): () => void {
+    const { now } = Date;
+    const crypto = process.getBuiltinModule('node:crypto');
+    const { randomFillSync } = crypto;
+    this.#seed = seed;
+    Date.now = () => nowMs;
+    performance.now = () => nowMs;
+    Object.assign(crypto, { randomFillSync: (view: Uint8Array) => view.set(view.map(this.randomByte)) ?? view });
+    return () => {
+      Date.now = now;
+      Reflect.deleteProperty(performance, 'now');
+      Object.assign(crypto, { randomFillSync });
+    };
+  }
+
+  during<Result>(seed: number, action: () => Promise<Result>): Promise<Result> {
+    const undo = this.install(BOOT_MS, seed);
+    return action().finally(undo);
+  }
+}
+
+async function boot({ version, load }: Installation, inputs: VirtualInputs): Promise<Pglite> {
+  const PGlite = load();
+  const startParams = [...PGlite.defaultStartParams, '-c', 'shared_buffers=2MB', '-c', 'timezone=UTC'];
+  const key = `initdb ${version}`;
+  let files = readCached(key);
+  if (files === null) {
+    const fresh = await inputs.during(1, () => PGlite.create({ startParams }));
+    files = Buffer.from(await (await fresh.dumpDataDir('none')).arrayBuffer());
+    writeCached(key, files);
+  }
+  const loadDataDir = new Blob([files]);
+  const engine = await inputs.during(1, () => PGlite.create({ startParams, loadDataDir }));
+  // The default device buffers random bytes where no snapshot can reach them.
+  engine.Module.FS.unlink('/dev/urandom');
+  engine.Module.FS.createDevice('/dev', 'urandom', inputs.randomByte);
+  await inputs.during(2, () => engine.exec(WARM_UP));
+  return engine;
+}
+
+/** Returns a function that creates an empty database. */
+export async function bootPostgres(installation: Installation): Promise<() => Database> {
+  const inputs = new VirtualInputs();
+  const engine = await boot(installation, inputs);
+  const restore = snapshotOf(engine.Module);
+  const execute: Database = (input, nowMs, seed) => {
+    const undo = inputs.install(nowMs, seed);
+    const output: Buffer[] = [];
+    try {
+      // This method does all of its work before its first `await`.
+      const onRawData = (bytes: Uint8Array) => output.push(Buffer.from(bytes));
+      void engine.execProtocolRawStream(Buffer.from(input, 'latin1'), { syncToFs: false, onRawData });
+      return Buffer.concat(output).toString('latin1');
+    } finally {
+      undo();
+    }
+  };
+  // Several databases can exist at once, for example in the determinism check. They take turns on the one engine.
+  let loaded: unknown = null;
+  return () => {
+    const history: Parameters<Database>[] = [];
+    return (...input) => {
+      if (loaded !== history) {
+        restore();
+        for (const earlier of history) execute(...earlier);
+        loaded = history;
+      }
+      history.push(input);
+      return execute(...input);
+    };
+  };
+}

@@ -1,0 +1,54 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import module from 'node:module';
+import { dirname, join, posix, relative } from 'node:path';
+import { APP, isInProject } from '../../../hosts/async/node-files.js';
+import { NotSimulatedError } from '../../../hosts/async/not-simulated.js';
+import type { Project } from '../../../hosts/async/port.js';
+import { FILE_LIMITS } from '../../../os/fs/limits.js';
+import { forwardSlashes } from '../../files/files.js';
+
+const PACKAGES = `${APP}/node_modules/`;
+/** These change between runs of the same scenario. */
+const HIDDEN = ['.git', '.splitbrain', '.cache'];
+
+function ancestorsOf(directory: string): readonly string[] {
+  return dirname(directory) === directory ? [directory] : [directory, ...ancestorsOf(dirname(directory))];
+}
+
+/** Returns the nearest directory with a package.json. Programs see it as /app. */
+export function projectRoot(directory: string): string {
+  return ancestorsOf(directory).find((each) => existsSync(join(each, 'package.json'))) ?? directory;
+}
+
+/** Returns the path under which programs see a file, so that a run does not depend on where the project is. */
+export function pathInProject(file: string, root: string): string {
+  const path = forwardSlashes(relative(root, file));
+  return posix.join(APP, path.startsWith('../') ? path.replace(/^.*?(?=node_modules\/)|^(\.\.\/)+/, '') : path);
+}
+
+/** Gives programs read access to the project. Each file is read once, so every seed sees the same contents. */
+export function readableProject(root: string, openDatabase: Project['openDatabase']): Project {
+  const known = new Map<string, ReturnType<Project['read']>>();
+  const read = (path: string) => {
+    if (!known.has(path)) known.set(path, readFromProject(posix.normalize(path), root));
+    return known.get(path)!;
+  };
+  return { read, isBuiltin: module.isBuiltin, openDatabase };
+}
+
+function readFromProject(path: string, root: string): ReturnType<Project['read']> {
+  const names = Buffer.from(path, 'latin1').toString().split('/').slice(2);
+  if (!isInProject(path) || names.some((name) => HIDDEN.includes(name) || /[\\\0]/.test(name))) return null;
+  // A workspace installs packages in a parent directory.
+  const roots = `${path}/`.startsWith(PACKAGES) ? ancestorsOf(root) : [root];
+  const real = roots.map((each) => join(each, ...names)).find((each) => existsSync(each));
+  if (real === undefined) return null;
+  const found = statSync(real);
+  if (found.isDirectory()) {
+    const entries = readdirSync(real).filter((name) => !HIDDEN.includes(name));
+    return entries.map((name) => Buffer.from(name).toString('latin1')).sort();
+  }
+  if (found.size > FILE_LIMITS.written)
+    throw new NotSimulatedError(`used ${path}, which is larger than ${FILE_LIMITS.written / 2 ** 20} MB`);
+  return found.isFile() ? readFileSync(real, 'latin1') : null;
+}

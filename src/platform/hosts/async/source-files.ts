@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import type * as Esbuild from 'esbuild';
+import { pathInProject } from './project.js';
+
+const USES_LOCATION = /__dirname|__filename|import\.meta|require\.main/;
+
+/** Idioms that work only in Node's loader or with native async functions, and their equivalents in a bundle. */
+const IDIOMS: readonly (readonly [RegExp, string])[] = [
+  // The bundler follows calls of `require` only if the file does not declare that name.
+  [/\b(?:const|let|var) require = (?:\w+\.)?createRequire\(import\.meta\.url\)/g, ''],
+  [/\bprocess\.getBuiltinModule\((?=['"])/g, 'require('],
+  // An empty async generator serves only to reach the built-in prototypes, which a compiled one lacks.
+  [/async function ?\* ?\(\) ?\{\s*\}(?=,?\s*\))/g, '__system.emptyAsyncGenerator()'],
+];
+
+/** Tells each file that asks for it where it is in /app, and whether it is the entry point. */
+export function sourceFiles(entry: string, root: string): Esbuild.Plugin {
+  return {
+    name: 'source-files',
+    setup(build) {
+      build.onLoad({ filter: /\.[cm]?[jt]s$/, namespace: 'file' }, async ({ path }) => {
+        const source = readFileSync(path, 'utf8');
+        const text = IDIOMS.reduce((code, [idiom, replacement]) => code.replace(idiom, replacement), source);
+        const loader = path.endsWith('ts') ? 'ts' : 'js';
+        if (!USES_LOCATION.test(text)) return text === source ? undefined : { contents: text, loader };
+        // Only the expressions are replaced here. The bundler compiles TypeScript with the project's settings.
+        if (loader === 'ts') return { contents: withLocationInText(text, locationOf(path, entry, root)), loader };
+        const define = locationOf(path, entry, root);
+        const { code } = await build.esbuild.transform(text, {
+          define,
+          sourcemap: 'inline',
+          sourcesContent: false,
+          sourcefile: path,
+        });
+        return { contents: code };
+      });
+    },
+  };
+}
+
+/** Returns the code for each expression that depends on a file's location. */
+function locationOf(path: string, entry: string, root: string): Record<string, string> {
+  const filename = pathInProject(path, root);
+  const dirname = posix.dirname(filename);
+  const meta = { url: encodeURI(`file://${filename}`), filename, dirname, main: path === entry };
+  const values = { __filename: filename, __dirname: dirname, 'import.meta': meta };
+  const quoted = Object.entries(values).map(([name, value]) => [name, JSON.stringify(value)]);
+  return { ...Object.fromEntries(quoted), ...(path === entry && { 'require.main': 'module' }) };
+}
+
+/** A file may declare `__dirname` and `__filename` itself, as ES modules often do. */
+function withLocationInText(text: string, values: Record<string, string>): string {
+  const isDeclared = (name: string) => new RegExp(`\\b(const|let|var) ${name}\\b`).test(text);
+  const constants = ['__filename', '__dirname'].filter((name) => text.includes(name) && !isDeclared(name));
+  const declarations = constants.map((name) => `const ${name} = ${values[name]};`).join('');
+  const replaced = text
+    .replace(/(?<!['"`\w.])import\.meta\b/g, '__importMeta')
+    .replace(/(?<!['"`\w.])require\.main\b/g, values['require.main'] ?? 'undefined');
+  return replaced.replace(
+    /^(#!.*\n)?/,
+    (hashbang) => `${hashbang}const __importMeta = ${values['import.meta']};${declarations}`,
+  );
+}

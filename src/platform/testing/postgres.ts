@@ -1,0 +1,18 @@
+// The export `splitbrain/postgres`. In a simulated process, the bundler substitutes the server for this module.
+import type { AsyncNode } from '../../hosts/async/guest/api.js';
+import type { PostgresOptions } from '../../hosts/async/postgres-options.js';
+
+export type { PostgresOptions };
+
+/**
+ * Returns the main function of a PostgreSQL server. The project must have `@electric-sql/pglite` installed.
+ *
+ * @example export default postgres({ schema: 'create table charges (id text primary key)' });
+ */
+export function postgres(_options?: PostgresOptions): (node: AsyncNode) => void {
+  return () => {
+    throw new Error(
+      'postgres() runs only as a node of a simulation. Name its file under `protocol.main` in a scenario.',
+    );
+  };
+}

@@ -1,0 +1,10 @@
+import fetch from './fetch.mjs';
+import fs from './fs.mjs';
+import http from './http.mjs';
+import library from './library.mjs';
+import net from './net.mjs';
+import runtime from './runtime.mjs';
+
+const named = ([group, table]) => Object.entries(table).map(([name, run]) => [`${group}: ${name}`, run]);
+
+export const cases = Object.fromEntries(Object.entries({ runtime, library, fs, net, http, fetch }).flatMap(named));

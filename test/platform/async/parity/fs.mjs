@@ -1,0 +1,117 @@
+import { once } from 'node:events';
+import fs from 'node:fs';
+import promises from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { promisify } from 'node:util';
+import { eventsOf, outcome } from './support.mjs';
+
+/** Runs an action in a new directory with the file `f` and the directory `d`, which holds `g`. */
+const inDirectory = (action) => async () => {
+  const root = fs.mkdtempSync(join(tmpdir(), 'parity-'));
+  const at = (name) => join(root, name);
+  fs.writeFileSync(at('f'), 'hello');
+  fs.mkdirSync(at('d'));
+  fs.writeFileSync(at('d/g'), 'é');
+  try {
+    const result = await outcome(() => action(at));
+    const contents = (name) => [name, fs.statSync(at(name)).isFile() && fs.readFileSync(at(name), 'utf8')];
+    return [result, fs.readdirSync(root, { recursive: true }).sort().map(contents)];
+  } finally {
+    fs.rmSync(root, { recursive: true });
+  }
+};
+
+const withFd = (path, flags, action) => {
+  const fd = fs.openSync(path, flags);
+  try {
+    return action(fd);
+  } finally {
+    fs.closeSync(fd);
+  }
+};
+const { O_WRONLY, O_APPEND, O_RDWR, O_CREAT, O_TRUNC } = fs.constants;
+const FLAGS = ['r', 'r+', 'w', 'wx', 'w+', 'a', 'ax', 'a+', 'bad', O_WRONLY | O_APPEND, O_RDWR | O_CREAT | O_TRUNC];
+
+const cases = {
+  ...Object.fromEntries(
+    FLAGS.map((flags) => [`write with flags ${flags}`, (at) => withFd(at('f'), flags, (fd) => fs.writeSync(fd, 'J'))]),
+  ),
+  'read a missing file': (at) => fs.readFileSync(at('none')),
+  'the message of an error': (at) =>
+    promises.rename(at('x'), at('y')).catch(({ message, errno }) => [message.replaceAll(at('/'), ''), errno]),
+  'read a directory': (at) => fs.readFileSync(at('d')),
+  'write below a file': (at) => fs.writeFileSync(at('f/x'), ''),
+  'write a number': (at) => fs.writeFileSync(at('x'), 1),
+  'a name that is not ASCII': (at) => fs.writeFileSync(at('é€'), 'a'),
+  encodings: (at) => [fs.readFileSync(at('f'), 'hex'), fs.appendFileSync(at('f'), '21', { encoding: 'hex' })],
+  'read at positions': (at) =>
+    withFd(at('f'), 'r', (fd) => {
+      const into = Buffer.alloc(6, '.');
+      return [
+        fs.readSync(fd, into, 0, 2),
+        fs.readSync(fd, into, 2, 1, 4),
+        fs.readSync(fd, into, { offset: 3 }),
+        String(into),
+      ];
+    }),
+  'write beyond the end': (at) => withFd(at('f'), 'r+', (fd) => fs.writeSync(fd, Buffer.from('abc'), 1, 1, 7)),
+  'a closed descriptor': (at) => fs.fsyncSync(withFd(at('f'), 'r', (fd) => fd)),
+  'sync a directory': (at) => withFd(at('d'), 'r', fs.fsyncSync),
+  'an unlinked file stays open': (at) =>
+    withFd(at('f'), 'r', (fd) => [fs.unlinkSync(at('f')), fs.readFileSync(fd, 'utf8')]),
+  truncate: (at) => fs.truncateSync(at('f'), 2),
+  'rename over a file': (at) => fs.renameSync(at('d/g'), at('f')),
+  'rename a directory': (at) => fs.renameSync(at('d'), at('e')),
+  link: (at) => [fs.linkSync(at('f'), at('l')), fs.appendFileSync(at('l'), '!')],
+  copyFile: (at) => fs.copyFileSync(at('f'), at('d/g')),
+  'mkdir twice': (at) => fs.mkdirSync(at('d')),
+  'mkdir with parents': (at) => [
+    fs.mkdirSync(at('a/b'), { recursive: true }) === at('a'),
+    fs.mkdirSync(at('d'), { recursive: true }),
+  ],
+  'rmdir with entries': (at) => fs.rmdirSync(at('d')),
+  'unlink a directory': (at) => fs.unlinkSync(at('d')),
+  rm: (at) => [fs.rmSync(at('d'), { recursive: true }), fs.rmSync(at('x'), { force: true })],
+  'readdir with types': (at) =>
+    fs
+      .readdirSync(at(''), { withFileTypes: true })
+      .map((entry) => [entry.name, entry.isFile(), entry.isSymbolicLink()]),
+  'readdir of a file': (at) => fs.readdirSync(at('f')),
+  stat: (at) => [fs.statSync(at('d/g')).size, fs.statSync(at('x'), { throwIfNoEntry: false }), fs.existsSync(at('x'))],
+  utimes: (at) => [fs.utimesSync(at('f'), 1, new Date(5000)), fs.statSync(at('f')).mtime],
+  access: (at) => promises.access(at('x')),
+  'a callback runs later': async (at) => {
+    const order = [];
+    const read = promisify(fs.readFile)(at('f')).then(() => order.push('read'));
+    await null;
+    order.push('job');
+    return read.then(() => order);
+  },
+  'a missing callback': (at) => fs.readFile(at('f')),
+  'promisified read': async (at) => {
+    const fd = await promisify(fs.open)(at('f'));
+    const { bytesRead } = await promisify(fs.read)(fd, Buffer.alloc(9), 0, 9, 1);
+    return [bytesRead, await promisify(fs.close)(fd)];
+  },
+  'a file handle': async (at) => {
+    const handle = await promises.open(at('f'), 'a+');
+    const { bytesWritten } = await handle.write('!');
+    await handle.sync();
+    const { buffer } = await handle.read(Buffer.alloc(2), 0, 2, 4);
+    return [bytesWritten, String(buffer), (await handle.stat()).size, await handle.close(), handle.fd];
+  },
+  'writeFile with chunks': (at) => promises.writeFile(at('x'), ['a', 'b']),
+  'an aborted read': (at) => promises.readFile(at('f'), { signal: AbortSignal.abort() }),
+  'a read stream': (at) => text(fs.createReadStream(at('f'), { start: 1, end: 3, highWaterMark: 2 })),
+  'a read stream of a missing file': (at) => eventsOf(fs.createReadStream(at('x')), 'open error'),
+  'a write stream': async (at) => {
+    const stream = fs.createWriteStream(at('f'), { flags: 'a' });
+    stream.write('a');
+    return [await eventsOf(stream.end('b'), 'open ready finish'), stream.bytesWritten];
+  },
+  'piped files': (at) => once(fs.createReadStream(at('f')).pipe(fs.createWriteStream(at('x'))), 'close'),
+};
+
+export default Object.fromEntries(Object.entries(cases).map(([name, action]) => [name, inDirectory(action)]));

@@ -1,0 +1,104 @@
+import dgram from 'node:dgram';
+import dns from 'node:dns';
+import { once } from 'node:events';
+import net from 'node:net';
+import { buffer, text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { closedPort, deferred, eventsOf, host, outcome, withTcp } from './support.mjs';
+
+const ignore = () => {};
+
+export default {
+  addresses: () =>
+    withTcp(
+      (socket) => socket.end(socket.remoteAddress),
+      async (port, server) => {
+        const socket = net.connect(port, host);
+        await once(socket, 'connect');
+        return [
+          server.address().address,
+          socket.remoteAddress,
+          socket.localAddress,
+          socket.remotePort === port,
+          await text(socket),
+        ];
+      },
+    ),
+  'a refused connection': async () => {
+    const port = await closedPort();
+    const [{ message, errno, syscall, address }] = await once(net.connect(port, host), 'error');
+    return [message.replace(port, 'PORT'), errno, syscall, address];
+  },
+  'the callback of a write to a refused connection': async () => {
+    const socket = net.connect(await closedPort(), host).on('error', ignore);
+    return new Promise((resolve) => socket.write('a', (error) => resolve(error instanceof Error)));
+  },
+  'an invalid port': () => outcome(() => net.connect(70_000)),
+  'a port in use': () =>
+    withTcp(ignore, (port) => outcome(() => once(net.createServer().listen(port, host), 'listening'))),
+  'listening twice': () => withTcp(ignore, (_, server) => outcome(() => server.listen(0))),
+  'an aborted connection': () =>
+    withTcp(
+      (socket) => socket.on('error', ignore),
+      (port) => eventsOf(net.connect({ port, host, signal: AbortSignal.timeout(20) }), 'error end'),
+    ),
+  'a socket that connects again': () =>
+    withTcp(
+      (socket) => socket.end('a'),
+      async (port) => {
+        const socket = net.connect(port, host).resume();
+        await once(socket, 'close');
+        return String((await once(socket.connect(port, host), 'data'))[0]);
+      },
+    ),
+  'a reader that does not read holds up the writer': () => {
+    const accepted = deferred();
+    return withTcp(accepted.resolve, async (port) => {
+      let isDone = false;
+      const socket = net.connect(port, host).on('error', ignore);
+      socket.write(Buffer.alloc(32 << 20), () => (isDone = true));
+      const reader = await accepted.promise;
+      await sleep(100);
+      const result = [isDone, reader.readableLength < 1 << 20];
+      for (const each of [socket, reader]) each.destroy();
+      return result;
+    });
+  },
+  'a slow reader receives everything': () =>
+    withTcp(
+      (socket) => socket.end(Buffer.alloc(600_000, 1)),
+      async (port) => {
+        const socket = net.connect(port, host);
+        await sleep(50);
+        return (await buffer(socket)).length;
+      },
+    ),
+  'a write to a closed peer': () =>
+    withTcp(
+      (socket) => socket.destroy(),
+      async (port) => {
+        const socket = net.connect({ port, host, allowHalfOpen: true }).resume();
+        await once(socket, 'end');
+        const timer = setInterval(() => socket.write('a'), 5);
+        return eventsOf(socket, 'error').finally(() => clearInterval(timer));
+      },
+    ),
+  maxConnections: () =>
+    withTcp(ignore, async (port, server) => {
+      server.maxConnections = 1;
+      const first = net.connect(port, host);
+      await once(server, 'connection');
+      return eventsOf(net.connect(port, host), 'connect end').finally(() => first.destroy());
+    }),
+  'a socket without new': () => net.Socket() instanceof net.Socket,
+  'a datagram of 32-bit numbers': async () => {
+    const socket = dgram.createSocket('udp4').bind(0, host);
+    await once(socket, 'listening');
+    socket.send(Uint32Array.of(0x01020304), socket.address().port, host);
+    const [data, { address }] = await once(socket, 'message');
+    socket.close();
+    return [[...data], address];
+  },
+  'dns.lookup': () => new Promise((resolve) => dns.lookup('localhost', 4, (...args) => resolve(args))),
+  'dns.lookup of an address': () => dns.promises.lookup(host, { all: true }),
+};

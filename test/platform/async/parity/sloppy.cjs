@@ -1,0 +1,11 @@
+const path = require('node:path');
+
+// This assignment creates a global variable, which strict mode forbids.
+undeclared = 1;
+this.fromThis = true;
+exports.receiver = (function () {
+  return this === globalThis;
+})();
+exports.file = path.basename(__filename);
+exports.isMain = require.main === module;
+exports.later = async () => (await null, require('./strict.cjs'));

@@ -1,0 +1,141 @@
+import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { temporaryDirectory } from '../../cli/binary.js';
+import { sized } from '../../size.js';
+import { type Files, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
+
+const run = async (files: Files, fields: object) => simulate(await scenarioOf(project(files), fields));
+
+describe('a script', () => {
+  it('is a node, with the environment of the scenario', async () => {
+    const files = {
+      'api.cjs': `const server = require('node:http').createServer((req, res) => res.end(process.env.GREETING));
+        if (require.main === module) server.listen(process.env.PORT);
+        module.exports = server;`,
+      'web.mjs': "console.log(await (await fetch('http://api1:' + process.env.PORT)).text());",
+    };
+    const protocol = { main: { api: './api.cjs', web: './web.mjs' }, env: { PORT: 3000, GREETING: 'from {name}' } };
+    expect((await run(files, { protocol })).output).toEqual(['from api1']);
+  });
+
+  it('runs from a directory behind a symbolic link', async () => {
+    const link = join(temporaryDirectory(), 'link');
+    symlinkSync(project({ 'main.ts': 'console.log(import.meta.url, __dirname);' }), link);
+    expect(simulate(await scenarioOf(link)).output).toEqual(['file:///app/main.ts /app']);
+  });
+
+  it('fails with the source lines of CommonJS modules', async () => {
+    const files = {
+      'main.ts': "require('./a.cjs');\nrequire('./b.cjs')();",
+      'a.cjs': '\n\nleaked = 1;',
+      'b.cjs': '\nmodule.exports = () => null.a;',
+    };
+    const { result } = await run(files, {});
+    expect(result.violations[0]!.message.match(/\w+\.\w+:\d+/g)!.slice(0, 2)).toEqual(['b.cjs:2', 'main.ts:2']);
+  });
+
+  it('cannot be reached from another node if it listens on localhost', async () => {
+    const { output } = await simulateBody(
+      `if (node.name === 'n1') (await import('node:http')).createServer((_, res) => res.end()).listen(80, 'localhost');
+      console.log(node.name, await fetch('http://n1').then(({ status }) => status, ({ cause }) => cause.code));`,
+      { nodes: 2 },
+    );
+    expect(output.toSorted()).toEqual(['n1 200', 'n2 ECONNREFUSED']);
+  });
+
+  it('reaches other nodes with HTTPS, and resolves their names', async () => {
+    const { output } = await simulateBody(
+      `const [https, dns] = [await import('node:https'), await import('node:dns/promises')];
+      if (node.name === 'n1') return void https.createServer({ cert: '' }, (req, res) => res.end(req.socket.remoteAddress)).listen(443);
+      const [address] = await dns.resolve4('n1');
+      https.get(\`https://\${address}\`, (res) => res.on('data', async (data) => console.log(address, await dns.reverse(String(data)))));`,
+      { nodes: 2 },
+    );
+    expect(output).toEqual(["10.0.0.1 [ 'n2' ]"]);
+  });
+});
+
+describe('a connection', () => {
+  const idle = (setUp: string) => `const net = await import('node:net');
+    if (node.name === 'n1') return void net.createServer().listen(80);
+    const socket = net.connect(80, 'n1').resume()${setUp};
+    for (const event of ['end', 'error']) socket.on(event, (error) => console.log(error?.code ?? event, Math.round(performance.now() / 1000)));`;
+
+  it.each([
+    ['ends if its peer is killed', 'kill', '', ['end 1']],
+    ['stays open if its peer crashes', 'crash', '', []],
+    ['times out with keep-alive if its peer crashes', 'crash', '.setKeepAlive(true, 2000)', ['ETIMEDOUT 12']],
+  ])('%s', async (_, verb, setUp, expected) => {
+    const faults = [{ at: '1s', [verb]: 'n1', for: 'forever' }];
+    expect((await simulateBody(idle(setUp), { nodes: 2, faults, run: { for: '20s', settle: 0 } })).output).toEqual(
+      expected,
+    );
+  });
+
+  it('delivers what a process wrote before it exited, on a lossy network', async () => {
+    const body = `const net = await import('node:net');
+      if (node.name === 'n1') net.createServer((socket) => socket.end('x'.repeat(9000), () => process.exit())).listen(80);
+      else console.log((await (await import('node:stream/consumers')).text(net.connect(80, 'n1'))).length);`;
+    const fields = { nodes: 2, network: { latency: '1..20ms', loss: '10%' }, run: { for: '30s', settle: 0 } };
+    const scenario = await scenarioOf(project({ 'main.ts': program(body) }), fields);
+    for (let seed = 1; seed <= sized(10, 200); seed += 1) expect(simulate(scenario, seed).output).toEqual(['9000']);
+  });
+});
+
+describe('files', () => {
+  /** Returns everything that the file held after the fault, in any seed. */
+  async function survivors(write: string, verb: string): Promise<readonly string[]> {
+    const body = `const fs = await import('node:fs');
+      if (Date.now() % 10_000 > 0) return console.log(fs.existsSync('log') ? fs.readFileSync('log').length : 'absent');
+      const fd = fs.openSync('log', 'a');
+      const syncDirectory = () => fs.fsyncSync(fs.openSync('.'));
+      const append = () => fs.writeSync(fd, 'x'.repeat(1024));
+      ${write};
+      node.mark('acknowledged');`;
+    const faults = [{ when: { mark: 'acknowledged' }, [verb]: 'n1', for: '100ms' }];
+    const scenario = await scenarioOf(project({ 'main.ts': program(body) }), { faults, disk: { sync: '5ms' } });
+    const seeds = Array.from({ length: 20 }, (_, at) => at + 1);
+    return [...new Set(seeds.flatMap((seed) => simulate(scenario, seed).output))].sort();
+  }
+
+  it.each([
+    [
+      'survive a crash once they and their directory are synced',
+      'append(); fs.fsyncSync(fd); syncDirectory()',
+      'crash',
+      ['1024'],
+    ],
+    [
+      'survive after an asynchronous sync',
+      'syncDirectory(); append(); await new Promise((done) => fs.fsync(fd, done))',
+      'crash',
+      ['1024'],
+    ],
+    ['may be lost or torn without a sync', 'append(); syncDirectory()', 'crash', ['0', '1024', '512']],
+    ['may be lost without a sync of their directory', 'append(); fs.fsyncSync(fd)', 'crash', ['1024', 'absent']],
+    ['survive a kill without a sync', 'append()', 'kill', ['1024']],
+  ])('%s', async (_, write, verb, expected) => {
+    expect(await survivors(write, verb)).toEqual(expected);
+  });
+
+  it("start as the project's files, and changes stay on the node", async () => {
+    const outside = join(project({ secret: '' }), 'secret');
+    const body = `const fs = await import('node:fs');
+      console.log(fs.readdirSync('data'), fs.readFileSync('data/a', 'utf8'), fs.existsSync(${JSON.stringify(outside)}));
+      if (node.name === 'n2' || fs.existsSync('data/b')) return;
+      fs.writeFileSync('data/a', 'changed', { flush: true });
+      fs.renameSync('data/c', 'data/b');
+      fs.fsyncSync(fs.openSync('data'));`;
+    const directory = project({ 'main.ts': program(body), 'data/a': 'original', 'data/c': '' });
+    const { output } = simulate(
+      await scenarioOf(directory, { nodes: 2, faults: [{ at: '1s', crash: 'n1', for: '1ms' }] }),
+    );
+    const before = "[ 'a', 'c' ] original false";
+    expect(output).toEqual([before, before, "[ 'a', 'b' ] changed false"]);
+    expect([readFileSync(join(directory, 'data/a'), 'utf8'), existsSync(join(directory, 'data/b'))]).toEqual([
+      'original',
+      false,
+    ]);
+  });
+});
