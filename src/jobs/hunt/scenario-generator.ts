@@ -254,5 +254,6 @@ function without(protocol: ProtocolDefinition, names: readonly string[] = []): P
   const { options, receives, marks } = protocol;
   const kept = <Value>(all: Readonly<Record<string, Value>>) =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !names.includes(name)));
-  return { ...protocol, options: kept(options), receives: kept(receives), marks: kept(marks) };
+  const heldRoles = protocol.heldRoles.filter((role) => !names.includes(role));
+  return { ...protocol, heldRoles, options: kept(options), receives: kept(receives), marks: kept(marks) };
 }

@@ -59,6 +59,8 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   tolerates: rules.optional(rules.callable),
   progressDespite: rules.optional(rules.callable),
   cooperates: rules.optional(rules.names),
+  membershipChanges: rules.optional(rules.names),
+  copies: rules.optional(rules.callable),
   bugs: rules.optional(rules.bugs),
   workloads: rules.optional(rules.workloads),
   unsupportedOperations: rules.optional(rules.names),

@@ -105,7 +105,7 @@ export interface ProtocolDefinition {
    * number of nodes with this role.
    */
   readonly appointingRole?: string;
-  /** Names of options, messages and coverage marks that `hunt` leaves out of the scenarios that it generates. */
+  /** Names of options, roles, messages and coverage marks that `hunt` leaves out of the scenarios that it generates. */
   readonly notFuzzed?: readonly string[];
   /** Like `notFuzzed`, but only for scenarios with one-off faults, whose seeds must keep their meaning across releases. */
   readonly notInGenerator1?: readonly string[];
@@ -205,6 +205,10 @@ export interface ProtocolDefinition {
   readonly progressDespite?: (options: Readonly<Record<string, unknown>>) => readonly PersistentFault[];
   /** The fault types that need support from the protocol, such as `reconfigure`. */
   readonly cooperates: readonly string[];
+  /** The changes that the `reconfigure` fault may request. Default: all. */
+  readonly membershipChanges?: readonly string[];
+  /** How many of the remaining replicas must hold the log for `redundancy-time` to end. Default: all. */
+  readonly copies?: (options: Readonly<Record<string, unknown>>, replicas: number) => number;
   readonly bugs: readonly BugDefinition[];
   /**
    * The supported workloads, of which the first is the default. The list is empty if the protocol serves no clients.

@@ -104,6 +104,10 @@ function readChanges(
     const [entry, ...others] = item.kind === 'map' ? item.entries : [];
     const change = CHANGES.find((name) => name === entry?.key);
     const node = entry?.value.kind === 'scalar' ? entry.value.text : '';
+    if (change !== undefined && protocol?.membershipChanges?.includes(change) === false) {
+      problems.error(item.span, `${protocol.name} does not support '${change}'`);
+      return [];
+    }
     if (change !== undefined && others.length === 0 && /^[a-z][a-z0-9-]*$/.test(node)) return [{ change, node }];
     problems.error(item.span, 'invalid membership change', {
       expected: 'a change such as { add: n4 }, { remove: n3 } or { transfer: n2 }',

@@ -7,7 +7,7 @@ export class GracefulStop extends Feature {
   begin(): void {
     const { raft } = this;
     this.isStopping = true;
-    if (raft.role === 'leader') {
+    if (raft.role === 'leader' && this.options.transferOnStop) {
       const [successor] = raft.others
         .filter((other) => raft.checkQuorum.isInTouch(other))
         .sort(

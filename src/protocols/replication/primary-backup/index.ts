@@ -4,6 +4,7 @@ import { linearizable } from '../../../checkers/linearizable.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
 import type { Request } from '../../../models/client.js';
+import type { Reconfigure } from '../../../sim/membership.js';
 import type { Message } from '../../../sim/message.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
@@ -48,7 +49,17 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
     PrimaryBackupOptions,
     'model'
   >;
+  const { witnesses, minReplicas, replicaTimeout } = options as Omit<PrimaryBackupOptions, 'model'>;
   const cases: readonly (readonly [boolean, string])[] = [
+    [nodes != null && witnesses >= nodes, "'witnesses' counts replicas, and the first replica must hold data. Raise 'nodes'"],
+    [
+      minReplicas > Math.min(backups, Math.max(0, (nodes ?? Number.POSITIVE_INFINITY) - witnesses - 1)),
+      "'minReplicas' is above the number of backups that a view can have, so every write is rejected",
+    ],
+    [
+      minReplicas > 0 && replicaTimeout <= pingInterval,
+      "'replicaTimeout' is not above 'pingInterval', so an idle primary rejects writes between two heartbeats",
+    ],
     [
       mode === 'semi-synchronous' && acks > backups,
       "'acks' is greater than 'backups', so the primary waits for all backups, as in synchronous mode",
@@ -75,7 +86,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
 }
 
 export const primaryBackup = defineBuiltInProtocol<
-  PrimaryBackupMessage | Request,
+  PrimaryBackupMessage | Request | Reconfigure,
   'Report' | 'Resend' | 'Check' | 'ViewElection' | 'ViewHeartbeat'
 >({
   name: 'primary-backup',
@@ -87,7 +98,7 @@ export const primaryBackup = defineBuiltInProtocol<
   countedRole: 'replica',
   appointingRole: 'view-service',
   nodes: 4,
-  heldRoles: ['backup', 'primary'],
+  heldRoles: ['backup', 'primary', 'spare', 'witness'],
   leaderRole: 'primary',
   singleLeader: true,
   retractsSuspicions: true,
@@ -103,10 +114,20 @@ export const primaryBackup = defineBuiltInProtocol<
     ViewSync: true,
     ViewSyncAck: true,
     Request: true,
+    Beacon: true,
+    PrimaryLost: true,
+    Reconfigure: true,
   },
   timers: { Report: true, Resend: true, Check: true, ViewElection: true, ViewHeartbeat: true },
-  needsTime: (options) =>
-    options.demoteAfter == null ? serviceNeedsTime(options) : "'demoteAfter' relies on a deadline",
+  needsTime: (options) => {
+    const timed = ['demoteAfter', 'minReplicas', 'voting', 'witnesses'].find((name) => options[name]);
+    return timed === undefined ? serviceNeedsTime(options) : `'${timed}' relies on a deadline`;
+  },
+  // Stored hunt seeds must keep generating the same scenarios.
+  notFuzzed: [
+    ...['minReplicas', 'replicaTimeout', 'maxLag', 'voting', 'witnesses', 'spareRole', 'dropDisconnected'],
+    ...['spare', 'witness', 'Beacon', 'PrimaryLost', 'Reconfigure', 'too-few-votes', 'too-far-behind'],
+  ],
   notInGenerator1: [
     'minInSync',
     'uncleanElection',
@@ -126,6 +147,7 @@ export const primaryBackup = defineBuiltInProtocol<
   isHeartbeat: (message: Message) =>
     message.type === 'Ping' ||
     message.type === 'View' ||
+    message.type === 'Beacon' ||
     message.type === 'ViewSync' ||
     message.type === 'ViewSyncAck' ||
     (message.type === 'Replicate' && (message as Replicate).entries.length === 0),
@@ -134,7 +156,9 @@ export const primaryBackup = defineBuiltInProtocol<
     'primary-replaced': 'the view service appointed a new primary or reappointed the previous one',
     'primary-stepped-down': 'a primary learned that it had been deposed',
     'primary-demoted-itself': 'a primary stopped serving because the view service did not respond within `demoteAfter`',
-    'too-few-in-sync': 'a primary rejected a request because its view had fewer than `minInSync` replicas',
+    'too-few-in-sync': 'a primary rejected a request because of `minInSync` or `minReplicas`',
+    'too-few-votes': 'the view service suspected the primary, but no majority of the replicas had lost contact with it',
+    'too-far-behind': 'the best successor was not promoted because it was more than `maxLag` entries behind',
     'unclean-election':
       'the view service allowed out-of-date replicas to be promoted because no in-sync backup was available',
     'view-leader-elected': 'a member of a replicated view service became its leader',
@@ -153,12 +177,16 @@ export const primaryBackup = defineBuiltInProtocol<
   },
   disk: ['view', 'log'],
   replicatedLog: 'log',
-  nodeFields: ['primary', 'backups', 'deposed', 'joining', 'synced', 'suspected', 'target'],
+  copies: ({ backups, witnesses }, replicas) => Math.min((backups as number) + 1, replicas - (witnesses as number)),
+  nodeFields: ['primary', 'backups', 'deposed', 'joining', 'synced', 'suspected', 'target', 'successor', 'disconnected', 'node'],
   properties: primaryBackupProperties,
   promises: promisesOf,
   liveness: [progress],
   warnings: warningsFor,
   survives: crashRecovery,
+  survivesToo: () => ['reconfigure'],
+  cooperates: ['reconfigure'],
+  membershipChanges: ['transfer'],
   picture: primaryBackupPicture,
   bugs: primaryBackupBugs,
   workloads: ['register', 'kv', 'counter', 'log', 'lock', 'bank'],

@@ -26,6 +26,21 @@ export interface Ping {
   readonly sentUs: Microseconds;
   /** The replica is stopping and asks to be removed from the view. */
   readonly leaving?: true;
+  /** The primary asks for a switchover to this backup, which has its whole log. */
+  readonly successor?: NodeId;
+  /** The backups whose connections to the primary have closed. */
+  readonly disconnected?: readonly NodeId[];
+}
+
+/** With `voting`, the primary's heartbeat to all other replicas. */
+export interface Beacon {
+  readonly type: 'Beacon';
+  readonly view: number;
+}
+
+/** With `voting`, a replica's vote to replace the primary. */
+export interface PrimaryLost {
+  readonly type: 'PrimaryLost';
 }
 
 /**
@@ -112,6 +127,10 @@ export interface ViewState {
   readonly acknowledged: boolean;
   /** During a view change, the primary of the previous view. */
   readonly deposed: NodeId | null;
+  /** During a switchover, the backup that the operator chose. */
+  readonly successor?: NodeId;
+  /** With `maxLag`, the log length that the primary last reported. */
+  readonly primaryLength?: number;
 }
 
 /** A copy of the state of a replicated view service. Copies are ordered by ballot, then by version. */
@@ -145,6 +164,8 @@ export interface ViewSyncAck {
 
 export type PrimaryBackupMessage =
   | Ping
+  | Beacon
+  | PrimaryLost
   | View
   | Replicate
   | ReplicateAck

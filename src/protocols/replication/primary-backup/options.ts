@@ -109,6 +109,36 @@ export const primaryBackupOptions = {
       'minimum number of replicas in a view, including the primary; with fewer replicas, the primary rejects requests and commits nothing',
     onlyWith: { mode: ['synchronous', 'semi-synchronous'] },
   },
+  minReplicas: {
+    kind: 'count',
+    default: 0,
+    atLeast: 0,
+    about: 'reject writes unless this many other replicas have responded within `replicaTimeout`, in any mode',
+  },
+  replicaTimeout: { kind: 'duration', default: '100ms', positive: true, about: 'time limit for `minReplicas`' },
+  maxLag: {
+    kind: 'count',
+    default: null,
+    atLeast: 0,
+    about: "never promote a replica that is more than this many entries behind the primary's last ping",
+  },
+  voting: {
+    kind: 'flag',
+    default: false,
+    about: 'replace the primary only if a majority of the replicas have not heard from it for `deadAfter`',
+  },
+  witnesses: {
+    kind: 'count',
+    default: 0,
+    atLeast: 0,
+    about: 'number of replicas, counted from the last, that vote but hold no data; implies `voting`',
+  },
+  spareRole: { kind: 'flag', default: false, about: 'give replicas outside the view the role `spare` instead of `backup`' },
+  dropDisconnected: {
+    kind: 'flag',
+    default: false,
+    about: "remove a backup whose connection has closed at the primary's next regular ping",
+  },
   uncleanElection: {
     kind: 'flag',
     default: false,

@@ -75,7 +75,7 @@ class ReplicationPainter implements ClusterPainter<State> {
     const risk = this.riskOf(replicas, primary);
     if (reference === undefined) return risk;
     this.lastPrimary = reference.name;
-    const others = replicas.filter((replica) => replica !== reference);
+    const others = replicas.filter((replica) => replica !== reference && replica.role !== 'witness');
     return {
       ...risk,
       notes: Object.fromEntries(others.map((replica) => [replica.name, lagOf(replica, reference)])),
@@ -136,6 +136,7 @@ export const primaryBackupPicture: PictureDefinition<State> = {
     const { view, number = 0, suspected = [], primary = null, backups } = status!;
     // A replica keeps the role `backup` outside the view, but it cannot be promoted until it has rejoined.
     const isOutside = view !== undefined && primary !== null && primary !== name && !backups.includes(name);
+    if (role === 'witness') return { text: role, colour: 'plain' };
     if (isOutside) return { text: `not in view ${view}`, colour: 'plain' };
     if (view !== undefined) return { text: view === 0 ? role : `${role} · view ${view}`, colour: view };
     const details = [`view ${number}`, ...(suspected.length === 0 ? [] : [`suspects ${listed(suspected)}`])];

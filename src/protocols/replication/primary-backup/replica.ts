@@ -5,7 +5,11 @@ import { applyServiceTime } from '../../kit/process-options.js';
 import { largestReachedBy } from '../../kit/quorum.js';
 import { Backup } from './backup.js';
 import { GracefulStop } from './graceful-stop.js';
-import type { PingAck, PingRequest, Position, Replicate, ReplicateAck, Transfer, View } from './messages.js';
+import type { Reconfigure } from '../../../sim/membership.js';
+import { Connections } from './connections.js';
+import { Switchover } from './switchover.js';
+import { isWitness, Voter } from './voting.js';
+import type { Beacon, PingAck, PingRequest, Position, Replicate, ReplicateAck, Transfer, View } from './messages.js';
 import { SelfDemotion } from './self-demotion.js';
 import { Watch } from './watch.js';
 
@@ -38,7 +42,7 @@ interface Follower {
 export class Replica
   extends Backup
   implements
-    Handlers<View | Replicate | ReplicateAck | Transfer | Request | PingRequest | PingAck>,
+    Handlers<View | Replicate | ReplicateAck | Transfer | Request | PingRequest | PingAck | Beacon | Reconfigure>,
     Timeouts<'Report' | 'Resend'>
 {
   protected role: Role = 'backup';
@@ -61,10 +65,15 @@ export class Replica
   private readonly demotion = new SelfDemotion(this.host);
   private readonly gracefulStop = new GracefulStop(this.host);
   private readonly watch = new Watch();
+  private readonly switchover = new Switchover(this.host);
+  private readonly connections = new Connections(this.host);
+  private readonly voter = new Voter(this.host);
+  /** The role that faults see while this replica is not the primary. */
+  private standingBy = isWitness(this.host, this.id) ? 'witness' : this.options.spareRole ? 'spare' : 'backup';
 
   override onStart(): void {
     applyServiceTime(this.host);
-    this.becomes('backup', { epoch: this.viewNumber.value });
+    this.becomes(this.standingBy, { epoch: this.viewNumber.value });
     this.onReportTimeout();
   }
 
@@ -73,7 +82,8 @@ export class Replica
   /** Pings the view service periodically. The view service learns about the replica only through these pings. */
   onReportTimeout(): void {
     this.demoteIfDue();
-    this.report();
+    this.report(this.connections.closedAmong(this.backups));
+    this.voter.report(this.role === 'primary', this.viewNumber.value);
     this.setTimer('Report', this.role === 'primary' ? this.demotion.retryDelay : this.options.pingInterval);
   }
 
@@ -88,14 +98,31 @@ export class Replica
     this.reportChanges();
   }
 
+  /** An operator asks for a switchover. The request is ignored unless it names a backup of the view. */
+  onReconfigure(_from: NodeId, { change, node }: Reconfigure): void {
+    if (change !== 'transfer' || !this.isServing || !this.backups.includes(node)) return;
+    this.switchover.begin(node);
+    this.reportChanges();
+  }
+
+  override onConnectionReset(peer: NodeId): void {
+    if (this.followers.has(peer)) this.connections.noteClosed(peer);
+  }
+
+  onBeacon(_from: NodeId, { view }: Beacon): void {
+    if (view >= this.viewNumber.value) this.voter.hearPrimary();
+  }
+
   /**
-   * Sends a ping early if the replica has become ready to stop, or if `watch` is enabled and the contents of the ping
+   * Sends a ping early if the replica has become ready to stop or to hand over, or if `watch` is enabled and the contents of the ping
    * have changed.
    */
   private reportChanges(): void {
     const { gracefulStop } = this;
     if (gracefulStop.isStopping && !gracefulStop.isLeaving && this.isDrained()) {
       gracefulStop.leave();
+      this.report();
+    } else if (this.switchover.becomesReady((successor) => this.hasWholeLog(successor))) {
       this.report();
     } else if (
       this.options.watch &&
@@ -106,13 +133,15 @@ export class Replica
   }
 
   private isDrained(): boolean {
-    return (
-      this.role !== 'primary' ||
-      this.backups.every((backup) => (this.followers.get(backup)?.match ?? 0) >= this.log.length)
-    );
+    return this.role !== 'primary' || this.backups.every((backup) => this.hasWholeLog(backup));
   }
 
-  protected report(): void {
+  private hasWholeLog(replica: NodeId): boolean {
+    return (this.followers.get(replica)?.match ?? 0) >= this.log.length;
+  }
+
+  protected report(disconnected: readonly NodeId[] = []): void {
+    const { successor } = this.switchover;
     for (const service of this.nodesOf('view-service')) {
       this.send(service, {
         type: 'Ping',
@@ -122,6 +151,8 @@ export class Replica
         synced: this.syncedJoiners(),
         sentUs: this.now(),
         ...(this.gracefulStop.isLeaving ? { leaving: true } : {}),
+        ...(successor === null ? {} : { successor }),
+        ...(disconnected.length === 0 ? {} : { disconnected }),
       });
     }
   }
@@ -135,11 +166,19 @@ export class Replica
     this.demotion.renew(sentUs);
     if (primary === this.id && !this.demotion.isDue) this.serve();
     else this.followAlong();
+    this.noteMembership();
     if (this.role === 'primary' && lease > 0) {
       this.leasedUntil = Math.max(this.leasedUntil, sentUs + Math.floor(lease * (1 - this.options.clockBound)));
     }
     this.gracefulStop.noteResponse(sentUs);
     this.reportChanges();
+  }
+
+  private noteMembership(): void {
+    if (!this.options.spareRole || this.standingBy === 'witness') return;
+    const role = this.backups.includes(this.id) ? 'backup' : 'spare';
+    if (role !== this.standingBy && this.role !== 'primary') this.becomes(role, { epoch: this.viewNumber.value });
+    this.standingBy = role;
   }
 
   /** Starts serving as primary of the view, or continues with a new set of backups. */
@@ -176,8 +215,10 @@ export class Replica
       this.mark('primary-stepped-down');
       this.cancelTimer('Resend');
       this.followers.clear();
+      this.connections.clear();
+      this.switchover.end();
       this.machine.forgetClients();
-      this.becomes('backup', { epoch: this.viewNumber.value });
+      this.becomes(this.standingBy, { epoch: this.viewNumber.value });
     }
     this.role = 'backup';
     this.leasedUntil = 0;
@@ -192,7 +233,7 @@ export class Replica
 
   onRequest(from: NodeId, request: Request): void {
     this.demoteIfDue();
-    if (!this.isServing || this.gracefulStop.isStopping) {
+    if (!this.isServing || this.gracefulStop.isStopping || this.switchover.isUnderWay) {
       this.machine.redirect(from, request, this.primary === this.id ? null : this.primary);
       return;
     }
@@ -202,7 +243,7 @@ export class Replica
       this.machine.answerRead(from, request);
       return;
     }
-    if (this.hasTooFewReplicas) {
+    if (this.hasTooFewReplicas || (this.connections.areTooFew && !this.machine.isRead(request))) {
       this.mark('too-few-in-sync');
       this.machine.redirect(from, request, null);
       return;
@@ -263,6 +304,7 @@ export class Replica
     }
     const follower = this.followers.get(from);
     if (!this.isServing || follower === undefined || view < this.viewNumber.value) return;
+    this.connections.noteAcknowledgement(from);
     if (!follower.awaiting || exchange !== follower.exchange) return;
     follower.awaiting = false;
     // The rejected message belonged to an earlier view, so it is resent in the current one.
@@ -385,7 +427,7 @@ export class Replica
 
   override status(): Status {
     return {
-      role: this.role,
+      role: this.role === 'primary' ? this.role : this.standingBy,
       view: this.viewNumber.value,
       primary: this.primary,
       backups: this.backups,

@@ -20,5 +20,5 @@ export function uncleanView(
   if (deposed === null || !suspicions.has(deposed) || live.length === 0) return null;
   const available = backups.filter((backup) => !suspicions.has(backup));
   if (available.length >= needed && (primary === null || acknowledged)) return null;
-  return { number: number + 1, primary: null, backups: live, acknowledged: false, deposed };
+  return { ...view, number: number + 1, primary: null, backups: live, acknowledged: false, deposed };
 }

@@ -1,10 +1,11 @@
 import type { Request } from '../../../models/client.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import type { Status } from '../../../sim/world.js';
-import type { Ping, PingAck, Position, View, ViewState, ViewSync, ViewSyncAck } from './messages.js';
+import type { Ping, PingAck, Position, PrimaryLost, View, ViewState, ViewSync, ViewSyncAck } from './messages.js';
 import { ReplicaWatch } from './replica-watch.js';
 import { uncleanView } from './unclean-election.js';
 import { type ReplicatedService, ViewReplication } from './view-replication.js';
+import { isWitness, Votes } from './voting.js';
 import { Watch } from './watch.js';
 
 /** The contents of a replica's latest ping. */
@@ -22,7 +23,7 @@ interface Report {
 export class ViewService
   extends ReplicaWatch
   implements
-    Handlers<Ping | PingAck | ViewSync | ViewSyncAck | Request>,
+    Handlers<Ping | PrimaryLost | PingAck | ViewSync | ViewSyncAck | Request>,
     Timeouts<'Check' | 'ViewElection' | 'ViewHeartbeat'>,
     ReplicatedService
 {
@@ -44,6 +45,7 @@ export class ViewService
   private readonly replication: ViewReplication | null =
     this.nodesOf('view-service').length > 1 ? new ViewReplication(this.host, this) : null;
   private readonly watch = new Watch();
+  private readonly votes = new Votes(this.host);
 
   override onStart(): void {
     if (this.replication === null) this.activate();
@@ -82,8 +84,9 @@ export class ViewService
     this.leasedUntil = this.now() + Math.ceil(lease * (1 + clockBound));
   }
 
-  onPing(from: NodeId, { view, position, acknowledges, synced, sentUs, leaving }: Ping): void {
+  onPing(from: NodeId, ping: Ping): void {
     if (!this.isActive) return;
+    const { view, position, acknowledges, synced, sentUs, leaving } = ping;
     if (leaving === true) this.noteLeaving(from, sentUs);
     else this.heardOf(from, sentUs);
     this.reports.set(from, { view, position, synced });
@@ -91,8 +94,24 @@ export class ViewService
     if (acknowledges && from === current.primary && view === current.number && !current.acknowledged) {
       this.view.value = { ...current, acknowledged: true };
     }
+    if (from === current.primary && view === current.number) this.hearPrimary(from, ping);
     this.decide();
     this.answer(from, view, sentUs);
+  }
+
+  /** Handles the parts of a ping that only the current primary may send. */
+  private hearPrimary(primary: NodeId, { position: { length }, disconnected = [], successor }: Ping): void {
+    if (this.options.maxLag != null && length > (this.view.value.primaryLength ?? 0)) {
+      this.view.value = { ...this.view.value, primaryLength: length };
+    }
+    for (const backup of disconnected) this.arrivals.suspicions.suspect(backup);
+    const isEligible = successor !== undefined && this.view.value.backups.includes(successor) && this.isAlive(successor);
+    if (isEligible && this.mayChangeView()) this.depose(primary, successor);
+  }
+
+  onPrimaryLost(from: NodeId): void {
+    this.votes.add(from);
+    if (this.isActive) this.decide();
   }
 
   private answer(replica: NodeId, known: number | null, sentUs: Microseconds): void {
@@ -120,7 +139,11 @@ export class ViewService
   private joining(): readonly NodeId[] {
     const { primary, backups } = this.view.value;
     const others = this.replicas.filter((replica) => replica !== primary && !backups.includes(replica));
-    return others.filter((replica) => this.isAlive(replica)).slice(0, this.options.backups - backups.length);
+    return others.filter((replica) => this.mayHoldData(replica)).slice(0, this.options.backups - backups.length);
+  }
+
+  private mayHoldData(replica: NodeId): boolean {
+    return this.isAlive(replica) && !isWitness(this.host, replica);
   }
 
   /** Returns true if the replica has pinged since this service started and is not suspected. */
@@ -134,10 +157,12 @@ export class ViewService
   }
 
   protected override decide(): void {
-    if (this.options.uncleanElection) this.allowUncleanElection();
+    const mayFailOver = this.votes.allowFailover;
+    if (this.options.uncleanElection && mayFailOver) this.allowUncleanElection();
     const { primary } = this.view.value;
     if (primary === null) this.appoint();
     else if (!this.mayChangeView()) this.waitForPrimary(primary);
+    else if (this.arrivals.suspicions.has(primary) && !mayFailOver) this.mark('too-few-votes');
     else if (this.arrivals.suspicions.has(primary)) this.depose(primary);
     else if (this.isDueBack(primary)) this.depose(primary);
     else this.changeBackups(primary, true);
@@ -145,7 +170,7 @@ export class ViewService
   }
 
   private allowUncleanElection(): void {
-    const live = this.replicas.filter((replica) => this.isAlive(replica));
+    const live = this.replicas.filter((replica) => this.mayHoldData(replica));
     const view = uncleanView(this.view.value, this.arrivals.suspicions, live, this.needed());
     if (view === null) return;
     this.mark('unclean-election');
@@ -175,14 +200,15 @@ export class ViewService
   }
 
   /** Starts a view with no primary. Requests are not served until enough potential successors have seen this view. */
-  protected depose(primary: NodeId): void {
+  protected depose(primary: NodeId, successor?: NodeId): void {
     const { number } = this.view.value;
     const successors = this.successors(primary);
     if (successors.length === 0) {
       this.mark('no-successor');
       return;
     }
-    this.view.value = { number: number + 1, primary: null, backups: successors, acknowledged: false, deposed: primary };
+    const next = { number: number + 1, primary: null, backups: successors, acknowledged: false, deposed: primary };
+    this.view.value = { ...this.view.value, ...next, ...(successor === undefined ? {} : { successor }) };
     this.handoverUntil = this.now() + this.options.deadAfter;
     this.handoverAgainAt = this.now() + this.options.failbackPause;
     this.reports = new Map([...this.reports].map(([replica, report]) => [replica, { ...report, synced: [] }]));
@@ -208,26 +234,31 @@ export class ViewService
 
   /** Promotes the most up-to-date replica among those that have seen the view with no primary. */
   protected appoint(): void {
-    const { number, backups, deposed } = this.view.value;
+    const { number, backups, deposed, successor = this.replicas[0], primaryLength = 0 } = this.view.value;
     if (this.now() < this.leasedUntil) return;
     const ready = backups.filter((backup) => this.isReady(backup, number));
     const hasOld = deposed !== null && this.isReady(deposed, number);
     if (!hasOld && ready.length < this.needed()) return;
     const candidates = hasOld ? [...ready, deposed] : ready;
     if (this.isHandover() && candidates.length <= backups.length && this.now() < this.handoverUntil) return;
-    let best = candidates.find((replica) => replica === this.replicas[0]) ?? candidates[0]!;
+    let best = candidates.find((replica) => replica === successor) ?? candidates[0]!;
     for (const candidate of candidates) if (this.isAhead(candidate, best)) best = candidate;
+    // If the old primary has reported, no replica has more entries to offer.
+    if (!hasOld && primaryLength - this.reports.get(best)!.position.length > (this.options.maxLag ?? primaryLength)) {
+      this.mark('too-far-behind');
+      return;
+    }
     this.mark('primary-replaced');
     this.view.value = { number: number + 1, primary: best, backups: [], acknowledged: false, deposed: null };
   }
 
   /**
-   * If all replicas are alive during a failback, the service waits for all of them to report, because the old primary
+   * If all replicas are alive during a failback or switchover, the service waits for all of them to report, because the old primary
    * may be the only replica that has the latest updates.
    */
   private isHandover(): boolean {
-    const { deposed, backups } = this.view.value;
-    if (!this.options.failback || deposed === null) return false;
+    const { deposed, backups, successor } = this.view.value;
+    if (deposed === null || !(this.options.failback || successor !== undefined)) return false;
     return [deposed, ...backups].every((replica) => this.isAlive(replica));
   }
 
@@ -248,7 +279,7 @@ export class ViewService
     const coming = mayCome ? synced.filter((replica) => this.isAlive(replica) && !backups.includes(replica)) : [];
     const next = [...staying, ...coming].slice(0, this.options.backups);
     if (next.length === backups.length && coming.length === 0) return;
-    this.view.value = { number: number + 1, primary, backups: next, acknowledged: false, deposed: null };
+    this.view.value = { ...this.view.value, number: number + 1, backups: next, acknowledged: false };
   }
 
   onPingAck(_from: NodeId, { target }: PingAck): void {

@@ -1,0 +1,41 @@
+import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { Host } from '../../../sim/node.js';
+import type { PrimaryBackupOptions } from './options.js';
+
+/**
+ * The primary's part of a planned switchover. The primary rejects new requests, waits until the successor has its whole
+ * log, and then names the successor to the view service. It resumes if the view has not changed within `deadAfter`.
+ */
+export class Switchover {
+  private readonly host: Host;
+  private current: { readonly to: NodeId; readonly untilUs: Microseconds; isReady: boolean } | null = null;
+
+  constructor(host: Host) {
+    this.host = host;
+  }
+
+  get isUnderWay(): boolean {
+    return this.current !== null && this.host.now() < this.current.untilUs;
+  }
+
+  /** The successor, once it has caught up. */
+  get successor(): NodeId | null {
+    return this.isUnderWay && this.current!.isReady ? this.current!.to : null;
+  }
+
+  begin(to: NodeId): void {
+    const { deadAfter } = this.host.options as PrimaryBackupOptions;
+    if (!this.isUnderWay) this.current = { to, untilUs: this.host.now() + deadAfter, isReady: false };
+  }
+
+  /** Returns true once, when the successor has caught up. */
+  becomesReady(hasWholeLog: (replica: NodeId) => boolean): boolean {
+    if (!this.isUnderWay || this.current!.isReady) return false;
+    this.current!.isReady = hasWholeLog(this.current!.to);
+    return this.current!.isReady;
+  }
+
+  end(): void {
+    this.current = null;
+  }
+}

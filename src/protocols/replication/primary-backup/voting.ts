@@ -1,0 +1,66 @@
+import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { Host } from '../../../sim/node.js';
+import { majorityOf } from '../../kit/quorum.js';
+import type { PrimaryBackupOptions } from './options.js';
+
+// With `voting`, the view service replaces a primary only if a majority of all replicas have lost contact with it.
+// A witness adds a vote without adding a copy of the data, as in repmgr.
+
+const optionsOf = (host: Host) => host.options as PrimaryBackupOptions;
+
+function isVoting(host: Host): boolean {
+  return optionsOf(host).voting || optionsOf(host).witnesses > 0;
+}
+
+/** The witnesses are the last replicas. The first replica is never one, because it is the first primary. */
+export function isWitness(host: Host, replica: NodeId): boolean {
+  const replicas = host.nodesOf('replica');
+  return replicas.indexOf(replica) >= Math.max(1, replicas.length - optionsOf(host).witnesses);
+}
+
+/** A replica's contact with the primary. */
+export class Voter {
+  private readonly host: Host;
+  private heardUs: Microseconds | null = null;
+
+  constructor(host: Host) {
+    this.host = host;
+  }
+
+  hearPrimary(): void {
+    this.heardUs = this.host.now();
+  }
+
+  /** Called once per ping. The primary announces itself, and a replica that has not heard from it votes against it. */
+  report(isPrimary: boolean, view: number): void {
+    const { host } = this;
+    if (!isVoting(host)) return;
+    if (isPrimary || this.heardUs === null) this.hearPrimary();
+    if (isPrimary) {
+      for (const other of host.nodesOf('replica')) if (other !== host.id) host.send(other, { type: 'Beacon', view });
+    } else if (host.now() - this.heardUs! >= optionsOf(host).deadAfter) {
+      for (const service of host.nodesOf('view-service')) host.send(service, { type: 'PrimaryLost' });
+    }
+  }
+}
+
+/** The votes that the view service has received. A vote expires after `deadAfter`. */
+export class Votes {
+  private readonly host: Host;
+  private readonly castUs = new Map<NodeId, Microseconds>();
+
+  constructor(host: Host) {
+    this.host = host;
+  }
+
+  add(voter: NodeId): void {
+    this.castUs.set(voter, this.host.now());
+  }
+
+  get allowFailover(): boolean {
+    const { host } = this;
+    if (!isVoting(host)) return true;
+    const fresh = [...this.castUs.values()].filter((atUs) => host.now() - atUs < optionsOf(host).deadAfter);
+    return fresh.length >= majorityOf(host.nodesOf('replica').length);
+  }
+}
