@@ -147,14 +147,16 @@ function protocolSchema({ name, about, options }: ProtocolDefinition): JsonSchem
   };
 }
 
-function presetSchema({ name, about, settings }: Preset, protocol: ProtocolDefinition): JsonSchema {
+function presetSchema({ name, about, settings, irrelevant, notModelled }: Preset, protocol: ProtocolDefinition): JsonSchema {
   const { properties } = mapSchema({ ...protocol.options, ...settings }, {});
+  const config = { type: ['string', 'object'], description: "The path of the product's configuration file." };
   return {
     type: 'object',
     description: sentence(about),
-    properties: { preset: { const: name }, use: { const: protocol.name }, ...(properties as JsonSchema) },
+    properties: { preset: { const: name }, use: { const: protocol.name }, config, ...(properties as JsonSchema) },
+    patternProperties: { [irrelevant.source]: {}, [notModelled.source]: {} },
     required: ['preset'],
-    additionalProperties: false,
+    additionalProperties: { type: 'object' },
   };
 }
 

@@ -38,11 +38,34 @@ describe('a preset', () => {
     ['{ preset: etcd, use: zab }', 'preset etcd always uses raft'],
     ['{ preset: etcd, election_timeout: 5 }', "unknown field 'election_timeout'"],
     ['{ preset: etcd, election-timeout: 300 }', "at least 5 times 'heartbeat-interval' (100)"],
-    ['{ preset: patroni, ttl: 25 }', 'at least loop_wait + 2 * retry_timeout (30)'],
+    ['{ preset: consul, performance: { raft_multipler: 1 } }', "unknown field 'performance.raft_multipler'"],
+    ['{ preset: etcd, config: ./etcd.yml }', 'was not loaded'],
   ])('refuses %s', (protocol, message) => {
     expect(load(`protocol: ${protocol}`).problems.map((problem) => problem.message)).toEqual([
       expect.stringContaining(message),
     ]);
+  });
+});
+
+describe('settings that are pasted from a product', () => {
+  it('may be nested, and the ignored keys are named', () => {
+    const text = 'protocol: { preset: consul, server: true, bootstrap_expect: 3, performance: { raft_multiplier: 1 } }';
+    expect(scenarioOf(text).options.heartbeat).toBe(100_000);
+    expect(load(text).warnings).toMatchObject([
+      { isNote: true, message: expect.stringContaining('Not modelled: bootstrap_expect; irrelevant to failover: server') },
+    ]);
+  });
+
+  // The first case was observed on Patroni 4.1.5. The others follow the description of _validate_and_adjust_timeouts.
+  it.each([
+    ['ttl: 20, loop_wait: 5', [20, 1, 9]],
+    ['ttl: 25', [25, 5, 10]],
+    ['ttl: 5, loop_wait: 0, retry_timeout: 1', [20, 1, 3]],
+  ])('are corrected as Patroni corrects them: %s', (settings, [ttl, wait, retry]) => {
+    const text = `protocol: { preset: patroni, ${settings} }`;
+    const { deadAfter, pingInterval, demoteAfter } = scenarioOf(text).options;
+    expect([deadAfter, pingInterval, demoteAfter]).toEqual([ttl!, wait!, wait! + retry!].map((time) => time * 1e6));
+    expect(load(text).warnings).toMatchObject([{ message: expect.stringContaining('instead of') }]);
   });
 });
 

@@ -2,23 +2,25 @@ import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import { basesOf, topLevelField, withBase } from '../../scenario/text/extends.js';
+import { configFilesOf } from '../../scenario/text/config-files.js';
+import { basesOf, partsOf, topLevelField, withBase } from '../../scenario/text/extends.js';
 import { bundledFile, locateScenario } from '../files/bundled-paths.js';
 import { forwardSlashes } from '../files/files.js';
 import { readText } from '../files/text-file.js';
+import { withConfigFiles } from './config-files.js';
 
 const MAX_DEPTH = 20;
 
 /**
- * Reads the files that a scenario extends, and appends them to its text. A source that already includes those files is
+ * Reads the files that a scenario extends or names in `config`, and appends them to its text. A source that already includes those files is
  * returned unchanged.
  *
  * @throws UsageError if a file is missing or the files form a cycle
  */
 export function withBases(source: ScenarioSource): ScenarioSource {
-  if (!source.text.includes('extends') || basesOf(source.text).length > 0) return source;
+  if (basesOf(source.text).length > 0) return source;
   const chain = [source.file];
-  let { text } = source;
+  let text = withConfigFiles(source.file, source.text);
   for (let named = topLevelField(text, 'extends'); named !== null; ) {
     const from = chain.at(-1)!;
     const place = `${from}:${named.line}`;
@@ -29,11 +31,11 @@ export function withBases(source: ScenarioSource): ScenarioSource {
       throw new UsageError(`${place}: 'extends' forms a cycle: ${chain.join(' → ')}.`, "Remove one 'extends'.");
     if (chain.length > MAX_DEPTH + 1)
       throw new UsageError(`${place}: 'extends' is nested more than ${MAX_DEPTH} deep.`);
-    const baseText = readBase(file, place);
+    const baseText = withConfigFiles(file, readBase(file, place));
     text = withBase(text, forwardSlashes(relative(dirname(source.file), file)), baseText);
     named = topLevelField(baseText, 'extends');
   }
-  return { file: source.file, text };
+  return text === source.text ? source : { file: source.file, text };
 }
 
 /** A file next to the scenario takes precedence over a bundled scenario. */
@@ -67,4 +69,11 @@ function readBase(file: string, place: string): string {
 /** The absolute paths of the files that a source extends. */
 export function baseFilesOf({ file, text }: ScenarioSource): readonly string[] {
   return basesOf(text).map((path) => resolve(dirname(file), path));
+}
+
+/** The absolute paths of the configuration files that a source and its bases name. */
+export function configPathsOf({ file, text }: ScenarioSource): readonly string[] {
+  return partsOf(text).flatMap(({ path, text: own }) =>
+    configFilesOf(own).map((config) => resolve(dirname(file), dirname(path), config.path)),
+  );
 }

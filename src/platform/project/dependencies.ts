@@ -6,7 +6,7 @@ import { asyncProgramsOf, customProtocolPath, programWords } from '../../scenari
 import { locateScenario } from '../files/bundled-paths.js';
 import { findFiles } from '../files/files.js';
 import { goSourcesOf } from '../hosts/wasm/go-sources.js';
-import { baseFilesOf } from '../load/bases.js';
+import { baseFilesOf, configPathsOf } from '../load/bases.js';
 import { localModules } from '../load/imports.js';
 import { readSources } from '../load/load.js';
 
@@ -39,7 +39,7 @@ export function dependenciesOf(
     readSources(files).map(async ({ file, source }) => {
       const own = resolve(locateScenario(file));
       if (source instanceof UsageError) return { file, files: [own], error: source.message };
-      return { file, files: [own, ...baseFilesOf(source), ...(await codeOf(source, overrides))], error: null };
+      return { file, files: [own, ...baseFilesOf(source), ...configPathsOf(source), ...(await codeOf(source, overrides))], error: null };
     }),
   );
 }

@@ -4,12 +4,18 @@ const DEFAULT_MULTIPLIER = 5;
 
 /**
  * Sources: `DefaultRaftMultiplier` and `MaxRaftMultiplier` in Consul's config.go; `DefaultConfig`, `randomTimeout` and the heartbeat
- * loop of replication.go in hashicorp/raft.
+ * loop of replication.go in hashicorp/raft. The changelog of Consul 0.7.0 gives the default of `leave_on_terminate` for servers, and
+ * pull request 21758 added pre-vote.
  */
 export const consul = definePreset({
   name: 'consul',
-  about: 'The servers of a Consul datacenter, modelled by Raft.',
+  about: 'The servers of Consul 1.20 or later (earlier ones with raft_prevote_disabled: true), modelled by Raft.',
   protocol: 'raft',
+  section: /^performance\./,
+  irrelevant:
+    /^(server|(primary_)?datacenter|data_dir|node_(name|id|meta.*)|domain|recursors|.*_addr(_wan)?|.*_file|(log|verify|encrypt|enable|ui|retry_join)(_.*)?|(acl|tls|ports|addresses|telemetry|connect|auto_encrypt|ui_config|dns_config|services?|checks?)(\..*)?|disable_update_check)$/,
+  notModelled:
+    /^(bootstrap(_expect)?|skip_leave_on_interrupt|rejoin_after_leave|reconnect_timeout|leave_drain_time|rpc_hold_timeout|raft_(protocol|snapshot_.*|trailing_logs|logstore.*)|(autopilot|gossip_lan|gossip_wan|limits)\..*)$/,
   settings: {
     raft_multiplier: {
       kind: 'count',
@@ -18,12 +24,16 @@ export const consul = definePreset({
       about:
         'multiplier for the heartbeat timeout and the election timeout, each of which has a base value of 1 s; 0 selects the default multiplier',
     },
+    raft_prevote_disabled: { kind: 'flag', default: false, about: 'hold elections without pre-vote, as before Consul 1.20' },
+    leave_on_terminate: { kind: 'flag', default: false, about: 'hand over leadership on SIGTERM instead of just exiting' },
   },
-  options({ raft_multiplier }) {
+  options({ raft_multiplier, raft_prevote_disabled, leave_on_terminate }) {
     const timeout = 1000 * (raft_multiplier || DEFAULT_MULTIPLIER);
     return {
       electionTimeout: `${timeout}..${2 * timeout}ms`,
       heartbeat: `${timeout / 10}ms`,
+      preVote: !raft_prevote_disabled,
+      transferOnStop: leave_on_terminate,
       leaderCheck: 'periodic',
       failoverOnDisconnect: false,
     };

@@ -3,8 +3,12 @@ import { definePreset } from './preset.js';
 /** Sources: `etcd --help`, `Validate` in etcd's embed/config.go, and `resetRandomizedElectionTimeout` in etcd-io/raft. */
 export const etcd = definePreset({
   name: 'etcd',
-  about: 'etcd 3.5 or later, modelled by Raft.',
+  about: 'etcd 3.5 or later (3.4 with pre-vote: false), modelled by Raft.',
   protocol: 'raft',
+  irrelevant:
+    /^(name|(data|wal)-dir|(listen|advertise|initial-advertise|discovery|proxy|log|tls|auth|enable)\b.*|initial-cluster-(token|state)|(client|peer)-.*|.*-file|auto-tls|self-signed-cert-validity|cipher-suites|cors|metrics|logger|debug)$/,
+  notModelled:
+    /^(initial-cluster|initial-election-tick-advance|snapshot-count|max-.*|quota-backend-bytes|auto-compaction-.*|strict-reconfig-check|force-new-cluster|grpc-keepalive-.*|experimental-.*)$/,
   settings: {
     'heartbeat-interval': {
       kind: 'count',

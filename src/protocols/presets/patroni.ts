@@ -5,26 +5,31 @@ const DAY = 86_400;
 const ALL_STANDBYS = 1000;
 
 /**
- * Source: docs/dynamic_configuration.rst in patroni/patroni. The view service models Patroni's distributed
+ * Sources: docs/dynamic_configuration.rst, `_validate_and_adjust_timeouts` and `_ReplicaList` in patroni/patroni. The view service models Patroni's distributed
  * configuration store (DCS), and uses etcd's election timeout.
  */
 export const patroni = definePreset({
   name: 'patroni',
-  about: 'PostgreSQL managed by Patroni, modelled by primary-backup.',
+  about: 'PostgreSQL managed by Patroni 4, modelled by primary-backup.',
   protocol: 'primary-backup',
+  section: /^bootstrap\.dcs\./,
+  irrelevant:
+    /^(scope|name|namespace|(restapi|ctl|log|etcd3?|consul|zookeeper|kubernetes|bootstrap)\..*|postgresql\.(listen|.*_address|.*_dir|pgpass|pg_hba|pg_ident|authentication\..*|parameters\.(?!synchronous_|wal_(sender|receiver)_timeout).*)|tags\.(noloadbalance|clonefrom))$/,
+  notModelled:
+    /^(maximum_lag_on_(failover|syncnode)|(primary|master)_(start_timeout|stop_timeout|race_backoff)|failsafe_mode|check_timeline|max_timelines_history|member_slots_ttl|(postgresql|tags|watchdog|standby_cluster|slots)\..*)$/,
   settings: {
-    ttl: { kind: 'count', default: 30, atLeast: 20, atMost: DAY, about: 'seconds until the leader lock expires' },
+    ttl: { kind: 'count', default: 30, atLeast: 0, atMost: DAY, about: 'seconds until the leader lock expires' },
     loop_wait: {
       kind: 'count',
       default: 10,
-      atLeast: 1,
+      atLeast: 0,
       atMost: DAY,
       about: 'seconds between renewals of the leader lock',
     },
     retry_timeout: {
       kind: 'count',
       default: 10,
-      atLeast: 3,
+      atLeast: 0,
       atMost: DAY,
       about: 'seconds for which the primary retries a renewal before it demotes itself',
     },
@@ -51,6 +56,9 @@ export const patroni = definePreset({
       minInSync: synchronous_mode_strict ? 2 : 1,
       // In asynchronous mode any standby may take part in the leader race.
       uncleanElection: !isQuorum && !isSynchronous,
+      spareRole: isSynchronous,
+      // Each loop chooses the synchronous standbys among those in pg_stat_replication.
+      dropDisconnected: isSynchronous || isQuorum,
       pingInterval: `${loop_wait}s`,
       deadAfter: `${ttl}s`,
       demoteAfter: `${loop_wait + retry_timeout}s`,
@@ -59,8 +67,10 @@ export const patroni = definePreset({
       failoverOnDisconnect: false,
     };
   },
-  whyInvalid: ({ ttl, loop_wait, retry_timeout }) =>
-    loop_wait + 2 * retry_timeout <= ttl
-      ? null
-      : `'ttl' (${ttl}) must be at least loop_wait + 2 * retry_timeout (${loop_wait + 2 * retry_timeout})`,
+  adjusted(settings) {
+    const ttl = Math.max(20, settings.ttl);
+    const retry_timeout = Math.min(Math.max(3, settings.retry_timeout), Math.floor((ttl - 1) / 2));
+    const mostWait = retry_timeout < settings.retry_timeout ? 1 : ttl - 2 * retry_timeout;
+    return { ttl, retry_timeout, loop_wait: Math.min(Math.max(1, settings.loop_wait), mostWait) };
+  },
 });

@@ -3,8 +3,12 @@ import { definePreset } from './preset.js';
 /** Sources: conf/zoo_sample.cfg, the ping loop of `Leader.lead`, and `FastLeaderElection.finalizeWait` in apache/zookeeper. */
 export const zookeeper = definePreset({
   name: 'zookeeper',
-  about: 'A ZooKeeper ensemble with the settings of zoo_sample.cfg, modelled by Zab.',
+  about: 'A ZooKeeper 3.8 ensemble with the settings of zoo_sample.cfg, modelled by Zab.',
   protocol: 'zab',
+  irrelevant:
+    /^(data(Log)?Dir|(secureC|c)lientPort.*|(autopurge|admin|metricsProvider|4lw|ssl|audit)\..*|sslQuorum|serverCnxnFactory|quorumListenOnAllIPs)$/,
+  notModelled:
+    /^((server|group|weight)\..*|peerType|(min|max)SessionTimeout|maxClientCnxns|cnxTimeout|connectToLearnerMasterLimit|leaderServes|snapCount|forceSync|globalOutstandingLimit|(standalone|reconfig)Enabled|dynamicConfigFile)$/,
   settings: {
     tickTime: { kind: 'count', default: 2000, atLeast: 1, atMost: 600_000, about: 'milliseconds per tick' },
     initLimit: {

@@ -2,7 +2,10 @@ import type { Field, Fields, ValuesOf } from '../../options/fields.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
 import { findProtocol } from '../registry.js';
 import { checkKeys, listed, readSection, unknownName } from '../text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
+import { type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
+import { flattened } from '../text/config-files.js';
+import type { Problems } from '../text/problem.js';
+import { described, isNothing, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
 
 /** Reads `protocol: { preset: etcd, election-timeout: 1000 }`. Options of the underlying protocol override those of the preset. */
@@ -22,21 +25,18 @@ export function readPreset(tree: MapTree, name: Tree, { problems, registry }: Re
     });
   }
   const what = `preset ${preset.name}`;
-  const only = (isWanted: (key: string) => boolean): MapTree => ({
-    ...tree,
-    entries: tree.entries.filter(({ key }) => isWanted(key)),
-  });
-  const isSetting = (key: string) => Object.hasOwn(preset.settings, key);
-  const names = [...new Set([...Object.keys(preset.settings), ...Object.keys(protocol.options)])];
-  checkKeys(
-    only((key) => key !== 'use' && key !== 'preset'),
-    names,
-    what,
-    problems,
-  );
+  const isOption = ({ key }: MapEntry) => !Object.hasOwn(preset.settings, key) && Object.hasOwn(protocol.options, key);
+  const isOwn = ({ key }: MapEntry) => ['use', 'preset', 'config'].includes(key);
+  const written = flattened({ ...tree, entries: tree.entries.filter((entry) => !isOwn(entry) && !isOption(entry)) });
+  const isKnown = ({ key }: MapEntry) => kindOf(preset, key) !== 'unknown';
+  const names = [...new Set(['config', ...Object.keys(preset.settings), ...Object.keys(protocol.options)])];
+  checkKeys({ ...tree, entries: written.filter((entry) => !isKnown(entry)) }, names, what, problems);
+  // A setting in the scenario overrides the one in the configuration file.
+  const given = [...configOf(tree, problems), ...written.filter(isKnown)];
+  noteIgnored(preset, given, problems);
 
   const errors = problems.errors.length;
-  const settings = readSection(only(isSetting), preset.settings, what, problems) as ValuesOf<Fields>;
+  const settings = settingsOf(preset, { ...tree, entries: given }, problems);
   // An invalid setting has been replaced by its default, so a consistency check against the other settings would be
   // misleading.
   const why = problems.errors.length > errors ? null : (preset.whyInvalid?.(settings) ?? null);
@@ -46,6 +46,60 @@ export function readPreset(tree: MapTree, name: Tree, { problems, registry }: Re
   const fields = Object.entries(protocol.options).map(
     ([key, field]) => [key, { ...field, default: defaults[key] ?? field.default } as Field] as const,
   );
-  const overrides = only((key) => !isSetting(key) && Object.hasOwn(protocol.options, key));
+  const overrides = { ...tree, entries: tree.entries.filter(isOption) };
   return { protocol, options: readSection(overrides, Object.fromEntries(fields), what, problems), preset: preset.name };
+}
+
+function kindOf(preset: Preset, key: string): 'setting' | 'irrelevant' | 'not modelled' | 'unknown' {
+  if (settingAt(preset, key) !== null) return 'setting';
+  const name = withoutSection(preset, key);
+  return preset.irrelevant.test(name) ? 'irrelevant' : preset.notModelled.test(name) ? 'not modelled' : 'unknown';
+}
+
+/** The keys of `config`. The loader has already replaced a path with the keys of its file. */
+function configOf(protocol: MapTree, problems: Problems): readonly MapEntry[] {
+  const config = valueAt(protocol, 'config');
+  if (config === null || isNothing(config)) return [];
+  if (config.kind === 'map') return flattened(config);
+  problems.error(config.span, `the configuration file ${described(config)} was not loaded`, {
+    expected: "one path, written under 'protocol' or in a variant of a scenario file",
+  });
+  return [];
+}
+
+/** Names the keys that may make the real product behave differently from the model, and counts the others. */
+function noteIgnored(preset: Preset, entries: readonly MapEntry[], problems: Problems): void {
+  const ignored = entries.filter(({ key }) => kindOf(preset, key) !== 'setting');
+  const keysOf = (kind: string) => ignored.filter(({ key }) => kindOf(preset, key) === kind).map(({ key }) => key);
+  const irrelevant = keysOf('irrelevant');
+  const parts = [
+    ['not modelled', keysOf('not modelled').join(', ')],
+    ['not recognised', keysOf('unknown').join(', ')],
+    ['irrelevant to failover', irrelevant.length > 3 ? `${irrelevant.length} other keys` : irrelevant.join(', ')],
+  ].filter(([, keys]) => keys !== '');
+  if (parts.length === 0) return;
+  const message = `preset ${preset.name} ignores some keys. ${parts.map((part) => part.join(': ')).join('; ')}`;
+  problems.warning(ignored[0]!.keySpan, message.replace(/\. \w/, (start) => start.toUpperCase()), { isNote: true });
+}
+
+/** Reads the settings among the keys of a product, and corrects them as the product does. */
+function settingsOf(preset: Preset, given: MapTree, problems: Problems): ValuesOf<Fields> {
+  const byName = new Map(given.entries.map((entry) => [settingAt(preset, entry.key), entry]));
+  const entries = [...byName].flatMap(([key, entry]) =>
+    key === null || isNothing(entry.value) ? [] : { ...entry, key, value: asProductReads(entry.value, preset.settings[key]!) },
+  );
+  const read = readSection({ ...given, entries }, preset.settings, `preset ${preset.name}`, problems) as ValuesOf<Fields>;
+  const changes = Object.entries(preset.adjusted?.(read) ?? {}).filter(([name, value]) => value !== read[name]);
+  if (changes.length > 0) {
+    const used = changes.map(([name, value]) => `${name} ${value} instead of ${read[name]}`).join(' and ');
+    problems.warning(given.span, `${preset.name} corrects these settings, and so does the preset: it uses ${used}`);
+  }
+  return { ...read, ...Object.fromEntries(changes) } as ValuesOf<Fields>;
+}
+
+/** The products read YAML 1.1, in which `yes`, `no`, `on` and `off` are flags. */
+function asProductReads(tree: Tree, { kind }: Field): Tree {
+  if (tree.kind !== 'scalar' || kind === 'count' || !/^(yes|no|on|off|true|false)$/i.test(tree.text)) return tree;
+  const value = /^(yes|on|true)$/i.test(tree.text);
+  return { ...tree, value, text: String(value) };
 }

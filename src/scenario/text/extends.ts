@@ -1,6 +1,7 @@
 import type { Shapes } from '../fields/shape.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
 import { isProtocolFile } from '../registry.js';
+import { withConfigsInline } from './config-files.js';
 import { normalised } from './normalise.js';
 import { Problems, positionOf } from './problem.js';
 import {
@@ -31,6 +32,12 @@ export function withBase(text: string, path: string, baseText: string): string {
 /** Returns the paths of the base files that are embedded in a scenario's text, relative to the scenario's directory. */
 export function basesOf(text: string): readonly string[] {
   return text.split(SEPARATOR_LINE).filter((_, index) => index % 2 === 1);
+}
+
+/** Splits a scenario's text into the files that it consists of. The path of the scenario's own file is empty. */
+export function partsOf(text: string): readonly { readonly path: string; readonly text: string }[] {
+  const parts = ['', ...text.split(SEPARATOR_LINE)];
+  return parts.flatMap((path, index) => (index % 2 === 0 ? { path, text: parts[index + 1]! } : []));
 }
 
 /** Returns a scenario's text without the embedded base files. */
@@ -84,7 +91,7 @@ const NOT_INHERITED = ['scenario', 'about', 'skip'];
 function parseScenario(source: Source, problems: Problems): MapTree | null {
   const tree = parseYaml(source, problems);
   if (tree === null) return null;
-  if (tree.kind === 'map') return normalised(tree);
+  if (tree.kind === 'map') return withConfigsInline(normalised(tree));
   problems.error(tree.span, `${described(tree)} is not a scenario`, {
     expected: "fields such as 'scenario: a-name' and 'protocol: raft'",
   });
