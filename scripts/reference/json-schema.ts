@@ -147,7 +147,10 @@ function protocolSchema({ name, about, options }: ProtocolDefinition): JsonSchem
   };
 }
 
-function presetSchema({ name, about, settings, irrelevant, notModelled }: Preset, protocol: ProtocolDefinition): JsonSchema {
+function presetSchema(
+  { name, about, settings, irrelevant, notModelled }: Preset,
+  protocol: ProtocolDefinition,
+): JsonSchema {
   const { properties } = mapSchema({ ...protocol.options, ...settings }, {});
   const config = { type: ['string', 'object'], description: "The path of the product's configuration file." };
   return {

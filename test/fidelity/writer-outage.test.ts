@@ -23,19 +23,22 @@ const setups = [
   [patroni, 'pause: primary', 10, 21_140],
 ] as const;
 
-it.each(setups.slice(0, sized(2, setups.length)))('%s, %s: the median outage of a writer', (preset, fault, start, measured) => {
-  const isPatroni = preset.startsWith('patroni');
-  const runs = runsOf(
-    `protocol: { preset: ${preset} }
+it.each(setups.slice(0, sized(2, setups.length)))(
+  '%s, %s: the median outage of a writer',
+  (preset, fault, start, measured) => {
+    const isPatroni = preset.startsWith('patroni');
+    const runs = runsOf(
+      `protocol: { preset: ${preset} }
 nodes: ${isPatroni ? 2 : 3}
 network: { latency: 100us..1ms }
 clients: { count: 1, rate: 10/s, mix: { write: 1 }, timeout: ${isPatroni ? '2s' : '500ms'}, retry: { attempts: 5000, backoff: 50ms, longest: 50ms } }
 run: { for: ${Math.ceil(start * 1.5 + Math.max(12_000, measured * 2) / 1000)}s, settle: 0 }
 faults: [{ at: ${start}..${start * 1.5}s, ${fault}, for: forever }]
 expect: { always: [], eventually: [] }`,
-    60,
-  );
-  const predicted = median(runs, 'unavailability') / 1000;
-  const isKnownMiss = preset === etcd && fault === 'pause: leader';
-  expect(Math.abs(predicted / measured - 1), `predicted ${predicted} ms`).toBeLessThan(isKnownMiss ? 0.2 : 0.15);
-});
+      60,
+    );
+    const predicted = median(runs, 'unavailability') / 1000;
+    const isKnownMiss = preset === etcd && fault === 'pause: leader';
+    expect(Math.abs(predicted / measured - 1), `predicted ${predicted} ms`).toBeLessThan(isKnownMiss ? 0.2 : 0.15);
+  },
+);

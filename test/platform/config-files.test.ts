@@ -40,14 +40,28 @@ autopilot = { min_quorum = 3 }
 
 describe('a configuration file', () => {
   it.each([
-    ['etcd', 'etcd.conf.yml', 'heartbeat-interval: 50\nsnapshot-count: 5\nname: hunter2', { heartbeat: 50_000 }, 'snapshot-count'],
+    [
+      'etcd',
+      'etcd.conf.yml',
+      'heartbeat-interval: 50\nsnapshot-count: 5\nname: hunter2',
+      { heartbeat: 50_000 },
+      'snapshot-count',
+    ],
     ['etcd', 'etcd.conf', 'ETCD_HEARTBEAT_INTERVAL="50"\r\nETCD_MAX_WALS=5\r\n', { heartbeat: 50_000 }, 'max-wals'],
     ['zookeeper', 'zoo.cfg', '# ticks\ntickTime = 100\nserver.1=a:2888:3888', { syncLimit: 500_000 }, 'server.1'],
     ['consul', 'consul.hcl', hcl, { heartbeat: 200_000 }, 'autopilot.min_quorum'],
-    ['consul', 'consul.json', '\ufeff{\n\t"raft_prevote_disabled": true,\n\t"bootstrap": true\n}', { preVote: false }, 'bootstrap'],
+    [
+      'consul',
+      'consul.json',
+      '\ufeff{\n\t"raft_prevote_disabled": true,\n\t"bootstrap": true\n}',
+      { preVote: false },
+      'bootstrap',
+    ],
     ['patroni', 'patroni.yml', patroni, { deadAfter: 40e6, minInSync: 2 }, 'bootstrap.dcs.maximum_lag_on_failover'],
   ])('of %s is read from %s, without keeping its secrets', (preset, name, text, options, ignored) => {
-    const { source, scenarios, warnings } = loaded(`protocol: { preset: ${preset}, config: ./${name} }`, { [name]: text });
+    const { source, scenarios, warnings } = loaded(`protocol: { preset: ${preset}, config: ./${name} }`, {
+      [name]: text,
+    });
     expect(scenarios[0]!.options).toMatchObject(options);
     expect(warnings).toMatchObject([{ isNote: true, message: expect.stringContaining(`Not modelled: ${ignored}`) }]);
     expect(source.text).not.toContain('hunter2');
@@ -80,7 +94,25 @@ describe('a configuration file', () => {
   });
 
   it('of any content is parsed or refused', () => {
-    const pieces = fc.constantFrom('a', '=', ':', ' ', '\n', '{', '}', '[', ']', '"', '#', '/*', '<<A', '1', '&a ', '*a', '\\');
+    const pieces = fc.constantFrom(
+      'a',
+      '=',
+      ':',
+      ' ',
+      '\n',
+      '{',
+      '}',
+      '[',
+      ']',
+      '"',
+      '#',
+      '/*',
+      '<<A',
+      '1',
+      '&a ',
+      '*a',
+      '\\',
+    );
     const parses = fc.property(fc.constantFrom('a.hcl', 'a.yml', 'a.cfg'), fc.array(pieces), (path, text) => {
       try {
         parseConfig(path, text.join(''));

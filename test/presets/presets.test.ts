@@ -52,7 +52,10 @@ describe('settings that are pasted from a product', () => {
     const text = 'protocol: { preset: consul, server: true, bootstrap_expect: 3, performance: { raft_multiplier: 1 } }';
     expect(scenarioOf(text).options.heartbeat).toBe(100_000);
     expect(load(text).warnings).toMatchObject([
-      { isNote: true, message: expect.stringContaining('Not modelled: bootstrap_expect; irrelevant to failover: server') },
+      {
+        isNote: true,
+        message: expect.stringContaining('Not modelled: bootstrap_expect; irrelevant to failover: server'),
+      },
     ]);
   });
 

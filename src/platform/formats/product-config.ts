@@ -35,7 +35,8 @@ function parseYaml(path: string, text: string): ReadonlyMap<string, Value> {
   } catch (cause) {
     throw new UsageError(`${path} is not valid YAML: ${(cause as Error).message}`);
   }
-  if (!isMap(root)) throw new UsageError(`${path} has no settings; expected lines such as 'key: value' or 'key=value'.`);
+  if (!isMap(root))
+    throw new UsageError(`${path} has no settings; expected lines such as 'key: value' or 'key=value'.`);
   return new Map(entriesOf(root, '', 0));
 }
 

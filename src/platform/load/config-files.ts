@@ -41,6 +41,9 @@ function read(scenario: string, { text: path, span }: ScalarTree): ConfigFile {
     return { path, values: Object.fromEntries(entries.map(([key, value]) => [key, isUsed(key) ? value : null])) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new UsageError(`${scenario}:${positionOf(span).line}: cannot use this configuration file. ${error.message}`, error.hint);
+    throw new UsageError(
+      `${scenario}:${positionOf(span).line}: cannot use this configuration file. ${error.message}`,
+      error.hint,
+    );
   }
 }

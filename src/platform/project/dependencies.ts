@@ -39,7 +39,11 @@ export function dependenciesOf(
     readSources(files).map(async ({ file, source }) => {
       const own = resolve(locateScenario(file));
       if (source instanceof UsageError) return { file, files: [own], error: source.message };
-      return { file, files: [own, ...baseFilesOf(source), ...configPathsOf(source), ...(await codeOf(source, overrides))], error: null };
+      return {
+        file,
+        files: [own, ...baseFilesOf(source), ...configPathsOf(source), ...(await codeOf(source, overrides))],
+        error: null,
+      };
     }),
   );
 }

@@ -24,8 +24,16 @@ export const consul = definePreset({
       about:
         'multiplier for the heartbeat timeout and the election timeout, each of which has a base value of 1 s; 0 selects the default multiplier',
     },
-    raft_prevote_disabled: { kind: 'flag', default: false, about: 'hold elections without pre-vote, as before Consul 1.20' },
-    leave_on_terminate: { kind: 'flag', default: false, about: 'hand over leadership on SIGTERM instead of just exiting' },
+    raft_prevote_disabled: {
+      kind: 'flag',
+      default: false,
+      about: 'hold elections without pre-vote, as before Consul 1.20',
+    },
+    leave_on_terminate: {
+      kind: 'flag',
+      default: false,
+      about: 'hand over leadership on SIGTERM instead of just exiting',
+    },
   },
   options({ raft_multiplier, raft_prevote_disabled, leave_on_terminate }) {
     const timeout = 1000 * (raft_multiplier || DEFAULT_MULTIPLIER);

@@ -1,9 +1,11 @@
-import type { Schedule } from '../../explorer/replay/schedule.js';
 import type { Lesson } from '../../lessons/lesson.js';
 import type { ComparisonPage } from '../comparison/page.js';
 import type { CheckVerdict } from '../histories/checked-history.js';
 import type { HistoryPicture } from '../histories/picture.js';
+import type { Order } from './order.js';
 import type { SweepPage } from './sweep-page.js';
+
+export { type CarriedModules, isEditable, type Order, type ScheduleFile } from './order.js';
 
 /**
  * The data that is embedded in a page and read when the page loads: a single run, a sweep report, a comparison,
@@ -39,41 +41,6 @@ export interface RunOpening {
    */
   readonly demonstration?: Order | null;
 }
-
-/** The simulation run that the HTML page executes. The fields correspond to the arguments of `replay`. */
-export interface Order {
-  readonly file: string;
-  readonly text: string;
-  readonly seed: number;
-  readonly strict: boolean;
-  readonly variant: string | null;
-  readonly bug: string | null;
-  readonly overrides: readonly { readonly path: string; readonly value: string }[];
-  /** The events that a lesson refers to, in order. The page is notified of the time at which each one occurs. */
-  readonly moments?: readonly string[];
-  /** The modules of a custom protocol, or null for a built-in protocol. */
-  readonly protocol: CarriedModules | null;
-  /** A packed `RecordedRun` and its trace. If set, the page plays it instead of simulating, and nothing can be changed. */
-  readonly recording?: string | undefined;
-  /** If set, the page executes these steps instead of the seed's own order of events, and nothing can be changed. */
-  readonly schedule?: ScheduleFile | undefined;
-  /** Identifies the run's scenario in links, on a page that has several. */
-  readonly key?: string;
-}
-
-/** A saved schedule, with the path of its file. */
-export type ScheduleFile = Schedule & { readonly file: string };
-
-/** Returns true if the page can run the scenario again with a different seed, bug or override. */
-export function isEditable({ recording, schedule }: Order): boolean {
-  return recording === undefined && schedule === undefined;
-}
-
-/**
- * A module and its transitive imports, with dependencies first. Each module is a list of code fragments. Every import
- * specifier between them is replaced by the index of the imported module, or by -1 for splitbrain.
- */
-export type CarriedModules = readonly (readonly (string | number)[])[];
 
 /**
  * Embeds data in the player's HTML template. Every `<` is escaped, so that text from a scenario cannot close the

@@ -13,7 +13,9 @@ import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { stack } from '../terminal/text.js';
 import { diagnosticText } from '../terminal/verdict.js';
-import type { Order } from './opening.js';
+import type { Choice, Source } from './order.js';
+
+export type { Choice, Source };
 
 /** The data that the HTML report displays for a sweep. */
 export interface SweepPage {
@@ -29,14 +31,6 @@ export interface SweepPage {
   /** The result of comparing the sweep with the report given by `--baseline`. */
   readonly comparison: ComparisonPage | null;
 }
-
-/** The source files that the page needs to run a seed of a scenario. */
-export interface Source extends Pick<Order, 'file' | 'text' | 'protocol'> {
-  /** False if the protocol needs features that a browser does not have. */
-  readonly isPlayable: boolean;
-}
-/** The settings that select and configure one scenario from its file. */
-export type Choice = Pick<Order, 'variant' | 'bug' | 'overrides' | 'strict'>;
 
 export interface ScenarioPage {
   readonly label: string;

@@ -3,7 +3,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { ComparisonPage } from '../comparison/page.js';
 import type { FailureDetail } from '../failure.js';
 import type { HistoryPicture } from '../histories/picture.js';
-import type { Choice, Source } from '../page/sweep-page.js';
+import type { Choice, Source } from '../page/order.js';
 import type { Painter } from '../painter.js';
 import type { JsonObject, JsonReportOptions } from './json-report.js';
 

@@ -75,7 +75,12 @@ export function observersOf(
   const redundancy =
     protocol.replicatedLog === null || withoutMetrics
       ? null
-      : new ReplicatedLogs(world, protocol.replicatedLog, replicasOf(scenario, world), (all) => protocol.copies?.(scenario.options, all) ?? all);
+      : new ReplicatedLogs(
+          world,
+          protocol.replicatedLog,
+          replicasOf(scenario, world),
+          (all) => protocol.copies?.(scenario.options, all) ?? all,
+        );
   const suspicions = isDetector || protocol.retractsSuspicions === true ? new SuspicionWatch(world) : null;
   const episodes = new EpisodeLog(world, permanentFailures, leadership, watch, redundancy, suspicions, isDetector);
   const marks = new MarkSet();

@@ -1,10 +1,10 @@
 import type { Field, Fields, ValuesOf } from '../../options/fields.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
-import { findProtocol } from '../registry.js';
-import { checkKeys, listed, readSection, unknownName } from '../text/section.js';
 import { type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
+import { findProtocol } from '../registry.js';
 import { flattened } from '../text/config-files.js';
 import type { Problems } from '../text/problem.js';
+import { checkKeys, listed, readSection, unknownName } from '../text/section.js';
 import { described, isNothing, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
 
@@ -79,16 +79,27 @@ function noteIgnored(preset: Preset, entries: readonly MapEntry[], problems: Pro
   ].filter(([, keys]) => keys !== '');
   if (parts.length === 0) return;
   const message = `preset ${preset.name} ignores some keys. ${parts.map((part) => part.join(': ')).join('; ')}`;
-  problems.warning(ignored[0]!.keySpan, message.replace(/\. \w/, (start) => start.toUpperCase()), { isNote: true });
+  problems.warning(
+    ignored[0]!.keySpan,
+    message.replace(/\. \w/, (start) => start.toUpperCase()),
+    { isNote: true },
+  );
 }
 
 /** Reads the settings among the keys of a product, and corrects them as the product does. */
 function settingsOf(preset: Preset, given: MapTree, problems: Problems): ValuesOf<Fields> {
   const byName = new Map(given.entries.map((entry) => [settingAt(preset, entry.key), entry]));
   const entries = [...byName].flatMap(([key, entry]) =>
-    key === null || isNothing(entry.value) ? [] : { ...entry, key, value: asProductReads(entry.value, preset.settings[key]!) },
+    key === null || isNothing(entry.value)
+      ? []
+      : { ...entry, key, value: asProductReads(entry.value, preset.settings[key]!) },
   );
-  const read = readSection({ ...given, entries }, preset.settings, `preset ${preset.name}`, problems) as ValuesOf<Fields>;
+  const read = readSection(
+    { ...given, entries },
+    preset.settings,
+    `preset ${preset.name}`,
+    problems,
+  ) as ValuesOf<Fields>;
   const changes = Object.entries(preset.adjusted?.(read) ?? {}).filter(([name, value]) => value !== read[name]);
   if (changes.length > 0) {
     const used = changes.map(([name, value]) => `${name} ${value} instead of ${read[name]}`).join(' and ');

@@ -61,6 +61,8 @@ function treeOf({ values }: ConfigFile, span: Span): MapTree {
 /** Flattens nested maps into entries with dotted keys. */
 export function flattened(map: MapTree, prefix = ''): MapTree['entries'] {
   return map.entries.flatMap((entry) =>
-    entry.value.kind === 'map' ? flattened(entry.value, `${prefix}${entry.key}.`) : { ...entry, key: prefix + entry.key },
+    entry.value.kind === 'map'
+      ? flattened(entry.value, `${prefix}${entry.key}.`)
+      : { ...entry, key: prefix + entry.key },
   );
 }

@@ -98,7 +98,11 @@ export const raftOptions = {
       'how a follower detects a silent leader: either each heartbeat restarts the election timer, or (as in hashicorp/raft) the follower checks for contact ' +
       'once per election timeout and refuses to vote until such a check fails',
   },
-  transferOnStop: { kind: 'flag', default: true, about: 'make a leader transfer leadership when a `stop` fault ends it' },
+  transferOnStop: {
+    kind: 'flag',
+    default: true,
+    about: 'make a leader transfer leadership when a `stop` fault ends it',
+  },
   ...disconnectOption,
   ...serviceTimeOption,
 } as const satisfies Fields;

@@ -33,7 +33,9 @@ export class Connections {
   get areTooFew(): boolean {
     const { minReplicas, replicaTimeout } = this.options;
     if (minReplicas === 0) return false;
-    return [...this.acknowledgedUs.values()].filter((atUs) => this.host.now() - atUs <= replicaTimeout).length < minReplicas;
+    return (
+      [...this.acknowledgedUs.values()].filter((atUs) => this.host.now() - atUs <= replicaTimeout).length < minReplicas
+    );
   }
 
   clear(): void {

@@ -51,7 +51,10 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   >;
   const { witnesses, minReplicas, replicaTimeout } = options as Omit<PrimaryBackupOptions, 'model'>;
   const cases: readonly (readonly [boolean, string])[] = [
-    [nodes != null && witnesses >= nodes, "'witnesses' counts replicas, and the first replica must hold data. Raise 'nodes'"],
+    [
+      nodes != null && witnesses >= nodes,
+      "'witnesses' counts replicas, and the first replica must hold data. Raise 'nodes'",
+    ],
     [
       minReplicas > Math.min(backups, Math.max(0, (nodes ?? Number.POSITIVE_INFINITY) - witnesses - 1)),
       "'minReplicas' is above the number of backups that a view can have, so every write is rejected",
@@ -178,7 +181,18 @@ export const primaryBackup = defineBuiltInProtocol<
   disk: ['view', 'log'],
   replicatedLog: 'log',
   copies: ({ backups, witnesses }, replicas) => Math.min((backups as number) + 1, replicas - (witnesses as number)),
-  nodeFields: ['primary', 'backups', 'deposed', 'joining', 'synced', 'suspected', 'target', 'successor', 'disconnected', 'node'],
+  nodeFields: [
+    'primary',
+    'backups',
+    'deposed',
+    'joining',
+    'synced',
+    'suspected',
+    'target',
+    'successor',
+    'disconnected',
+    'node',
+  ],
   properties: primaryBackupProperties,
   promises: promisesOf,
   liveness: [progress],

@@ -133,7 +133,11 @@ export const primaryBackupOptions = {
     atLeast: 0,
     about: 'number of replicas, counted from the last, that vote but hold no data; implies `voting`',
   },
-  spareRole: { kind: 'flag', default: false, about: 'give replicas outside the view the role `spare` instead of `backup`' },
+  spareRole: {
+    kind: 'flag',
+    default: false,
+    about: 'give replicas outside the view the role `spare` instead of `backup`',
+  },
   dropDisconnected: {
     kind: 'flag',
     default: false,

@@ -1,16 +1,16 @@
 import type { Request } from '../../../models/client.js';
+import type { Reconfigure } from '../../../sim/membership.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import type { Status } from '../../../sim/world.js';
 import { applyServiceTime } from '../../kit/process-options.js';
 import { largestReachedBy } from '../../kit/quorum.js';
 import { Backup } from './backup.js';
-import { GracefulStop } from './graceful-stop.js';
-import type { Reconfigure } from '../../../sim/membership.js';
 import { Connections } from './connections.js';
-import { Switchover } from './switchover.js';
-import { isWitness, Voter } from './voting.js';
+import { GracefulStop } from './graceful-stop.js';
 import type { Beacon, PingAck, PingRequest, Position, Replicate, ReplicateAck, Transfer, View } from './messages.js';
 import { SelfDemotion } from './self-demotion.js';
+import { Switchover } from './switchover.js';
+import { isWitness, Voter } from './voting.js';
 import { Watch } from './watch.js';
 
 export type Role = 'primary' | 'backup';

@@ -105,7 +105,8 @@ export class ViewService
       this.view.value = { ...this.view.value, primaryLength: length };
     }
     for (const backup of disconnected) this.arrivals.suspicions.suspect(backup);
-    const isEligible = successor !== undefined && this.view.value.backups.includes(successor) && this.isAlive(successor);
+    const isEligible =
+      successor !== undefined && this.view.value.backups.includes(successor) && this.isAlive(successor);
     if (isEligible && this.mayChangeView()) this.depose(primary, successor);
   }
 

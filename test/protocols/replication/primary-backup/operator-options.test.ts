@@ -36,7 +36,8 @@ describe('a switchover', () => {
 });
 
 it('the maximum lag survives a restart of the view service', () => {
-  const faults = '{ at: 200ms, block: { from: n1, to: n2 }, for: 1s }, { at: 1s, crash: n1 }, { at: 1s, restart: view1 }';
+  const faults =
+    '{ at: 200ms, block: { from: n1, to: n2 }, for: 1s }, { at: 1s, crash: n1 }, { at: 1s, restart: view1 }';
   expect(primariesOf(text('mode: asynchronous, maxLag: 5', faults, 2))).toEqual(['n1']);
   expect(primariesOf(text('mode: asynchronous, maxLag: 500', faults, 2))).toEqual(['n1', 'n2']);
 });
@@ -70,7 +71,10 @@ it('all options together keep the guarantees under random faults and switchovers
   const transfers = ['n2', 'n3', 'n1', 'n4'].map(
     (node, index) => `{ at: ${400 * (index + 1)}ms, reconfigure: { transfer: ${node} }, once: true }`,
   );
-  const runs = runsOf(`${text(options, `${transfers}, { at: 0..2s, kill: any, for: 300ms }`, 5)}\nnemesis: hostile`, sized(8, 500));
+  const runs = runsOf(
+    `${text(options, `${transfers}, { at: 0..2s, kill: any, for: 300ms }`, 5)}\nnemesis: hostile`,
+    sized(8, 500),
+  );
   expect(violationsOf(runs)).toEqual([]);
   expect(reaches(runs, 'primary-replaced')).toBe(true);
 });

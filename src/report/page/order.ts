@@ -1,0 +1,44 @@
+import type { Schedule } from '../../explorer/replay/schedule.js';
+
+/** The simulation run that the HTML page executes. The fields correspond to the arguments of `replay`. */
+export interface Order {
+  readonly file: string;
+  readonly text: string;
+  readonly seed: number;
+  readonly strict: boolean;
+  readonly variant: string | null;
+  readonly bug: string | null;
+  readonly overrides: readonly { readonly path: string; readonly value: string }[];
+  /** The events that a lesson refers to, in order. The page is notified of the time at which each one occurs. */
+  readonly moments?: readonly string[];
+  /** The modules of a custom protocol, or null for a built-in protocol. */
+  readonly protocol: CarriedModules | null;
+  /** A packed `RecordedRun` and its trace. If set, the page plays it instead of simulating, and nothing can be changed. */
+  readonly recording?: string | undefined;
+  /** If set, the page executes these steps instead of the seed's own order of events, and nothing can be changed. */
+  readonly schedule?: ScheduleFile | undefined;
+  /** Identifies the run's scenario in links, on a page that has several. */
+  readonly key?: string;
+}
+
+/** A saved schedule, with the path of its file. */
+export type ScheduleFile = Schedule & { readonly file: string };
+
+/** Returns true if the page can run the scenario again with a different seed, bug or override. */
+export function isEditable({ recording, schedule }: Order): boolean {
+  return recording === undefined && schedule === undefined;
+}
+
+/**
+ * A module and its transitive imports, with dependencies first. Each module is a list of code fragments. Every import
+ * specifier between them is replaced by the index of the imported module, or by -1 for splitbrain.
+ */
+export type CarriedModules = readonly (readonly (string | number)[])[];
+
+/** The source files that the page needs to run a seed of a scenario. */
+export interface Source extends Pick<Order, 'file' | 'text' | 'protocol'> {
+  /** False if the protocol needs features that a browser does not have. */
+  readonly isPlayable: boolean;
+}
+/** The settings that select and configure one scenario from its file. */
+export type Choice = Pick<Order, 'variant' | 'bug' | 'overrides' | 'strict'>;
