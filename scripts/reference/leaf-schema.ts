@@ -16,6 +16,7 @@ function valueSchema(leaf: Leaf): JsonSchema {
   const quantity = quantityOf(leaf);
   if (leaf.kind === 'durations' || leaf.kind === 'drifts') return spreadSchema(quantity ?? DURATION);
   if (leaf.kind === 'share') return reference(`${quantity!.id}-range`);
+  if (leaf.kind === 'factor' && leaf.orDuration) return { anyOf: [quantity!, DURATION].map(quantitySchema) };
   if (quantity !== null) return quantitySchema(quantity);
   if (leaf.kind === 'flag') return { type: 'boolean' };
   if (leaf.kind === 'choice')

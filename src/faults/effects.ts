@@ -42,7 +42,7 @@ export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): 
     return { anyOf: ['work-slowed', 'sync-slowed'], missing: "it slowed no job and no disk sync (see 'disk.sync')" };
   }
   if (verb !== 'disk') return null;
-  if (modifiers['slow'] !== undefined) {
+  if (modifiers['slow'] !== undefined || modifiers['sync'] !== undefined) {
     return { anyOf: ['sync-slowed'], missing: "it slowed no disk sync (see 'disk.sync')" };
   }
   if (fault.disablesLater?.(modifiers) !== true) return null;

@@ -48,8 +48,8 @@ type FieldOfKind =
   | { readonly kind: 'share'; readonly about: string; readonly default: string | null }
   /** A drift such as `200ppm` or `2%`, parsed to a fraction. It may be negative unless `atLeast` is 0. */
   | { readonly kind: 'drift'; readonly about: string; readonly default: string | null; readonly atLeast?: 0 }
-  /** A factor such as `10x`, parsed to a number. */
-  | { readonly kind: 'factor'; readonly about: string; readonly default: string | null }
+  /** A factor such as `10x`, parsed to a number. If `orDuration` names a field, a duration sets that field instead. */
+  | { readonly kind: 'factor'; readonly about: string; readonly default: string | null; readonly orDuration?: string }
   /** A bandwidth such as `1MB/s`, parsed to bytes per second. */
   | { readonly kind: 'bandwidth'; readonly about: string; readonly default: string | null }
   /** An integer without a unit. */

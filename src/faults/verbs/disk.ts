@@ -13,7 +13,13 @@ export const disk = defineFault({
   example: '{ at: 2s, disk: leader, slow: 10x, for: 4s }',
   subject: 'target',
   modifiers: {
-    slow: { kind: 'factor', about: 'each sync takes this many times as long', default: null },
+    slow: {
+      kind: 'factor',
+      about: 'each sync takes this many times as long; a duration sets `sync`',
+      default: null,
+      orDuration: 'sync',
+    },
+    sync: { kind: 'duration', about: 'each sync takes at least this long', default: null, positive: true },
     stall: { kind: 'flag', about: 'no sync completes while the fault lasts', default: null },
     'fail-sync': { kind: 'flag', about: 'the next sync fails, which crashes the process', default: null },
     'lying-sync': { kind: 'flag', about: 'syncs report success, but a crash loses their writes', default: null },
@@ -30,31 +36,35 @@ export const disk = defineFault({
   momentaryWith: ['corrupt'],
   altersDisks: true,
   disablesLater: isUseless,
-  strikesLater: (given) => given.slow !== undefined || isUseless(given),
+  strikesLater: (given) => isSlow(given) || isUseless(given),
   /**
    * A slow or stalled disk is equivalent to a pause, and a failing disk is equivalent to a crash. Only data loss and
    * corruption are more severe.
    */
   noWorseThan(given) {
-    if (given.slow !== undefined || given.stall === true) return pause.verb;
+    if (isSlow(given) || given.stall === true) return pause.verb;
     return isUseless(given) ? crash.verb : 'disk';
   },
   start({ hardware }, { nodes, entry: { modifiers } }) {
-    const { slow, corrupt } = modifiers;
+    const { slow, sync, corrupt } = modifiers;
     for (const node of nodes) {
-      if (slow !== undefined) hardware.slowDisk(node, slow);
+      if (isSlow(modifiers)) hardware.slowDisk(node, slow ?? 1, sync);
       if (corrupt !== undefined) hardware.flipBits(node, corrupt);
       for (const trouble of troubles) if (modifiers[trouble] === true) hardware.startTrouble(node, trouble);
     }
   },
   end({ hardware }, { nodes, entry: { modifiers } }) {
-    const { slow } = modifiers;
+    const { slow, sync } = modifiers;
     for (const node of nodes) {
-      if (slow !== undefined) hardware.endSlowDisk(node, slow);
+      if (isSlow(modifiers)) hardware.endSlowDisk(node, slow ?? 1, sync);
       for (const trouble of troubles) if (modifiers[trouble] === true) hardware.endTrouble(node, trouble);
     }
   },
 });
+
+function isSlow({ slow, sync }: { readonly slow?: number; readonly sync?: number }): boolean {
+  return slow !== undefined || sync !== undefined;
+}
 
 /** Whether the disk fault prevents every write from becoming durable. */
 function isUseless(given: { readonly [Name in DiskTrouble]?: boolean }): boolean {

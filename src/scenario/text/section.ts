@@ -33,7 +33,7 @@ export function readGiven<S extends Shapes>(
 ): Partial<ValuesOfShapes<S>> {
   // If a field appears under both its name and its alias, the later occurrence wins, because overrides are appended to
   // the map.
-  const entries = map.entries.map((entry) => ({ ...entry, key: currentName(shapes, entry.key) }));
+  const entries = map.entries.map((entry) => ({ ...entry, key: fieldSetBy(entry, shapes) }));
   for (const { key, keySpan } of entries) {
     if (!Object.hasOwn(shapes, key))
       unknownField(key, keySpan, Object.keys(shapes), what, problems, homeOf(key, shapes));
@@ -46,6 +46,13 @@ export function readGiven<S extends Shapes>(
     if (read !== undefined) values.push([key, read]);
   }
   return withAliasedValues(shapes, Object.fromEntries(values)) as Partial<ValuesOfShapes<S>>;
+}
+
+function fieldSetBy({ key, value }: MapTree['entries'][number], shapes: Shapes): string {
+  const name = currentName(shapes, key);
+  const shape = Object.hasOwn(shapes, name) ? shapes[name]! : null;
+  const isDuration = value.kind === 'scalar' && /\d\s*(us|ms|s|m|h)$/.test(value.text);
+  return (isDuration && shape?.kind === 'factor' && shape.orDuration) || name;
 }
 
 export function isLeaf(shape: Shape): shape is Leaf {

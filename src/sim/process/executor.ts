@@ -192,7 +192,8 @@ export class Executor {
   }
 
   private slowDown(machine: Machine, duration: Microseconds): Microseconds {
-    const slowed = Math.round(duration * machine.disk.health.slowness);
+    const { slowness, leastSyncsUs } = machine.disk.health;
+    const slowed = Math.max(Math.round(duration * slowness), ...leastSyncsUs);
     machine.slowSyncEnds = this.core.time + slowed;
     this.core.tookEffect('sync-slowed');
     return slowed;
