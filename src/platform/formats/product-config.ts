@@ -44,7 +44,7 @@ function parseProperties(path: string, text: string): ReadonlyMap<string, Value>
   const values = new Map<string, Value>();
   let isContinued = false;
   for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
-    const isSkipped = isContinued || /^\s*([#!]|$)/.test(line);
+    const isSkipped: boolean = isContinued || /^\s*([#!]|$)/.test(line);
     isContinued = line.endsWith('\\') && (isContinued || !isSkipped);
     if (isSkipped) continue;
     const [, key, value] = /^\s*(?:export\s+)?([\w.-]+)\s*[=:\s]\s*(.*?)\s*$/.exec(line) ?? [];

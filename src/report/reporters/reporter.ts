@@ -8,7 +8,9 @@ import type { Painter } from '../painter.js';
 import type { JsonObject, JsonReportOptions } from './json-report.js';
 
 /** The context that a reporter receives with the results. */
-export interface ReportContext extends Pick<JsonReportOptions, 'provenance' | 'comparison'> {
+export interface ReportContext extends Pick<JsonReportOptions, 'provenance'> {
+  /** The result of comparing the sweep with the report given by `--baseline`. */
+  readonly comparison?: CommandReport | undefined;
   readonly version: string;
   /** The shard's metadata, or null for an unsharded sweep. */
   readonly shard: JsonObject | null;

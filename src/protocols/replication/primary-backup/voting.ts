@@ -1,6 +1,7 @@
 import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Host } from '../../../sim/node.js';
 import { majorityOf } from '../../kit/quorum.js';
+import type { Beacon } from './messages.js';
 import type { PrimaryBackupOptions } from './options.js';
 
 // With `voting`, the view service replaces a primary only if a majority of all replicas have lost contact with it.
@@ -37,7 +38,8 @@ export class Voter {
     if (!isVoting(host)) return;
     if (isPrimary || this.heardUs === null) this.hearPrimary();
     if (isPrimary) {
-      for (const other of host.nodesOf('replica')) if (other !== host.id) host.send(other, { type: 'Beacon', view });
+      const beacon: Beacon = { type: 'Beacon', view };
+      for (const other of host.nodesOf('replica')) if (other !== host.id) host.send(other, beacon);
     } else if (host.now() - this.heardUs! >= optionsOf(host).deadAfter) {
       for (const service of host.nodesOf('view-service')) host.send(service, { type: 'PrimaryLost' });
     }
