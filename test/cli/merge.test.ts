@@ -156,3 +156,15 @@ describe('incomplete or mismatched shards', () => {
     expect(code).toBe(0);
   });
 });
+
+it('keeps the verdict of a whole report, including unmatched arguments and the comparison of a project', () => {
+  const directory = temporaryDirectory();
+  const run = 'run: { for: 500ms, settle: 0s, seeds: 10 }';
+  writeFileSync(join(directory, 'a.yaml'), `scenario: a\nprotocol: paxos\n${run}\nexpect: { never: [torn-write] }\n`);
+  const codeOf = (...args: string[]) => splitbrain([...args, '--quiet'], { directory }).code;
+  expect(codeOf('run', 'a.yaml', 'missing/*.yaml', '--reporter', 'json=base.json')).toBe(4);
+  expect(codeOf('merge', 'base.json')).toBe(4);
+  writeFileSync(join(directory, 'splitbrain.yaml'), 'baseline: base.json\ntolerance: 5%\n');
+  expect(codeOf('run', 'a.yaml', '--set', 'expect.never=[]', '--reporter', 'json=new.json')).toBe(3);
+  expect(codeOf('merge', 'new.json', '--no-project')).toBe(3);
+});

@@ -69,7 +69,10 @@ describe('a protocol file that', () => {
 
   it('loops forever loses that seed, which is reported', () => {
     const directory = directoryWith(unruly('for (;;);'));
-    const { code, stderr } = splitbrain(['run', 'unruly.yaml', '--seeds', '1'], { directory });
+    const { code, stderr } = splitbrain(['run', 'unruly.yaml', '--seeds', '1'], {
+      directory,
+      environment: { SPLITBRAIN_HANG_SECONDS: '2' },
+    });
     expect(stderr).toContain('✖ LOST  unruly, seed 1: no result: a handler does not return');
     expect(code).toBe(70);
   });

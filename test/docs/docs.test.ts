@@ -84,7 +84,7 @@ it('docs/reference/cli.md lists every exit code', () => {
   expect(names(section(page('reference/cli.md'), 'Exit codes')).map(Number)).toEqual(Object.values(exitCode));
 });
 
-it('docs/reference/formats.md lists the fields of reports and histories', () => {
+it('the schema lists the fields of reports, and docs/reference/formats.md those of histories', () => {
   const directory = temporaryDirectory();
   layOut('', directory);
   const flags = ['--seed', '1', '--strict', '--reporter', 'json', '--history', 'history.ndjson'];
@@ -95,8 +95,10 @@ it('docs/reference/formats.md lists the fields of reports and histories', () => 
     names(section(page('reference/formats.md'), heading))
       .flatMap((cell) => cell.split(', '))
       .sort();
-  expect(fields('Scenario fields')).toEqual(Object.keys(scenario).sort());
-  expect(fields('Run fields')).toEqual(Object.keys(scenario.runs[0]).sort());
+  const { $defs } = JSON.parse(readFileSync(join(root, 'schema', 'report.json'), 'utf8'));
+  const unlisted = (name: string, value: object) =>
+    Object.keys(value).filter((key) => !(key in $defs[name].properties));
+  expect([unlisted('scenario', scenario), unlisted('run', scenario.runs[0])]).toEqual([[], []]);
   expect(fields('Histories')).toEqual(Object.keys(JSON.parse(operation!)).sort());
 });
 

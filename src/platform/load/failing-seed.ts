@@ -12,7 +12,7 @@ import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from '
 export interface SeedChoice extends CommonOptions {
   /** Not needed for an artifact, or for a scenario that has only one seed. */
   readonly seed?: number | string | undefined;
-  /** Freezes and hashes payloads, to detect a protocol that modifies a message after sending it. */
+  /** Requires messages and stored values to be JSON data, and hashes them. */
   readonly strict?: boolean | undefined;
 }
 

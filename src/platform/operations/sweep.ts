@@ -31,7 +31,7 @@ export interface SweepOptions extends CommonOptions, FilterOptions {
   readonly seeds?: number | string | undefined;
   /** `'2/8'` runs the second of eight parts of the seeds. `'auto'` and `'auto/8'` read the index from Kubernetes, Slurm or GitLab. */
   readonly shard?: string | undefined;
-  /** Freezes and hashes payloads, to detect a protocol that modifies a message after sending it. */
+  /** Requires messages and stored values to be JSON data, and hashes them. */
   readonly strict?: boolean | undefined;
   /** Runs each seed twice and compares every event. */
   readonly checkDeterminism?: boolean | undefined;
