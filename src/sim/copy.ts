@@ -4,6 +4,9 @@ export interface CopyWatcher {
   cannotCopy(what: string): void;
 }
 
+/** Marks the kernel's objects that a node can reach. Copying one of them would copy the whole simulation. */
+export const OF_KERNEL = Symbol('of the kernel');
+
 type Fields = Record<string, unknown>;
 
 /** Data that is nested more deeply may be circular, so it takes the slow path, which tracks the objects it has seen. */
@@ -61,6 +64,10 @@ function copyAny(value: unknown, copies: Map<object, object>, watcher: CopyWatch
   if (typeof value !== 'object' || value === null) return value;
   const known = copies.get(value);
   if (known !== undefined) return known;
+  if (OF_KERNEL in value) {
+    watcher.cannotCopy("a node's host or disk");
+    return value;
+  }
   const copy = shellOf(value);
   if (copy === null) {
     watcher.cannotCopy(`an instance of ${value.constructor.name} without public fields`);

@@ -3,7 +3,7 @@ import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
-import { isSameState } from './same-state.js';
+import { isEmptyState, isSameState } from './same-state.js';
 
 /** Checks that every member that is not down durably stores the entries that were committed when the window began. */
 export class Converged implements LivenessMonitor {
@@ -80,7 +80,9 @@ export class AllTheSame implements LivenessMonitor {
     this.look();
     const since = this.open.get(id) ?? null;
     this.open.delete(id);
-    if (this.world.members.filter((node) => !this.world.isDown(node)).length < 2) return { kind: 'idle' };
+    const up = this.world.members.filter((node) => !this.world.isDown(node));
+    if (up.length < 2 || (since !== null && up.every((node) => isEmptyState(this.stateOf(node)))))
+      return { kind: 'idle' };
     if (since !== null) return { kind: 'met', tookUs: since - fromUs };
     const nodes = this.firstThatDiffer()!;
     const [one, other] = nodes.map((node) => this.world.nameOf(node));
@@ -114,7 +116,7 @@ export const converged: LivenessProperty = {
   source: 'Ongaro & Ousterhout 2014, section 5.3',
   whyNotJudged: ({ name, replicatedLog, convergesOn }) =>
     replicatedLog === null && convergesOn === undefined ? `${name} has no replicated log that could converge` : null,
-  whyIdle: "nothing was committed, no server observes 'commit', or only one server was up",
+  whyIdle: "fewer than two servers were up, their states are empty, or no server observes 'commit'",
   create: ({ remaining, held, clientsGoOn, replicatedLogs }) =>
     held === null ? new Converged(remaining, replicatedLogs()) : new AllTheSame(remaining, held, clientsGoOn),
 };

@@ -6,8 +6,7 @@
  */
 export function isSameState(left: unknown, right: unknown): boolean {
   if (typeof left === 'function') refuse('a function');
-  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null)
-    return left === right || Object.is(left, right);
+  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return left === right;
   if (Array.isArray(left) || Array.isArray(right))
     return Array.isArray(left) && Array.isArray(right) && isSameList(left, right);
   if (left.constructor !== Object || right.constructor !== Object) {
@@ -22,6 +21,13 @@ export function isSameState(left: unknown, right: unknown): boolean {
   const fields = Object.keys(left) as (keyof typeof left)[];
   if (fields.length !== Object.keys(right).length) return false;
   return fields.every((field) => Object.hasOwn(right, field) && isSameState(left[field], right[field]));
+}
+
+/** Returns true if a state holds no value at all, so that comparing it shows nothing. */
+export function isEmptyState(state: unknown): boolean {
+  if (typeof state !== 'object' || state === null) return state === undefined;
+  if (state instanceof Map || state instanceof Set) return state.size === 0;
+  return typeof state.valueOf?.() !== 'number' && Object.values(state).every(isEmptyState);
 }
 
 function isSameList(left: readonly unknown[], right: readonly unknown[]): boolean {

@@ -41,7 +41,9 @@ export class RunningProperty {
     if (this.readsHistory) return 'no client operation succeeded';
     if (this.user === null) return 'no event that it checks occurred';
     const { callbacks } = this;
-    return callbacks.length === 0 ? 'it has no callbacks' : `${callbacks.join(', ')} was never called`;
+    return callbacks.length === 0
+      ? 'it has no callbacks'
+      : `${callbacks.join(', ')} was never called. For an event that must never occur, use a mark and 'expect.never'`;
   }
 
   /**

@@ -8,6 +8,8 @@ import type { ExaminedTotals } from './examined-totals.js';
 
 type Gap = readonly [severity: Diagnostic['severity'], message: string];
 
+const WITHOUT_CHECKS = "To look only for exceptions, set 'expect: { always: [] }'";
+
 /** The outcome of the checks of a sweep or a hunt. */
 export interface Checked {
   readonly scenario: Scenario;
@@ -48,7 +50,7 @@ export function isWrittenByUser(name: string, { protocol }: Scenario): boolean {
 /** The reason why a result is inconclusive if no check examined anything. */
 export function whyNothingIsChecked({ protocol }: Scenario): string {
   const cause = protocol.asyncPrograms === undefined ? '' : 'no main function finished, and ';
-  return `${cause}no property examined anything. To look only for exceptions, set 'expect: { always: [] }'`;
+  return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
 }
 
 function historyGaps({ scenario, examined }: Checked): readonly Gap[] {
@@ -62,9 +64,12 @@ function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[
   const mains = examined.mainFunctions ?? {};
   if (!hasVerdict && total(mains) === 0 && scenario.expect.isUnchecked !== true)
     return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`]];
-  // A main function may be an endless loop on purpose.
-  const waiting = total(mains) === 0 ? [] : Object.keys(mains).filter((role) => mains[role] === 0);
-  return waiting.map((role) => ['note', `the main function of ${role} did not finish in any seed`]);
+  const waiting = scenario.expect.isUnchecked ? [] : Object.keys(mains).filter((role) => mains[role] === 0);
+  // A server that other checks examine may run forever on purpose.
+  return waiting.map((role) => {
+    const message = `the main function of ${role} did not finish in any seed`;
+    return hasVerdict ? ['note', message] : ['warning', `${message}. ${WITHOUT_CHECKS}`];
+  });
 }
 
 function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly Gap[] {

@@ -1,4 +1,4 @@
-import { type CopyWatcher, copyOf } from '../copy.js';
+import { type CopyWatcher, copyOf, OF_KERNEL } from '../copy.js';
 import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
 
 /**
@@ -12,6 +12,10 @@ export class CopyingDisk implements Disk {
   constructor(disk: Disk, watcher: CopyWatcher) {
     this.disk = disk;
     this.watcher = watcher;
+  }
+
+  get [OF_KERNEL](): true {
+    return true;
   }
 
   cell<T>(name: string, initial: T): Cell<T> {
@@ -34,6 +38,10 @@ abstract class CopyingFile<File> {
   constructor(file: File, watcher: CopyWatcher) {
     this.file = file;
     this.watcher = watcher;
+  }
+
+  get [OF_KERNEL](): true {
+    return true;
   }
 
   protected copy<T>(value: T): T {

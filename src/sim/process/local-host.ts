@@ -1,4 +1,4 @@
-import { type CopyWatcher, copyOf } from '../copy.js';
+import { type CopyWatcher, copyOf, OF_KERNEL } from '../copy.js';
 import type { Core } from '../core.js';
 import { CopyingDisk } from '../disk/copying-disk.js';
 import type { Disk } from '../disk/disk-types.js';
@@ -49,6 +49,10 @@ export class LocalHost implements Host, CopyWatcher {
   /** Prepares a value that enters or leaves the node, so that the node shares no object with anything else. */
   isolated<T>(value: T): T {
     return this.copies ? copyOf(value, this) : value;
+  }
+
+  get [OF_KERNEL](): true {
+    return true;
   }
 
   cannotCopy(what: string): void {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isSameState } from '../../../src/checkers/liveness/same-state.js';
+import { isEmptyState, isSameState } from '../../../src/checkers/liveness/same-state.js';
 import type { PropertyContext } from '../../../src/checkers/property.js';
 import { Exploration } from '../../../src/explorer/exploration.js';
 import { HuntTally } from '../../../src/jobs/hunt/tally.js';
@@ -79,7 +79,7 @@ it('warns about an idle default that a user wrote, if another check has evidence
   const { verdict, diagnostics } = swept(withProperty(() => ({ onCrash() {} }), 'expect: { never: [torn-write] }'));
   expect([verdict, diagnostics]).toMatchObject([
     'pass',
-    [{ severity: 'warning', message: 'the property mine examined nothing: onCrash was never called' }],
+    [{ severity: 'warning', message: expect.stringContaining('mine examined nothing: onCrash was never called') }],
   ]);
 });
 
@@ -150,6 +150,10 @@ it('compares replica states by content, and Sets and Maps in any order', () => {
     expect(isSameState(stateOf(left), stateOf(left.toReversed()))).toBe(true);
   });
   fc.assert(rule, { seed: 56 });
+  expect([isSameState(Number.NaN, Number.NaN), isEmptyState({ misspelled: undefined, set: new Set() })]).toEqual([
+    false,
+    true,
+  ]);
   expect(() => isSameState(new WeakSet(), new WeakSet())).toThrow('cannot be compared');
 });
 

@@ -1,6 +1,7 @@
 import { deserialize, serialize } from 'node:v8';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { PropertyContext } from '../../../src/checkers/property.js';
 import { defineProtocol } from '../../../src/protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../../src/protocols/kit/definition.js';
 import { protocols } from '../../../src/protocols/registry.js';
@@ -9,6 +10,7 @@ import { copyOf } from '../../../src/sim/copy.js';
 import type { NodeId } from '../../../src/sim/message.js';
 import { Node } from '../../../src/sim/node.js';
 import { sized } from '../../size.js';
+import { Beating, beatingWith } from '../faulty-protocol.js';
 import { scenarioOf, scenariosOf } from '../scenario-of.js';
 
 interface Value {
@@ -113,6 +115,28 @@ it.each(protocols.map((protocol) => [protocol.name, protocol] as const))(
     expect(runSeed(copying, 1, options).result).toEqual(runSeed(scenario!, 1, options).result);
   },
 );
+
+it('gives a property a status that the node cannot change afterwards', () => {
+  class Growing extends Beating {
+    private readonly seen: number[] = [];
+    private readonly cell = this.disk.cell('cell', 0);
+
+    override onBeat(): void {
+      this.seen.push(this.beats);
+    }
+
+    override status() {
+      return { seen: this.seen, cell: this.cell };
+    }
+  }
+  const kept: unknown[] = [];
+  const create = ({ world }: PropertyContext) => ({
+    onTimeout: (node: NodeId) => void kept.push(world.statusOf(node)),
+  });
+  const protocol = beatingWith(Growing, [{ name: 'keeps', about: 'A test.', source: 'test', create }]);
+  runSeed(scenarioOf('run: { for: 250ms, settle: 0s }', protocol), 1);
+  expect([kept[0], kept.at(-1)]).toMatchObject([{ seen: [] }, { seen: [1, 1] }]);
+});
 
 describe('copyOf', () => {
   const refusing = { cannotCopy: (what: string) => expect.fail(what) };
