@@ -1,3 +1,4 @@
+import { entering } from '../runner/checks/running-property.js';
 import { isWrittenByUser, needsHistory, whyNothingIsChecked } from '../runner/sweep/missing-evidence.js';
 import type { Interruptible } from '../runner/turns.js';
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
@@ -314,7 +315,12 @@ export class Exploration {
     if (search.states === 0 || this.question.goal !== null || this.finding !== null)
       return { unchecked: [], warnings: [] };
     const { expect } = this.original;
-    const { idle, problems } = observers.gaps(this.observations().map(({ kind }) => listenerMethod(kind)));
+    const { idle, problems } = observers.gaps(
+      this.observations().flatMap((each) => [
+        listenerMethod(each.kind),
+        ...('role' in each && each.kind === 'role' ? [entering(String(each.role))] : []),
+      ]),
+    );
     const isNamed = (name: string) =>
       expect.always.some(({ property, position }) => property === name && position !== null);
     const isIdle = (name: string) => idle.some(({ property }) => property === name);

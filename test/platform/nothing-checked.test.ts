@@ -28,7 +28,7 @@ const leads = "this.becomes('leader', { epoch: this.id + 1 })";
 
 describe('a listed property that had nothing to check', () => {
   it.each([
-    ['election-safety', '', leaderRole, 'no node reported a role'],
+    ['election-safety', '', leaderRole, 'no node reported that it became'],
     ['election-safety', leads, "heldRoles: ['leader']", "no 'leaderRole'"],
     ['state-machine-safety', '', '', 'no server reported that it applied'],
     ['refused-commands', '', '', 'expected: refused'],

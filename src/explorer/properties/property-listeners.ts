@@ -70,7 +70,11 @@ export class Observers implements PropertyMonitor {
         ({ callbacks, examinesFinalState }) => !examinesFinalState && !callbacks.some((each) => called.includes(each)),
       )
       .map(({ name, whyIdle }) => ({ property: name, why: whyIdle }));
-    return { idle, problems: this.monitors.flatMap(({ judge }) => judge.problems(called, listeners)) };
+    const problems = this.monitors.flatMap(({ judge }) => [
+      ...judge.ignoredVerdicts,
+      ...judge.unusedCallbacks(called, listeners).map((unused) => ({ ...unused, isDecisive: false })),
+    ]);
+    return { idle, problems };
   }
 
   /** The state after all nodes have started. */

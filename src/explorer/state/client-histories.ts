@@ -95,7 +95,7 @@ export class ClientHistories {
       for (const listener of judge.listeners) listener.onEnd?.();
       const [violation] = judge.violations;
       if (violation !== undefined) return { property: violation.property, message: violation.message };
-      const [first] = [...judge.inconclusive, ...judge.problems([], []).filter(({ isDecisive }) => isDecisive)];
+      const [first] = [...judge.inconclusive, ...judge.ignoredVerdicts.filter(({ isDecisive }) => isDecisive)];
       const why = this.hasReadNodes ? READS_HISTORY : first?.why;
       if (why !== undefined) this.undecided.set(property.name, why);
     }

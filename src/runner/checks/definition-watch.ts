@@ -11,7 +11,8 @@ import type { World } from '../../sim/world.js';
 export class DefinitionWatch implements Listener {
   private readonly world: World;
   private readonly protocol: ProtocolDefinition;
-  private readonly entered = new Set<string>();
+  /** How often a node has entered each role. */
+  readonly entered = new Map<string, number>();
 
   constructor(world: World, protocol: ProtocolDefinition) {
     this.world = world;
@@ -19,7 +20,7 @@ export class DefinitionWatch implements Listener {
   }
 
   onRole(_node: NodeId, { role }: Observations['role']): void {
-    this.entered.add(role);
+    this.entered.set(role, (this.entered.get(role) ?? 0) + 1);
   }
 
   /** Call this method after the run has ended. */
@@ -33,7 +34,9 @@ export class DefinitionWatch implements Listener {
    */
   private misspelledRoles(): readonly string[] {
     const { heldRoles, roles = {} } = this.protocol;
-    const unlisted = [...this.entered].filter((role) => !heldRoles.includes(role) && !Object.hasOwn(roles, role));
+    const unlisted = [...this.entered.keys()].filter(
+      (role) => !heldRoles.includes(role) && !Object.hasOwn(roles, role),
+    );
     return heldRoles.flatMap((role) => {
       const meant = this.entered.has(role) || unlisted.length === 0 ? null : nearest(role, unlisted);
       return meant === null ? [] : [`heldRoles: no node becomes '${role}'. Did you mean '${meant}'?`];

@@ -4,14 +4,14 @@ import type { Simulation } from '../../sim/simulation.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import type { Observers } from './observers.js';
+import { entering } from './running-property.js';
 
 /** Counts what each check of a run examined, and lists the checks that examined nothing. */
 export function examinedIn(
   scenario: Scenario,
   simulation: Simulation,
-  { judge, episodes, decision }: Observers,
+  { judge, episodes, decision, definition, listeners }: Observers,
   operations: readonly ClientOperation[],
-  events: ReadonlyMap<string, number>,
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle'> {
   const invoked: Record<string, number> = {};
   const succeeded: Record<string, number> = {};
@@ -19,8 +19,10 @@ export function examinedIn(
     invoked[f] = (invoked[f] ?? 0) + 1;
     succeeded[f] = (succeeded[f] ?? 0) + Number(outcome === 'ok');
   }
+  const events = new Map(simulation.eventCounts());
+  for (const [role, count] of definition.entered) events.set(entering(role), count);
   const examined: Record<string, Counts> = {};
-  const idle: { property: string; why: string }[] = [];
+  const idle = judge.unusedCallbacks([...events.keys()], listeners);
   for (const property of judge.properties) {
     const calls = property.callbacks.reduce((sum, callback) => sum + (events.get(callback) ?? 0), 0);
     const isOfHistory =

@@ -4,6 +4,11 @@ import { customCallbacks, type Listener } from '../../sim/listening/listener.js'
 import { callbackNames } from '../../sim/listening/listener-index.js';
 import type { UserListener } from './user-listener.js';
 
+/** The name under which the events are counted in which a node enters a role. */
+export function entering(role: string): string {
+  return `entering ${role}`;
+}
+
 /** A safety property in one run, and what it has used of its context. */
 export class RunningProperty {
   readonly name: string;
@@ -14,17 +19,18 @@ export class RunningProperty {
   readsHistory = false;
   hasViolate = false;
   private readonly subject: PropertyDefinition['subject'];
-  private readonly lacksLeaderRole: boolean;
+  private readonly leaderRole: string | null;
 
   constructor(property: PropertyDefinition, leaderRole: string | null) {
     this.name = property.name;
     this.subject = property.subject;
-    this.lacksLeaderRole = this.subject?.callback === 'onRole' && leaderRole === null;
+    this.leaderRole = leaderRole;
   }
 
   /** The callbacks through which the property examines a run before its end. */
   get callbacks(): readonly string[] {
-    if (this.subject !== undefined) return this.lacksLeaderRole ? [] : [this.subject.callback];
+    if (this.subject?.callback === 'onRole') return this.leaderRole === null ? [] : [entering(this.leaderRole)];
+    if (this.subject !== undefined) return [this.subject.callback];
     return [...new Set([this.listener, ...this.shared].flatMap(callbackNames))].filter((method) => method !== 'onEnd');
   }
 
@@ -36,7 +42,7 @@ export class RunningProperty {
 
   /** Explains why the property examined nothing. */
   get whyIdle(): string {
-    if (this.lacksLeaderRole) return "the protocol has no 'leaderRole'";
+    if (this.subject?.callback === 'onRole' && this.leaderRole === null) return "the protocol has no 'leaderRole'";
     if (this.subject !== undefined) return this.subject.whyIdle;
     if (this.readsHistory) return 'no client operation succeeded';
     if (this.user === null) return 'no event that it checks occurred';
@@ -47,14 +53,17 @@ export class RunningProperty {
   }
 
   /**
-   * Returns a hint for each callback that was never called although it resembles an observation that nothing handled.
+   * Describes each callback for a custom observation that was never called while other observations had no listener.
    *
    * @param unhandled the callbacks of the custom observations that no listener received
    */
-  misspellings(wasCalled: (callback: string) => boolean, unhandled: readonly string[]): readonly string[] {
-    return customCallbacks(this.callbacks).flatMap((method) => {
-      const meant = wasCalled(method) ? null : nearest(method, unhandled);
-      return meant === null ? [] : `its method ${method} was never called; probably ${meant} was meant`;
+  unusedCallbacks(called: readonly string[], unhandled: readonly string[]) {
+    const unused =
+      unhandled.length === 0 ? [] : customCallbacks(this.callbacks).filter((each) => !called.includes(each));
+    return unused.map((method) => {
+      const meant = nearest(method, unhandled);
+      const hint = meant === null ? `nothing handles ${unhandled.join(', ')}` : `probably ${meant} was meant`;
+      return { property: `${this.name}.${method}`, why: `it was never called, and ${hint}` };
     });
   }
 }

@@ -28,7 +28,8 @@ export function checkListenerMethods(listener: object): void {
 function asVerdict(result: unknown): string | null {
   if (result === false) return 'false';
   if (typeof result === 'string') return 'a string';
-  return result instanceof Error ? 'an error' : result instanceof Promise ? 'a promise' : null;
+  if (result instanceof Promise) return 'a promise';
+  return typeof (result as Partial<Error> | undefined)?.message === 'string' ? 'an object with a message' : null;
 }
 
 /** Calls the callbacks of a user's property, and notes what they return. */

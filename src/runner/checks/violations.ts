@@ -100,27 +100,27 @@ export class PropertyChecker {
     return [...this.common.values(), ...this.properties.map(({ listener }) => listener)];
   }
 
+  /** Lists the verdicts that users' callbacks returned. A property cannot pass if its entry `isDecisive`. */
+  get ignoredVerdicts() {
+    return this.properties.flatMap(({ name: property, user, hasViolate }) => {
+      const ignored = user?.ignoredVerdict ?? null;
+      if (ignored === null || this.violations.some((violation) => violation.property === property)) return [];
+      return { property, why: ignored.problem, isDecisive: !(ignored.isConstant && hasViolate) };
+    });
+  }
+
   /**
-   * Returns the problems in the code of users' properties. A problem is `isDecisive` if the property cannot pass.
+   * Lists the callbacks of users' properties that seem to miss their events, as `PROPERTY.CALLBACK`.
    *
    * @param called the callbacks of the events that occurred
    * @param listeners all listeners of the run
    */
-  problems(called: readonly string[], listeners: readonly object[]) {
-    const unviolated = this.properties.filter(({ name, user }) => {
-      return user !== null && this.violations.every(({ property }) => property !== name);
-    });
-    if (unviolated.length === 0) return [];
-    const unhandled = customCallbacks(called).filter((method) => listeners.every((each) => !(method in each)));
-    return unviolated.flatMap((running) => {
-      const { name: property, user, hasViolate } = running;
-      const { problem, isConstant } = user!.ignoredVerdict ?? {};
-      const hints = running.misspellings((method) => called.includes(method), unhandled);
-      return [
-        ...(problem === undefined ? [] : [{ property, why: problem, isDecisive: !(isConstant && hasViolate) }]),
-        ...hints.map((why) => ({ property, why, isDecisive: false })),
-      ];
-    });
+  unusedCallbacks(called: readonly string[], listeners: readonly object[]) {
+    const own = this.properties.filter(({ user }) => user !== null);
+    if (own.length === 0) return [];
+    const custom = customCallbacks(called).filter((method) => method.startsWith('on') && method !== 'onConsoleOutput');
+    const unhandled = custom.filter((method) => listeners.every((each) => !(method in each)));
+    return own.flatMap((running) => running.unusedCallbacks(called, unhandled));
   }
 
   /** Returns a shared listener, creating it on first use. */

@@ -45,6 +45,14 @@ export class ExaminedTotals {
     return this.of(MAIN_FUNCTIONS);
   }
 
+  /** The callbacks, as `PROPERTY.CALLBACK`, that missed their events in every run, with the reason. */
+  get unusedCallbacks(): readonly (readonly [name: string, why: string])[] {
+    const unused = [...this.idle].filter(
+      ([name, { seeds }]) => name.includes('.') && !this.checks.has(name) && seeds === this.runs,
+    );
+    return unused.map(([name, { why }]) => [name, why]);
+  }
+
   isOfHistory(name: string): boolean {
     return this.checks.get(name)?.counts['operations'] !== undefined;
   }

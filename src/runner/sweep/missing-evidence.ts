@@ -77,6 +77,7 @@ function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly G
   const late = examined.whyIdle(DECISION_TIME);
   return [
     ...own.map(([name, why]): Gap => ['warning', `the property ${name} examined nothing: ${why}`]),
+    ...examined.unusedCallbacks.map(([name, why]): Gap => ['warning', `${name} examined nothing: ${why}`]),
     ...(late === null ? [] : [['warning', `${late}, so ${DECISION_TIME} does not depend on the faults`] as const]),
   ];
 }
