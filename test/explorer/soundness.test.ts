@@ -36,7 +36,8 @@ function ping({ start, ping: onPing, property }: Parts) {
     }
     onIdleTimeout(): void {}
   }
-  const create = property ?? ((context) => ({ onPingBroken: () => context.violate([], 'Broken.') }));
+  const create =
+    property ?? ((context) => ({ onPingReceived() {}, onPingBroken: () => context.violate([], 'Broken.') }));
   return defineProtocol<{ readonly type: 'Ping' }, 'Idle'>({
     name: 'ping',
     about: 'One message.',
@@ -51,7 +52,9 @@ function ping({ start, ping: onPing, property }: Parts) {
 }
 
 const reportsOn = (method: string, isBroken: (context: PropertyContext) => boolean) => (context: PropertyContext) => ({
-  [method]: () => isBroken(context) && context.violate([], 'Broken.'),
+  [method]() {
+    if (isBroken(context)) context.violate([], 'Broken.');
+  },
 });
 
 function headline(...args: Parameters<typeof smallScenario>): string {
