@@ -181,7 +181,8 @@ function trigger(nodes: number): Text {
   return fc.constantFrom(...events).chain((event) => {
     const subjects = fc.constantFrom(...subjectsOf(event, { protocol: raft }).names);
     const beside = fc.subarray([...TRIGGER_EVENTS[event].beside] as string[]);
-    const parties = beside.chain((list) => fc.tuple(...list.map((name) => who.map((node) => `, ${name}: ${node}`))));
+    const filter = (name: string) => (name === 'unsynced' ? fc.constant('true') : who).map((it) => `, ${name}: ${it}`);
+    const parties = beside.chain((list) => fc.tuple(...list.map(filter)));
     const nth = fc.oneof(
       fc.constant(''),
       whole(1, 20).map((count) => `, nth: ${count}`),
