@@ -23,6 +23,44 @@ const proposals = {
   },
 };
 
+/** Unlike `linearizable`, this also sees a response that is lost or that arrives after its client has given up. */
+const agreement = {
+  name: 'agreement',
+  about: 'All responses for an instance carry the same value.',
+  source: 'Lamport, "Paxos Made Simple", 2001, section 2.1',
+  create: ({ world, violate }) => new Agreement(world, violate),
+};
+
+class Agreement {
+  instances = new Map();
+  first = new Map();
+
+  constructor(world, violate) {
+    this.world = world;
+    this.violate = violate;
+  }
+
+  onInvoke(_client, { process, sequence, key }) {
+    this.instances.set(`${process}/${sequence}`, key);
+  }
+
+  onSend(node, to, { type, session, sequence, result }) {
+    if (type !== 'Reply' || result?.outcome !== 'ok' || !this.world.clients.includes(to)) return;
+    const key = this.instances.get(`${session}/${sequence}`);
+    if (key === undefined) return;
+    if (!this.first.has(key)) this.first.set(key, { node, value: result.value, atUs: this.world.now() });
+    const first = this.first.get(key);
+    if (first.value === result.value) return;
+    const [earlier, later] = [first.node, node].map((each) => this.world.nameOf(each));
+    const message = `${later} responded that ${result.value} was chosen for ${key}, but ${earlier} had responded with ${first.value}.`;
+    const atUs = this.world.now();
+    this.violate([first.node, node], message, atUs, () => [
+      { node: first.node, atUs: first.atUs },
+      { node, atUs },
+    ]);
+  }
+}
+
 /** Declares a timer for each `on…Timeout` method, so that students can add their own. */
 function timersOf(prototype) {
   if (!prototype) return {};
@@ -46,6 +84,7 @@ export function defineSynod(node) {
     name: 'synod-lab',
     about: 'Your implementation of single-decree Paxos.',
     workloads: [proposals],
+    properties: [agreement],
   });
 }
 

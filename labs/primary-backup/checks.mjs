@@ -10,6 +10,47 @@ function timersOf(prototype) {
   return { ...timersOf(Object.getPrototypeOf(prototype)), ...Object.fromEntries(names.map((name) => [name, true])) };
 }
 
+/** A register whose values are strings, so that they cannot be mistaken for view numbers or times. */
+const documents = {
+  name: 'documents',
+  about: 'Clients read and write strings.',
+  model: {
+    name: 'documents',
+    about: 'Each key holds the string that was written last.',
+    initial: null,
+    operations: {
+      read: { about: 'returns the string', readOnly: true },
+      write: { about: 'replaces it', readOnly: false },
+    },
+    perKey: true,
+    apply: (state, { f, value }) =>
+      f === 'read' ? { state, ok: true, value: state } : { state: value, ok: true, value },
+    observed: (_operation, value) => value,
+  },
+  mix: { read: 1, write: 1 },
+  properties: ['linearizable'],
+  draw: (f, key, { unique }) => ({ f, key, value: f === 'write' ? `document-${unique}` : null }),
+};
+
+const MAX_BYTES = 1000;
+
+const noClientData = {
+  name: 'no-client-data',
+  about: `A message to the view service contains no client data, and at most ${MAX_BYTES} bytes of JSON.`,
+  source: 'the handout',
+  create: ({ world, violate }) => ({
+    onDeliver(from, to, message) {
+      if (from === to || !world.plays(to, 'view')) return;
+      const text = JSON.stringify(message, (_, value) =>
+        value instanceof Map || value instanceof Set ? [...value] : value,
+      );
+      const what = /document-\d+/.exec(text)?.[0] ?? (text.length > MAX_BYTES ? `${text.length} bytes` : null);
+      if (what !== null)
+        violate([from, to], `${world.nameOf(from)} sent ${what} to the view service, which must not hold client data.`);
+    },
+  }),
+};
+
 export function defineDetector(node) {
   return defineProtocol({
     name: 'detector-lab',
@@ -42,9 +83,9 @@ export function defineReplication(view, replica) {
     receives: { Request: true },
     timers: { ...timersOf(view.prototype), ...timersOf(replica.prototype) },
     marks: ReplicatedMachine.marks,
-    workloads: ['register', 'counter'],
-    promises: () => ['election-safety', 'linearizable'],
-    properties: ['election-safety'],
+    workloads: ['register', 'counter', documents],
+    promises: () => ['election-safety', 'linearizable', 'no-client-data'],
+    properties: ['election-safety', noClientData],
     liveness: ['progress'],
     survives,
   });

@@ -7,3 +7,4 @@ stages:
   detector: { detector-crash: 5, detector-recovery: 10, detector-jitter: 5 }
   failover: { failover-backup: 5, failover-twice: 15, failover-restart: 10, failover-unreliable: 10 }
   fencing: { fencing-isolation: 15, fencing-suspicion: 10, fencing-churn: 15 }
+required: [detector-crash, failover-backup, fencing-isolation]

@@ -8,5 +8,7 @@ languages:
 stages:
   election: { election-quiet: 5, election-isolation: 10, election-unreliable: 10 }
   replication: { replication-basic: 5, replication-partitions: 10, replication-unreliable: 10, replication-churn: 5 }
-  persistence: { persistence-votes: 5, persistence-outage: 10, persistence-churn: 10 }
+  persistence: { persistence-outage: 10, persistence-votes: 5, persistence-churn: 10 }
   snapshots: { snapshots-basic: 5, snapshots-install: 10, snapshots-churn: 5 }
+required: [election-isolation, replication-basic, persistence-outage, snapshots-basic]
+explore: { election-unreliable: 50000, replication-churn: 200000, persistence-churn: 100000, snapshots-churn: 100000 }

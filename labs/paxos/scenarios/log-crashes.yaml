@@ -7,3 +7,8 @@ faults: [{ at: 2s, crash: all, for: 100ms }]
 nemesis: [{ crash: any, every: 500ms, for: 50..400ms, keep: majority }]
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+explore:
+  crashes: 1
+  timers: 6
+  retries: 4
+  commands: [[{ write: 1 }, { read: x1 }], [{ write: 2 }], [{ write: 3 }]]

@@ -1,10 +1,16 @@
 scenario: recovery-outage
-about: All servers lose power at once.
+about: All servers lose power at once, twice. One of them is cut off in between, and later fails.
 extends: ../synod-base.yaml
 clients: { count: 3, rate: 20/s, ask: any }
-run: { for: 2s, settle: 2s, seeds: 1..5 }
+run: { for: 4s, settle: 2s, seeds: 1..3 }
 faults:
+  - { at: 700ms, isolate: n1, for: 2500ms }
+  - { at: 3800ms, crash: n1, for: forever }
   - { at: 500ms, crash: all, for: 100ms }
-  - { at: 1500ms, crash: all, for: 100ms }
+  - { at: 3500ms, crash: all, for: 100ms }
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+variants:
+  n1-fails: { faults.0.isolate: n1, faults.1.crash: n1 }
+  n2-fails: { faults.0.isolate: n2, faults.1.crash: n2 }
+  n3-fails: { faults.0.isolate: n3, faults.1.crash: n3 }

@@ -7,3 +7,8 @@ faults: [{ at: 0s, link: { from: all, to: all }, loss: 10%, duplicate: 20%, jitt
 nemesis: [{ restart: n1, every: 5ms }]
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+explore:
+  crashes: 2
+  timers: 2
+  retries: 3
+  commands: [[{ propose: 1 }], [{ propose: 2 }], [{ propose: 3 }]]

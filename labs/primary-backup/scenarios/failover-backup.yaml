@@ -1,8 +1,14 @@
 scenario: failover-backup
-about: The backup fails, and the primary continues.
+about: One replica fails, and the others continue with all the data.
 extends: ../replication-base.yaml
-clients: { count: 3, rate: 15/s }
-run: { for: 2s, settle: 2s, seeds: 1..3 }
+clients: { count: 3, rate: 15/s, workload: documents, keys: 10 }
+run: { for: 2s, settle: 2s, seeds: 1..2 }
 faults: [{ at: 1500ms, crash: backup, for: forever }]
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+variants:
+  backup-fails: {}
+  primary-fails: { faults.0.crash: primary }
+  n1-fails: { faults.0.crash: n1 }
+  n2-fails: { faults.0.crash: n2 }
+  n3-fails: { faults.0.crash: n3 }

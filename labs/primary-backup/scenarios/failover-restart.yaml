@@ -9,3 +9,6 @@ faults:
   - { at: 5500ms, crash: primary, for: forever }
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+variants:
+  reliable: {}
+  reordered: { network: { latency: 1..30ms, duplicate: 30% }, clients.timeout: 200ms }

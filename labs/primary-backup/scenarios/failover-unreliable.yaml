@@ -8,3 +8,6 @@ faults:
   - { at: 4500ms, crash: primary, for: forever }
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+variants:
+  before-the-failure: {}
+  until-the-failure: { faults.0.for: 4500ms, faults.0.loss: 5%, faults.0.jitter: 40ms, faults.0.duplicate: 50% }

@@ -11,3 +11,4 @@ nemesis:
 expect:
   always: [election-safety, one-vote-per-term, elected-by-majority]
   eventually: [{ leader: one, within: 2s, after: settle }]
+explore: { crashes: 0, timers: 3 }

@@ -11,3 +11,11 @@ nemesis:
   - { partition: random, every: 2s, for: 300ms..1s, max: 1 }
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+explore:
+  crashes: 3
+  timers: 6
+  retries: 6
+  commands: [[{ write: 1 }, { write: 4 }], [{ write: 2 }, { read: x1 }], [{ write: 3 }, { write: 5 }]]
+variants:
+  three-servers: { nodes: 3 }
+  five-servers: {}

@@ -9,3 +9,19 @@ nemesis:
   - { when: { observe: apply, node: leader }, chance: 30%, isolate: sender, for: 300..700ms }
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
+explore:
+  crashes: 0
+  timers: 6
+  retries: 6
+  commands: [[{ write: 1 }, { write: 4 }], [{ write: 2 }, { read: x1 }], [{ write: 3 }, { write: 5 }]]
+variants:
+  three-servers: { disk.sync: 0 }
+  # Some messages take seconds in this variant, also in the settle phase, so only safety is checked.
+  five-servers:
+    nodes: 5
+    network: { latency: { lognormal: { median: 3ms, p99: 1500ms } }, duplicate: 30%, loss: 10% }
+    expect.eventually: []
+    run.seeds: 1..25
+    nemesis:
+      - { when: { observe: leader, delay: 20ms }, chance: 60%, partition: [[sender, any], [all]], for: 400..900ms }
+      - { when: { observe: apply, node: leader }, chance: 50%, isolate: sender, for: 400..900ms, max: 1 }

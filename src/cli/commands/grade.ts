@@ -31,10 +31,10 @@ export async function gradeCommand(folders: readonly string[], flags: GradeFlags
   let isWritten = true;
   for (const { name, file } of outputs) {
     const text = gradeFormats[name]!(report, file === STANDARD_OUTPUT ? options.painter : plainPainter);
-    if (!(await attempt(() => writeOutput(file, [text])))) isWritten = false;
+    if (text !== null && !(await attempt(() => writeOutput(file, [text])))) isWritten = false;
   }
-  if (report.ungraded.length > 0) warn(`Interrupted. Not graded: ${report.ungraded.join(', ')}`);
-  if (!isWritten) return exitCode.internal;
+  if (report.ungraded.length > 0) warn(`Not graded: ${report.ungraded.join(', ')}`);
+  if (!isWritten || (report.ungraded.length > 0 && !options.signal?.aborted)) return exitCode.internal;
   return report.submissions.every(({ points, maxPoints }) => points === maxPoints) ? exitCode.pass : exitCode.fail;
 }
 

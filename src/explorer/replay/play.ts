@@ -96,7 +96,7 @@ export class SchedulePlayer {
     }
     const forUs = STEP_US * (steps + 1);
     const timed = { ...scenario, run: { ...scenario.run, forUs, settleUs: 0 } };
-    this.run = new Run(timed, 0, { record, direct: (core) => this.direct(core, clocks) });
+    this.run = new Run(timed, 0, { record, withoutMetrics: !record, direct: (core) => this.direct(core, clocks) });
   }
 
   private attach(core: Core): void {
@@ -159,6 +159,16 @@ export class SchedulePlayer {
     this.isRunning = this.execute(step, this.steps);
     this.onEvent();
     this.isRunning &&= this.deliverSelfMessages();
+    this.steps += 1;
+  }
+
+  /** Has the effect of `take(stepFor(event))` without a takeover and with accurate clocks, but needs no search. */
+  takeEvent(event: SimulationEvent, again: boolean, random: SchedulePlayer['random']): void {
+    if (!this.isRunning) return;
+    this.random = random;
+    this.queue.time += STEP_US;
+    this.queue.want(event, again);
+    this.isRunning = this.run.advance() && this.deliverSelfMessages();
     this.steps += 1;
   }
 

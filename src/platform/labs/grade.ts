@@ -1,20 +1,13 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { selectSeeds } from '../../jobs/seeds/seeds.js';
 import { UsageError } from '../../options/usage-error.js';
-import type { GradeReport, ScenarioGrade, StageGrade, SubmissionGrade } from '../../report/grades/grades.js';
-import { pageOf } from '../../report/page/opening.js';
-import { parseDuration } from '../duration.js';
-import { makeDirectory, writeFileAtomically } from '../files/sink.js';
-import { OutputError } from '../files/write-all.js';
+import type { GradeReport, SubmissionGrade } from '../../report/grades/grades.js';
 import { isInPath } from '../hosts/programs/programs.js';
-import { playerPage } from '../load/player.js';
 import { type CommonOptions, jobsOf } from '../operations/options.js';
+import { gradeFolder } from './grade-folder.js';
 import { bundledLabs, type Lab, MANIFEST, openLab, readManifest, scenarioFiles, stagesOf } from './lab.js';
-import type { ScenarioOutcome } from './messages.js';
-import { runGrader } from './run-grader.js';
-import { build, environmentFor, fillWorkspace, languageOf, SubmissionError } from './workspace.js';
+import { languageOf } from './workspace.js';
 
 /** Options of `grade`. */
 export interface GradeOptions extends Pick<CommonOptions, 'signal' | 'onWarning'> {
@@ -34,11 +27,6 @@ export interface GradeOptions extends Pick<CommonOptions, 'signal' | 'onWarning'
   readonly onProgress?: ((progress: { readonly done: number; readonly total: number }) => void) | undefined;
 }
 
-interface Plan extends GradeOptions {
-  readonly definition: Lab;
-  readonly onScenario: () => void;
-}
-
 /** Grades folders against a lab's own scenarios. Each submission runs in its own process, with the caller's permissions. */
 export async function grade(given: string | readonly string[], options: GradeOptions = {}): Promise<GradeReport> {
   const folders = [given].flat();
@@ -51,7 +39,7 @@ export async function grade(given: string | readonly string[], options: GradeOpt
   const { length } = folders.flatMap((folder) => scenarioFiles(definition, languageOf(definition, folder)));
   let done = 0;
   const onScenario = () => options.onProgress?.({ done: ++done, total: length });
-  const plan = { ...options, definition, onScenario };
+  const plan = { ...options, lab: definition, seeds: options.seeds?.toString(), onScenario };
   const names = folders.map((folder) => basename(resolve(folder)));
   const grades: (SubmissionGrade | null)[] = folders.map(() => null);
   const queue = folders.entries();
@@ -104,76 +92,4 @@ function requireSupport(lab: Lab, folder: string): void {
   const tool = language === 'python' ? 'python3' : lab.languages[language]!.build?.[0];
   if (tool !== undefined && !tool.includes('/') && !isInPath(tool))
     throw new UsageError(`Cannot grade ${folder}: there is no program '${tool}' in the PATH.`);
-}
-
-/** Returns null if grading was interrupted. */
-async function gradeFolder(folder: string, name: string, plan: Plan): Promise<SubmissionGrade | null> {
-  const language = languageOf(plan.definition, folder);
-  let outcomes: readonly ScenarioOutcome[] = [];
-  let error: string | null = null;
-  try {
-    outcomes = await runSubmission(folder, language, plan);
-  } catch (failure) {
-    if (!(failure instanceof SubmissionError)) throw failure;
-    error = failure.message;
-  }
-  if (plan.signal?.aborted && outcomes.length < scenarioFiles(plan.definition, language).length) return null;
-  const stages: StageGrade[] = [];
-  let index = 0;
-  for (const [stage, worth] of stagesOf(plan.definition, language)) {
-    const scenarios: ScenarioGrade[] = [];
-    for (const [scenario, maxPoints] of Object.entries(worth)) {
-      const outcome = outcomes[index++];
-      const { passed = false, reason = 'The submission did not run.', seed = null, text = '' } = outcome ?? {};
-      const page = await writePage(outcome, name, `${scenario}-${seed}.html`, plan);
-      scenarios.push({ name: scenario, points: passed ? maxPoints : 0, maxPoints, reason, seed, text, page });
-    }
-    stages.push({ name: stage, ...total(scenarios), scenarios });
-  }
-  return { folder, language, ...total(stages), error, stages };
-}
-
-async function runSubmission(folder: string, language: string | null, plan: Plan): Promise<readonly ScenarioOutcome[]> {
-  const { definition } = plan;
-  if (language === null) {
-    const expected = Object.values(definition.languages).map(({ submit }) => submit[0]);
-    throw new SubmissionError(`The folder has no solution: expected ${expected.join(' or ')}.`);
-  }
-  const timeout = plan.timeout ?? definition.languages[language]!.timeout ?? '30s';
-  const timeoutMs = parseDuration(timeout, '--timeout') / 1000;
-  const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-grade-'));
-  try {
-    fillWorkspace(workspace, definition, language, folder);
-    const command = definition.languages[language]!.build;
-    if (command !== undefined) await build(workspace, command, plan.signal);
-    const env = environmentFor(language);
-    const files = scenarioFiles(definition, language);
-    const { signal, onScenario } = plan;
-    const seeds = plan.seeds?.toString();
-    return await runGrader({ workspace, files, seeds, env, timeoutMs, signal, onScenario });
-  } finally {
-    rmSync(workspace, { recursive: true, force: true });
-  }
-}
-
-async function writePage(outcome: ScenarioOutcome | undefined, submission: string, name: string, plan: Plan) {
-  if (plan.outputDir === undefined || outcome?.order == null) return null;
-  const directory = join(plan.outputDir, submission);
-  try {
-    makeDirectory(directory);
-    const page = pageOf(playerPage(), { order: outcome.order, around: 'violation' });
-    await writeFileAtomically(join(directory, name), [page]);
-    return join(directory, name);
-  } catch (error) {
-    if (!(error instanceof OutputError)) throw error;
-    plan.onWarning?.(error.text);
-    return null;
-  }
-}
-
-function total(parts: readonly { readonly points: number; readonly maxPoints: number }[]) {
-  return {
-    points: parts.reduce((sum, { points }) => sum + points, 0),
-    maxPoints: parts.reduce((sum, { maxPoints }) => sum + maxPoints, 0),
-  };
 }

@@ -37,6 +37,10 @@ const manifest = v.strictObject({
   ),
   /** For each stage, the points awarded for each scenario in `scenarios/`. */
   stages: someOf(someOf(points)),
+  /** Scenarios that a submission must pass before the later scenarios of the same stage are run. */
+  required: v.optional(v.array(name), []),
+  /** For each scenario whose orders of events are searched too, the number of steps in that search. */
+  explore: v.optional(v.record(name, points), {}),
 });
 
 /** A lab: a folder with a manifest, a handout, scenarios, and one skeleton per language in `languages/`. */
@@ -56,6 +60,9 @@ export function openLab(given: string): Lab {
     );
   }
   const lab = { ...readManifest(directory), directory };
+  const names = Object.values(lab.stages).flatMap(Object.keys);
+  const unknown = [...lab.required, ...Object.keys(lab.explore)].find((each) => !names.includes(each));
+  if (unknown !== undefined) throw new UsageError(`${join(directory, MANIFEST)}: ${unknown} is in no stage.`);
   for (const language of Object.keys(lab.languages)) {
     const files = labFiles(lab, language);
     const missing = scenarioFiles(lab, language).find((file) => !files.has(file));

@@ -1,28 +1,42 @@
 import type { Order } from '../../report/page/opening.js';
+import type { Artifact } from '../formats/artifact.js';
 
-/** The argument of a grader process. */
+/** Asks a grader process to grade one scenario. */
 export interface GraderRequest {
-  /** Scenario files, relative to the workspace. */
-  readonly files: readonly string[];
+  /** The scenario file, relative to the workspace. */
+  readonly file: string;
   readonly seeds: string | undefined;
+  /** The length of the search through orders of events, which follows if the seeds pass. */
+  readonly steps: number;
+}
+
+/** The command that shows a failure again, apart from the path of the scenario. */
+export interface Reproduction {
+  readonly command: 'replay' | 'run';
+  readonly flags: readonly string[];
 }
 
 export interface ScenarioOutcome {
-  readonly passed: boolean;
-  /** Why the scenario failed, in one sentence. */
+  /** Why the scenario failed, in one sentence, or null if it passed. */
   readonly reason: string | null;
-  readonly seed: number | null;
-  /** The failure report, with its counterexample. */
-  readonly text: string;
+  /** True if the submission could not be loaded for this scenario. */
+  readonly isUnloadable?: true;
+  /** True if the scenario was not run, because of an earlier failure. */
+  readonly isSkipped?: true;
+  readonly seed?: number;
+  /** The counterexample. */
+  readonly text?: string;
+  readonly reproduction?: Reproduction;
+  /** The schedule that a search found. */
+  readonly artifact?: Artifact;
   /** The failing run, if a page can replay it. */
-  readonly order: Order | null;
+  readonly order?: Order;
 }
 
 /** A message from the grader process. Every message also serves as a heartbeat. */
 export type GraderMessage =
-  | { readonly kind: 'loaded' }
-  | { readonly kind: 'invalid'; readonly problem: string }
-  | { readonly kind: 'seed'; readonly seed: number }
-  /** A later outcome for the same file replaces an earlier one. */
+  /** The submission has loaded, and a seed or a part of a search comes next. */
+  | { readonly kind: 'running'; readonly seed?: number; readonly reproduction?: Reproduction }
+  /** A later outcome for the same request replaces an earlier one. */
   | { readonly kind: 'outcome'; readonly outcome: ScenarioOutcome }
-  | { readonly kind: 'next' };
+  | { readonly kind: 'done' };

@@ -1,6 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
+import { makeDirectory } from '../files/sink.js';
 import { filesIn, type Lab, labFiles } from './lab.js';
 
 /** The submission cannot run, and scores no points. */
@@ -19,21 +20,32 @@ export function languageOf(lab: Lab, folder: string): string | null {
 }
 
 /**
- * Fills an empty directory with the submission's source files and the lab's own version of everything else, so that edits
- * to scenarios or to the protocol definition have no effect.
+ * Returns the source of each file to grade, by relative path: the submission's source files and the lab's own version of
+ * everything else, so that edits to scenarios or to the protocol definition have no effect.
  */
-export function fillWorkspace(workspace: string, lab: Lab, language: string, folder: string): void {
+export function gradedFiles(lab: Lab, language: string, folder: string): ReadonlyMap<string, string> {
   const { submit } = lab.languages[language]!;
   const submitted = new Map(filesIn(folder).filter(([file]) => SOURCE_FILE.test(file) || submit.includes(file)));
-  const missing = submit.find((file) => !submitted.has(file));
-  if (missing !== undefined) throw new SubmissionError(`${missing} is missing, or is not a regular file.`);
+  if (!submit.some((file) => submitted.has(file))) throw new SubmissionError(`${submit[0]} is not a regular file.`);
   if ([...submitted.values()].reduce((sum, file) => sum + statSync(file).size, 0) > MAX_BYTES)
     throw new SubmissionError('The source files are larger than 10 MB in total.');
-  const provided = [...labFiles(lab, language)].filter(([file]) => !submit.includes(file));
-  for (const [file, source] of new Map([...submitted, ...provided])) {
-    mkdirSync(dirname(join(workspace, file)), { recursive: true });
-    copyFileSync(source, join(workspace, file));
+  return new Map([...submitted, ...[...labFiles(lab, language)].filter(([file]) => !submit.includes(file))]);
+}
+
+export function copyFiles(files: ReadonlyMap<string, string>, directory: string): void {
+  for (const [file, source] of files) {
+    makeDirectory(dirname(join(directory, file)));
+    copyFileSync(source, join(directory, file));
   }
+}
+
+/** Returns true if commands behave in the folder as they do in a copy of the files. */
+export function hasSameFiles(files: ReadonlyMap<string, string>, folder: string): boolean {
+  const present = new Map(filesIn(folder));
+  const read = (path: string) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
+  return [...files].every(
+    ([file, source]) => file.endsWith('.md') || (present.has(file) && read(present.get(file)!) === read(source)),
+  );
 }
 
 /** Runs the language's build command in the workspace. */

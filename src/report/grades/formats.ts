@@ -6,8 +6,8 @@ import { tableLines } from '../terminal/table.js';
 import { stack } from '../terminal/text.js';
 import type { GradeReport, ScenarioGrade, SubmissionGrade } from './grades.js';
 
-/** The output formats that `grade --reporter` accepts. */
-export const gradeFormats: Readonly<Record<string, (report: GradeReport, painter: Painter) => string>> = {
+/** The output formats that `grade --reporter` accepts. A format returns null if it cannot express the report. */
+export const gradeFormats: Readonly<Record<string, (report: GradeReport, painter: Painter) => string | null>> = {
   default: terminal,
   json: (report) => `${jsonText(report, 2)}\n`,
   csv: (report) => csvTable(...classTable(report)),
@@ -32,29 +32,36 @@ function submissionText({ error, stages, points, maxPoints }: SubmissionGrade, p
   const firstFailed = stages.find(({ points, maxPoints }) => points < maxPoints);
   const failures = stages.flatMap((stage) =>
     stage.scenarios
-      .filter(({ reason }) => reason !== null)
+      .filter(({ reason, skipped }) => reason !== null && !skipped)
       .map((each) => [
         painter.bold(painter.bad(`✖ ${each.name}${each.seed === null ? '' : `, seed ${each.seed}`}`)),
-        visibleLines(feedback(stage === firstFailed ? each : { ...each, text: '' })),
+        visibleLines(feedback(stage === firstFailed ? each : { ...each, text: '', reproduce: null })),
       ]),
   );
   const rows = stages.map(({ name, points, maxPoints, scenarios }) => [
     name,
     `${points}/${maxPoints}`,
-    scenarios
-      .map(({ name, reason }) => (reason === null ? painter.good(`✔ ${name}`) : painter.bad(`✖ ${name}`)))
-      .join('  '),
+    scenarios.map((each) => markOf(each, painter)).join('  '),
   ]);
   const table = tableLines([...rows, ['total', `${points}/${maxPoints}`, '']], { gap: 2, align: ['left', 'right'] });
-  return `${stack([...(error === null ? failures : [[visibleLines(error)]]), table]).trimEnd()}\n`;
+  return `${stack([...(failures.length > 0 || error === null ? failures : [[visibleLines(error)]]), table]).trimEnd()}\n`;
 }
 
-function feedback({ reason, text, page }: ScenarioGrade): string {
-  return `${text.trimEnd() || (reason ?? '')}${page === null ? '' : `\nWatch:     ${page}`}`;
+function markOf({ name, reason, skipped }: ScenarioGrade, painter: Painter): string {
+  if (skipped) return painter.dim(`- ${name} (not run)`);
+  return reason === null ? painter.good(`✔ ${name}`) : painter.bad(`✖ ${name}`);
+}
+
+function feedback({ reason, text, reproduce, page }: ScenarioGrade, place: 'here' | 'inLab' = 'here'): string {
+  const links = [
+    ...(reproduce === null ? [] : [`Reproduce: ${reproduce[place]}`]),
+    ...(page === null || place === 'inLab' ? [] : [`Watch:     ${page}`]),
+  ];
+  return [...(text === '' ? [reason ?? ''] : [text.trimEnd(), '']), ...links].join('\n').trimEnd();
 }
 
 /** Builds the table of grades for the class. A cell is empty if the stage is omitted for the submission's language. */
-function classTable({ submissions }: GradeReport) {
+function classTable({ submissions, ungraded }: GradeReport) {
   const names = [...new Set(submissions.flatMap(({ stages }) => stages.map(({ name }) => name)))];
   const rows = submissions.map(({ folder, language, stages, points, maxPoints, error }) => [
     folder,
@@ -64,12 +71,16 @@ function classTable({ submissions }: GradeReport) {
     maxPoints,
     error?.split('\n')[0] ?? null,
   ]);
-  return [['submission', 'language', ...names, 'points', 'max_points', 'error'], rows] as const;
+  const missing = ungraded.map((folder) => [folder, null, ...names.map(() => null), null, null, 'Not graded.']);
+  return [
+    ['submission', 'language', ...names, 'points', 'max_points', 'error'],
+    [...rows, ...missing],
+  ] as const;
 }
 
 function junit({ submissions }: GradeReport): string {
   return junitDocument(
-    submissions.flatMap(({ folder, error, stages }) =>
+    submissions.flatMap(({ folder, stages }) =>
       stages.map(({ name, scenarios }) => ({
         name: submissions.length > 1 ? `${folder}: ${name}` : name,
         file: folder,
@@ -77,23 +88,23 @@ function junit({ submissions }: GradeReport): string {
           name: each.name,
           verdict: each.reason === null ? ('pass' as const) : ('fail' as const),
           message: each.reason ?? '',
-          text: error ?? feedback(each),
+          text: feedback(each),
         })),
       })),
     ),
   );
 }
 
-/** Formats the grade of one submission as a Gradescope `results.json` file. */
-function gradescope({ submissions: [submission] }: GradeReport): string {
-  if (submission === undefined) return `${jsonText({ output: 'Grading was interrupted.' }, 2)}\n`;
+/** Formats the grade of one submission as a Gradescope `results.json` file, which must have a score. */
+function gradescope({ submissions: [submission] }: GradeReport): string | null {
+  if (submission === undefined) return null;
   const tests = submission.stages.flatMap(({ name: stage, scenarios }) =>
     scenarios.map((each) => ({
       name: `${stage}: ${each.name}`,
       score: each.points,
       max_score: each.maxPoints,
       status: each.reason === null ? 'passed' : 'failed',
-      output: feedback({ ...each, page: null }),
+      output: feedback(each, 'inLab'),
       output_format: 'text',
     })),
   );

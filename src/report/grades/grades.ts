@@ -13,8 +13,12 @@ export interface ScenarioGrade extends Points {
   readonly reason: string | null;
   /** The first failing seed. */
   readonly seed: number | null;
-  /** The counterexample and the command that reproduces it, or an empty string. */
+  /** True if the scenario was not run, because of an earlier failure in its stage. */
+  readonly skipped: boolean;
+  /** The counterexample, or an empty string. */
   readonly text: string;
+  /** The command that shows the failure again: where `grade` ran, and in a student's own lab folder. */
+  readonly reproduce: { readonly here: string; readonly inLab: string } | null;
   /** The path of a page that replays the failure. */
   readonly page: string | null;
 }
@@ -29,7 +33,7 @@ export interface StageGrade extends Points {
 export interface SubmissionGrade extends Points {
   readonly folder: string;
   readonly language: string | null;
-  /** The reason why the submission could not run at all, such as a syntax error. */
+  /** The reason why the submission, or one of its stages, could not run at all, such as a syntax error. */
   readonly error: string | null;
   readonly stages: readonly StageGrade[];
 }
@@ -38,6 +42,6 @@ export interface SubmissionGrade extends Points {
 export interface GradeReport {
   readonly lab: string;
   readonly submissions: readonly SubmissionGrade[];
-  /** The submission folders that were not graded because grading was interrupted. */
+  /** The submission folders that were not graded because grading was interrupted or the machine kept killing it. */
   readonly ungraded: readonly string[];
 }

@@ -3,12 +3,14 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { gradeFormats } from '../../../src/report/grades/formats.js';
 import { plainPainter } from '../../../src/report/painter.js';
-import { root, temporaryDirectory } from '../../cli/binary.js';
+import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library } from '../built.js';
-import { isLong, skeleton, solution } from './submissions.js';
+import { shortcuts } from './shortcuts.js';
+import { studentBugs } from './student-bugs.js';
+import { sizedLab, skeleton, solution } from './submissions.js';
 
 const { createLab, grade } = library;
-const quick = { stage: 'election', seeds: 1 };
+const quick = { lab: sizedLab('raft'), stage: 'election', seeds: 1 };
 
 /** A teacher's copy of the Raft lab, with one scenario. */
 function teachersLab(stages = '{ warm-up: { election-quiet: 7 } }'): string {
@@ -41,7 +43,7 @@ describe('grade', () => {
     writeFileSync(join(folder, 'checks.mjs'), 'throw new Error("loaded");');
     writeFileSync(join(folder, 'protocol.mjs'), 'throw new Error("loaded");');
     writeFileSync(join(folder, 'lab.yaml'), readFileSync(join(folder, 'lab.yaml'), 'utf8').replace(': 5,', ': 500,'));
-    const [submission] = (await grade(folder, quick)).submissions;
+    const [submission] = (await grade(folder, { ...quick, lab: undefined })).submissions;
     expect(submission).toMatchObject({ error: null, maxPoints: 25 });
     expect(submission!.stages[0]!.scenarios[2]!.reason).toMatch(/^elected-by-majority: .* with 2 of 5 votes/);
   });
@@ -61,7 +63,7 @@ describe('grade', () => {
     rmSync(join(folders[2]!, 'raft.mjs'));
     expect((await grade(folders, { ...quick, jobs: 1 })).submissions).toMatchObject([
       { points: 0, error: expect.stringContaining('exited with code 0') },
-      { points: 0, error: expect.stringContaining('SyntaxError') },
+      { points: 0, error: expect.stringMatching(/raft\.mjs:\d+:1: Unexpected/) },
       { points: 0, error: expect.stringContaining('expected raft.mjs') },
       { points: 25, error: null },
     ]);
@@ -69,8 +71,9 @@ describe('grade', () => {
 
   it('continues with the next scenario after the process dies', async () => {
     const folder = solution('raft', [['onStart() {', 'onStart() { if (this.nodes.length === 3) process.exit(1);']]);
-    const [submission] = (await grade(folder, quick)).submissions;
-    expect(submission!.stages[0]!.scenarios.map(({ points }) => points)).toEqual([0, 0, 10]);
+    const lab = teachersLab('{ a: { election-quiet: 1, election-unreliable: 10 } }');
+    const [submission] = (await grade(folder, { lab, seeds: 1 })).submissions;
+    expect(submission!.stages[0]!.scenarios.map(({ points }) => points)).toEqual([0, 10]);
   });
 
   it('stops a submission that hangs', async () => {
@@ -80,11 +83,67 @@ describe('grade', () => {
     expect(JSON.stringify(report)).toMatch(/no result after (2 s of CPU time|20 s)/);
   });
 
-  it.runIf(isLong)('does not count time in which a submission gets no CPU', async () => {
-    const sleep = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 11_000);';
-    const folder = solution('raft', [['export default', `${sleep}\nexport default`]]);
-    const report = await grade(folder, { lab: teachersLab(), seeds: 1, timeout: '10s' });
+  it('does not count time in which a submission gets no CPU', async () => {
+    const sleep = 'if (!this.id) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6000);';
+    const folder = solution('raft', [['onStart() {', `onStart() { ${sleep}`]]);
+    const report = await grade(folder, { lab: teachersLab(), seeds: 1, timeout: '5s' });
     expect(report.submissions).toMatchObject([{ points: 7, error: null }]);
+  });
+
+  it('retries a scenario whose process was killed, and gives no mark if that keeps happening', async () => {
+    const killed = (times: number) => {
+      const count = JSON.stringify(join(temporaryDirectory(), `kills-${times}`));
+      const kill = `const fs = process.getBuiltinModule('fs'); fs.appendFileSync(${count}, '.');
+        if (fs.statSync(${count}).size <= ${times}) process.kill(process.pid, 'SIGKILL');`;
+      return solution('raft', [['onStart() {', `onStart() { ${kill}`]]);
+    };
+    const folders = [killed(1), killed(3)];
+    const report = await grade(folders, { lab: teachersLab(), seeds: 1, jobs: 1 });
+    expect(report).toMatchObject({ submissions: [{ points: 7, error: null }], ungraded: [folders[1]] });
+    expect(gradeFormats.csv!(report, plainPainter)).toMatch(/,,,,Not graded\.\r\n$/);
+  });
+
+  it.each([
+    ['has a syntax error', (file: string) => appendFileSync(file, '\nclass {'), /replication\.mjs:\d+:7: Expected/],
+    ['is missing', (file: string) => rmSync(file), /replication\.mjs is missing/],
+  ])('keeps the points of one stage if the file of another %s', async (_, spoil, message) => {
+    const folder = solution('primary-backup');
+    spoil(join(folder, 'replication.mjs'));
+    expect((await grade(folder, { seeds: 1 })).submissions).toMatchObject([
+      { points: 20, error: expect.stringMatching(message) },
+    ]);
+  });
+
+  it('gives each start of a server its own variables, static fields and globals', async () => {
+    const top = 'let starts = 0; class Counter { static starts = 0; } globalThis.count ??= 0;';
+    const check = 'if (++starts + ++Counter.starts + ++count !== 3) throw new Error("shared");';
+    const folder = solution('raft', [
+      ['export default', `${top}\nexport default`],
+      ['onStart() {', `onStart() { ${check}`],
+    ]);
+    const lab = teachersLab('{ a: { persistence-outage: 1 } }');
+    expect((await grade(folder, { lab, seeds: 1 })).submissions).toMatchObject([{ points: 1 }]);
+  });
+
+  it('names the variable through which servers communicate', async () => {
+    const folder = solution('paxos');
+    const shortcut = shortcuts.paxos!.find(({ name }) => name === 'shares a module variable')!;
+    writeFileSync(join(folder, 'synod.mjs'), shortcut.files['synod.mjs']!);
+    const [submission] = (await grade(folder, { stage: 'single-decree' })).submissions;
+    expect(submission!.stages[0]!.scenarios[0]!.reason).toContain('relies on shared memory (table)');
+  });
+
+  it('prints commands that repeat a seed and a schedule, even if the folder has no scenarios', async () => {
+    const directory = temporaryDirectory();
+    const { edits } = studentBugs.paxos!.find(({ name }) => name === 'counts a vote for an earlier ballot')!;
+    const folders = { search: solution('paxos', edits), seed: skeleton('paxos') };
+    for (const [name, folder] of Object.entries(folders)) {
+      cpSync(join(folder, 'synod.mjs'), join(directory, name, 'synod.mjs'));
+      const args = ['grade', name, '--lab', 'paxos', '--stage', 'single-decree', '--seeds', '1'];
+      const [, command] = /^Reproduce: npx splitbrain (.*)$/m.exec(splitbrain(args, { directory }).stdout)!;
+      expect(command).toMatch(name === 'seed' ? /--seed 1/ : /explored\.json$/);
+      expect(splitbrain(command!.split(' '), { directory })).toMatchObject({ code: 1, stderr: '' });
+    }
   });
 
   it('grades TypeScript in several modules, and writes its pages', async () => {
@@ -101,6 +160,8 @@ describe('grade', () => {
     const folder = solution('raft');
     const report = await grade(folder, { signal: controller.signal, onProgress: () => controller.abort() });
     expect(report).toMatchObject({ submissions: [], ungraded: [folder] });
+    // Gradescope rejects a file without a score.
+    expect(gradeFormats.gradescope!(report, plainPainter)).toBeNull();
   });
 
   it('reports a failure with its counterexample and page, in every format', async () => {
@@ -109,13 +170,14 @@ describe('grade', () => {
     const { page, seed } = submission.stages[0]!.scenarios[0]!;
     expect(seed).toBeGreaterThan(100);
     expect(existsSync(page!)).toBe(true);
-    const format = (name: string) => gradeFormats[name]!({ ...report, submissions: [submission] }, plainPainter);
-    expect(format('default')).toContain(`replay scenarios/election-quiet.yaml --seed ${seed}\nWatch:     ${page}`);
+    const format = (name: string) => gradeFormats[name]!({ ...report, submissions: [submission] }, plainPainter)!;
+    expect(format('default')).toContain(`/scenarios/election-quiet.yaml --seed ${seed}\nWatch:     ${page}`);
     expect(format('csv')).toBe(
       "submission,language,election,points,max_points,error\r\n'=cmd<1>,javascript,0,0,25,\r\n",
     );
     expect(format('junit')).toContain('tests="3" failures="3"');
     const { score, tests } = JSON.parse(format('gradescope'));
     expect([score, tests[0]]).toMatchObject([0, { name: 'election: election-quiet', score: 0, max_score: 5 }]);
+    expect(tests[0].output).toMatch(/Reproduce: npx splitbrain replay scenarios\/election-quiet\.yaml --seed \d+$/);
   });
 });

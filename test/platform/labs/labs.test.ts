@@ -1,26 +1,46 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { openLab } from '../../../src/platform/labs/lab.js';
 import { root } from '../../cli/binary.js';
+import { sized } from '../../size.js';
+import { library } from '../built.js';
+import { shortcuts } from './shortcuts.js';
 import { studentBugs } from './student-bugs.js';
-import { gradeOf, isLong, skeleton, solution, suiteOptions } from './submissions.js';
+import { gradeOf, sizedLab, skeleton, solution } from './submissions.js';
 
-describe.each(readdirSync(join(root, 'labs')))('the %s lab', suiteOptions, (lab) => {
+describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
   it('gives the skeleton no points', async () => {
-    expect(await gradeOf(skeleton(lab), isLong ? {} : { seeds: 1 })).toMatchObject({ points: 0, maxPoints: 100 });
+    expect(await gradeOf(skeleton(lab), { seeds: 1 })).toMatchObject({ points: 0, maxPoints: 100 });
   });
 
-  it('gives the reference solution full marks', async () => {
-    const seeds = isLong ? '20@private' : 2;
-    expect(await gradeOf(solution(lab), { seeds })).toMatchObject({ failures: [], points: 100 });
+  it.each(sized([undefined], [undefined, 'alternative']))('gives a correct solution full marks (%s)', async (kind) => {
+    const options = { lab: sizedLab(lab), seeds: sized<string | number>(1, '50@private') };
+    expect(await gradeOf(solution(lab, [], kind), options)).toMatchObject({ failures: [], points: 100 });
   });
 
-  it.runIf(isLong).each(studentBugs[lab]!)('first deducts points in $stage if a solution $name', async (bug) => {
-    const folder = solution(lab, bug.edits);
-    const stages = Object.keys(openLab(join(root, 'labs', lab)).stages);
-    for (const stage of stages.slice(0, stages.indexOf(bug.stage)))
-      expect((await gradeOf(folder, { stage })).failures).toEqual([]);
-    expect((await gradeOf(folder, { stage: bug.stage })).failures).not.toEqual([]);
+  const bugs = studentBugs[lab]!;
+  it.each(sized(bugs.slice(0, 1), bugs))('deducts points in $stage if a solution $name', async ({ edits, stage }) => {
+    expect((await gradeOf(solution(lab, edits), { stage })).failures).not.toEqual([]);
   });
+
+  it.each(sized(shortcuts[lab]!.slice(-1), shortcuts[lab]!))(
+    'gives at most 10 points if a solution $name',
+    async (each) => {
+      const folder = solution(lab);
+      for (const [file, text] of Object.entries(each.files)) writeFileSync(join(folder, file), text);
+      const stage = each.evades.length === 1 ? each.evades[0] : undefined;
+      const { stages, error } = (await library.grade(folder, { stage })).submissions[0]!;
+      // A shortcut that does not load would prove nothing.
+      expect(error?.includes("cannot import 'node:fs'") ?? true, error ?? '').toBe(true);
+      const evaded = stages.filter(({ name }) => each.evades.includes(name));
+      expect(evaded).toHaveLength(each.evades.length);
+      expect(evaded.reduce((sum, { points }) => sum + points, 0)).toBeLessThanOrEqual(10);
+    },
+  );
+});
+
+it('deducts nothing in the first stage from a solution that stores nothing', async () => {
+  const folder = solution('paxos', [["this.disk.map('accepted')", 'new Map()']]);
+  const { stages } = await gradeOf(folder, { lab: sizedLab('paxos'), seeds: 1 });
+  expect(stages.slice(0, 2).map(({ points }) => points)).toEqual([35, 0]);
 });

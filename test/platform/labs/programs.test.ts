@@ -2,31 +2,36 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../cli/binary.js';
+import { sized } from '../../size.js';
 import { programBugs } from './student-bugs.js';
-import { gradeOf, isLong, skeleton, solution, suiteOptions } from './submissions.js';
+import { gradeOf, skeleton, solution } from './submissions.js';
+
+const scope = sized({ stage: 'election', seeds: 1 }, {});
+const maxPoints = sized(25, 100);
 
 describe.each([
   { language: 'python', file: 'node.py' },
   { language: 'go', file: 'node/node.go' },
-])('the raft lab in $language', suiteOptions, ({ language, file }) => {
+])('the raft lab in $language', ({ language, file }) => {
   it('includes the current client library', () => {
     const read = (directory: string) => readFileSync(join(root, directory, language, file), 'utf8');
     expect(read('labs/raft/languages')).toBe(read('clients'));
   });
 
-  it.runIf(isLong)('gives the reference solution full marks', async () => {
-    expect(await gradeOf(solution('raft', [], language))).toMatchObject({ failures: [], points: 100 });
+  it('gives the reference solution full marks', async () => {
+    expect(await gradeOf(solution('raft', [], language), scope)).toMatchObject({ failures: [], points: maxPoints });
   });
 
-  it.runIf(isLong)('gives the skeleton no points', async () => {
-    expect(await gradeOf(skeleton('raft', language))).toMatchObject({ points: 0, maxPoints: 100 });
+  it('gives the skeleton no points', async () => {
+    expect(await gradeOf(skeleton('raft', language), scope)).toMatchObject({ points: 0, maxPoints });
   });
 
-  it.runIf(isLong).each(programBugs[language]!)('deducts points in $stage if a solution $name', async (bug) => {
+  const bugs = programBugs[language]!;
+  it.each(sized(bugs.slice(0, 1), bugs))('deducts points in $stage if a solution $name', async (bug) => {
     const folder = solution('raft', bug.edits, language);
     const { stages, failures } = await gradeOf(folder, { stage: bug.stage, outputDir: folder });
     expect(failures).not.toEqual([]);
-    for (const { reason, page } of stages[0]!.scenarios)
-      if (reason !== null) expect(existsSync(page!), reason).toBe(true);
+    for (const { reason, skipped, page } of stages[0]!.scenarios)
+      if (reason !== null && !skipped) expect(existsSync(page!), reason).toBe(true);
   });
 });

@@ -26,6 +26,48 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
       'if (this.termAt(replicated) === this.term) ',
       '',
     ]),
+    bug('replication', 'acknowledges its whole log', [
+      'this.reply(from, true, matched)',
+      'this.reply(from, true, this.log.length)',
+    ]),
+    bug('replication', 'keeps matchIndex from an earlier term', [
+      'this.matchIndex.set(peer, 0)',
+      'this.matchIndex.set(peer, this.matchIndex.get(peer) ?? 0)',
+    ]),
+    bug('replication', 'accepts entries from a stale leader', [
+      'if (term < this.term) {',
+      'if (term < this.term - 1) {',
+    ]),
+    bug('election', 'forgets its vote when it hears from the leader', [
+      'this.leader = from;',
+      'this.leader = from;\nthis.votedFor.value = null;',
+    ]),
+    bug(
+      'election',
+      'grants a vote for an earlier term',
+      ['term === this.term && isFree', 'isFree'],
+      ['term: this.term, voteGranted', 'term, voteGranted'],
+    ),
+    bug('persistence', 'acknowledges entries before they are durable', [
+      'this.send(leader, {',
+      'this.sendUnforced(leader, {',
+    ]),
+    bug('persistence', 'votes before the vote is durable', [
+      "this.send(from, { type: 'RequestVoteReply'",
+      "this.sendUnforced(from, { type: 'RequestVoteReply'",
+    ]),
+    bug('snapshots', 'discards the entries after a snapshot', [
+      'if (this.termAt(snapshot.index) !== snapshot.term) ',
+      '',
+    ]),
+    bug('snapshots', 'keeps conflicting entries after a snapshot', [
+      'if (this.termAt(snapshot.index) !== snapshot.term) ',
+      'if (false) ',
+    ]),
+    bug('snapshots', 'labels a snapshot with the current term', [
+      'term: this.termAt(machine.applied)',
+      'term: this.term',
+    ]),
     bug('persistence', 'does not persist its vote', ["this.disk.cell('votedFor', null)", '{ value: null }']),
     bug('persistence', 'does not persist its term', ["this.disk.cell('currentTerm', 0)", '{ value: 0 }']),
     bug('persistence', 'does not persist its log', [
@@ -48,6 +90,49 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
     bug('single-decree', 'counts a duplicated vote twice', ['if (!proposal.votes.includes(from)) ', '']),
     bug('single-decree', 'counts a duplicated promise twice', ['if (!proposal.promises.includes(from)) ', '']),
     bug('single-decree', 'waits for all acceptors', ['Math.floor(this.nodes.length / 2) + 1', 'this.nodes.length']),
+    bug('single-decree', 'does not raise its promise when it accepts', [
+      'this.promised.set(key, ballot);\n    this.accepted',
+      'this.accepted',
+    ]),
+    bug('single-decree', 'counts a vote for an earlier ballot', [
+      'if (proposal?.ballot !== ballot) return;',
+      'if (!proposal || proposal.promises.length < this.majority) return;',
+    ]),
+    bug(
+      'single-decree',
+      'counts a promise for an earlier ballot',
+      ['proposal?.ballot !== ballot || ', '!proposal || '],
+      ["'Accept', key, ballot,", "'Accept', key, ballot: proposal.ballot,"],
+    ),
+    bug('single-decree', 'keeps promises from an earlier ballot', [
+      'promises: []',
+      'promises: this.proposals.get(key)?.promises.slice(0, this.majority - 1) ?? []',
+    ]),
+    bug('single-decree', 'keeps votes from an earlier ballot', [
+      'votes: []',
+      'votes: this.proposals.get(key)?.votes ?? []',
+    ]),
+    bug('single-decree', 'changes its value after a late promise', [
+      ' || proposal.promises.length >= this.majority',
+      '',
+    ]),
+    bug('single-decree', 'keeps the ballot of its first vote for a value', [
+      'this.accepted.set(key, { ballot, value });',
+      'if (this.accepted.get(key)?.value !== value) this.accepted.set(key, { ballot, value });',
+    ]),
+    bug('single-decree', 'reports its promise as the ballot of its vote', [
+      'accepted: this.accepted.get(key) ?? null',
+      'accepted: this.accepted.has(key) ? { ...this.accepted.get(key), ballot } : null',
+    ]),
+    bug('recovery', 'reuses a ballot after a restart', ["this.disk.cell('round', 0)", '{ value: 0 }']),
+    bug('recovery', 'votes before the vote is durable', [
+      "this.send(from, { type: 'Accepted'",
+      "this.sendUnforced(from, { type: 'Accepted'",
+    ]),
+    bug('recovery', 'promises before the promise is durable', [
+      "this.send(from, { type: 'Promise'",
+      "this.sendUnforced(from, { type: 'Promise'",
+    ]),
     bug('recovery', 'does not persist accepted values', ["this.disk.map('accepted')", 'new Map()']),
     bug('recovery', 'does not persist promises', ["this.disk.map('promised')", 'new Map()']),
     bug('log', 'applies its own command instead of the chosen one', [
@@ -83,6 +168,32 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
     bug('fencing', 'accepts commands from an earlier view', [
       'isCurrent = this.isBackupIn(number)',
       'isCurrent = true',
+    ]),
+    bug('failover', 'restores a duplicated state transfer', [
+      'if (this.ready !== number) this.machine.restore',
+      'this.machine.restore',
+    ]),
+    bug(
+      'fencing',
+      'counts an acknowledgement from an earlier view',
+      ["'primary' || number !== this.view.number", "'primary'"],
+      [
+        'if (this.ready !== number) this.ready = number;\n    else if (index > this.machine.applied)',
+        'if (this.ready !== this.view.number) this.ready = this.view.number;\n    else if (index > this.machine.applied && this.queue.length > 0)',
+      ],
+    ),
+    bug('fencing', 'returns to an earlier view', [
+      'view.number <= this.view.number',
+      'view.number === this.view.number',
+    ]),
+    bug('fencing', 'accepts a state transfer from an earlier view', [
+      'if (!this.isBackupIn(number)) return;',
+      "if (this.role !== 'backup') return;",
+    ]),
+    bug('fencing', 'takes any ping as the acknowledgement of a view', [' && ready === this.view.number', '']),
+    bug('fencing', 'takes the acknowledgement of the previous view', [
+      'ready === this.view.number',
+      'ready >= this.view.number - 1',
     ]),
     bug('fencing', 'promotes a backup that has no state yet', [' && this.isAcknowledged', '']),
   ],

@@ -1,16 +1,12 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect } from 'vitest';
 import { root } from '../../cli/binary.js';
+import { sized } from '../../size.js';
 import { library } from '../built.js';
 import type { StudentBug } from './student-bugs.js';
 
-export const isLong = process.env.MODE === 'labs';
-/** The options of the suites that grade many submissions. */
-export const suiteOptions = isLong ? { concurrent: true, timeout: 3_600_000 } : {};
-
-// `temporaryDirectory` cannot tell concurrent tests apart.
 const folders = mkdtempSync(join(tmpdir(), 'splitbrain-labs-'));
 afterAll(() => rmSync(folders, { recursive: true, force: true }));
 
@@ -25,17 +21,24 @@ export function skeleton(lab: string, language?: string): string {
   return library.createLab(lab, { language, output: join(mkdtempSync(join(folders, 'each-')), 'student') }).directory;
 }
 
-function sourcesOf(lab: string, language?: string): Readonly<Record<string, string>> {
-  const directory = join('test/platform/labs/solutions', language === undefined ? lab : `${lab}-${language}`);
-  return Object.fromEntries(readdirSync(join(root, directory)).map((file) => [file, join(directory, file)]));
+/** A copy of a bundled lab in which, at the small size, the searches are short. */
+export function sizedLab(lab: string): string {
+  const copy = join(mkdtempSync(join(folders, 'each-')), lab);
+  cpSync(join(root, 'labs', lab), copy, { recursive: true });
+  const manifest = readFileSync(join(copy, 'lab.yaml'), 'utf8');
+  writeFileSync(join(copy, 'lab.yaml'), sized(manifest.replace(/: \d{5,}/g, ': 2000'), manifest));
+  return copy;
 }
 
-/** A student's folder with the reference solution. Each edit must apply to exactly one place. */
-export function solution(lab: string, edits: StudentBug['edits'] = [], language?: string): string {
-  const folder = skeleton(lab, language);
-  const files = new Map(
-    Object.entries(sourcesOf(lab, language)).map(([file, source]) => [file, readFileSync(join(root, source), 'utf8')]),
-  );
+/**
+ * A student's folder with a reference solution. Each edit must apply to exactly one place.
+ *
+ * @param kind a language other than JavaScript, or `alternative` for a second design
+ */
+export function solution(lab: string, edits: StudentBug['edits'] = [], kind?: string): string {
+  const folder = skeleton(lab, kind === 'alternative' ? undefined : kind);
+  const directory = join(root, 'test/platform/labs/solutions', kind === undefined ? lab : `${lab}-${kind}`);
+  const files = new Map(readdirSync(directory).map((file) => [file, readFileSync(join(directory, file), 'utf8')]));
   for (const [from, to] of edits) {
     const places = [...files].flatMap(([file, text]) => text.split(from).slice(1).fill(file));
     if (places.length !== 1) throw new Error(`'${from}' occurs ${places.length} times in the solution of ${lab}`);

@@ -1,0 +1,70 @@
+import { dirname, resolve } from 'node:path';
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { customProtocolPath } from '../../scenario/load.js';
+import { entryModule } from '../files/package-root.js';
+import { parseChanges } from '../load/changes.js';
+import { readSources } from '../load/load.js';
+import { watchModuleState } from '../load/module-state.js';
+import { selectScenarios } from '../load/select.js';
+import { compileProtocol, type Evaluate, isolated } from './isolation.js';
+import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
+
+/** One variant of a lab's scenario, loaded with a submission. */
+export interface Trial {
+  /** The scenario that decides the mark. Its nodes share no memory. */
+  readonly graded: Subject;
+  /** The scenario as `run` and `replay` load it. Use it only inside `Submission.asOrdinary`. */
+  readonly ordinary: Subject;
+  /** Names the top-level variables and static fields that ordinary runs have changed. */
+  readonly changedVariables: () => readonly string[];
+}
+
+/** The code of a submission, in the grader process. */
+export class Submission {
+  readonly sharedObjects: SharedObjects;
+  private readonly library: Readonly<Record<string, unknown>>;
+  private readonly globals = new SubmissionGlobals();
+  private readonly compiled = new Map<string, Evaluate>();
+  private readonly watchers = new Map<string, () => readonly string[]>();
+
+  static async open(): Promise<Submission> {
+    return new Submission(await import(entryModule('index.js').href));
+  }
+
+  private constructor(library: Readonly<Record<string, unknown>>) {
+    this.library = library;
+    this.sharedObjects = new SharedObjects(library);
+  }
+
+  /** @throws UsageError if the scenario or the code cannot be loaded */
+  async load(file: string): Promise<readonly Trial[]> {
+    const { source } = readSources([file])[0]!;
+    if (source instanceof UsageError) throw source;
+    const path = customProtocolPath(source.text);
+    const protocol = path === null ? null : resolve(dirname(file), path);
+    // The bundler comes first, because Node does not give the position of a syntax error in an imported file.
+    if (protocol !== null && !this.compiled.has(protocol))
+      this.compiled.set(protocol, compileProtocol(protocol, this.library));
+    const { subjects } = await this.asOrdinary(() => selectScenarios(file, parseChanges({})));
+    return subjects.map((subject) => this.trialOf(subject, protocol));
+  }
+
+  private trialOf(ordinary: Subject, file: string | null): Trial {
+    const { scenario } = ordinary;
+    // External and async programs already have their own memory.
+    if (file === null || scenario.protocol.asyncPrograms !== undefined)
+      return { graded: ordinary, ordinary, changedVariables: () => [] };
+    if (!this.watchers.has(file)) this.watchers.set(file, watchModuleState(scenario));
+    const protocol = isolated(scenario.protocol, this.compiled.get(file)!, (host) =>
+      this.sharedObjects.watchHost(host),
+    );
+    const graded: Subject = Object.create(ordinary, { scenario: { value: { ...scenario, protocol } } });
+    return { graded, ordinary, changedVariables: () => [...this.watchers.get(file)!(), ...this.globals.names] };
+  }
+
+  /** Runs work in which the submission sees the process's own globals. */
+  asOrdinary<Result>(work: () => Promise<Result>): Promise<Result> {
+    return this.globals.visibleIn(work);
+  }
+}

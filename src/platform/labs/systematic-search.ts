@@ -1,0 +1,104 @@
+import { Exploration } from '../../explorer/exploration.js';
+import { scheduledScenario } from '../../explorer/explored-scenario.js';
+import { type PlayedRun, playSchedule, ScheduleMismatch } from '../../explorer/replay/play.js';
+import type { Schedule } from '../../explorer/replay/schedule.js';
+import { sampleSchedules } from '../../explorer/sampling.js';
+import { wordsOf } from '../../report/counterexample/counterexample.js';
+import { notationOf } from '../../report/counterexample/notation.js';
+import { violationBlocks } from '../../report/failure.js';
+import { diagnose } from '../../report/index.js';
+import { everyStep } from '../../report/narration/every-step.js';
+import { plainPainter } from '../../report/painter.js';
+import { stack } from '../../report/terminal/text.js';
+import type { Interruptible } from '../../runner/turns.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { randomStream } from '../../sim/random/random.js';
+import { artifactOf } from '../formats/artifact.js';
+import { pageOrder } from '../load/page-request.js';
+import type { GraderRequest } from './messages.js';
+import { COLUMNS, type Grading, reasonOf } from './trial-seeds.js';
+
+/** A turn counts as at least this many states, because re-execution covers few states per turn, at a high cost. */
+const LEAST_PER_TURN = 500;
+/** The fraction of the steps that go to the exhaustive search, in which each new state is a step. */
+const EXHAUSTIVE_SHARE = 0.03;
+
+/**
+ * Searches orders of events for a fixed number of steps: the shortest deviations exhaustively, and then long walks. If
+ * it finds a counterexample, sends the outcome and returns false. Only a run that the kernel repeats on isolated nodes
+ * with accurate clocks costs points.
+ */
+export async function searchSystematically(grading: Grading, { steps, seeds = '' }: GraderRequest): Promise<boolean> {
+  const { submission, trial, send } = grading;
+  const { ordinary, graded } = trial;
+  // Programs cannot be saved and restored.
+  if (graded === ordinary) return true;
+  const { scenario, source } = ordinary;
+  const fails = (schedule: Schedule) => schedule.clocks === 'true' && failureOf(graded.scenario, schedule) !== null;
+  // Snapshots compare classes by identity, so the searches need the ordinary loading.
+  const search = (turns: Interruptible<Schedule | null>) => submission.asOrdinary(() => finished(turns, grading));
+  let schedule = await search(explore(scenario, EXHAUSTIVE_SHARE * steps));
+  if (schedule === null || !fails(schedule) || !fails(withDistinctDraws(schedule, scenario)))
+    schedule = await search(sampleSchedules(scenario, { seed: seeds, steps: (1 - EXHAUSTIVE_SHARE) * steps }, fails));
+  const confirmed = schedule && failureOf(graded.scenario, schedule);
+  if (schedule === null || confirmed === null) return true;
+  const found = schedule;
+  // Stack traces of the ordinary loading have the lines of the student's files.
+  const played = (await submission.asOrdinary(async () => failureOf(scenario, found))) ?? confirmed;
+  const violation = played.result.violations[0]!;
+  const trace = played.record?.trace ?? [];
+  const words = wordsOf(trace, scenario.protocol.leaderRole, notationOf(scenario));
+  const diagnosis = diagnose(trace, violation, [], words.leaderRole, words.notation);
+  const detail = { ...diagnosis, timeline: everyStep(trace, words) ?? diagnosis.timeline, decisive: null };
+  const text = stack(violationBlocks(violation, detail, plainPainter, COLUMNS));
+  const choice = { seed: played.result.seed, strict: false, schedule: { ...schedule, file: source.file } };
+  const order = { ...(await pageOrder(ordinary, choice, async () => played)), variant: scenario.variant };
+  const artifact = { ...artifactOf(scenario, source, played.result, true), kind: 'schedule', schedule } as const;
+  await send({ kind: 'outcome', outcome: { reason: reasonOf(violation), text, order, artifact } });
+  return false;
+}
+
+/** Returns null if the explorer cannot follow the design, for example because it sends timestamps. */
+async function finished(turns: Interruptible<Schedule | null>, { send }: Grading): Promise<Schedule | null> {
+  try {
+    for (;;) {
+      await send({ kind: 'running' });
+      const turn = turns.next();
+      if (turn.done) return turn.value;
+    }
+  } catch {
+    return null;
+  }
+}
+
+function* explore(scenario: Scenario, states: number): Interruptible<Schedule | null> {
+  const exploration = new Exploration(scenario, { by: 'deviations', most: Number.POSITIVE_INFINITY, goal: null });
+  let spent = 0;
+  let seen = 0;
+  for (const turn of exploration.run()) {
+    // The count starts again when the search raises its budgets.
+    spent += Math.max(LEAST_PER_TURN, exploration.standing.states - seen);
+    seen = exploration.standing.states;
+    if (spent > states) break;
+    yield turn;
+  }
+  return exploration.result().found?.schedule ?? null;
+}
+
+/** The exhaustive search gives many calls of `random()` the same value, which is unfair to a design that draws IDs. */
+function withDistinctDraws(schedule: Schedule, { nodes }: Scenario): Schedule {
+  const random = randomStream('', 'draws');
+  const draws = () => Array.from({ length: 8 }, random);
+  const steps = schedule.steps.map((step) => ('crash' in step ? step : { ...step, draws: draws() }));
+  return { ...schedule, steps, startDraws: nodes.map(draws) };
+}
+
+function failureOf(scenario: Scenario, schedule: Schedule): PlayedRun | null {
+  try {
+    const played = playSchedule(scheduledScenario(scenario, schedule), schedule);
+    return played.result.violations.length > 0 ? played : null;
+  } catch (error) {
+    if (error instanceof ScheduleMismatch) return null;
+    throw error;
+  }
+}
