@@ -124,6 +124,8 @@ export interface Actor {
   readonly isByzantine?: Track<boolean>;
   /** The status fields that the node reports. */
   readonly status: Readonly<Record<string, Track<unknown>>>;
+  /** The cells and map entries on the node's disk. They are recorded only if the protocol does not label its nodes. */
+  readonly stored?: Readonly<Record<string, Track<unknown>>> | undefined;
   /** The deadline of each timer, or null while it is not set. */
   readonly timers: Readonly<Record<string, Track<number | null>>>;
   readonly log: LogTrack | null;
@@ -171,6 +173,11 @@ export type Chapter = Omit<Caption, 'nodes'> & { readonly nodes: readonly number
 
 export type { TimelineRow, Tone };
 
+/** A step that led to the first violation, and the message that triggered it. */
+export interface Cause extends TimelineRow {
+  readonly arrow: { readonly from: string; readonly type: string; readonly sentUs: number | null } | null;
+}
+
 /** A client operation. */
 export interface Operation {
   readonly client: number;
@@ -186,6 +193,9 @@ export interface Operation {
   readonly result?: string | undefined;
 }
 
+/** A directed link between two actors. */
+export type Link = readonly [from: number, to: number];
+
 export interface FaultBand {
   /**
    * The `--set` path of the scenario entry that sets the fault's time, such as `faults.0`, or null if there is none.
@@ -193,7 +203,10 @@ export interface FaultBand {
   readonly entry: string | null;
   readonly verb: string;
   readonly nodes: readonly number[];
-  readonly cut: readonly (readonly [number, number])[];
+  /** The links on which no message arrives. */
+  readonly cut: readonly Link[];
+  /** The links that lose, delay or duplicate some messages. */
+  readonly degraded: readonly Link[];
   readonly startUs: number;
   readonly endUs: number | null;
 }
@@ -204,7 +217,7 @@ export type Answer =
   /** A recording to show if no other answer arrives within `waitMs`. */
   | { readonly kind: 'unchecked'; readonly animation: Animation; readonly waitMs: number }
   /** The timeline is sent after the recording, because it takes longer to format and playback does not need it. */
-  | { readonly kind: 'timeline'; readonly timeline: readonly TimelineRow[] }
+  | { readonly kind: 'timeline'; readonly timeline: readonly TimelineRow[]; readonly counterexample: readonly Cause[] }
   | { readonly kind: 'findings'; readonly findings: readonly Problem[] }
   | { readonly kind: 'diagram'; readonly text: string }
   | { readonly kind: 'steered'; readonly steered: Steered }
@@ -232,4 +245,36 @@ export function valueAt<T>(track: Track<T> | undefined, row: number): T | undefi
 /** Returns the trace row at which the value last changed, at or before `row`. */
 export function changedAt(track: Track<unknown>, row: number): number {
   return track.at[countUpTo(track.at, row) - 1] ?? -1;
+}
+
+/** Returns the fields that have a value after the first `row` trace rows, starting with the one that changed last. */
+export function latestFields(fields: Actor['stored'], row: number): readonly (readonly [string, Track<unknown>])[] {
+  return Object.entries(fields ?? {})
+    .filter(([, track]) => valueAt(track, row) !== undefined)
+    .sort(([, a], [, b]) => changedAt(b, row) - changedAt(a, row));
+}
+
+/** Key moments this close together count as simultaneous. */
+const SIMULTANEOUS_US = 2_000;
+
+/**
+ * Chooses the caption to show after the first `count` key moments: the most important of the last few, unless a later
+ * one has undone it, as a restart undoes a crash.
+ */
+export function captionAfter(chapters: readonly Chapter[], count: number): Chapter | null {
+  const last = chapters[count - 1];
+  if (last === undefined) return null;
+  let best = last;
+  const changed = new Set<number>();
+  for (let at = count - 1; at >= 0 && last.timeUs - chapters[at]!.timeUs < SIMULTANEOUS_US; at -= 1) {
+    const { kind, nodes, weight } = chapters[at]!;
+    if (weight > best.weight && !(kind === 'fault' && nodes.some((node) => changed.has(node)))) best = chapters[at]!;
+    if (kind === 'fault') for (const node of nodes) changed.add(node);
+  }
+  return best;
+}
+
+/** Formats an epoch in the protocol's terms, such as `term 3` or `ballot (3, n2)`. */
+export function epochInWords({ epochWord, picture }: Animation, epoch: number): string {
+  return `${epochWord} ${picture?.epochs[epoch] ?? epoch}`;
 }

@@ -30,7 +30,7 @@ export const missing =
 let browser: Promise<Browser> | null = null;
 afterAll(async () => (await browser)?.close());
 
-/** A page that was opened from a `file:` URL. */
+/** An open page. */
 export interface Visit {
   readonly page: Page;
   /** Errors, console messages and network requests. There must be none. */
@@ -39,7 +39,11 @@ export interface Visit {
   ready(): Promise<void>;
 }
 
-export async function visit(file: string, fragment = ''): Promise<Visit> {
+/**
+ * @param file a path, or the address of a page on this machine
+ * @param options.details whether to open the player's panels
+ */
+export async function visit(file: string, fragment = '', { details = true } = {}): Promise<Visit> {
   if (executablePath === null) throw new Error('There is no browser: install chromium, or name one in BROWSER_PATH.');
   browser ??= chromium.launch({
     executablePath,
@@ -51,13 +55,15 @@ export async function visit(file: string, fragment = ''): Promise<Visit> {
   page.on('console', (message) => troubles.push(message.text()));
   page.on('pageerror', (error) => troubles.push(error.message));
   page.on('request', (request) => {
-    if (!/^(file|blob|data):/.test(request.url())) troubles.push(request.url());
+    if (!/^(file|blob|data):/.test(request.url()) && !request.isNavigationRequest()) troubles.push(request.url());
   });
   const ready = async () => {
     await page.locator('main[aria-busy=false]').waitFor({ timeout: 60_000 });
+    // A failure opens its panels by itself, so a click could close them again.
+    if (details) await page.evaluate(`document.querySelector('main.simple [aria-expanded=false]')?.click()`);
   };
   await page.addInitScript(textRecorder);
-  await page.goto(`${pathToFileURL(file)}${fragment}`);
+  await page.goto(`${file.startsWith('http:') ? file : pathToFileURL(file)}${fragment}`);
   await ready();
   return { page, troubles, ready };
 }

@@ -8,11 +8,11 @@ import type { TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { type Animation, clusterAt, messageLabelOf, valueAt } from '../../web/animation.js';
+import { type Animation, clusterAt, countUpTo, messageLabelOf, valueAt } from '../../web/animation.js';
 import { record } from '../../web/simulation/record.js';
+import { sized } from '../size.js';
 
-const isLong = process.env.MODE === 'pages';
-const seeds = isLong ? [1, 2, 3, 4, 5, 6] : [1];
+const seeds = sized([1], [1, 2, 3, 4, 5, 6]);
 const directory = new URL('../../scenarios/', import.meta.url);
 const bundled = (name: string) => readFileSync(new URL(`${name}.yaml`, directory), 'utf8');
 
@@ -57,7 +57,10 @@ describe('the picture of a bundled protocol', () => {
     `scenario: short\nprotocol: ${name}\nrun: { for: 500ms, settle: 100ms }\nfaults: [{ at: 300ms, crash: any }]\nexpect: { always: all }`,
   ]);
   const files = (readdirSync(directory, { recursive: true }) as string[]).filter((file) => file.endsWith('.yaml'));
-  const all = isLong ? files.map((file) => [file, bundled(file.slice(0, -5))]) : short;
+  const all = sized(
+    short,
+    files.map((file) => [file, bundled(file.slice(0, -5))]),
+  );
   it.each(all)('is valid and does not change the run: %s', (_, text) => {
     const whole = scenarioOf(text!);
     // Some scenarios simulate hours.
@@ -143,6 +146,14 @@ run: { for: 500ms, settle: 0 }
 expect: { always: [agreement], eventually: [] }`;
     const scenario = scenarioOf(text, null, 'own-value-always');
     expect([1, 2, 3].map((seed) => checkAgainstVotes(scenario, seed))).toContain('2 values are chosen');
+  });
+
+  it('keeps the only ballot that has a vote, and counts the ballots that it omits', () => {
+    const { animation } = recorded(scenarioOf(bundled('paxos/highest-ballot-wins'), 'correct'));
+    const { rows, legend } = clusterAt(animation, countUpTo(animation.time, 1_215_000)).table!;
+    expect(rows.map(([ballot, value]) => `${textOf(ballot!)} ${textOf(value!)}`)).toContain('(1, n1) value-1');
+    const [, omitted = 0, all = rows.length] = /^(\d+) of (\d+) omitted/.exec(legend!) ?? [];
+    expect(Number(all) - Number(omitted)).toBe(rows.length);
   });
 
   it('writes ballots in one notation', () => {

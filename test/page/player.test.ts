@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { gradeOf, solution } from '../platform/labs/submissions.js';
+import { canvasText } from './audit.js';
 import { missing, visit } from './browser.js';
 
 if (missing !== null) console.warn(missing);
@@ -46,6 +48,30 @@ describe.skipIf(missing !== null)('a page of `view`', () => {
     expect(await page.textContent('.caption strong')).toMatch(/^n\d, the leader, crashes$/);
     await page.keyboard.press('e');
     expect(await page.textContent('.caption strong')).toMatch(/is the leader of term/);
+    expect(troubles).toEqual([]);
+  });
+
+  it('opens with the cluster alone, at a time in any unit, and reports a time that it cannot read', async () => {
+    const { file } = pageFor(passing);
+    const { page } = await visit(file, '#at=70ms', { details: false });
+    expect(await clock(page)).toBe(0.07);
+    expect(await page.locator('canvas').count()).toBe(1);
+    expect(await page.locator('button, input, select').count()).toBeLessThan(10);
+    await page.getByRole('button', { name: 'Details' }).click();
+    await page.locator('.timeline').waitFor();
+    await page.evaluate(`location.hash = '#at=soon'`);
+    expect(await page.getByRole('alert').textContent()).toContain("'soon' was ignored");
+  });
+
+  it("shows a student's counterexample, messages and stored values", async () => {
+    const folder = solution('paxos', [['if (!isAdmitted) return;', '']]);
+    const { stages } = await gradeOf(folder, { stage: 'single-decree', seeds: 2, outputDir: temporaryDirectory() });
+    const failure = stages[0]!.scenarios.find(({ page }) => page !== null)!;
+    const { page, troubles } = await visit(failure.page!, '', { details: false });
+    expect(await page.getByRole('list', { name: 'Counterexample' }).textContent()).toMatch(/Accepted from n\d/);
+    const [stage, lanes] = (await canvasText(page)).map(({ drawn }) => drawn.map(({ text }) => text).join('\n'));
+    expect(stage).toMatch(/^(accepted|promised)\[instance-\d+\] /m);
+    expect(lanes).toMatch(/^Accept(ed)?$/m);
     expect(troubles).toEqual([]);
   });
 

@@ -28,6 +28,7 @@ echo '{"dest":"c0","body":{"type":"init_ok"}}'; echo '{"idle":null}'; read -r li
     await page.locator('.caption').waitFor();
     await ready();
     expect(await page.textContent('.caption strong')).toBe('Violated: exception');
+    await page.getByRole('button', { name: 'Timeline' }).click();
     await page.getByRole('button', { name: /›\s*<b>no key x9<\/b>/ }).waitFor();
     const linked = await visit(join(directory, 'report.html'), await copiedLink(page));
     expect(await shown(linked.page)).toEqual(await shown(page));

@@ -6,52 +6,71 @@ import { toggle } from './playback.js';
 import * as state from './state.js';
 import { presenting, togglePresentation } from './viewport.js';
 
-const { moment, playing, speed } = state;
+const { moment, playing, showsPanels, speed } = state;
 
 const seconds = (us: number) => `${(us / 1e6).toFixed(us < 1e7 ? 4 : 3)} s`;
 
-export function Controls() {
-  const pace = speed.value;
+/** @param isSimple true if the page shows only the cluster, in which case a slider replaces the overview */
+export function Controls({ isSimple }: { readonly isSimple: boolean }) {
+  const step = (by: number) => () => state.goToStep(state.stepOf(moment.value.row) + by);
   return (
     <div class="controls" role="toolbar" aria-label="Player">
       <button type="button" title="Previous key moment (p)" onClick={() => state.jump(-1)}>
         <Icon path="M4 3v10M13 3 6 8l7 5z" />
       </button>
-      <button
-        type="button"
-        title="Previous event (←)"
-        onClick={() => state.goToStep(state.stepOf(moment.value.row) - 1)}
-      >
-        ‹
-      </button>
+      {!isSimple && (
+        <button type="button" title="Previous event (←)" onClick={step(-1)}>
+          ‹
+        </button>
+      )}
       <button type="button" class="play" title="Play (space)" onClick={toggle}>
         <Icon path={playing.value ? 'M4 3h3v10H4zM9 3h3v10H9z' : 'M4 2l9 6-9 6z'} />
       </button>
-      <button type="button" title="Next event (→)" onClick={() => state.goToStep(state.stepOf(moment.value.row) + 1)}>
-        ›
-      </button>
+      {!isSimple && (
+        <button type="button" title="Next event (→)" onClick={step(1)}>
+          ›
+        </button>
+      )}
       <button type="button" title="Next key moment (n)" onClick={() => state.jump(1)}>
         <Icon path="M12 3v10M3 3l7 5-7 5z" />
       </button>
-      <button
-        type="button"
-        title="Keys (?)"
-        onClick={() => {
-          help.value = !help.value;
-        }}
-      >
-        ?
-      </button>
-      <button
-        type="button"
-        title="Big layout for a projector (b)"
-        aria-pressed={presenting.value}
-        onClick={togglePresentation}
-      >
-        Present
-      </button>
       <output>{seconds(moment.value.timeUs)}</output>
+      {isSimple ? <Position /> : <ViewControls />}
       <TakeOver />
+      {!presenting.value && (
+        <button
+          type="button"
+          title="Show or hide the logs, messages, timeline and settings (d)"
+          aria-expanded={showsPanels.value}
+          onClick={state.togglePanels}
+        >
+          Details
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Position() {
+  return (
+    <input
+      type="range"
+      class="position"
+      aria-label="Time"
+      aria-valuetext={seconds(moment.value.timeUs)}
+      min="0"
+      max={state.animation.value!.endUs}
+      step="any"
+      value={moment.value.timeUs}
+      onInput={(event) => state.show(Math.round(Number(event.currentTarget.value)))}
+    />
+  );
+}
+
+function ViewControls() {
+  const pace = speed.value;
+  return (
+    <>
       <label class="speed">
         <button
           type="button"
@@ -76,6 +95,23 @@ export function Controls() {
         />
         <span>{pace === null ? 'slow motion at events' : `${span(pace)} per second`}</span>
       </label>
-    </div>
+      <button
+        type="button"
+        title="Keys (?)"
+        onClick={() => {
+          help.value = !help.value;
+        }}
+      >
+        ?
+      </button>
+      <button
+        type="button"
+        title="Big layout for a projector (b)"
+        aria-pressed={presenting.value}
+        onClick={togglePresentation}
+      >
+        Present
+      </button>
+    </>
   );
 }

@@ -46,7 +46,7 @@ function Reason() {
   if (reasons.length === 0 || (verdict === 'fail' && violations.length > 0)) return null;
   return (
     <span class="reason" title={reasons.join('\n')}>
-      {reasons[0]}
+      {reasons[0]!.replace(/\b(?:faults|nemesis)\[\d+\] \(/g, 'the fault (')}
     </span>
   );
 }

@@ -10,6 +10,7 @@ export function Help() {
     ['p n', 'previous or next key moment'],
     ['e f v', 'next election, fault or violation'],
     ['+ −', 'zoom the diagram (or use the mouse wheel)'],
+    ['d', 'show or hide the details'],
     ['b', 'big layout for a projector'],
     ['/', 'search the timeline'],
     ['drag', "a fault's red handle in the overview to rerun with the fault at a different time"],

@@ -1,10 +1,13 @@
 import { isEditable } from '../../src/report/page/opening.js';
-import { changedAt, valueAt } from '../animation.js';
+import { changedAt, latestFields, valueAt } from '../animation.js';
 import { inWords, span } from '../words.js';
 import { run } from './simulator.js';
 import * as state from './state.js';
 
 const { animation, moment, node, order } = state;
+
+/** The number of stored values to show, starting with the one that was written last. */
+const STORED_FIELDS = 50;
 
 export function Inspector() {
   const shown = animation.value!;
@@ -14,7 +17,12 @@ export function Inspector() {
   const step = state.stepOf(row);
   const since = step <= 0 ? 0 : shown.steps[step - 1]!;
   const isDown = valueAt(actor.up, row) === 'down';
-  const fields = Object.entries(actor.status).filter(([, track]) => valueAt(track, row) !== undefined);
+  const fields = [
+    ...Object.entries(actor.status).filter(([, track]) => valueAt(track, row) !== undefined),
+    ...latestFields(actor.stored, row)
+      .slice(0, STORED_FIELDS)
+      .map(([name, track]) => [`disk: ${name}`, track] as const),
+  ];
   const timers = Object.entries(actor.timers).flatMap(([name, track]) => {
     const deadline = valueAt(track, row);
     return deadline == null || deadline < timeUs ? [] : [{ name, left: deadline - timeUs }];

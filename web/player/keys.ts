@@ -24,6 +24,7 @@ const keys: Readonly<Record<string, () => void>> = {
   f: () => state.jump(1, 'fault'),
   v: () => state.jump(1, 'violation'),
   b: togglePresentation,
+  d: state.togglePanels,
   '+': () => zoomBy(0.7),
   '-': () => zoomBy(1.4),
   Home: () => state.goTo(0),
@@ -33,7 +34,12 @@ const keys: Readonly<Record<string, () => void>> = {
     picked.value = null;
     help.value = false;
   },
-  '/': () => document.getElementById('search')?.focus(),
+  '/': () => {
+    state.showsPanels.value = true;
+    state.tab.value = 'Timeline';
+    // The search field exists after the next render.
+    requestAnimationFrame(() => document.getElementById('search')?.focus());
+  },
   '?': () => {
     help.value = !help.value;
   },

@@ -1,4 +1,5 @@
 import { isEditable, type Order } from '../../src/report/page/opening.js';
+import { DURATION, parseQuantity } from '../../src/scenario/fields/quantity.js';
 import { source } from './state.js';
 
 /**
@@ -9,8 +10,18 @@ export const link = () => new URLSearchParams(location.hash.slice(1));
 
 /** Returns the time in the URL in microseconds, or null if there is none. */
 export function linkedMoment(): number | null {
-  const seconds = /^(\d+(?:\.\d+)?)s$/.exec(link().get('at') ?? '')?.[1];
-  return seconds === undefined ? null : Math.round(Number(seconds) * 1e6);
+  const parsed = parseQuantity(link().get('at') ?? '', DURATION);
+  return parsed.ok ? parsed.value : null;
+}
+
+/** Describes a time or a seed in the URL that cannot be used. */
+export function problemOfLink(): string | null {
+  const { at, seed } = Object.fromEntries(link());
+  if (at !== undefined && linkedMoment() === null)
+    return `The link's time '${at}' was ignored. Expected a duration such as 70ms or 2.1s.`;
+  return seed === undefined || /^\d+$/.test(seed)
+    ? null
+    : `The link's seed '${seed}' was ignored. Expected a whole number.`;
 }
 
 /** Applies the URL's parameters. An absent parameter keeps the request's value, and an empty one clears it. */

@@ -7,9 +7,14 @@ export function seedIn(text: string): number {
 }
 
 /** Builds a run request for a scenario that is embedded in the page, without overrides. */
-export function orderOf(text: string, seed: number, moments: readonly string[] = []): Order {
+export function orderOf(
+  text: string,
+  seed: number,
+  moments: readonly string[] = [],
+  protocol: Order['protocol'] = null,
+): Order {
   return {
     file: 'scenario.yaml',
-    ...{ text, seed, moments, strict: false, variant: null, bug: null, overrides: [], protocol: null },
+    ...{ text, seed, moments, strict: false, variant: null, bug: null, overrides: [], protocol },
   };
 }

@@ -1,7 +1,9 @@
+import { useComputed } from '@preact/signals';
 import { Picture } from './pictures/canvas.js';
+import { logLegendOf } from './pictures/legend.js';
 import { countLogs, describeEntry, drawLogs, hasLogs } from './pictures/logs.js';
 import { ClusterTable, hasTable } from './pictures/table.js';
-import { animation } from './state.js';
+import { animation, moment } from './state.js';
 
 export const hasPanels = () => hasLogs(animation.value!) || hasTable(animation.value!);
 
@@ -9,7 +11,7 @@ export const hasPanels = () => hasLogs(animation.value!) || hasTable(animation.v
 export function Panels() {
   const shown = animation.value!;
   const logs = countLogs(shown);
-  const legend = [shown.picture?.logLegend, shown.isReplicated && 'pale: not committed'].filter(Boolean).join(' · ');
+  const legend = useComputed(() => animation.value && logLegendOf(animation.value, moment.value.row)).value;
   return (
     <div class={hasTable(shown) ? 'entries with-table' : 'entries'} style={{ '--logs': logs }}>
       <ClusterTable />

@@ -1,8 +1,8 @@
-import { useSignal } from '@preact/signals';
 import { HandsOn } from '../hands-on/hands-on.js';
 import { session } from '../hands-on/session.js';
 import { Caption } from './caption.js';
 import { Controls } from './controls.js';
+import { Counterexample } from './counterexample.js';
 import { Head } from './head.js';
 import { Help, help } from './help.js';
 import { Inspector } from './inspector.js';
@@ -39,11 +39,18 @@ export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number
     );
   }
   const { width } = viewport.value;
+  const isSimple = !state.showsPanels.value && !presenting.value;
   const isCompact = !presenting.value && width > PHONE_WIDTH && width < compactBelow;
-  const hasColumn = hasPanels() && !isCompact;
+  const hasColumn = hasPanels() && !isCompact && !isSimple;
+  const looks = {
+    logs: hasColumn,
+    presenting: presenting.value,
+    simple: isSimple,
+    failure: state.counterexample.value.length > 0,
+  };
   return (
     <main
-      class={['player', hasColumn && 'logs', presenting.value && 'presenting'].filter(Boolean).join(' ')}
+      class={['player', ...Object.entries(looks).flatMap(([name, isOn]) => (isOn ? [name] : []))].join(' ')}
       style={{ zoom: presenting.value ? String(presentationZoom()) : '' }}
       aria-busy={state.progress.value !== null}
     >
@@ -62,16 +69,26 @@ export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number
         ))}
       </section>
       {hasColumn && <Panels />}
-      {!presenting.value && <Side withPanels={hasPanels() && isCompact} />}
-      <section class="lanes">
-        <Picture label="Messages over time" draw={drawLanes} onPoint={pickEvent} onWheel={zoom} />
-      </section>
-      <section class="overview">
-        <Picture label="Overview of the run: drag to seek" draw={drawOverview} onPoint={scrub} onRelease={drop} drags />
-      </section>
-      <Compare />
-      <Controls />
-      <WhatIf />
+      {!presenting.value && !isSimple && <Side withPanels={hasPanels() && isCompact} />}
+      {!isSimple && (
+        <>
+          <section class="lanes">
+            <Picture label="Messages over time" draw={drawLanes} onPoint={pickEvent} onWheel={zoom} />
+          </section>
+          <section class="overview">
+            <Picture
+              label="Overview of the run: drag to seek"
+              draw={drawOverview}
+              onPoint={scrub}
+              onRelease={drop}
+              drags
+            />
+          </section>
+          <Compare />
+        </>
+      )}
+      <Controls isSimple={isSimple} />
+      {!isSimple && <WhatIf />}
       {help.value && <Help />}
       {state.progress.value !== null && (
         <div class="busy">
@@ -95,10 +112,15 @@ export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number
   );
 }
 
-/** Shows the timeline or the state of a node, or the table and logs if they have no column of their own. */
+/** Shows the counterexample, the timeline or the state of a node, or the table and logs if they have no column of their own. */
 function Side({ withPanels }: { readonly withPanels: boolean }) {
-  const tabs = { ...(withPanels ? { Protocol: Panels } : {}), Timeline, State: Inspector };
-  const chosen = useSignal('');
+  const tabs = {
+    ...(state.counterexample.value.length > 0 && { Counterexample }),
+    ...(withPanels && { Protocol: Panels }),
+    Timeline,
+    State: Inspector,
+  };
+  const chosen = state.tab;
   const all = Object.entries(tabs);
   const [current, Content] = all.find(([name]) => name === chosen.value) ?? all[0]!;
   return (

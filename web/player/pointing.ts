@@ -10,8 +10,10 @@ export function pickNode(x: number, y: number, { width, height }: { width: numbe
   const seats = places(animation.value!, width, height, moment.value.timeUs);
   const distances = seats.map((seat) => Math.hypot(seat.x - x, seat.y - y));
   const nearest = distances.indexOf(Math.min(...distances));
-  if (distances[nearest]! < seats[nearest]!.size + 14 && animation.value!.actors[nearest]!.isServer)
-    node.value = nearest;
+  if (distances[nearest]! >= seats[nearest]!.size + 14 || !animation.value!.actors[nearest]!.isServer) return;
+  node.value = nearest;
+  state.tab.value = 'State';
+  state.showsPanels.value = true;
 }
 
 export function scrub(x: number, y: number, { width }: { width: number }, { type }: PointerEvent) {
@@ -60,5 +62,6 @@ export function zoom(event: WheelEvent) {
 }
 
 export function zoomBy(factor: number) {
+  state.fitsCounterexample.value = false;
   state.zoomUs.value = Math.min(animation.value!.endUs * 1.6, Math.max(500, state.zoomUs.value * factor));
 }

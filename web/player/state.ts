@@ -1,7 +1,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { Mark } from '../../src/lessons/examine.js';
 import type { Order } from '../../src/report/page/opening.js';
-import { type Animation, type Chapter, countUpTo, type TimelineRow } from '../animation.js';
+import { type Animation, type Cause, type Chapter, captionAfter, countUpTo, type TimelineRow } from '../animation.js';
 
 /** The current playback position, as a number of trace rows and a virtual time. */
 export interface Moment {
@@ -41,8 +41,20 @@ export const playing = signal(false);
 export const speed = signal<number | null>(null);
 /** The time span that the diagram shows, in microseconds. */
 export const zoomUs = signal(60_000);
+/** True while the diagram shows the whole counterexample, until the user zooms. */
+export const fitsCounterexample = signal(false);
+/** The times of the counterexample, which the diagram spaces evenly. Empty if its time axis is linear. */
+export const diagramStepsUs = computed<readonly number[]>(() => {
+  if (!fitsCounterexample.value) return [];
+  const times = counterexample.value.flatMap(({ timeUs, arrow }) => [timeUs, arrow?.sentUs ?? timeUs]);
+  const steps = [...new Set([...times, animation.value?.violations[0]?.timeUs ?? 0])].sort((a, b) => a - b);
+  const { timeUs } = moment.value;
+  return steps.length > 1 && timeUs >= steps[0]! && timeUs <= steps.at(-1)! ? steps : [];
+});
 /** The time window that the diagram shows. More of the past is shown than of the future. */
 export const diagramWindow = computed(() => {
+  const steps = diagramStepsUs.value;
+  if (steps.length > 0) return { fromUs: steps[0]!, toUs: steps.at(-1)! };
   const fromUs = moment.value.timeUs - zoomUs.value * 0.62;
   return { fromUs, toUs: fromUs + zoomUs.value };
 });
@@ -53,6 +65,12 @@ export const picked = signal<number | null>(null);
 export const dragged = signal<{ readonly fault: number; readonly atUs: number } | null>(null);
 export const details = signal<readonly TimelineRow[]>([]);
 export const timeline = signal<readonly TimelineRow[]>([]);
+/** The steps that led to the first violation. */
+export const counterexample = signal<readonly Cause[]>([]);
+/** True if the page shows all its panels, and not only the caption, the cluster and the playback controls. */
+export const showsPanels = signal(false);
+/** The tab of the side panel, or an empty string for the first one. */
+export const tab = signal('');
 export const dark = signal(false);
 const landmarks = computed<readonly Chapter[]>(() => {
   const isLesson = lessonTimesUs.value !== null;
@@ -66,17 +84,9 @@ const landmarks = computed<readonly Chapter[]>(() => {
 const landmarkTimes = computed(() => landmarks.value.map(({ timeUs }) => timeUs));
 
 /** The most recent key moment (chapter) at the current playback time. */
-export const chapter = computed<Chapter | null>(() => {
-  const { timeUs } = moment.value;
-  const all = landmarks.value;
-  const last = countUpTo(landmarkTimes.value, timeUs) - 1;
-  // If several key moments are nearly simultaneous, show the most important one.
-  let best = all[last] ?? null;
-  for (let index = last; index >= 0 && all[last]!.timeUs - all[index]!.timeUs < 2_000; index -= 1) {
-    if (all[index]!.weight > best!.weight) best = all[index]!;
-  }
-  return best;
-});
+export const chapter = computed<Chapter | null>(() =>
+  captionAfter(landmarks.value, countUpTo(landmarkTimes.value, moment.value.timeUs)),
+);
 export const nextChapter = computed<Chapter | null>(() => {
   return landmarks.value[countUpTo(landmarkTimes.value, moment.value.timeUs)] ?? null;
 });
@@ -86,6 +96,10 @@ export function goTo(timeUs: number): void {
   if (shown === null) return;
   const at = Math.min(limitUs.value, Math.max(0, timeUs));
   moment.value = { timeUs: at, row: countUpTo(shown.time, at) };
+}
+
+export function togglePanels(): void {
+  showsPanels.value = !showsPanels.value;
 }
 
 /** Pauses at a given time. */

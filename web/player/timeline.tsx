@@ -1,10 +1,10 @@
 import { useComputed, useSignal } from '@preact/signals';
-import { countUpTo } from '../animation.js';
+import { countUpTo, type TimelineRow } from '../animation.js';
 import { short } from '../words.js';
 import { useRowWindow } from './row-window.js';
 import * as state from './state.js';
 
-const { moment, playing } = state;
+const { moment } = state;
 
 export function Timeline() {
   const sought = useSignal('');
@@ -32,29 +32,26 @@ export function Timeline() {
       <ol class="timeline" aria-label="Timeline" ref={ref} onScroll={onScroll}>
         {rows.value.slice(first, end).map((row, offset) => {
           const index = first + offset;
-          const when = index === at.value - 1 ? 'now' : index >= at.value ? 'later' : '';
-          return (
-            <li key={index} class={`${row.tone} ${when}`}>
-              <button
-                type="button"
-                aria-current={when === 'now' ? 'step' : undefined}
-                onClick={() => {
-                  playing.value = false;
-                  state.goTo(row.timeUs);
-                }}
-              >
-                <time>{(row.timeUs / 1e6).toFixed(3)}</time>
-                <b title={row.node ?? ''}>{short(row.node ?? '')}</b>
-                <i>{row.glyph}</i>
-                <span>
-                  {row.text}
-                  {row.note !== null && <small> {row.note}</small>}
-                </span>
-              </button>
-            </li>
-          );
+          return <Row key={index} row={row} after={index - at.value + 1} />;
         })}
       </ol>
     </>
+  );
+}
+
+/** @param after how many rows come between the current row and this one; negative for an earlier row */
+export function Row({ row, after }: { readonly row: TimelineRow; readonly after: number }) {
+  return (
+    <li class={`${row.tone} ${after === 0 ? 'now' : after > 0 ? 'later' : ''}`}>
+      <button type="button" aria-current={after === 0 ? 'step' : undefined} onClick={() => state.show(row.timeUs)}>
+        <time>{(row.timeUs / 1e6).toFixed(3)}</time>
+        <b title={row.node ?? ''}>{short(row.node ?? '')}</b>
+        <i>{row.glyph}</i>
+        <span>
+          {row.text}
+          {row.note !== null && <small> {row.note}</small>}
+        </span>
+      </button>
+    </li>
   );
 }

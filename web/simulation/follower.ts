@@ -16,6 +16,12 @@ import { Dictionary, Recording } from './recording.js';
 
 type Fields<T> = Record<string, Recording<T>>;
 
+interface StoredField {
+  readonly name: string;
+  readonly key: string | number | undefined;
+  readonly track: Recording<unknown>;
+}
+
 /** The kinds of trace rows after which a disk may hold different data. */
 const DISK_ROWS: ReadonlySet<string> = new Set([
   'cell',
@@ -45,6 +51,8 @@ export class Follower {
   private readonly role = new Recording<string>();
   private readonly label = new Recording<NodeLabel>();
   private readonly status: Fields<unknown> = {};
+  /** The cells and map entries, by the name under which they are shown. Null if the protocol labels its nodes. */
+  private readonly stored: Map<string, StoredField> | null;
   private readonly timers: Fields<number | null> = {};
   private readonly atRisk = new Recording<readonly string[]>();
   private readonly length = new Recording<number>();
@@ -55,7 +63,7 @@ export class Follower {
   private readonly entries = new Dictionary<EntryLabel>();
   private observedCommit = 0;
   private isDiskChanged = true;
-  /** True after a crash or restart, which can change the log's entries without a trace row for each. */
+  /** True after a crash or restart, which can change the stored data without a trace row for each. */
   private isLogReplaced = false;
 
   /** @param logName the name of the log to draw */
@@ -67,6 +75,7 @@ export class Follower {
     this.names = names;
     this.painter = painter;
     this.logName = logName;
+    this.stored = painter.definition.node === undefined ? new Map() : null;
     this.pictured = {
       name: this.name,
       state: 'down',
@@ -84,12 +93,25 @@ export class Follower {
     const { kind } = row;
     if (DISK_ROWS.has(kind)) this.isDiskChanged = true;
     if (kind === 'append' && row.name === this.logName) this.setEntry(count, Number(row.index), row.entry);
+    else if (kind === 'cell' || kind === 'map') this.onWrite(count, row);
     else if (kind === 'commit') this.observedCommit = Number(row.index);
     else if (kind === 'restore') this.onSnapshot(count, Number(row.index));
     else if (kind === 'crash' || kind === 'restart') {
       this.isLogReplaced = true;
       if (kind === 'crash') this.observedCommit = 0;
     }
+  }
+
+  private onWrite(count: number, { kind, name, key, value }: TraceRow): void {
+    if (this.stored === null) return;
+    const shown = kind === 'map' ? `${name}[${key}]` : String(name);
+    const field = this.stored.get(shown) ?? {
+      name: String(name),
+      key: key as StoredField['key'],
+      track: new Recording(),
+    };
+    this.stored.set(shown, field);
+    field.track.set(count, this.painter.withNotation(value));
   }
 
   /** A snapshot replaces the node's uncommitted entries, which may differ from the entries that the snapshot covers. */
@@ -155,6 +177,10 @@ export class Follower {
         this.setEntry(row, index, this.names.within(log.at(index)));
       }
     }
+    for (const { name, key, track } of this.isLogReplaced ? (this.stored?.values() ?? []) : []) {
+      const survivor = this.painter.withNotation(this.durableValue(name, key));
+      if (!isEqual(survivor, track.values.at(-1))) track.set(row, survivor);
+    }
     this.isDiskChanged = false;
     this.isLogReplaced = false;
   }
@@ -203,7 +229,11 @@ export class Follower {
     const { name, isServer, up, isByzantine, role, epoch, label, status, timers, atRisk } = this;
     const { length, durable, first, committed, cells, entries } = this;
     const log = length.at.length === 0 ? null : { length, durable, first, committed, cells, entries: entries.values };
-    return { name, isServer, fixedRole, up, isByzantine, role, epoch, label, status, timers, log, atRisk };
+    const stored =
+      this.stored === null
+        ? undefined
+        : Object.fromEntries([...this.stored].map(([shown, { track }]) => [shown, track]));
+    return { name, isServer, fixedRole, up, isByzantine, role, epoch, label, status, stored, timers, log, atRisk };
   }
 }
 

@@ -5,7 +5,7 @@ import type { RecordedRun } from '../../src/report/page/recorded-run.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { FaultBand } from '../animation.js';
 import type { Recorded } from './record.js';
-import { readingOf } from './trace-reading.js';
+import { linksOf, readingOf } from './trace-reading.js';
 import { TracedNode } from './traced-node.js';
 
 /** Unpacks `Order.recording`. */
@@ -96,14 +96,12 @@ function faultBands(rows: readonly TraceRow[], numberOf: ReadonlyMap<string, num
   const ends = new Map(faults.filter(({ phase }) => phase === 'end').map(({ fault, timeUs }) => [fault, timeUs]));
   return faults
     .filter(({ phase }) => phase === 'start')
-    .map(({ fault, verb, nodes, cut, timeUs }) => ({
+    .map((row) => ({
       entry: null,
-      verb: String(verb),
-      nodes: (nodes as readonly string[]).map((name) => numberOf.get(name)!),
-      cut: (cut as readonly (readonly [string, string])[]).map(
-        ([from, to]) => [numberOf.get(from)!, numberOf.get(to)!] as const,
-      ),
-      startUs: timeUs,
-      endUs: ends.get(fault) ?? null,
+      verb: String(row.verb),
+      nodes: (row.nodes as readonly string[]).map((name) => numberOf.get(name)!),
+      ...linksOf(row, numberOf),
+      startUs: row.timeUs,
+      endUs: ends.get(row.fault) ?? null,
     }));
 }

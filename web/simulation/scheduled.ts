@@ -30,6 +30,6 @@ export function recordSchedule(written: Scenario, schedule: ScheduleFile): Recor
       settleUs: animation.endUs,
       faults: animation.faults.map((fault) => ({ ...fault, entry: null })),
     },
-    kept,
+    kept: { ...kept, isSchedule: true },
   };
 }

@@ -71,7 +71,13 @@ export function steer(scenario: Scenario, { order, from, setup, commands }: Stee
 
 /** Prefers notable events, and otherwise describes the messages and writes. */
 function effectsOf(kept: Kept, firstRow: number): Steered['effects'] {
-  const all = detailsOf(kept, firstRow, kept.rows.length);
+  const { marks } = kept.setting.protocol;
+  const all = detailsOf(kept, firstRow, kept.rows.length).map((line, index) => {
+    const { kind, name } = kept.rows[firstRow + index]!;
+    return kind === 'mark' && Object.hasOwn(marks, String(name))
+      ? { ...line, text: `· ${marks[String(name)]}`, note: null }
+      : line;
+  });
   const notable = all.filter(
     ({ tone }, index) => tone !== 'dim' || CLIENT_EVENTS.has(kept.rows[firstRow + index]!.kind),
   );

@@ -1,8 +1,10 @@
 import { timelineRows } from '../../src/report/counterexample/format-timeline.js';
 import { narrate, type Words } from '../../src/report/counterexample/narrate.js';
+import { diagnose } from '../../src/report/diagnosis/index.js';
+import { everyStep } from '../../src/report/narration/every-step.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
-import type { TimelineRow } from '../animation.js';
+import type { Cause, TimelineRow } from '../animation.js';
 
 /** The data that the worker keeps from the last run, so that it can describe or export parts of it on request. */
 export interface Kept {
@@ -10,12 +12,24 @@ export interface Kept {
   readonly setting: TraceSetting;
   readonly words: Words;
   readonly violations: readonly RunViolation[];
+  readonly isSchedule?: true;
 }
 
 /** Returns the rows that `replay` prints, without the trace rows behind them, which are slow to send to the page. */
 export function timelineOf({ rows, words: { leaderRole, notation }, violations }: Kept): readonly TimelineRow[] {
   return timelineRows(rows, { leaderRole, notation, violations }).map(({ timeUs, node, glyph, tone, text, note }) => {
     return { timeUs, node, glyph, tone, text, note };
+  });
+}
+
+/** Returns the steps that led to the first violation, as the terminal prints them. */
+export function counterexampleOf({ rows, words, violations: [violation], isSchedule }: Kept): readonly Cause[] {
+  if (violation === undefined) return [];
+  const steps =
+    (isSchedule && everyStep(rows, words)) || diagnose(rows, violation, [], words.leaderRole, words.notation).timeline;
+  return steps.map(({ timeUs, node, glyph, tone, text, note, arrow }) => {
+    const cause = arrow && `${arrow.type}${arrow.content ? ` {${arrow.content}}` : ''} from ${arrow.from}`;
+    return { timeUs, node, glyph, tone, text: cause === null ? text : `${cause}: ${text}`, note, arrow };
   });
 }
 

@@ -1,8 +1,10 @@
+import { faultNamed } from '../../src/faults/traits.js';
 import { wordsOf } from '../../src/report/counterexample/counterexample.js';
 import { notationOf } from '../../src/report/counterexample/notation.js';
 import { captionsOf } from '../../src/report/narration/captions.js';
 import type { TraceSetting } from '../../src/report/traces/trace-setting.js';
 import type { RunViolation, TraceRow } from '../../src/runner/result.js';
+import type { FaultBand, Link } from '../animation.js';
 import { columnsOf } from './columns.js';
 import { answersOf, operationsOf } from './operations.js';
 
@@ -21,7 +23,8 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { vi
     ...columnsOf(rows, numberOf),
     title: setting.name,
     protocol: protocol.name,
-    leaderRole: words.leaderRole,
+    // Every program may announce a leader, but one that announces no role at all has none by design.
+    leaderRole: rows.some(({ kind }) => kind === 'role') ? words.leaderRole : null,
     epochWord: words.epoch,
     isDetector: protocol.isDetector === true,
     chapters: captionsOf(rows, setting, violations).map((caption) => ({
@@ -38,4 +41,22 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { vi
     answers: answersOf(rows, endUs),
     kept: { rows, setting, words, violations },
   };
+}
+
+/**
+ * Returns the links that a fault cuts or degrades.
+ *
+ * @param start the trace row at which the fault starts
+ * @param modifiers the fault's settings, if they are known
+ */
+export function linksOf(
+  start: TraceRow | undefined,
+  numberOf: ReadonlyMap<string, number>,
+  modifiers: Readonly<Record<string, unknown>> = {},
+): Pick<FaultBand, 'cut' | 'degraded'> {
+  const pairs = (start?.cut ?? []) as readonly (readonly [string, string])[];
+  const links = pairs.map(([from, to]): Link => [numberOf.get(from)!, numberOf.get(to)!]);
+  const fault = faultNamed(String(start?.verb));
+  const isCut = fault?.cutsLinks === true || fault?.losesEverything?.(modifiers) === true;
+  return isCut ? { cut: links, degraded: [] } : { cut: [], degraded: links };
 }

@@ -93,8 +93,21 @@ export class TracedNode {
 
   actor(name: string, isServer: boolean, fixedRole: string | null): Actor {
     const { up, isByzantine, role, epoch, atRisk } = this;
-    const status = Object.fromEntries([['role', role], ...this.status]);
-    return { name, isServer, fixedRole, up, isByzantine, role, epoch, status, timers: {}, log: null, atRisk };
+    const stored = Object.fromEntries(this.status);
+    return {
+      name,
+      isServer,
+      fixedRole,
+      up,
+      isByzantine,
+      role,
+      epoch,
+      status: { role },
+      stored,
+      timers: {},
+      log: null,
+      atRisk,
+    };
   }
 }
 

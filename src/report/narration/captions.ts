@@ -19,7 +19,8 @@ const marks: Topic = ({ protocol }) => {
   return ({ kind, node, name }) => {
     if (kind !== 'mark' || reached.has(name) || !Object.hasOwn(protocol.marks, String(name))) return;
     reached.add(name);
-    return { weight, tone: 'accent', text: `${node} reaches ${name}`, note: protocol.marks[String(name)]! };
+    const about = protocol.marks[String(name)]!.replace(/\.$/, '');
+    return { weight, tone: 'accent', text: about.charAt(0).toUpperCase() + about.slice(1), note: `on ${node}` };
   };
 };
 

@@ -130,7 +130,6 @@ const headlines: readonly Claim[] = [
     (p, node, outcome, name) =>
       is(p, 'transaction:decided', node) && p.row.outcome === outcome && p.row.transaction === name,
   ],
-  [/^(\S+) reaches (\S+)$/, (p, node, name) => is(p, 'mark', node) && p.row.name === name],
   [/^The (.*) ends$/, ({ row }, fault) => row.phase === 'end' && namesFault(fault, row)],
   [/^(.*)$/, ({ row }, fault) => row.phase === 'start' && namesFault(fault, row)],
 ];
@@ -259,10 +258,11 @@ export function falseCaptions(
   return captions.flatMap(({ timeUs, row: count, text, note }) => {
     const row = facts.trace[count - 1]!;
     const place = { facts, at: count - 1, row, about: `${row?.suspect}` };
-    const parts =
-      note === null || (row?.kind === 'mark' && note === facts.scenario.protocol.marks[`${row.name}`])
-        ? []
-        : note.split('; ');
+    const parts = note?.split('; ') ?? [];
+    if (row?.kind === 'mark' && !text.startsWith('Violated: ')) {
+      const about = facts.scenario.protocol.marks[`${row.name}`]!.toLowerCase();
+      return about.startsWith(text.toLowerCase()) && note === `on ${row.node}` ? [] : [`${timeUs} ${text}: ${note}`];
+    }
     const isTrue = text.startsWith('Violated: ')
       ? violations.some(({ property, atUs }) => text === `Violated: ${property}` && atUs === timeUs)
       : row.timeUs === timeUs && holds(headlines, text, place) && parts.every((part) => holds(notes, part, place));

@@ -9,11 +9,11 @@ import { Run } from '../../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { StoredCell } from '../../../src/sim/disk/stored-cell.js';
+import { sized } from '../../size.js';
 import { Facts } from './facts.js';
 import { falseCaptions } from './false-captions.js';
 import { falseRows } from './false-rows.js';
 
-const isLong = process.env.MODE === 'narration';
 /** The checks search the trace for every line, so only this much of a longer run is checked. */
 const MOST_ROWS = 60_000;
 
@@ -129,7 +129,7 @@ describe('captions and timeline rows agree with the trace', () => {
     .flatMap((file) => /^(.*)\.yaml$/.exec(String(file).replaceAll('\\', '/'))?.[1] ?? [])
     .sort();
   const sample = ['two-phase-commit/coordinator-crash-in-doubt', 'paxos/happy-path', 'multi-paxos/happy-path'];
-  it.each(isLong ? all : sample)('in %s', (name) => {
-    for (const scenario of bundled(name).slice(0, isLong ? undefined : 1)) narrated(scenario);
+  it.each(sized(sample, all))('in %s', (name) => {
+    for (const scenario of bundled(name).slice(0, sized(1, undefined))) narrated(scenario);
   });
 });

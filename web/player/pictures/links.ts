@@ -1,30 +1,36 @@
 import { countUpTo, messageLabelOf } from '../../animation.js';
+import { middleOfLink } from './curves.js';
 import type { Label } from './labels.js';
 import { HEADLINE } from './layout.js';
 import { looksOf } from './looks.js';
 import type { Scene } from './scene.js';
 import { arrow, cross, line } from './shapes.js';
+import { troubledLinks } from './sides.js';
 import { colourOf } from './theme.js';
 
-/** Draws the blocked links, and a wall between the sides of a partition. */
+/** Draws the blocked and the degraded links, and a wall between the sides of a partition. */
 export function drawCuts({ pen, shown, timeUs, layout, colours }: Scene): void {
   const { sides, places } = layout;
   const sideOf = (node: number) => sides.findIndex(({ nodes }) => nodes.includes(node));
-  pen.strokeStyle = colours.bad;
+  const { cut, degraded } = troubledLinks(shown, timeUs);
   pen.lineWidth = 1.5;
-  for (const { cut, startUs, endUs } of shown.faults) {
-    if (startUs > timeUs || (endUs !== null && endUs <= timeUs)) continue;
-    for (const [from, to] of cut) {
-      const [a, b] = [places[from], places[to]];
-      if (a === undefined || b === undefined || (sides.length > 1 && sideOf(from) !== sideOf(to))) continue;
-      pen.globalAlpha = 0.35;
-      pen.setLineDash([3, 6]);
-      line(pen, a.x, a.y, b.x, b.y);
-      pen.setLineDash([]);
-      pen.globalAlpha = 1;
-      cross(pen, (a.x + b.x) / 2, (a.y + b.y) / 2, 4);
-    }
+  for (const link of [...degraded, ...cut]) {
+    const isCut = cut.includes(link);
+    const [a, b] = [places[link[0]], places[link[1]]];
+    if (a === undefined || b === undefined || (sides.length > 1 && sideOf(link[0]) !== sideOf(link[1]))) continue;
+    const middle = middleOfLink(a, b, places);
+    pen.strokeStyle = isCut ? colours.bad : colours.warn;
+    pen.globalAlpha = isCut ? 0.35 : 0.55;
+    pen.setLineDash(isCut ? [3, 6] : [9, 5]);
+    pen.beginPath();
+    pen.moveTo(a.x, a.y);
+    pen.quadraticCurveTo(2 * middle.x - (a.x + b.x) / 2, 2 * middle.y - (a.y + b.y) / 2, b.x, b.y);
+    pen.stroke();
+    pen.setLineDash([]);
+    pen.globalAlpha = 1;
+    if (isCut) cross(pen, middle.x, middle.y, 4);
   }
+  pen.strokeStyle = colours.bad;
   const bottom = Math.max(...sides.flatMap(({ nodes }) => nodes.map((node) => places[node]!.y))) + 36;
   pen.lineWidth = 3;
   pen.setLineDash([2, 8]);

@@ -1,4 +1,4 @@
-import { type Actor, type Animation, valueAt } from '../../animation.js';
+import { type Actor, type Animation, epochInWords, valueAt } from '../../animation.js';
 import { colourOf, type Theme } from './theme.js';
 
 /** The appearance of a node at one moment. */
@@ -30,9 +30,4 @@ export function looksOf(shown: Animation, actor: Actor, row: number, colours: Th
     details: label.details ?? [],
     gauge: label.gauge,
   };
-}
-
-/** Formats an epoch in the protocol's terms, such as `term 3` or `ballot (3, n2)`. */
-export function epochInWords({ epochWord, picture }: Animation, epoch: number): string {
-  return `${epochWord} ${picture?.epochs[epoch] ?? epoch}`;
 }

@@ -1,5 +1,6 @@
-import { type Actor, type Animation, countUpTo } from '../../animation.js';
-import { short, span } from '../../words.js';
+import { cut, wrap } from '../../../src/report/terminal/text.js';
+import { type Actor, type Animation, countUpTo, latestFields, valueAt } from '../../animation.js';
+import { inWords, short, span } from '../../words.js';
 import type { Label, Line } from './labels.js';
 import { CLIENTS_WITH_NAMES, NAMED_SIZE, type Place } from './layout.js';
 import { looksOf } from './looks.js';
@@ -114,18 +115,37 @@ export function labelOfServer(scene: Scene, index: number, isOfInterest: boolean
     if (state === 'paused') lines.push({ text: 'paused', colour: colours.warn, weight: 700 });
     if (isByzantine) lines.push({ text: 'Byzantine', colour: colours.bad, weight: 700 });
     const first = `${isLeader ? '★ ' : ''}${text}`;
-    lines.push(
-      isHighlighted
-        ? { text: first, colour: textColour(colour, colours), weight: 700 }
-        : { text: first, colour: colours.ink },
-    );
+    // `node` is the role of a server that has announced none.
+    if (first !== '' && first !== 'node')
+      lines.push(
+        isHighlighted
+          ? { text: first, colour: textColour(colour, colours), weight: 700 }
+          : { text: first, colour: colours.ink },
+      );
   }
   if (note?.text !== undefined)
     lines.push({ text: note.text, colour: textColour(colourOf(note.colour, colours), colours) });
-  if (state !== 'down') lines.push(...details.map((detail) => ({ text: detail, colour: colours.soft })));
+  if (state !== 'down')
+    lines.push(...[...details, ...ownFields(actor, row)].map((text) => ({ text, colour: colours.soft })));
   if (place.size >= NAMED_SIZE) return { ...place, radius: place.size + 5, lines };
   const name = { text: actor.name, colour: state === 'down' ? colours.bad : colours.ink, weight: 700 };
   return { ...place, radius: place.size + 3, lines: isOfInterest || state === 'down' ? [name] : [] };
+}
+
+/** The most characters in a line that shows a field. */
+const FIELD_WIDTH = 30;
+
+/** If the protocol does not label its nodes, shows the values that a node stored last, and then its status. */
+function ownFields({ stored, status }: Actor, row: number): readonly string[] {
+  if (stored === undefined) return [];
+  const reported = Object.entries(status).filter(
+    ([name, track]) => name !== 'role' && valueAt(track, row) !== undefined,
+  );
+  // A field takes at most two lines.
+  return [...latestFields(stored, row).slice(0, 2), ...reported.slice(0, 2)].flatMap(([name, track]) => {
+    const [first = '', ...rest] = wrap(`${name} ${inWords(valueAt(track, row))}`, FIELD_WIDTH);
+    return rest.length === 0 ? [first] : [first, cut(rest.join(' '), FIELD_WIDTH)];
+  });
 }
 
 export function drawClients({ pen, shown, timeUs, layout, labels, colours, height }: Scene): void {

@@ -1,9 +1,7 @@
-export type Pen = CanvasRenderingContext2D;
+import type { Point } from './curves.js';
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+export type Pen = CanvasRenderingContext2D;
+export type { Point };
 
 export function circle(pen: Pen, x: number, y: number, radius: number) {
   pen.beginPath();

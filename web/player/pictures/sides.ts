@@ -1,4 +1,4 @@
-import type { Animation } from '../../animation.js';
+import type { Animation, Link } from '../../animation.js';
 
 /** Groups of server indexes, and the time at which the groups last changed. */
 export interface Sides {
@@ -49,6 +49,18 @@ export function reachableSides(
   const cut = cutAt(animation, timeUs);
   const isReachable = (server: number) => !cut.has(`${client} ${server}`) || !cut.has(`${server} ${client}`);
   return [...groups.keys()].filter((side) => groups[side]!.some(isReachable));
+}
+
+/** Returns each pair of actors whose link is cut in at least one direction, and each other pair whose link is degraded. */
+export function troubledLinks({ faults }: Animation, timeUs: number): Record<'cut' | 'degraded', readonly Link[]> {
+  const active = faults.filter(({ startUs, endUs }) => startUs <= timeUs && (endUs === null || endUs > timeUs));
+  const seen = new Set<string>();
+  const pairsOf = (kind: 'cut' | 'degraded') =>
+    active
+      .flatMap((fault) => fault[kind])
+      .map(([from, to]): Link => [Math.min(from, to), Math.max(from, to)])
+      .filter((link) => link[0] !== link[1] && seen.size < seen.add(link.join()).size);
+  return { cut: pairsOf('cut'), degraded: pairsOf('degraded') };
 }
 
 /** Returns the blocked links as `from to`. */

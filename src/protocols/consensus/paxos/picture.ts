@@ -26,8 +26,12 @@ type State = {
   readonly learned: string | null;
 };
 
-/** The number of recent ballots in the table. The first ballot that chose each value is always listed too. */
-const RECENT_BALLOTS = 8;
+/**
+ * The table lists the latest ballots, the latest ballots that have votes, and the first ballot that chose each value.
+ * A ballot with a single vote can decide which value a later ballot must propose.
+ */
+const RECENT_BALLOTS = 4;
+const VOTED_BALLOTS = 6;
 
 /** Lists the promises and votes of each ballot, and states which value is chosen. */
 class BallotPainter implements ClusterPainter<State> {
@@ -69,22 +73,27 @@ class BallotPainter implements ClusterPainter<State> {
     const chosen = proposals
       .filter((proposal) => isChosen(proposal, acceptors))
       .filter(({ value }, index, all) => all.findIndex((other) => other.value === value) === index);
-    const recent = this.ballots.slice(-RECENT_BALLOTS).map(({ ballot }) => ballot);
-    const isRecent = (ballot: NamedBallot) => recent.some((other) => formatBallot(other) === formatBallot(ballot));
-    const older = chosen.filter(({ ballot }) => !isRecent(ballot));
-    const latest = recent.flatMap((ballot): readonly Proposal[] => {
-      const voted = proposals.filter((each) => each.ballot.round === ballot.round && each.ballot.node === ballot.node);
-      return voted.length > 0 ? voted : [{ slot: 1, ballot, value: null, voters: new Set() }];
-    });
+    const votedIn = (ballot: NamedBallot) =>
+      proposals.filter((each) => each.ballot.round === ballot.round && each.ballot.node === ballot.node);
+    const recent = this.ballots.slice(-RECENT_BALLOTS);
+    const voted = [...chosen, ...proposals.slice(-VOTED_BALLOTS)];
+    const listed = this.ballots.filter(
+      (each) =>
+        this.ballots.length <= RECENT_BALLOTS + VOTED_BALLOTS ||
+        recent.includes(each) ||
+        voted.some(({ ballot }) => ballot.round === each.ballot.round && ballot.node === each.ballot.node),
+    );
+    const rows = listed.flatMap(({ ballot }): readonly Proposal[] =>
+      votedIn(ballot).length > 0 ? votedIn(ballot) : [{ slot: 1, ballot, value: null, voters: new Set() }],
+    );
+    const omitted = this.ballots.length - listed.length;
     return {
       ...headlineOf(chosen, acceptors.length),
       table: {
         title: 'Ballots',
-        legend: '○ promised · ● accepted',
+        legend: `${omitted === 0 ? '' : `${omitted} of ${this.ballots.length} omitted · `}○ promised · ● accepted`,
         columns: ['ballot', 'value', ...acceptors.map(({ name }) => name), 'votes'],
-        rows: [...older, ...latest].map((each) =>
-          cellsOf(each, this.promisersOf(each.ballot), acceptors, this.context),
-        ),
+        rows: rows.map((each) => cellsOf(each, this.promisersOf(each.ballot), acceptors, this.context)),
       },
     };
   }

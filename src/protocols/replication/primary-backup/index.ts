@@ -174,7 +174,7 @@ export const primaryBackup = defineBuiltInProtocol<
     'transfer-finished': 'the primary completed a state transfer to a replica',
     'log-truncated': 'a replica dropped updates that its new primary did not have',
     'applied-updates-lost': 'a replica dropped updates that it had already applied and that may have been acknowledged',
-    'read-under-lease': 'a primary served a read locally under its lease',
+    'read-under-lease': 'a primary served a read locally, without contacting its backups',
     'duplicate-suppressed': 'an update that appeared twice in the log was applied only once',
     'reached-through-others': 'the view service reached a silent replica through an indirect ping',
   },

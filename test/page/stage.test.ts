@@ -1,0 +1,102 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { captionAfter } from '../../web/animation.js';
+import { middleOfLink } from '../../web/player/pictures/curves.js';
+import { leadershipOf, sideInWords } from '../../web/player/pictures/headlines.js';
+import { logLegendOf } from '../../web/player/pictures/legend.js';
+import { sidesAt, troubledLinks } from '../../web/player/pictures/sides.js';
+import { record } from '../../web/simulation/record.js';
+import { Facts, linksOf } from '../report/narration/facts.js';
+import { sized } from '../size.js';
+
+function recorded(fields: string, seed = 1) {
+  const text = `{ scenario: a, nodes: 5, clients: 0, run: { for: 1200ms, settle: 300ms }, ${fields} }`;
+  const { scenarios, problems } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry() });
+  expect(problems).toEqual([]);
+  const silent = { onProgress() {}, onGlimpse() {}, patienceMs: Number.POSITIVE_INFINITY };
+  const { animation, kept } = record(scenarios[0]!, { seed, strict: false }, silent);
+  return { animation, facts: new Facts(kept.rows, scenarios[0]!) };
+}
+
+const faults = [
+  'link: { from: all, to: all }, loss: 2%',
+  'link: { from: leader, to: all }, delay: 20ms, duplicate: 10%',
+  'block: { from: leader, to: all }',
+  'isolate: leader',
+  'partition: halves',
+  'partition: bridge',
+  'crash: leader',
+  'crash: majority',
+];
+const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5'];
+
+describe('the picture of the cluster agrees with the trace', () => {
+  const pairs = faults.flatMap((first) => faults.map((second) => [first, second]));
+  const some = faults.map((fault, at) => [fault, faults[(at + 3) % faults.length]!]);
+  it.each(sized(some, pairs))('under { %s } and { %s }', (first, second) => {
+    const { animation, facts } = recorded(
+      `protocol: raft, faults: [{ at: 400ms, ${first}, for: 500ms }, { at: 600ms, ${second}, for: 500ms }]`,
+    );
+    const { steps, time } = animation;
+    // The last event of each instant, because faults are drawn by time.
+    for (const row of steps.filter((each, at) => at % 7 === 3 && time[each] !== time[each - 1])) {
+      const [at, timeUs] = [row - 1, time[row - 1]!];
+      const isApart = (a: string, b: string) => facts.isCut(at, a, b) && facts.isCut(at, b, a);
+      const reached = (from: readonly string[]): readonly string[] => {
+        const next = SERVERS.filter((name) => from.some((each) => each === name || !isApart(each, name)));
+        return next.length === from.length ? next : reached(next);
+      };
+      // Walls are drawn between these groups.
+      const { groups } = sidesAt(animation, timeUs);
+      const names = groups.map((group) => group.map((node) => SERVERS[node]!));
+      expect(new Set(names.map(String))).toEqual(new Set(SERVERS.map((name) => String(reached([name])))));
+
+      const degraded = facts.activeFaults(at, /^link$/).flatMap(linksOf);
+      const { cut, degraded: dashed } = troubledLinks(animation, timeUs);
+      for (const [a, from] of SERVERS.entries()) {
+        for (const [b, to] of [...SERVERS.entries()].slice(a + 1)) {
+          const isCut = facts.isCut(at, from, to) || facts.isCut(at, to, from);
+          const isDegraded = !isCut && (degraded.includes(`${from}>${to}`) || degraded.includes(`${to}>${from}`));
+          const drawn = [cut, dashed].map((links) => links.some((link) => link.join() === `${a},${b}`));
+          expect(drawn).toEqual([isCut, isDegraded]);
+        }
+      }
+
+      groups.forEach((group, side) => {
+        const [leader] = names[side]!.map((node) => facts.last(at, 'role crash', { node }))
+          .filter((each) => each?.role === 'leader')
+          .sort((a, b) => Number(b!.epoch) - Number(a!.epoch));
+        const { text, isMajority } = sideInWords(leadershipOf(animation, row, group)!, group.length, 5);
+        expect(isMajority).toBe(group.length >= 3);
+        expect(text).toBe(leader === undefined ? 'no leader' : `${leader.node} is leader${isMajority ? '' : '?'}`);
+      });
+
+      const isAnyDown = SERVERS.some((node) => facts.last(at, 'crash restart', { node })?.kind === 'crash');
+      expect(logLegendOf(animation, row).includes('node is down')).toBe(isAnyDown);
+    }
+  });
+
+  it('cuts a link that loses every message', () => {
+    const { animation } = recorded('protocol: raft, faults: [{ at: 1s, link: { from: n1, to: n2 }, loss: 100% }]');
+    expect(troubledLinks(animation, 1_100_000)).toEqual({ cut: [[0, 1]], degraded: [] });
+  });
+
+  it('does not say that a node crashes once it has restarted', () => {
+    const { animation } = recorded('protocol: raft, faults: [{ at: 1s, restart: all }]');
+    const chapters = animation.chapters.filter(({ weight, timeUs }) => weight > 1 && timeUs <= 1_000_000);
+    expect(captionAfter(chapters, chapters.length)!.text).not.toContain('crashes');
+  });
+});
+
+it('draws a link clear of a node that lies between its ends', () => {
+  const [a, b] = [0, 400].map((x) => ({ x, y: 0, size: 26 }));
+  fc.assert(
+    fc.property(fc.integer({ min: 120, max: 280 }), fc.integer({ min: -30, max: 30 }), (x, y) => {
+      const middle = middleOfLink(a!, b!, [a!, b!, { x, y, size: 26 }]);
+      const along = x / 400;
+      expect(Math.abs(4 * middle.y * along * (1 - along) - y)).toBeGreaterThan(26);
+    }),
+    { seed: 1, numRuns: 50 },
+  );
+});
