@@ -1,7 +1,8 @@
-// Builds dist/web/player.html, the player page with the simulator embedded. `splitbrain view` inserts the scenario.
+// Builds the player and the playground in dist/web/, each with the simulator embedded. `splitbrain view` and
+// `splitbrain learn` insert the scenarios.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { rolldown } from 'rolldown';
@@ -55,8 +56,7 @@ const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base
  * Builds a page with the simulator embedded, from an entry script and the styles in `folders`. The `{{opening}}`
  * placeholder is left for the caller to fill. `rules` are additional content security policy directives.
  */
-export async function pageFrom(entry, folders, rules = []) {
-  const simulator = await bundle('web/simulation/worker.ts');
+async function pageFrom(simulator, entry, folders, rules) {
   const player = await bundle(entry);
   const script = inert(player.code);
   const style = folders.map((part) => readFileSync(join(root, `web/${part}/style.css`), 'utf8')).join('');
@@ -81,10 +81,13 @@ export async function pageFrom(entry, folders, rules = []) {
 }
 
 export async function buildPage() {
-  const file = join(root, 'dist/web/player.html');
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(
-    file,
-    await pageFrom('web/player/main.tsx', ['player', 'report', 'lesson', 'hands-on', 'histories'], ['img-src data:']),
-  );
+  const directory = join(root, 'dist/web');
+  mkdirSync(directory, { recursive: true });
+  const simulator = await bundle('web/simulation/worker.ts');
+  const write = async (name, folders, rules) =>
+    writeFileSync(join(directory, `${name}.html`), await pageFrom(simulator, `web/${name}/main.tsx`, folders, rules));
+  await write('player', ['player', 'report', 'lesson', 'hands-on', 'histories'], ['img-src data:']);
+  // Browsers add style attributes to editable content.
+  await write('playground', ['player', 'lesson', 'hands-on', 'playground'], [`style-src-attr 'unsafe-inline'`]);
+  copyFileSync(join(root, 'web/site/style.css'), join(directory, 'site.css'));
 }

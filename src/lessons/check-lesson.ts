@@ -1,4 +1,5 @@
 import { takenOverScenario } from '../explorer/explored-scenario.js';
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { checkedProperties } from '../runner/checks/observers.js';
 import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.js';
 import { examine } from './examine.js';
@@ -14,8 +15,8 @@ export interface LessonProblem {
 }
 
 /** Verifies every claim of a lesson against its run, and checks every exercise and puzzle. */
-export function checkLesson(lesson: Lesson, file: string): readonly LessonProblem[] {
-  return new Checker(lesson, file).check();
+export function checkLesson(lesson: Lesson, file: string, custom?: ProtocolDefinition): readonly LessonProblem[] {
+  return new Checker(lesson, file, custom).check();
 }
 
 const seconds = (us: number) => `${(us / 1e6).toFixed(3)} s`;
@@ -41,12 +42,14 @@ const NUMBERS = [
 class Checker {
   private readonly lesson: Lesson;
   private readonly file: string;
+  private readonly custom: ProtocolDefinition | undefined;
   private readonly findings: LessonProblem[] = [];
   private readonly runs: (RunSummary | null)[] = [];
   /** For each run, the times of the events that the lesson refers to. */
   private readonly times: (readonly (number | null)[])[] = [];
 
-  constructor(lesson: Lesson, file: string) {
+  constructor(lesson: Lesson, file: string, custom: ProtocolDefinition | undefined) {
+    this.custom = custom;
     this.lesson = lesson;
     this.file = file;
   }
@@ -67,7 +70,7 @@ class Checker {
 
   private run(text: string, change: string | null, line: number): RunSummary | null {
     try {
-      const scenario = scenarioOf(text, this.file, change === null ? line : 1);
+      const scenario = scenarioOf(text, this.custom, this.file, change === null ? line : 1);
       const [{ first, last } = { first: 1, last: 1 }] = scenario.run.seeds;
       if (/\bseeds:/.test(text) && (first !== last || scenario.run.seeds.length > 1)) {
         this.report(
@@ -132,7 +135,7 @@ class Checker {
     // The intended event often exists with slightly different wording.
     const [subject = ''] = says.split(' ');
     const near = lines.filter(({ timeUs, text }) => timeUs >= afterUs && text.startsWith(`${subject} `)).slice(0, 4);
-    const instead = near.map(({ timeUs, text }) => `\n    ${seconds(timeUs)}  ${text}`).join('');
+    const instead = near.map(({ timeUs, text }) => `\n    ${seconds(timeUs)}  ${text.split('\n').at(-1)}`).join('');
     this.report(false, line, `"${says}" never happens${instead && `. Events from ${seconds(afterUs)}:${instead}`}`);
   }
 
@@ -204,7 +207,7 @@ class Checker {
     const { line, value, answers, wrongAnswers } = exercise;
     const passes = (text: string) => {
       try {
-        return { ...examine(solved(exercise, text)), isInvalid: false };
+        return { ...examine(solved(exercise, text), this.custom), isInvalid: false };
       } catch (error) {
         return { isSolved: false, isInvalid: true, reasons: [(error as Error).message] };
       }
@@ -240,7 +243,7 @@ class Checker {
 
   private puzzle(puzzle: Puzzle, text: string): void {
     const { line, violate, solution } = puzzle;
-    const scenario = scenarioOf(text, this.file);
+    const scenario = scenarioOf(text, this.custom, this.file);
     const checked = checkedProperties(takenOverScenario(scenario)).map(({ name }) => name);
     if (!checked.includes(violate)) {
       this.report(false, line, `the scenario does not check '${violate}'; expected one of: ${checked.join(', ')}`);

@@ -1,4 +1,5 @@
 import { eachSeed } from '../jobs/seeds/seeds.js';
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { diagnosticText } from '../report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
@@ -31,8 +32,12 @@ const MOST_SEEDS = 500;
  *
  * @throws Error if the scenario is invalid or has too many seeds
  */
-export function examine(text: string, onProgress: (fraction: number) => void = () => {}): Mark {
-  const scenarios = scenariosOf(text);
+export function examine(
+  text: string,
+  custom?: ProtocolDefinition,
+  onProgress: (fraction: number) => void = () => {},
+): Mark {
+  const scenarios = scenariosOf(text, custom);
   const counts = scenarios.map(({ run }) => countSeeds(run.seeds));
   const most = Math.max(...counts);
   if (most > MOST_SEEDS) throw new Error(`The scenario has ${most} seeds, but at most ${MOST_SEEDS} can run here.`);

@@ -1,3 +1,4 @@
+import type { CarriedModules } from '../report/page/opening.js';
 import { type Block, type Image, leavesIn, type Part, textOf } from './blocks.js';
 
 /** A parsed lesson. A lesson is plain data so that it can be embedded in a web page. */
@@ -10,6 +11,8 @@ export interface Lesson {
   readonly steps: readonly Step[];
   /** The `data:` URL of each image, keyed by its path in the lesson. Only a page has images. */
   readonly images?: Readonly<Record<string, string>>;
+  /** The modules of the lesson's own protocol. Only a page has them. */
+  readonly protocol?: CarriedModules | null | undefined;
 }
 
 /** A simulation run that one or more lesson steps refer to. */

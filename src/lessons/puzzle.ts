@@ -40,7 +40,7 @@ export function attemptOf(scenario: Scenario, { violate, setup }: Puzzle, comman
   session.player.finish();
   const { result, record } = session.player.played();
   const { violations } = result;
-  const events = linesOf(scenario, { violations: [] }, record!, notation).map(({ text }) => text);
+  const events = linesOf(scenario, { violations: [] }, record!).map(({ shown }) => shown);
   return { isSolved: violations.some(({ property }) => property === violate), refusal, violations, position, events };
 }
 

@@ -1,5 +1,6 @@
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { describeTrace } from '../report/counterexample/counterexample.js';
-import type { Notation } from '../report/counterexample/notation.js';
+import { type Notation, notationOf } from '../report/counterexample/notation.js';
 import type { RunRecord, RunResult, ScenarioResult } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
 import { resultOfSeed } from '../runner/sweep/sweep.js';
@@ -11,7 +12,10 @@ import { formatProblem } from '../scenario/text/frame.js';
 /** An event of a run, worded as `replay` prints it. */
 export interface Line {
   readonly timeUs: number;
+  /** The text in which a lesson's links are looked up: a line without the protocol's notation, and a line with it. */
   readonly text: string;
+  /** The text for students, in the protocol's notation and with the meaning of a mark instead of its name. */
+  readonly shown: string;
 }
 
 /** The events and metrics of a lesson's run. */
@@ -21,19 +25,25 @@ export interface RunSummary {
 }
 
 /**
+ * @param custom the lesson's own protocol
  * @param line the line of the lesson at which the text starts, for error messages
  * @throws Error that describes and locates the problems in the scenario
  */
-export function scenariosOf(text: string, file = 'lesson.md', line = 1): readonly Scenario[] {
+export function scenariosOf(
+  text: string,
+  custom?: ProtocolDefinition,
+  file = 'lesson.md',
+  line = 1,
+): readonly Scenario[] {
   const placed = '\n'.repeat(line - 1) + text;
-  const { scenarios, problems } = loadScenarios({ file, text: placed, registry: defaultRegistry() });
+  const { scenarios, problems } = loadScenarios({ file, text: placed, registry: defaultRegistry(custom) });
   if (scenarios.length === 0) throw new Error(problems.map((problem) => formatProblem(problem, placed)).join('\n\n'));
   return scenarios;
 }
 
 /** Returns the first variant of the scenario, which is the variant that a lesson plays. */
-export function scenarioOf(text: string, file?: string, line?: number): Scenario {
-  return scenariosOf(text, file, line)[0]!;
+export function scenarioOf(text: string, custom?: ProtocolDefinition, file?: string, line?: number): Scenario {
+  return scenariosOf(text, custom, file, line)[0]!;
 }
 
 /** Returns the seed of a lesson's run. */
@@ -45,16 +55,25 @@ export function summaryOf(scenario: Scenario): RunSummary {
 }
 
 export function linesOf(
-  { protocol }: Scenario,
+  scenario: Scenario,
   { violations }: Pick<RunResult, 'violations'>,
   { trace }: Pick<RunRecord, 'trace'>,
-  notation?: Notation,
 ): readonly Line[] {
-  const rows = describeTrace(trace, protocol.leaderRole ?? null, undefined, notation).filter(
-    ({ weight, row }) => weight !== 'detail' || SAID.has(row.kind),
-  );
-  const lines = rows.map(({ timeUs, node, text, note }) => ({ timeUs, text: [node, text, note].join(' ').trim() }));
-  const broken = violations.map(({ atUs, property, message }) => ({ timeUs: atUs, text: `${property}: ${message}` }));
+  const { leaderRole = null, marks } = scenario.protocol;
+  const described = (notation?: Notation) =>
+    describeTrace(trace, leaderRole, undefined, notation)
+      .filter(({ weight, row }) => weight !== 'detail' || SAID.has(row.kind))
+      .map(({ timeUs, node, text, note, row }) => ({ timeUs, row, text: [node, text, note].join(' ').trim() }));
+  const plain = described();
+  const lines = described(notationOf(scenario)).map(({ timeUs, row, text }, at) => ({
+    timeUs,
+    text: text === plain[at]!.text ? text : `${plain[at]!.text}\n${text}`,
+    shown:
+      row.kind === 'mark' && Object.hasOwn(marks, String(row.name)) ? `${row.node}: ${marks[String(row.name)]}` : text,
+  }));
+  const broken = violations.map(({ atUs, property, message }) => {
+    return { timeUs: atUs, text: `${property}: ${message}`, shown: `${property}: ${message}` };
+  });
   return [...lines, ...broken].sort((a, b) => a.timeUs - b.timeUs);
 }
 
@@ -71,7 +90,7 @@ const wordsOf = (text: string) => text.split(/[\s:;,(){}[\]]+/).filter((word) =>
  * earlier releases are tried.
  */
 export function saysSo(line: string, words: string): boolean {
-  return hasWords(line, words) || hasWords(inFormerWording(line), words);
+  return line.split('\n').some((each) => hasWords(each, words) || hasWords(inFormerWording(each), words));
 }
 
 /**

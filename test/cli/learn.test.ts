@@ -8,7 +8,7 @@ describe('splitbrain learn', () => {
   it('lists the lessons and suggests names', () => {
     const { code, stdout } = splitbrain(['learn']);
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^who-leads {2,}Five servers/);
+    expect(stdout).toMatch(/^raft-basics {2,}Three servers[\s\S]*^who-leads {2,}Five servers/m);
     expect(splitbrain(['learn', 'who-lead'])).toMatchObject({
       code: 2,
       stderr: "error: Unknown lesson 'who-lead'.\nDid you mean 'who-leads'?\n",

@@ -13,13 +13,15 @@ describe('the lessons', () => {
     const findings = checkLesson(lesson, file);
     expect(findings.filter(({ holds }) => !holds)).toEqual([]);
     expect(findings.length).toBeGreaterThan(5);
+    const wrong = lesson.steps.flatMap(({ question }) => question ?? []).filter(({ isRight }) => !isRight);
+    expect(wrong.filter(({ feedback }) => feedback.length === 0)).toEqual([]);
     // At most five screens, the last of which is an exercise or a puzzle.
     expect(lesson.steps.length).toBeLessThanOrEqual(5);
     expect(lesson.steps.at(-1)!.exercise ?? lesson.steps.at(-1)!.puzzle).not.toBeNull();
   });
 
   it('follow the documented format', () => {
-    const manual = readFileSync(new URL('../docs/lessons.md', directory), 'utf8');
+    const manual = readFileSync(new URL('../docs/player.md', directory), 'utf8');
     const { lesson, mistakes } = readLesson('example', /````markdown\n([\s\S]*?)````/.exec(manual)![1]!);
     expect(mistakes).toEqual([]);
     expect(checkLesson(lesson, 'example').filter(({ holds }) => !holds)).toEqual([]);

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,10 +6,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { pageOf } from '../../src/report/page/opening.js';
 import { orderOf } from '../../web/player/order.js';
 import { passing, root, splitbrain } from '../cli/binary.js';
+import { sized } from '../size.js';
 import { accessibilityProblems, canvasText, layoutProblems } from './audit.js';
 import { missing, visit } from './browser.js';
 
-const isLong = process.env.MODE === 'pages';
 const directory = mkdtempSync(join(tmpdir(), 'splitbrain-layout-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
@@ -27,7 +26,7 @@ function pageFor(name: string): string {
 }
 
 async function expectAccessible(page: Page): Promise<void> {
-  for (const colorScheme of isLong ? (['dark', 'light'] as const) : (['light'] as const)) {
+  for (const colorScheme of sized<readonly ('dark' | 'light')[]>(['light'], ['dark', 'light'])) {
     await page.emulateMedia({ colorScheme });
     await canvasText(page);
     expect(await accessibilityProblems(page)).toEqual([]);
@@ -61,11 +60,11 @@ const scenarios = [
 ];
 
 describe.skipIf(missing !== null)('the player', () => {
-  it.each(isLong ? scenarios : ['paxos/separate-roles'])(
+  it.each(sized(['paxos/separate-roles'], scenarios))(
     'has no overlapping labels and is accessible: %s',
     async (name) => {
       const { page, troubles } = await visit(pageFor(name));
-      for (const key of isLong ? ['f', 'n', 'n', 'End'] : ['n']) {
+      for (const key of sized(['n'], ['f', 'n', 'n', 'End'])) {
         await page.keyboard.press(key);
         for (const size of sizes) {
           await page.setViewportSize(size);
@@ -73,6 +72,8 @@ describe.skipIf(missing !== null)('the player', () => {
         }
       }
       await expectAccessible(page);
+      await page.keyboard.press('d');
+      expect(await layoutProblems(page)).toEqual([]);
       await page.keyboard.press('b');
       expect(await page.locator('.side').count()).toBe(0);
       for (const size of sizes) {
@@ -101,10 +102,10 @@ describe.skipIf(missing !== null)('the player', () => {
   });
 });
 
-describe.skipIf(missing !== null || !isLong)('the other pages', () => {
+describe.skipIf(missing !== null)('the other pages', () => {
   const site = join(directory, 'site');
   beforeAll(() => {
-    expect(spawnSync(process.execPath, ['scripts/build-site.js', site], { cwd: root }).status).toBe(0);
+    expect(splitbrain(['learn', '--site', site]).code).toBe(0);
   });
 
   it("the player's state panel, help and comparison are accessible", async () => {
@@ -128,15 +129,13 @@ describe.skipIf(missing !== null || !isLong)('the other pages', () => {
   });
 
   const lessons = readdirSync(join(root, 'lessons')).filter((file) => /^\d.*\.md$/.test(file));
-  it.each(['', ...lessons.map((file) => `#${file.replace(/^\d+-|\.md$/g, '')}/2`)])(
-    'the lessons are accessible: %s',
-    async (fragment) => {
-      const { page } = await visit(join(site, 'lessons.html'), fragment);
-      await page.setViewportSize(sizes[0]!);
-      expect(await layoutProblems(page)).toEqual([]);
-      await expectAccessible(page);
-    },
-  );
+  const steps = lessons.map((file) => `#${file.replace(/^\d+-|\.md$/g, '')}/2`);
+  it.each(sized(steps.slice(0, 1), ['', ...steps]))('the lessons are accessible: %s', async (fragment) => {
+    const { page } = await visit(join(site, 'lessons.html'), fragment);
+    await page.setViewportSize(sizes[0]!);
+    expect(await layoutProblems(page)).toEqual([]);
+    await expectAccessible(page);
+  });
 
   it('a report is accessible', async () => {
     writeFileSync(

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { sized } from '../size.js';
 import { missing, visit } from './browser.js';
 
 describe.skipIf(missing !== null)('a lesson in a page', () => {
@@ -84,10 +85,11 @@ describe.skipIf(missing !== null)('an answer', () => {
   });
 });
 
-/** Every lesson from its first question to its solved exercise, as on a phone: `npm run test:long -- lessons`. */
-describe.runIf(missing === null && process.env.MODE === 'lessons')('every lesson', () => {
+/** Every lesson from its first question to its solved exercise, as on a phone. */
+describe.skipIf(missing !== null)('every lesson', () => {
   const directory = join(root, 'lessons');
-  it.each(readdirSync(directory).filter((name) => !name.includes('break-it')))('%s can be completed', async (name) => {
+  const names = readdirSync(directory).filter((name) => !name.includes('break-it'));
+  it.each(sized(names.slice(0, 1), names))('%s can be completed', async (name) => {
     const file = join(temporaryDirectory(), 'lesson.html');
     splitbrain(['learn', name, '--html', '-o', file]);
     const { page, troubles, ready } = await visit(file);

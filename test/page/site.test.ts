@@ -1,18 +1,15 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { root } from '../cli/binary.js';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { missing, visit } from './browser.js';
 
 const site = mkdtempSync(join(tmpdir(), 'splitbrain-site-'));
 beforeAll(() => {
-  const { status, stderr } = spawnSync(process.execPath, ['scripts/build-site.js', site], {
-    cwd: root,
-    encoding: 'utf8',
-  });
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  expect(splitbrain(['learn', '--site', site])).toMatchObject({ code: 0, stderr: '' });
 });
 afterAll(() => rmSync(site, { recursive: true, force: true }));
 
@@ -28,6 +25,8 @@ describe('the site', () => {
         const [file = '', heading] = link.split('#');
         const target = file === '' ? join(site, path) : join(site, dirname(path), file);
         if (!existsSync(target)) return true;
+        if (file.endsWith('lessons.html') && !file.includes('docs') && heading !== undefined)
+          return !readFileSync(target, 'utf8').includes(`"name":"${heading}"`);
         return (
           heading !== undefined && !heading.includes('=') && !readFileSync(target, 'utf8').includes(`id="${heading}"`)
         );
@@ -52,7 +51,7 @@ describe('the site', () => {
     await ready();
     expect(await page.textContent('.about')).toBe('<b>mine</b>');
     await page.keyboard.press('Escape');
-    await page.locator('.controls').click({ position: { x: 400, y: 5 } });
+    await page.locator('.controls output').click();
     await page.keyboard.press('e');
     await page.evaluate(`Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: (link) => document.body.setAttribute('link', link) },
@@ -91,4 +90,84 @@ describe('the site', () => {
       await page.waitForURL(/lessons\.html$/);
     },
   );
+});
+
+describe("a lecturer's site", () => {
+  const lesson = `# My <lock>
+
+A lock of my own.
+
+## Start
+
+\`\`\`yaml
+scenario: mine
+protocol: { use: ./echo.mjs }
+run: { for: 1s, settle: 0, seed: 1 }
+faults: [{ at: 100ms, crash: n1, for: 100ms }]
+\`\`\`
+
+[n1 crashes](# "n1 crashes"). Does it return?
+
+- [x] Yes
+- [ ] No
+
+[It does](# "n1 restarts").
+`;
+  const protocol = `import { defineProtocol, Node } from 'splitbrain';
+class Echo extends Node { onStart() { this.broadcast({ type: 'Hello' }); } onHello() {} }
+export default defineProtocol({ name: 'echo', about: 'Greets.', node: Echo, nodes: 2, receives: { Hello: true }, timers: {} });`;
+
+  function course(): string {
+    const directory = temporaryDirectory();
+    const files = {
+      '1-mine.md': lesson,
+      'echo.mjs': protocol,
+      'base.yaml': 'protocol: { use: ./echo.mjs }\n',
+      'greet.yaml': 'scenario: greet\nextends: ./base.yaml\nrun: { for: 1s, settle: 0, seed: 1 }\n',
+      'README.md': 'Not a lesson.',
+    };
+    mkdirSync(join(directory, 'my course'));
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, 'my course', name), text);
+    return directory;
+  }
+
+  it('replaces its own pages, and no other file', () => {
+    const directory = course();
+    const write = () => splitbrain(['learn', '--site', 'public', 'who-leads', 'scenarios/paxos'], { directory });
+    const read = (name: string) => readFileSync(join(directory, 'public', name), 'utf8');
+    cpSync(site, join(directory, 'public'), { recursive: true });
+    writeFileSync(join(directory, 'public/notes.html'), 'notes');
+    expect(write().stdout).toContain('1 lesson and');
+    expect([read('notes.html'), read('index.html').includes('#the-duel')]).toEqual(['notes', false]);
+
+    writeFileSync(join(directory, 'public/playground.html'), 'mine');
+    rmSync(join(directory, 'public/index.html'));
+    expect(write()).toMatchObject({ code: 2, stderr: expect.stringContaining('playground.html was not written by') });
+    expect([read('playground.html'), existsSync(join(directory, 'public/index.html'))]).toEqual(['mine', false]);
+  });
+
+  it.skipIf(missing !== null)('runs its own lesson, scenario and protocol from a subfolder of a server', async () => {
+    const directory = course();
+    expect(splitbrain(['learn', 'check', 'my course'], { directory }).code).toBe(0);
+    expect(splitbrain(['learn', '--site', 'www/cs/101', 'my course'], { directory })).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
+    const server = createServer(({ url = '' }, response) => {
+      const file = join(directory, 'www', url);
+      response.writeHead(existsSync(file) ? 200 : 204, { 'content-type': 'text/html' });
+      response.end(existsSync(file) ? readFileSync(file) : '');
+    });
+    await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+    onTestFinished(() => void server.close());
+    const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/cs/101`;
+
+    const { page, troubles } = await visit(`${address}/playground.html`);
+    expect(await page.textContent('h1')).toBe('greet');
+    await page.getByRole('link', { name: 'splitbrain' }).click();
+    await page.getByRole('link', { name: 'My <lock>' }).click();
+    await page.getByRole('button', { name: 'Yes' }).click();
+    await page.locator('.caption strong', { hasText: 'n1 restarts' }).waitFor();
+    expect(troubles).toEqual([]);
+  });
 });

@@ -23,6 +23,8 @@ export const revealed = signal<ReadonlySet<number>>(new Set());
 
 export const step = (): Step => lesson.value!.steps[at.value]!;
 
+export const ownProtocol = () => lesson.value!.protocol ?? null;
+
 const shelf = (name: string) => `splitbrain lesson ${name}`;
 
 export function answersTo(name: string): Answers {
@@ -93,12 +95,17 @@ export function show(index: number): void {
   const { text, moments } = lesson.value!.runs[run]!;
   if (puzzle !== null) {
     const commands = typeof kept === 'string' && kept !== '' ? kept.split('\n') : [];
-    takeOver({ order: orderOf(text, seedIn(text)), from: { events: 0, atUs: 0 }, setup: puzzle.setup, commands });
+    takeOver({
+      order: orderOf(text, seedIn(text), [], ownProtocol()),
+      from: { events: 0, atUs: 0 },
+      setup: puzzle.setup,
+      commands,
+    });
   } else if (whole?.text === text) open();
   else {
     whole = null;
     state.animation.value = null;
-    runFor(orderOf(text, seedIn(text), moments), (animation) => {
+    runFor(orderOf(text, seedIn(text), moments, ownProtocol()), (animation) => {
       whole = { animation, text };
       open();
     });
@@ -196,7 +203,7 @@ function playAnswer(): void {
 /** Shows one seed of an exercise, starting just before its first fault or violation. The exercise's result stays. */
 export function showSeed(text: string, seed = seedIn(text)): void {
   const mark = state.mark.value;
-  runFor(orderOf(text, seed, []), (animation) => {
+  runFor(orderOf(text, seed, [], ownProtocol()), (animation) => {
     whole = { animation, text: `${seed} ${text}` };
     reveal(Number.POSITIVE_INFINITY);
     state.lessonTimesUs.value = null;

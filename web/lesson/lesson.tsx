@@ -5,7 +5,7 @@ import { arrive } from '../player/playback.js';
 import { examine } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { Preformatted } from '../preformatted.js';
-import { answer, answers, at, lesson, revealed, show, showSeed, solve, step } from './course.js';
+import { answer, answers, at, lesson, ownProtocol, revealed, show, showSeed, solve, step } from './course.js';
 import { Prose, wordsOf } from './prose.js';
 import { PuzzleTask } from './puzzle.js';
 
@@ -138,7 +138,7 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
       onSubmit={(event) => {
         event.preventDefault();
         tried.value = value.value;
-        examine(text);
+        examine(text, ownProtocol());
       }}
     >
       <label>

@@ -9,12 +9,12 @@ import { effect } from '@preact/signals';
 import { basicSetup } from 'codemirror';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Problem } from '../../src/scenario/text/problem.js';
-import { findProblems } from '../player/simulator.js';
 import { aboutField, choicesAt, placeIn, type Schema } from './schema.js';
 
 interface Props {
   readonly text: { value: string };
   readonly schema: Schema;
+  readonly findProblems: (text: string) => Promise<readonly Problem[]>;
   readonly onRun: () => void;
 }
 
@@ -56,7 +56,7 @@ function markOf(doc: Text, { line, column, length, message, expected, suggestion
 }
 
 /** A scenario editor with inline errors, completion and hover documentation. */
-export function Editor({ text, schema, onRun }: Props) {
+export function Editor({ text, schema, findProblems, onRun }: Props) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // In a shadow root, CodeMirror uses constructed style sheets, so the content security policy need not allow its

@@ -1,38 +1,40 @@
 import { effect, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Order } from '../../src/report/page/opening.js';
+import type { Shelf as Embedded, Example } from '../../src/report/page/shelf.js';
 import { link } from '../player/link.js';
 import { orderOf, seedIn } from '../player/order.js';
 import { Player } from '../player/player.js';
-import { examine, open } from '../player/simulator.js';
+import { examine, findProblems, open } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { type Draft, loadDraft, saveDraft } from './draft.js';
 import { Editor } from './editor.js';
 import { pack, unpack } from './packed.js';
 import type { Schema } from './schema.js';
 
-/** The data that is embedded in the page. */
-export interface Shelf {
-  readonly schema: Schema;
-  /** The bundled scenarios, named by path, such as `raft/leader-crash`. */
-  readonly examples: readonly { readonly name: string; readonly about: string; readonly text: string }[];
-}
+export type Shelf = Embedded<Schema>;
 
 const text = signal('');
 const draft = signal<Draft | null>(loadDraft());
 /** The scenario that the URL selects. Any other text in the editor is a draft. */
 let linkedText: string | null = null;
+/** The example from which the editor's text was derived. */
+let origin: Example | undefined;
 /** The value of the draft in the list of examples. */
 const DRAFT = '.draft';
 
-/**
- * Builds a run request for the editor's text. An unmodified bundled scenario keeps its file name, so that the displayed
- * command works.
- */
-function orderFor({ examples }: Shelf, seed = seedIn(text.value)): Order {
-  const known = examples.find((entry) => entry.text === text.value);
-  const order = orderOf(text.value, seed);
-  return known === undefined ? order : { ...order, file: `scenarios/${known.name}.yaml` };
+/** Returns the modules of the protocol file that a scenario names. Several folders may have a file of that name. */
+function protocolOf({ examples }: Shelf, scenario: string): Order['protocol'] {
+  const fits = (example: Example | undefined) =>
+    example?.protocol !== undefined && scenario.includes(example.protocol.path);
+  return [origin, ...examples].find(fits)?.protocol?.modules ?? null;
+}
+
+/** Builds a run request for the editor's text. An unmodified example keeps its file name, so that the displayed command works. */
+function orderFor(shelf: Shelf, seed = seedIn(text.value)): Order {
+  const known = shelf.examples.find((entry) => entry.text === text.value);
+  const order = orderOf(text.value, seed, [], protocolOf(shelf, text.value));
+  return known === undefined ? order : { ...order, file: known.file };
 }
 
 /**
@@ -46,7 +48,10 @@ async function fromAddress(shelf: Shelf): Promise<void> {
   const { examples } = shelf;
   const { scenario, text: packed } = Object.fromEntries(link());
   const chosen =
-    examples.find(({ name }) => name === scenario) ?? examples.find(({ name }) => name === 'raft/leader-crash')!;
+    examples.find(({ name }) => name === scenario) ??
+    examples.find(({ name }) => name === 'raft/leader-crash') ??
+    examples[0]!;
+  origin = chosen;
   let linked = chosen.text;
   let problem: string | null = null;
   try {
@@ -74,7 +79,7 @@ function keepDraft(): () => void {
 }
 
 function choose(shelf: Shelf, name: string): void {
-  const fragment = `#scenario=${name}`;
+  const fragment = `#scenario=${name.split('/').map(encodeURIComponent).join('/')}`;
   if (name !== DRAFT && location.hash !== fragment) location.hash = fragment;
   else {
     text.value = name === DRAFT ? draft.value!.text : linkedText!;
@@ -94,7 +99,8 @@ function describe({ examples }: Shelf): () => void {
     if (known !== undefined) state.source.value = { scenario: known.name };
     else {
       pack(ran).then((packed) => {
-        if (state.order.value?.text === ran) state.source.value = { text: packed };
+        if (state.order.value?.text === ran)
+          state.source.value = { ...(origin?.protocol && { scenario: origin.name }), text: packed };
       });
     }
   });
@@ -142,16 +148,21 @@ export function Playground({ shelf }: { readonly shelf: Shelf }) {
             </optgroup>
           ))}
         </select>
-        <Editor text={text} schema={shelf.schema} onRun={() => run(shelf)} />
+        <Editor
+          text={text}
+          schema={shelf.schema}
+          findProblems={(edited) => findProblems(edited, protocolOf(shelf, edited))}
+          onRun={() => run(shelf)}
+        />
         <div class="do">
           <button type="button" class="go" title="Ctrl+Enter" onClick={() => run(shelf)}>
             Run
           </button>
-          <button type="button" onClick={() => examine(text.value)}>
+          <button type="button" onClick={() => examine(text.value, protocolOf(shelf, text.value))}>
             Run all seeds
           </button>
           <VariantPicker />
-          <Verdict />
+          <Verdict shelf={shelf} />
         </div>
       </section>
       <Player compactBelow={1700} />
@@ -178,14 +189,13 @@ function VariantPicker() {
 }
 
 /** Shows the verdict for all seeds and variants, with a button that opens a seed that does not pass. */
-function Verdict() {
+function Verdict({ shelf }: { readonly shelf: Shelf }) {
   const mark = state.mark.value;
   if (mark === null) return null;
   const { seed, variant, warnings } = mark;
   const verdict = mark.verdict === 'pass' && mark.isVacuous ? 'inconclusive' : mark.verdict;
   const passed = mark.seeds === 1 ? 'its seed passes' : `all ${mark.seeds} seeds pass`;
-  const show = (shown: number) =>
-    open({ order: { ...orderOf(text.value, shown), variant }, around: 'violation' }, false);
+  const show = (shown: number) => open({ order: { ...orderFor(shelf, shown), variant }, around: 'violation' }, false);
   return (
     <>
       <p class={verdict} role="status">

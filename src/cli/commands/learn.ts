@@ -1,12 +1,13 @@
 import { checkLesson } from '../../lessons/check-lesson.js';
-import { abstractOf, withoutAnswers } from '../../lessons/lesson.js';
+import { abstractOf } from '../../lessons/lesson.js';
 import { UsageError } from '../../options/usage-error.js';
 import { playerPage } from '../../platform/load/player.js';
 import { pageOf } from '../../report/page/opening.js';
-import { paragraph } from '../../report/terminal/text.js';
+import { paragraph, plural } from '../../report/terminal/text.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { withImages } from '../lessons/embed-images.js';
-import { lessonFile, lessonFiles, lessonIn, readLessonFile } from '../lessons/lesson-files.js';
+import { filesOf, lessonFiles, lessonIn, protocolOf, readLessonFile } from '../lessons/lesson-files.js';
+import { lessonsForPage } from '../lessons/lessons-for-page.js';
 import { takeLesson } from '../lessons/take-lesson.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
 import { createPainter } from '../terminal/painter.js';
@@ -14,17 +15,25 @@ import { columnsOf, print, warn } from '../terminal/terminal.js';
 
 interface LearnOptions {
   readonly html?: true;
+  readonly site?: string;
   readonly output?: string;
   readonly open?: true;
   readonly color?: boolean;
 }
 
-/** `splitbrain learn`: lists the lessons, runs one in the terminal, or writes them as an HTML page. */
-export async function learnCommand(name: string | null, options: LearnOptions): Promise<ExitCode> {
-  if (options.html || options.output !== undefined || options.open) return writePage(name, options);
+const chosenFiles = (names: readonly string[]) =>
+  names.length === 0 ? lessonFiles() : [...new Set(names.flatMap((name) => filesOf(name)))];
+
+/** `splitbrain learn`: lists the lessons, runs one in the terminal, or writes them as an HTML page or a site. */
+export async function learnCommand(names: readonly string[], options: LearnOptions): Promise<ExitCode> {
+  if (options.site !== undefined) return writeCourse(options.site, names, options);
+  if (options.html || options.output !== undefined || options.open) return writePage(names, options);
   const painter = await createPainter(options.color);
-  if (name !== null) {
-    await takeLesson(lessonIn(lessonFile(name)), painter);
+  if (names.length > 0) {
+    const [file, ...others] = names.flatMap((name) => filesOf(name));
+    if (others.length > 0) throw new UsageError('The terminal shows one lesson at a time.', 'Name one, or add --open.');
+    const lesson = lessonIn(file!);
+    await takeLesson(lesson, painter, (await protocolOf(lesson, file!))?.definition);
     return exitCode.pass;
   }
   const lessons = lessonFiles().map(lessonIn);
@@ -37,16 +46,24 @@ export async function learnCommand(name: string | null, options: LearnOptions): 
   return exitCode.pass;
 }
 
-async function writePage(name: string | null, { output, open }: LearnOptions): Promise<ExitCode> {
-  const lessons = (name === null ? lessonFiles() : [lessonFile(name)]).map((path) =>
-    withImages(lessonIn(path), path, warn),
-  );
-  const file = output ?? `${name === null ? 'lessons' : lessons[0]!.name}.html`;
+async function writeCourse(directory: string, names: readonly string[], options: LearnOptions): Promise<ExitCode> {
+  if (options.html || options.output !== undefined)
+    throw new UsageError('--site writes a folder, so it cannot be combined with --html or -o.');
+  const { lessons, scenarios, index } = await (await import('../site/write-site.js')).writeSite(directory, names, warn);
+  print(`Wrote a site with ${plural(lessons, 'lesson')} and ${plural(scenarios, 'scenario')}.`);
+  print(`Put ${directory} on any web server, or open ${index}.`);
+  if (options.open) await (await import('../open-file.js')).openFile(index);
+  return exitCode.pass;
+}
+
+async function writePage(names: readonly string[], { output, open }: LearnOptions): Promise<ExitCode> {
+  const lessons = await lessonsForPage(chosenFiles(names), warn);
+  const file = output ?? `${lessons.length === 1 ? lessons[0]!.name : 'lessons'}.html`;
   if (open && file === STANDARD_OUTPUT) {
     throw new UsageError('--open needs a file to open.', 'Pass -o FILE, or omit -o.');
   }
   checkWritable([file]);
-  await writeOutput(file, [pageOf(playerPage(), { lessons: lessons.map(withoutAnswers) })]);
+  await writeOutput(file, [pageOf(playerPage(), { lessons })]);
   if (file !== STANDARD_OUTPUT) print(`Wrote ${file}. Open it in a browser. The file is self-contained.`);
   if (open) await (await import('../open-file.js')).openFile(file);
   return exitCode.pass;
@@ -56,11 +73,13 @@ async function writePage(name: string | null, { output, open }: LearnOptions): P
 export async function checkCommand(names: readonly string[], options: { readonly color?: boolean }): Promise<ExitCode> {
   const painter = await createPainter(options.color);
   let wrong = 0;
-  for (const file of names.length === 0 ? lessonFiles() : names.map(lessonFile)) {
+  for (const file of chosenFiles(names)) {
     const { lesson, mistakes } = readLessonFile(file);
     withImages(lesson, file, warn);
     const findings =
-      mistakes.length > 0 ? mistakes.map((each) => ({ ...each, holds: false })) : checkLesson(lesson, file);
+      mistakes.length > 0
+        ? mistakes.map((each) => ({ ...each, holds: false }))
+        : checkLesson(lesson, file, (await protocolOf(lesson, file))?.definition);
     const failed = findings.filter(({ holds }) => !holds);
     wrong += failed.length;
     for (const { holds, line, text } of names.length === 0 ? failed : findings) {

@@ -1,11 +1,13 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { Lesson } from '../../lessons/lesson.js';
 import { type LessonError, readLesson } from '../../lessons/read-lesson.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
+import { expand } from '../../platform/files/files.js';
 import { packageRoot } from '../../platform/files/package-root.js';
 import { readText } from '../../platform/files/text-file.js';
+import { customProtocolPath } from '../../scenario/load.js';
 
 /** Returns the bundled lessons in order. Their file names start with a number. */
 export function lessonFiles(): readonly string[] {
@@ -29,6 +31,41 @@ export function lessonFile(name: string): string {
     /[/\\.]/.test(name) ? `File not found: ${name}.` : `Unknown lesson '${name}'.`,
     meant === null ? 'See all lessons: splitbrain learn' : `Did you mean '${meant}'?`,
   );
+}
+
+/**
+ * Resolves a lesson name, a file or a folder. `lessons` and paths in `scenarios` also name the bundled folders.
+ *
+ * @param wanted the files to take from a folder. Its README is never taken.
+ */
+export function filesOf(given: string, wanted = /\.md$/i): readonly string[] {
+  const bundled = join(packageRoot(), given);
+  const isBundled = /^(lessons|scenarios)\b/.test(given) && !existsSync(given) && existsSync(bundled);
+  const path = isBundled ? bundled : lessonFile(given);
+  if (!statSync(path).isDirectory()) return [path];
+  const found = expand(path, wanted);
+  if (found instanceof UsageError) throw found;
+  const files = found.filter((file) => !/^readme\.md$/i.test(basename(file)));
+  if (files.length === 0) throw new UsageError(`There is nothing to include in the folder ${given}.`);
+  return files;
+}
+
+/**
+ * Returns the protocol file that a lesson's scenarios use, or undefined if they use only built-in protocols.
+ *
+ * @throws UsageError if it cannot be loaded, or if there are several
+ */
+export async function protocolOf(lesson: Lesson, file: string) {
+  const texts = [...lesson.runs, ...lesson.steps.flatMap(({ exercise }) => exercise ?? [])].map(({ text }) => text);
+  const own = texts.filter((text) => customProtocolPath(text) !== null);
+  const paths = [...new Set(own.map((text) => customProtocolPath(text)!))];
+  if (paths.length > 1)
+    throw new UsageError(`${file}: a lesson can use only one protocol file, not ${paths.join(' and ')}.`);
+  if (paths.length === 0) return undefined;
+  const { protocolNamed } = await import('../../platform/load/load-protocol.js');
+  const definition = await protocolNamed(paths[0]!, file);
+  if (definition.asyncPrograms !== undefined) throw new UsageError(`${file}: a lesson cannot use an async program.`);
+  return { definition, source: { file, text: own[0]! } };
 }
 
 export function readLessonFile(file: string): { readonly lesson: Lesson; readonly mistakes: readonly LessonError[] } {

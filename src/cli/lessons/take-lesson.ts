@@ -6,16 +6,17 @@ import { type Exercise, type Lesson, type Option, type Puzzle, type Step, solved
 import { blockLines, terminalText } from '../../lessons/lesson-text.js';
 import { attemptOf, positionLines, withMessageNamed } from '../../lessons/puzzle.js';
 import { type Line, saysSo, scenarioOf, summaryOf, timesOf } from '../../lessons/witness.js';
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Painter } from '../../report/painter.js';
 import { cut, paragraph } from '../../report/terminal/text.js';
 import { columnsOf, print } from '../terminal/terminal.js';
 
 /** Runs a lesson in the terminal. Each step asks a question, shows what the run did, and explains it. */
-export async function takeLesson(lesson: Lesson, painter: Painter): Promise<void> {
+export async function takeLesson(lesson: Lesson, painter: Painter, custom?: ProtocolDefinition): Promise<void> {
   const reader = createInterface({ input: process.stdin });
   try {
     const columns = Math.min(80, columnsOf(process.stdout));
-    await new Teacher(lesson, painter, columns, reader[Symbol.asyncIterator]()).teach();
+    await new Teacher(lesson, painter, columns, reader[Symbol.asyncIterator](), custom).teach();
   } finally {
     reader.close();
   }
@@ -29,12 +30,20 @@ class Teacher {
   private readonly painter: Painter;
   private readonly columns: number;
   private readonly typed: AsyncIterator<string>;
+  private readonly custom: ProtocolDefinition | undefined;
   private readonly runs = new Map<
     number,
     { readonly lines: readonly Line[]; readonly times: readonly (number | null)[] }
   >();
 
-  constructor(lesson: Lesson, painter: Painter, columns: number, typed: AsyncIterator<string>) {
+  constructor(
+    lesson: Lesson,
+    painter: Painter,
+    columns: number,
+    typed: AsyncIterator<string>,
+    custom?: ProtocolDefinition,
+  ) {
+    this.custom = custom;
     this.lesson = lesson;
     this.painter = painter;
     this.columns = columns;
@@ -119,7 +128,8 @@ class Teacher {
         );
         return { ...line, isHighlighted, more: 0 };
       })
-      .filter(({ isHighlighted, text }) => isHighlighted || !ROUTINE.test(text));
+      .filter(({ isHighlighted, text }) => isHighlighted || !ROUTINE.test(text))
+      .map((row) => ({ ...row, text: row.shown }));
     for (const { timeUs, text, isHighlighted, more } of drawnTogether(rows)) {
       const row = `${(timeUs / 1e6).toFixed(3)} s  ${text}`;
       const note = more === 0 ? '' : `  (and ${more} more)`;
@@ -134,7 +144,7 @@ class Teacher {
     const known = this.runs.get(index);
     if (known !== undefined) return known;
     const { text, moments } = this.lesson.runs[index]!;
-    const { lines } = summaryOf(scenarioOf(text));
+    const { lines } = summaryOf(scenarioOf(text, this.custom));
     const run = { lines, times: timesOf(lines, moments) };
     this.runs.set(index, run);
     return run;
@@ -142,7 +152,7 @@ class Teacher {
 
   private async puzzle(puzzle: Puzzle, text: string): Promise<void> {
     const { good, bad, dim } = this.painter;
-    const scenario = scenarioOf(text);
+    const scenario = scenarioOf(text, this.custom);
     const wrapped = (words: string) => paragraph(words, this.columns - 2, 0).split('\n');
     const task = `Violate ${puzzle.violate}. Type a command, or one of: help, hint, undo, ? (show a solution), q (quit).`;
     let commands: readonly string[] = [];
@@ -193,7 +203,7 @@ class Teacher {
         return;
       }
       try {
-        const { isSolved, seeds, reasons } = examine(solved(exercise, value));
+        const { isSolved, seeds, reasons } = examine(solved(exercise, value), this.custom);
         if (isSolved) {
           print(`\n  ${good('✔ It passes')}, with ${seeds === 1 ? 'its seed' : `all ${seeds} seeds`}.\n\n`);
           return;

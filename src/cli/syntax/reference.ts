@@ -53,8 +53,9 @@ export function addLearn(program: Command, answer: Answer): void {
   const command = program
     .command('learn')
     .description('Take interactive lessons on how distributed systems fail.')
-    .argument('[lesson]', 'a lesson name from `learn`, or a Markdown file')
-    .option('--html', 'write one lesson, or all of them, as a self-contained HTML file')
+    .argument('[lessons...]', 'lesson names from `learn`, Markdown files or folders; with --site, also scenarios')
+    .option('--html', 'write the lessons as a self-contained HTML file')
+    .option('--site <directory>', 'write a static site with the lessons, the playground and the manual')
     .option('-o, --output <file>', 'output file, or - for standard output (default: LESSON.html or lessons.html)')
     .option('--open', 'write the page and open it in the browser')
     .addHelpText(
@@ -63,12 +64,13 @@ export function addLearn(program: Command, answer: Answer): void {
         ['splitbrain learn', 'list the lessons'],
         ['splitbrain learn who-leads', 'take a lesson in the terminal'],
         ['splitbrain learn --open', 'open all lessons in the browser'],
+        ['splitbrain learn --site public my-course', 'publish your own lessons and scenarios'],
         ['splitbrain learn check my-lesson.md', 'verify your own lesson against its runs'],
       ),
     )
-    .action(async (lesson: string | undefined, _options, self: Command) => {
+    .action(async (lessons: readonly string[], _options, self: Command) => {
       const { learnCommand } = await import('../commands/learn.js');
-      answer(await learnCommand(lesson ?? null, self.optsWithGlobals()));
+      answer(await learnCommand(lessons, self.optsWithGlobals()));
     });
   command
     .command('check')

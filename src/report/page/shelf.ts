@@ -1,0 +1,20 @@
+import type { CarriedModules } from './opening.js';
+
+/** The data that is embedded in the playground. */
+export interface Shelf<Schema = unknown> {
+  /** The JSON Schema of a scenario. */
+  readonly schema: Schema;
+  readonly examples: readonly Example[];
+}
+
+/** A scenario that the playground offers. */
+export interface Example {
+  /** A folder and a name, such as `raft/leader-crash`. */
+  readonly name: string;
+  /** The path for the command that the page shows. */
+  readonly file: string;
+  readonly about: string;
+  readonly text: string;
+  /** The scenario's own protocol, and the path by which the scenario names it. */
+  readonly protocol?: { readonly path: string; readonly modules: CarriedModules };
+}
