@@ -1,6 +1,6 @@
 // Builds dist/async/: the runtime of async programs, the simulated modules that are bundled with each program, and the
 // packages that those modules use. The packages are compiled in, so that users do not have to install them.
-import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -22,6 +22,16 @@ const keepBuiltins = {
       const id = path.replace(/\/$/, '');
       return kind !== 'entry-point' && isBuiltin(id) ? { path: id, external: true } : undefined;
     });
+  },
+};
+
+/** Node 20 prints no warning for `url.parse`, and output is part of a run's trace hash. */
+const withoutDeprecations = {
+  name: 'without-deprecations',
+  setup(plugin) {
+    plugin.onLoad({ filter: /unenv.*url\.mjs$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll('console.warn(', 'void ('),
+    }));
   },
 };
 
@@ -70,7 +80,7 @@ function buildPackages(names) {
     format: 'cjs',
     platform: 'node',
     outExtension: { '.js': '.cjs' },
-    plugins: [keepBuiltins],
+    plugins: [keepBuiltins, withoutDeprecations],
   });
 }
 

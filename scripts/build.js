@@ -104,6 +104,7 @@ async function bundle() {
       grader: 'src/platform/labs/grader.ts',
       node: 'src/platform/index.ts',
       check: 'src/platform/testing/check.ts',
+      'node-test': 'src/platform/testing/node-test.ts',
       postgres: 'src/platform/testing/postgres.ts',
       vitest: 'src/platform/testing/vitest.ts',
       'vitest-plugin': 'src/platform/testing/vitest-plugin.ts',

@@ -20,7 +20,10 @@ export function isLoopback(host: string): boolean {
   return LOOPBACK.test(host);
 }
 
-/** Returns the ID of the node that has this name or address, or null. As in DNS, names ignore case and a final dot. */
+/**
+ * Returns the ID of the node that has this name or address, or null. The name of a role stands for its first node. As in
+ * DNS, names ignore case and a final dot.
+ */
 export function resolveHost(host: string, self: number, names: readonly string[]): number | null {
   const exact = names.indexOf(host);
   if (exact >= 0) return exact;
@@ -28,7 +31,8 @@ export function resolveHost(host: string, self: number, names: readonly string[]
   if (isLoopback(wanted)) return self;
   const address = wanted.replace(/^::ffff:/, '');
   const id = names.findIndex((name, node) => name.toLowerCase() === wanted || addressOf(node) === address);
-  return id < 0 ? null : id;
+  const first = names.indexOf(`${wanted}1`);
+  return id >= 0 ? id : first >= 0 ? first : null;
 }
 
 /** Returns the contents of /etc/hosts. */

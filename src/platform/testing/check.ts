@@ -10,7 +10,7 @@ import { commandVerdict, hasCounterexample } from '../../runner/verdict.js';
 import { version } from '../../version.js';
 import type { OutputOptions } from '../formats/artifact.js';
 import { ArtifactKeeper } from '../formats/artifact-keeper.js';
-import { reloadProtocols } from '../load/load-settings.js';
+import { reloadProtocols, userCode } from '../load/load-settings.js';
 import { pathOrSource, type ScenarioInput } from '../load/select.js';
 import { type PreparedSweep, type SweepOptions, withSweep } from '../operations/sweep.js';
 import { explainFailures } from '../sweeps/explain-failures.js';
@@ -74,6 +74,7 @@ export class ScenarioError extends Error {
  * @returns one result per variant; rejects with a `ScenarioError` unless all of them passed
  */
 export async function check(scenario: ScenarioInput, options: CheckOptions = {}): Promise<readonly CheckedScenario[]> {
+  userCode.delegations += 1;
   try {
     refuseUnknown(options);
     // A test runner in watch mode calls this again after the protocol file has changed.
@@ -82,6 +83,8 @@ export async function check(scenario: ScenarioInput, options: CheckOptions = {})
   } catch (error) {
     if (error instanceof NothingSelected) throw new ScenarioError(error.message, 4);
     throw error instanceof UsageError ? new ScenarioError(error.text, 2) : error;
+  } finally {
+    userCode.delegations -= 1;
   }
 }
 

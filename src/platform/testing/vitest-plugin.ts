@@ -1,6 +1,9 @@
 import { dirname, resolve } from 'node:path';
 import { forwardSlashes } from '../files/files.js';
+import { loadParser, loadWalker } from '../hosts/async/tools.js';
 import { dependenciesOf, isFile, scenarioFiles } from '../project/dependencies.js';
+
+const ENTRY_POINTS = ['splitbrain/vitest', 'splitbrain/check', 'splitbrain/node'];
 
 /** The part of Vite's plugin interface that is used here. */
 export interface ScenarioPlugin {
@@ -24,8 +27,9 @@ export function splitbrain(): ScenarioPlugin {
       // Vitest parses every dependency as JavaScript. Another plugin may already have converted this file.
       if (dependencies.has(id) && !/\.([cm]?[jt]sx?|json)$/.test(id))
         return /^export /m.test(code) && /\.ya?ml$/i.test(id) ? null : { code: 'export {};', map: null };
-      if (id.includes('/node_modules/') || !/["']splitbrain\/(vitest|check|node)["']/.test(code)) return null;
-      const found = await dependenciesOf(scenarioFiles(pathsIn(code, dirname(id))));
+      const literals = id.includes('/node_modules/') || !code.includes('splitbrain/') ? [] : stringsIn(code);
+      if (!literals.some((text) => ENTRY_POINTS.includes(text))) return null;
+      const found = await dependenciesOf(scenarioFiles(pathsAmong(literals, dirname(id))));
       const files = [...new Set(found.flatMap((each) => each.files))].filter(isFile).map(forwardSlashes);
       for (const file of files) {
         dependencies.add(file);
@@ -38,9 +42,21 @@ export function splitbrain(): ScenarioPlugin {
   };
 }
 
+/** Returns the string literals of a module. Vite reports a syntax error itself. */
+function stringsIn(code: string): readonly string[] {
+  const strings: string[] = [];
+  try {
+    loadWalker().simple(loadParser().parse(code, { ecmaVersion: 'latest', sourceType: 'module' }), {
+      Literal: ({ value }) => typeof value === 'string' && strings.push(value),
+      TemplateLiteral: ({ quasis }) => quasis.length === 1 && strings.push(quasis[0]!.value.cooked ?? ''),
+    });
+  } catch {}
+  return strings;
+}
+
 /** Treats every short string literal as a possible path, relative to either the working directory or the test file. */
-function pathsIn(code: string, directory: string): readonly string[] {
-  const literals = [...code.matchAll(/(["'`])([^"'`\n\0]{1,250})\1/g)].map((match) => match[2]!);
+function pathsAmong(strings: readonly string[], directory: string): readonly string[] {
+  const literals = strings.filter((text) => text.length <= 250 && !/[\n\0]/.test(text));
   // Strings such as '/' or '*' would select far too much.
   const paths = literals.filter((text) => /^(\.{1,2}\/)*[\w-]|\.ya?ml$/.test(text) && !text.includes('node_modules'));
   const candidates = [...new Set(paths)].flatMap((path) => [resolve(path), resolve(directory, path)]);

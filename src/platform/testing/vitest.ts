@@ -6,6 +6,9 @@ import { parseChanges } from '../load/changes.js';
 import { applyFilter, filterOf } from '../load/filter.js';
 import { pathOrSource, type ScenarioInput, selectScenarios } from '../load/select.js';
 import { type CheckOptions, check, pathOf } from './check.js';
+import { callerOf, runSimulation, type SimulationBody, type SimulationSetup, TIMEOUT_MS } from './simulation.js';
+
+export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from './simulation.js';
 
 /** The options of `check`, and a time limit. */
 export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {
@@ -13,7 +16,14 @@ export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {
   readonly timeout?: number;
 }
 
-const TIMEOUT_MS = 120_000;
+/**
+ * Defines a test that runs its hosts and its body as simulated nodes, once per seed. Each node evaluates the test file
+ * anew, so nodes share no variables.
+ */
+export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {
+  const file = callerOf(simulation);
+  it(name, ({ signal }) => runSimulation(name, setup, file, signal), setup.timeout ?? TIMEOUT_MS);
+}
 
 /**
  * Defines one test per variant of a scenario. A failing test reports what `splitbrain run` prints, and a passing one logs

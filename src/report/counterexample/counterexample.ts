@@ -1,9 +1,11 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
+import { printable } from '../terminal/text.js';
 import { DiskWatch } from './disk-watch.js';
 import { narrate, operationInWords, type Sentence, type Words } from './narrate.js';
 import type { Notation } from './notation.js';
+import { HttpArrivals, summaryOf } from './segments.js';
 import { valueInWords } from './states.js';
 import type { TimelineRow } from './timeline.js';
 import { TraceContext } from './trace-context.js';
@@ -54,7 +56,7 @@ export function describeEvents(
   const described: DescribedRow[] = [];
   for (const row of rows) {
     if (row.timeUs > untilUs) break;
-    if (details.has(row.kind)) describer.skip(row);
+    if (details.has(row.kind) && summaryOf(row) === null) describer.skip(row);
     else described.push(describer.describe(row));
   }
   return described.filter(({ weight }) => weight !== 'detail');
@@ -70,6 +72,7 @@ class TraceDescriber {
   private readonly work: 'commit' | 'apply';
   private readonly startedUs = new Map<string | null, number>();
   private readonly context = new TraceContext();
+  private readonly arrivals = new HttpArrivals();
   private readonly open = new Map<unknown, TraceRow>();
 
   constructor(rows: readonly TraceRow[], words: Words) {
@@ -105,6 +108,12 @@ class TraceDescriber {
         return row.node === null ? {} : { note: this.disks.doomed(row.node, row.timeUs) };
       case 'crash':
         return this.context.isTargeted(row.node, ({ isGraceful }) => isGraceful === true) ? { text: 'stops' } : {};
+      case 'deliver': {
+        const text = this.arrivals.describe(row);
+        return text === null
+          ? {}
+          : { text: `receives ${printable(text)}`, note: `from ${row.from}`, tone: 'plain', weight: 'event' };
+      }
       case 'ok':
       case 'fail':
       case 'info':
@@ -115,6 +124,8 @@ class TraceDescriber {
   }
 
   private weigh({ kind, verb, phase, intercepted, duplicate, refused }: TraceRow): Weight {
+    // The rows of the fault itself follow.
+    if (kind === 'test:fault' || kind === 'test:recovery') return 'detail';
     if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
     if (kind === 'fault') return isShownByNodes(verb) ? 'detail' : 'event';
     if (kind === this.work || kind === 'ok' || (kind === 'fail' && refused === true)) return 'routine';

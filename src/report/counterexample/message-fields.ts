@@ -1,3 +1,6 @@
+import type { TraceRow } from '../../runner/result.js';
+import { printable } from '../terminal/text.js';
+import { summaryOf } from './segments.js';
 import { inFull, valueInWords } from './states.js';
 
 type Field = readonly [name: string, value: unknown];
@@ -57,6 +60,8 @@ function expand([name, value]: Field, depth: number): readonly Field[] {
 
 /** Formats a message's fields other than its type, or returns null if there are none. */
 export function contentOf(row: { readonly [field: string]: unknown } | { readonly message: unknown }): string | null {
+  const summary = summaryOf(row as TraceRow);
+  if (summary !== null) return printable(summary);
   const fields = fieldsOf(row.message).flatMap((field) => {
     const [, value] = field;
     // `valueInWords` would show only the size of a large object, such as a library's message inside a wrapper.

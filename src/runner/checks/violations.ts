@@ -73,6 +73,7 @@ interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole'
 export class PropertyChecker {
   readonly violations: RecordedViolation[] = [];
   readonly inconclusive: { readonly property: string; readonly why: string; readonly isVacuous?: true }[] = [];
+  isCutShort = false;
   /** The listeners that properties and metrics share, by name. */
   private readonly common = new Map<string, Listener>();
   readonly properties: readonly RunningProperty[];
@@ -187,6 +188,7 @@ export class PropertyChecker {
 
   /** Marks every property that has not been violated as undecided, because the run ended early. */
   cutShort(why: string): void {
+    this.isCutShort = true;
     for (const { name: property } of this.properties) {
       if (!this.violations.some((violation) => violation.property === property))
         this.inconclusive.push({ property, why });

@@ -21,7 +21,14 @@ export function readProgramFiles(protocol: MapTree, problems: Problems): AsyncPr
   const before = problems.errors.length;
   const fileOf = (tree: Tree, expected: string) => {
     if (tree.kind === 'scalar' && typeof tree.value === 'string') return tree.value;
-    problems.error(tree.span, `${described(tree)} is not a file name`, { expected });
+    problems.error(tree.span, `${described(tree)} is not a file name`, {
+      expected,
+      // A function in a scenario object arrives here as an empty map.
+      suggestion:
+        tree.kind === 'map'
+          ? "To define nodes as functions, use `simulation` from 'splitbrain/vitest' or 'splitbrain/node-test'."
+          : null,
+    });
     return '';
   };
   const given = valueAt(protocol, 'main')!;

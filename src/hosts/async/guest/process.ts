@@ -31,6 +31,12 @@ function createStack(port: Port): NetStack {
   });
 }
 
+/** A script has started by the time it is loaded. It may export nothing, or something such as an Express application. */
+function mainIn(module: unknown): System['main'] {
+  const main = Object(module).default;
+  return typeof main === 'function' && !('listen' in main) && !/^class\b/.test(main) ? main : null;
+}
+
 /** Creates one incarnation of a program. Its modules are evaluated when it receives the `start` event. */
 export function createProcess(
   port: Port,
@@ -51,7 +57,7 @@ export function createProcess(
   const syncs = new Set<{ isDone(): boolean; callback(): void }>();
   const system: System = {
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
-    ...{ missing, complete, refuseOptions, unsupported, giveUp, hasMainFunction: false, main: null },
+    ...{ missing, complete, refuseOptions, unsupported, giveUp, hasMainFunction: false, main: null, mainIn },
     require: (name) => requireAtRunTime(name, port, program),
     afterSync(isDone, callback) {
       if (isDone()) timers.setImmediate(callback);

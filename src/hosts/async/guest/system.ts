@@ -30,6 +30,8 @@ export interface System {
   hasMainFunction: boolean;
   /** Replaces the entry point's default export. A test file sets it to the function of the node's host. */
   main: ((node: AsyncNode) => unknown) | null;
+  /** Returns the main function that a module exports, if it has one. */
+  mainIn(module: unknown): System['main'];
   unsupported(feature: string, module?: string): never;
   /** Ends the run as inconclusive, with this explanation. */
   giveUp(explanation: string): never;

@@ -140,12 +140,11 @@ function optionalPackageIn({ text, location }: Esbuild.Message): readonly string
   return name !== undefined && isCall && location!.file.includes('node_modules/') ? [name] : [];
 }
 
-/** A script has started by the time it is loaded. It may export nothing, or something such as an Express application. */
 function entryCode(entry: string): string {
   return `import * as program from ${JSON.stringify(entry)};
-    const main = __system.main ?? { ...program }.default;
-    __system.hasMainFunction = typeof main === 'function' && !('listen' in main) && !/^class\\b/.test(main);
-    if (__system.hasMainFunction) await main(__node);`;
+    const main = __system.main ?? __system.mainIn(program);
+    __system.hasMainFunction = main !== null;
+    if (main !== null) await main(__node);`;
 }
 
 /**
@@ -173,7 +172,7 @@ function virtualModules(replace: AsyncPrograms['replace'], directory: string): E
       // Each match costs a message from the bundler's process, so the filter names the modules.
       const names = [...module.builtinModules, ...Object.keys({ ...replace, ...OWN_MODULES }), 'process/', 'util/'];
       const escaped = names.map((name) => name.replace(/[^\w/-]/g, '\\$&'));
-      const moduleCode = moduleCodes();
+      const moduleCode = moduleCodes(directory);
       build.onResolve({ filter: new RegExp(`^(node:.*|${escaped.join('|')})$|\\.node$`) }, ({ path, importer }) => {
         // Polyfills import `process` and `util` with a trailing slash, which would bypass the simulated versions.
         const id = idOf(path.replace(/^(process|util)\/$/, '$1'));

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import module from 'node:module';
 import { join } from 'node:path';
 import type { Shape } from '../../../hosts/async/guest/missing.js';
 import { packageRoot } from '../../files/package-root.js';
@@ -36,17 +37,45 @@ const simulated: Readonly<Record<string, string>> = {
 /** Modules that are the global variable of the same name. */
 const GLOBALS = ['process', 'console'];
 
-/** The modules of splitbrain itself that have a version for simulated processes. */
+const TESTING = './hosts/async/guest/modules/testing';
+const RUNNER = `export * from '${TESTING}/runner.js';`;
+
+/** The modules of splitbrain and of test runners that have a version for simulated processes. */
 export const OWN_MODULES: Readonly<Record<string, string>> = {
   [POSTGRES]: "export * from './hosts/async/guest/modules/postgres/server.js';",
+  ...Object.fromEntries(
+    ['vitest', 'node-test', 'check'].map((name) => [`splitbrain/${name}`, `export * from '${TESTING}/simulation.js';`]),
+  ),
+  'node:test': `${RUNNER} export { default } from '${TESTING}/runner.js';`,
+  vitest: RUNNER,
 };
 
+/** Assembles `expect` from the packages of the project's own Vitest, on first use. */
+function vitestAssertions(directory: string): string {
+  const beside = (file: string, name: string) => module.createRequire(file).resolve(name);
+  const matchers = beside(beside(join(directory, 'test.js'), 'vitest/package.json'), '@vitest/expect');
+  return `let loaded;
+    function load() {
+      const [chai, vitest] = [require(${JSON.stringify(beside(matchers, 'chai'))}), require(${JSON.stringify(matchers)})];
+      for (const plugin of [vitest.JestExtend, vitest.JestChaiExpect, vitest.JestAsymmetricMatchers]) chai.use(plugin);
+      globalThis[vitest.GLOBAL_EXPECT] = chai.expect;
+      vitest.setState({ assertionCalls: 0 }, chai.expect);
+      return chai;
+    }
+    const lazy = (name) => new Proxy(() => {}, {
+      apply: (_, __, args) => (loaded ??= load())[name](...args),
+      get: (_, key) => (loaded ??= load())[name][key] ?? (typeof key === 'string' ? __system.missing(name + '.' + key, null) : undefined),
+    });
+    export const expect = lazy('expect'), assert = lazy('assert');`;
+}
+
 /** Returns a function that gives the code of a module that is built in, is a native addon, or is replaced by null. */
-export function moduleCodes(): (id: string) => string {
+export function moduleCodes(directory: string): (id: string) => string {
   const shapes: Record<string, Shape> = JSON.parse(readFileSync(join(runtimeDirectory(), 'node-modules.json'), 'utf8'));
   return (id) => {
     const name = /^node:(.*)/.exec(id)?.[1] ?? '';
     const quoted = JSON.stringify(id);
+    if (id === 'vitest') return RUNNER + vitestAssertions(directory);
     if (Object.hasOwn(OWN_MODULES, id)) return OWN_MODULES[id]!;
     if (GLOBALS.includes(name)) return `module.exports = ${name};`;
     if (!Object.hasOwn(shapes, name)) return `module.exports = __system.missing(${quoted}, ${quoted});`;

@@ -30,7 +30,8 @@ class Server extends TcpServer {
 
 class TLSSocket {
   constructor() {
-    system.unsupported('new tls.TLSSocket', 'node:tls');
+    // biome-ignore lint/correctness/noConstructorReturn: got creates a socket only to read a member while it loads
+    return system.missing('new tls.TLSSocket', 'node:tls') as TLSSocket;
   }
 
   static [Symbol.hasInstance](value: unknown): boolean {

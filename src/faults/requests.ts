@@ -1,0 +1,39 @@
+// A test that runs as a node starts and ends faults by reporting observations.
+import type { NodeId } from '../sim/message.js';
+import type { Episode } from './episode.js';
+import type { FaultEntry, Target } from './fault.js';
+
+/** Starts a fault that lasts until a `FaultRecovery` ends it. */
+export interface FaultRequest {
+  readonly kind: 'test:fault';
+  readonly verb: string;
+  /** The names of the target nodes. Several groups are the sides of a partition. */
+  readonly groups: readonly (readonly string[])[];
+}
+
+/** Ends the requested faults with these verbs that have one of these nodes as a target. */
+export interface FaultRecovery {
+  readonly kind: 'test:recovery';
+  readonly verbs: readonly string[];
+  readonly nodes: readonly string[];
+}
+
+const PATH = 'the test';
+
+export function requestedEntry({ verb, groups: names }: FaultRequest): FaultEntry {
+  const groups = names.map((group) => group.map((name): Target => ({ kind: 'node', name })));
+  const subject: FaultEntry['subject'] =
+    groups.length > 1
+      ? { kind: 'groups', groups: { kind: 'groups', groups } }
+      : { kind: 'target', target: { kind: 'list', targets: groups[0]! } };
+  return { path: PATH, verb, subject, modifiers: {}, timing: { kind: 'drawn' }, lasts: 'forever' };
+}
+
+export function isRecovered(
+  { entry, nodes }: Episode,
+  recovery: FaultRecovery,
+  nameOf: (node: NodeId) => string,
+): boolean {
+  if (entry.path !== PATH || !recovery.verbs.includes(entry.verb)) return false;
+  return entry.subject.kind === 'groups' || nodes.some((node) => recovery.nodes.includes(nameOf(node)));
+}

@@ -1,0 +1,36 @@
+// Stands in for `vitest` and `node:test` in the nodes of a test. Suites are entered, because they may contain the
+// simulation. Other tests and hooks are the test runner's business, and do nothing here.
+import { system } from '../support.js';
+
+type Action = (...args: unknown[]) => unknown;
+
+/** Returns a function that also has any modifier, as in `it.skip`, `it.each(rows)` or `it.skipIf(condition)`. */
+function chainable(action: Action): Action {
+  const each = (rows: readonly unknown[]) => (name: unknown, body: Action) => {
+    for (const row of rows) action(name, () => body(...[row].flat()));
+  };
+  const chain: Action = new Proxy(action, {
+    get: (_, name) => (name === 'each' ? each : name === 'skipIf' || name === 'runIf' ? () => chain : chain),
+  });
+  return chain;
+}
+
+const ignored = chainable(() => {});
+
+export const describe = chainable((...args) =>
+  (args.find((each) => typeof each === 'function') as Action | undefined)?.(),
+);
+export const vi = system.missing('vi', null);
+export const mock = system.missing('mock', null);
+export {
+  describe as suite,
+  ignored as default,
+  ignored as it,
+  ignored as test,
+  ignored as before,
+  ignored as after,
+  ignored as beforeAll,
+  ignored as afterAll,
+  ignored as beforeEach,
+  ignored as afterEach,
+};

@@ -1,0 +1,10 @@
+import { it } from 'node:test';
+import { callerOf, runSimulation, type SimulationBody, type SimulationSetup, TIMEOUT_MS } from './simulation.js';
+
+export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from './simulation.js';
+
+/** Defines a test of `node:test` that runs its hosts and its body as simulated nodes, once per seed. */
+export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {
+  const file = callerOf(simulation);
+  void it(name, { timeout: setup.timeout ?? TIMEOUT_MS }, ({ signal }) => runSimulation(name, setup, file, signal));
+}

@@ -1,0 +1,61 @@
+import { basename, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../hosts/async/simulation-test.js';
+import { check, ScenarioError } from './check.js';
+
+export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
+
+export const TIMEOUT_MS = 120_000;
+const SEEDS = 20;
+
+/** Returns the file that called this function. */
+export function callerOf(called: (...args: never[]) => unknown): string {
+  const { prepareStackTrace } = Error;
+  try {
+    Error.prepareStackTrace = (_, sites) => sites[0]!.getFileName();
+    const holder: { stack?: string } = {};
+    Error.captureStackTrace(holder, called);
+    return holder.stack!.startsWith('file:') ? fileURLToPath(holder.stack!) : holder.stack!;
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace;
+  }
+}
+
+/**
+ * Runs a simulation as a scenario whose nodes all have the test file as their program.
+ *
+ * @throws ScenarioError unless every seed passes
+ */
+export async function runSimulation(name: string, setup: SimulationSetup, file: string, signal: AbortSignal) {
+  const {
+    hosts,
+    env,
+    transactions,
+    replace,
+    seeds = SEEDS,
+    seed,
+    within = DEFAULT_WITHIN_MS,
+    jobs,
+    timeout: _,
+    ...fields
+  } = setup;
+  const invalid = Object.entries(hosts).find(([host, main]) => host === TEST_ROLE || typeof main !== 'function')?.[0];
+  if (invalid !== undefined) {
+    const expected = `a function such as () => import('./server.js'), under a name other than '${TEST_ROLE}'`;
+    throw new ScenarioError(`The host '${invalid}' must be ${expected}.`, 2);
+  }
+  const main = Object.fromEntries([...Object.keys(hosts), TEST_ROLE].map((role) => [role, `./${basename(file)}`]));
+  const scenario = {
+    scenario:
+      name
+        .toLowerCase()
+        .match(/[a-z\d]+/g)
+        ?.join('-') ?? 'simulation',
+    protocol: { main, env, transactions, replace, options: { simulation: name } },
+    // The last millisecond lets the test report that it has run out of time.
+    run: { for: `${within + 1}ms`, settle: 0 },
+    ...fields,
+  };
+  const source = { text: JSON.stringify(scenario, null, 2), file: `${relative('.', file)}.yaml` };
+  await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal });
+}

@@ -1,0 +1,51 @@
+// An assertion in a program refers to no step, and its causal chain consists mostly of TCP segments. Its timeline is
+// therefore selected from the application's own messages and output.
+import { contentOf } from '../counterexample/message-fields.js';
+import { isSegment } from '../counterexample/segments.js';
+import { messageTypeOf, type Step, triggerOf } from './step.js';
+
+const DISTURBANCES = ['fault', 'crash', 'restart', 'pause', 'resume'];
+/** A step that occurs more often than this is routine, such as a health check. */
+const MOST_REPEATS = 4;
+
+export function usesSockets(steps: readonly Step[]): boolean {
+  return steps.some((step) => isSegment(triggerOf(step)));
+}
+
+/** Returns what a step means to the application, or null if it only serves the transport or a timer. */
+function meaningOf(step: Step): string | null {
+  const trigger = triggerOf(step);
+  const events = step.rows.filter(({ weight }) => weight === 'event').map(({ text }) => text);
+  const isMessage = trigger.kind === 'deliver' && !isSegment(trigger);
+  // A retry often has new IDs, so only its first field identifies a message.
+  const message = isMessage ? [messageTypeOf(trigger), contentOf(trigger)?.split(' ', 2)] : [];
+  return events.length + message.length === 0 ? null : [step.node, ...message, ...events].join();
+}
+
+/**
+ * Selects the faults, the last steps, and the steps that were repeated, because a retry is the usual cause of a
+ * duplicated effect. The steps closest to those fill the remaining rows.
+ */
+export function exchangeSteps(steps: readonly Step[], limit: number): readonly Step[] {
+  const meanings = new Map(steps.map((step) => [step, meaningOf(step)]));
+  const last =
+    steps.findLast((step) => ['deliver', 'timeout', 'durable'].includes(triggerOf(step).kind)) ?? steps.at(-1);
+  const candidates = steps.filter((step) => meanings.get(step) !== null || step === last);
+  const counts = new Map<string | null | undefined, number>();
+  for (const step of candidates) counts.set(meanings.get(step), (counts.get(meanings.get(step)) ?? 0) + 1);
+  const isFault = (step: Step) => DISTURBANCES.includes(triggerOf(step).kind);
+  const faults = candidates.flatMap((step, at) => (isFault(step) ? at : [])).slice(-limit);
+  const distanceOf = (step: Step, at: number) => {
+    const count = counts.get(meanings.get(step))!;
+    const fromFault = Math.min(...faults.map((fault) => Math.abs(fault - at)));
+    const near = Math.min(candidates.length - 1 - at, fromFault + 0.5);
+    // Of the repeated steps, those near a fault come first.
+    return count > 1 && count <= MOST_REPEATS ? Math.min(near, 2 - 1 / (1 + fromFault)) : near;
+  };
+  return candidates
+    .map((step, at) => ({ step, distance: distanceOf(step, at) }))
+    .sort((a, b) => a.distance - b.distance || b.step.index - a.step.index)
+    .slice(0, limit)
+    .map(({ step }) => step)
+    .sort((a, b) => a.index - b.index);
+}

@@ -1,0 +1,101 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { sized } from '../size.js';
+import { follow } from './page.js';
+import { Folder, root } from './shell.js';
+
+const read = (...path: string[]) => readFileSync(join(root, ...path), 'utf8');
+const SHOP = ['db.js', 'payments.js', 'orders.js', 'customer.js', 'shop.yaml'];
+
+describe('a project with the tarball and the pinned packages of examples/', () => {
+  let folder: Folder;
+
+  beforeAll(() => {
+    folder = new Folder();
+    for (const name of ['package.json', 'package-lock.json', 'shop', 'packages', 'aedes', 'redlock', 'liferaft'])
+      cpSync(join(root, 'examples', name), join(folder.path, name), { recursive: true });
+    execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder.path, stdio: 'pipe' });
+    folder.run('npm install splitbrain');
+    for (const name of ['vitest', 'esbuild', 'acorn', 'acorn-walk'])
+      symlinkSync(join(root, 'node_modules', name), join(folder.path, 'node_modules', name), 'junction');
+  }, 900_000);
+
+  afterAll(() => folder.remove());
+
+  function node(...args: readonly string[]) {
+    const { NODE_TEST_CONTEXT: _context, VITEST: _vitest, ...env } = process.env;
+    const options = { cwd: folder.path, encoding: 'utf8', env: { ...env, NO_COLOR: '1' } } as const;
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+    return { code: status, output: `${stdout}${stderr}` };
+  }
+  const run = (...args: readonly string[]) =>
+    node('node_modules/splitbrain/bin/splitbrain.js', 'run', ...args, '--jobs', '1');
+
+  it('follows docs/async.md, which shows the files of examples/shop', () => {
+    const page = read('docs/async.md');
+    for (const name of SHOP) expect(page).toContain(read('examples/shop', name));
+    expect(follow(page, folder)).toBe(page);
+  });
+
+  it('runs widely used servers and clients', () => {
+    const { code, output } = run('packages', '--seeds', String(sized(1, 10)));
+    expect(code, output).toBe(0);
+  });
+
+  it('shows the bug of aedes, as plain Node does, and its control passes', () => {
+    const { output } = run('aedes', '--seeds', String(sized(2, 10)));
+    expect(output).toMatch(/persistent-session +✖ FAIL.*\nclean-session +✔ PASS/);
+    if (sized(false, true)) expect(node('aedes/in-node.js', 'clean').code).toBe(0);
+    expect(node('aedes/in-node.js').output).toContain('AssertionError [ERR_ASSERTION]: the subscriber received');
+  });
+
+  it('shows the bugs of redlock and liferaft, and their controls pass', () => {
+    const { code, output } = run(...sized(['redlock/tied-vote.yaml'], ['redlock', 'liferaft']));
+    expect(code, output).toBe(0);
+  });
+
+  it('runs the test of docs/in-your-tests.md with node:test', () => {
+    expect(read('docs/in-your-tests.md')).toContain(read('examples/shop/shop.test.js'));
+    const { code, output } = node('--test', 'shop/shop.test.js');
+    expect(code, output).toBe(0);
+  });
+
+  it('drives faults from a Vitest file, and reports a failed `expect` with its seed', () => {
+    cpSync(join(root, 'test/docs/simulation-example.js'), join(folder.path, 'faults.test.js'));
+    const { output } = node('node_modules/vitest/vitest.mjs', 'run', 'faults.test.js', '--reporter=verbose');
+    expect(output).toMatch(/Tests {2}2 failed \| 1 passed/);
+    expect(output).toMatch(/first in seed 1.*expected '' to be 'x'.*faults\.test\.js:\d+/s);
+    expect(output).toContain('did not finish within 50 ms');
+  });
+
+  it('keeps committed data through a crash of PostgreSQL, and refuses to hide a race', () => {
+    const client = `import assert from 'node:assert';
+      import pg from 'pg';
+      const pool = new pg.Pool({ host: 'db' }).on('error', () => {});
+      const retry = (action) => action().catch(() => new Promise((done) => setTimeout(done, 100)).then(() => retry(action)));
+      const count = { name: 'count', text: 'select count(*)::int as n from charges' };
+      await Promise.all([1, 2].map(async () => {
+        const session = await pool.connect();
+        for (const sql of ['begin', count, "insert into charges values ('a')", 'commit']) await session.query(sql);
+        session.release();
+      }));
+      const open = await pool.connect();
+      await open.on('error', () => {}).query("begin; insert into charges values ('b')");
+      await new Promise((done) => setTimeout(done, 1500));
+      assert.deepEqual((await retry(() => pool.query(count))).rows, [{ n: 2 }]);`;
+    writeFileSync(join(folder.path, 'transactions.js'), client);
+    const scenario = {
+      scenario: 'transactions',
+      protocol: { main: { db: './shop/db.js', client: './transactions.js' } },
+      faults: [{ at: '1s', crash: 'db', for: '100ms' }],
+      run: { for: '3s', settle: 0, seeds: '1..1' },
+      variants: { usual: {}, serial: { 'protocol.transactions': 'serial' } },
+    };
+    writeFileSync(join(folder.path, 'transactions.yaml'), JSON.stringify(scenario));
+    const { output } = run('transactions.yaml');
+    expect(output).toMatch(/usual +. INCONCLUSIVE.*\nserial +✔ PASS/);
+    expect(output.replace(/\s+/g, ' ')).toContain('READ COMMITTED');
+  });
+});

@@ -1,0 +1,46 @@
+// async.test.ts runs this file with Vitest, in a project that has installed splitbrain. Two of its tests must fail.
+import fs from 'node:fs';
+import { createServer } from 'node:http';
+import { simulation } from 'splitbrain/vitest';
+import { describe, expect } from 'vitest';
+
+/** Appends to a file for each POST, without syncing, and returns the file. */
+function store() {
+  createServer((req, res) => {
+    fs.appendFileSync('/tmp/log', req.method === 'POST' ? 'x' : '');
+    res.end(fs.readFileSync('/tmp/log'));
+  }).listen(80);
+}
+
+const ask = (method) =>
+  fetch('http://store', { method, signal: AbortSignal.timeout(500) }).then(
+    (response) => response.text(),
+    (error) => error.cause?.code ?? error.name,
+  );
+
+describe('a store', () => {
+  simulation('keeps its data through other faults', { hosts: { store }, seeds: 3 }, async (sim) => {
+    await ask('POST');
+    for (const [fault, recover, symptom] of [
+      [() => sim.kill('store'), () => sim.restart('store'), 'ECONNREFUSED'],
+      [() => sim.stop('store'), () => sim.restart('store'), 'ECONNREFUSED'],
+      [() => sim.pause('store'), () => sim.resume('store'), 'TimeoutError'],
+      [() => sim.isolate('store'), () => sim.heal(), 'TimeoutError'],
+      [() => sim.partition('store', 'test'), () => sim.heal(), 'TimeoutError'],
+    ]) {
+      await fault();
+      expect(await ask('GET')).toBe(symptom);
+      await recover();
+      await expect(ask('GET')).resolves.toEqual(expect.stringMatching(/^x$/));
+    }
+  });
+
+  simulation('loses its data in a crash', { hosts: { store }, seeds: 3 }, async (sim) => {
+    await ask('POST');
+    await sim.crash('store');
+    await sim.restart('store');
+    expect(await ask('GET')).toBe('x');
+  });
+
+  simulation('is too slow', { hosts: { store }, seeds: 1, within: 50 }, (sim) => sim.sleep(100));
+});
