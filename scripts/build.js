@@ -82,6 +82,8 @@ const together = {
   command: ['cli/project', 'cli/terminal/painter'],
   sweep: ['platform/operations/sweep'],
   run: ['cli/commands/run'],
+  // Without a chunk of its own, the bundler moves the explorer into the grader's entry file, which runs when imported.
+  exploration: ['explorer/exploration'],
 };
 
 const groups = Object.entries(together).map(([name, modules], index, { length }) => {
