@@ -12,9 +12,17 @@ export type StopCause = 'aborted' | 'memory';
  */
 export type ModuleStateWatcher = (scenario: Scenario) => () => readonly string[];
 
+/** A scenario in which every incarnation of a node has its own top-level variables and static fields. */
+export interface Isolation {
+  readonly scenario: Scenario;
+  /** Lists the variables that the nodes of the ordinary scenario have changed. */
+  changedVariables(): readonly string[];
+}
+
 /** Loads the services that jobs need from the platform. */
 export interface JobPlatform {
   moduleStateWatcher(): Promise<ModuleStateWatcher>;
+  isolation(subject: Subject): Promise<Isolation | null>;
   historyFiles(): Promise<HistoryFiles>;
 }
 

@@ -1,9 +1,13 @@
 import type { Turn } from '../runner/turns.js';
 import type { JobPlatform } from './job.js';
+import type { Subject } from './subject.js';
 
 /** All jobs, keyed by the name that workers use to look them up. A job's code is loaded on first use. */
 export const jobs = {
-  seeds: async () => (await import('./seeds/seeds-job.js')).seedsJob,
+  seeds: async (platform: JobPlatform, subject: Subject | null, input: unknown) => {
+    const isStrict = subject?.isUserCode === true && (input as { readonly strict: boolean }).strict;
+    return (await import('./seeds/seeds-job.js')).seedsJob(isStrict ? await platform.isolation(subject) : null);
+  },
   hunt: async () => (await import('./hunt/hunt-job.js')).huntJob,
   probe: async () => (await import('./hunt/probe.js')).probeJob,
   record: async () => (await import('./record.js')).recordJob,

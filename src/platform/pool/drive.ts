@@ -9,6 +9,7 @@ const SLICE_MS = 20;
 
 const platform: JobPlatform = {
   moduleStateWatcher: async () => (await import('../load/module-state.js')).watchModuleState,
+  isolation: async (subject) => (await import('../load/isolated-scenario.js')).isolationOf(subject),
   historyFiles: async () => ({
     loadModel: (await import('../load/custom-model.js')).loadModel,
     readHistoryFile: (await import('../formats/history-file.js')).readHistoryFile,
@@ -52,7 +53,7 @@ export async function drive(
   input: unknown,
   { isAborted, maxBytes, onTurn, onUpdate }: Driver,
 ): Promise<JobEnd<unknown>> {
-  const job = (await jobs[name](platform)) as AnyJob;
+  const job = (await jobs[name](platform, subject, input)) as AnyJob;
   if (isAborted()) return { kind: 'stopped', cause: 'aborted', started: false };
   tuneEngine();
   const control = {

@@ -226,6 +226,7 @@ class SweepRun {
     const { strict, checkDeterminism, record } = this.plan;
     const { subject, seeds: all } = this.sweeps[job]!;
     const hasSample = subject.isUserCode && countSeeds(all.ranges) >= MANY_FOR_A_SAMPLE;
-    return { seeds, strict, checkDeterminism, record, sample: hasSample ? all.ranges[0]!.first : null };
+    const first = all.ranges[0]?.first;
+    return { seeds, strict, checkDeterminism, record, first, sample: hasSample ? first! : null };
   }
 }

@@ -1,0 +1,30 @@
+import { dirname, resolve } from 'node:path';
+import type { Isolation } from '../../jobs/job.js';
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { hasUserClasses } from '../../protocols/kit/built-in.js';
+import { customProtocolPath } from '../../scenario/load.js';
+import { entryModule } from '../files/package-root.js';
+import { compileProtocol, isolated } from '../labs/isolation.js';
+import { watchModuleState } from './module-state.js';
+
+const known = new WeakMap<Subject, Promise<Isolation | null>>();
+
+/** Returns null if the scenario has no user's classes, or if their file cannot be evaluated once per node. */
+export function isolationOf(subject: Subject): Promise<Isolation | null> {
+  if (!known.has(subject)) known.set(subject, isolate(subject));
+  return known.get(subject)!;
+}
+
+async function isolate({ scenario, source, changes }: Subject): Promise<Isolation | null> {
+  const path = customProtocolPath(source.text, changes.overrides);
+  if (path === null || !hasUserClasses(scenario.protocol)) return null;
+  try {
+    const evaluate = compileProtocol(resolve(dirname(source.file), path), await import(entryModule('index.js').href));
+    const protocol = isolated(scenario.protocol, evaluate, () => {});
+    return { scenario: { ...scenario, protocol }, changedVariables: watchModuleState(scenario) };
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}
