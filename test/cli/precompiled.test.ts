@@ -15,7 +15,10 @@ function directoryWithProtocol(library: string, onStart: string): string {
     class Own extends Node { onStart() { ${onStart} } }
     export default defineProtocol({ name: 'own', about: 'Starts.', nodes: 1, node: Own, receives: {}, timers: {} });`;
   writeFileSync(join(directory, 'own.js'), protocol);
-  writeFileSync(join(directory, 'own.yaml'), 'scenario: own\nprotocol: { use: ./own.js }\nrun: { seeds: 1 }\n');
+  writeFileSync(
+    join(directory, 'own.yaml'),
+    'scenario: own\nprotocol: { use: ./own.js }\nrun: { seeds: 1 }\nexpect: { always: [] }\n',
+  );
   return directory;
 }
 

@@ -35,7 +35,8 @@ export default defineProtocol({
   timers: { Tick: true },
 });
 `,
-    'unruly.yaml': 'scenario: unruly\nprotocol: { use: ./unruly.js }\nrun: { for: 10ms, settle: 10ms, seeds: 1..3 }\n',
+    'unruly.yaml':
+      'scenario: unruly\nprotocol: { use: ./unruly.js }\nrun: { for: 10ms, settle: 10ms, seeds: 1..3 }\nexpect: { always: [] }\n',
   };
 }
 
@@ -134,10 +135,10 @@ describe('a protocol file that', () => {
     expect(stderr).toContain('debugging\n');
   });
 
-  it('has no properties passes with a warning', () => {
+  it('has no properties is inconclusive', () => {
     const directory = directoryWith(unruly(''));
-    const { code, stdout } = splitbrain(['run', 'unruly.yaml', '--quiet'], { directory });
-    expect(code).toBe(0);
+    const { code, stdout } = splitbrain(['run', 'unruly.yaml', '--quiet', '--set', 'expect={}'], { directory });
+    expect(code).toBe(3);
     expect(stdout).toContain('nothing is checked');
   });
 });
