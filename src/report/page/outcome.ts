@@ -11,9 +11,7 @@ export interface Outcome {
 export function outcomeOfSeed(checked: ScenarioResult): Outcome {
   const reasons = reasonsOf(checked);
   if (!isVacuousPass(checked)) return { verdict: checked.verdict, reasons };
-  // A scenario without any expectations already has a warning that says so.
-  const undecided = checked.expectations.length === 0 ? [] : ['nothing is checked: this run decides no expectation'];
-  return { verdict: 'inconclusive', reasons: [...undecided, ...reasons] };
+  return { verdict: 'inconclusive', reasons: ['nothing is checked: this run decides no expectation', ...reasons] };
 }
 
 /** As in `replay`, only the safety properties decide the verdict of a schedule. */
