@@ -87,6 +87,12 @@ describe('the longest outage of a client', () => {
     expect(reported).toEqual([{ client: id(5), fromUs: 10 * second, lengthUs: 40 * second, goesOn: false }]);
   });
 
+  it('continues from an abandoned operation into the next one, whatever its type', () => {
+    const read = { ...asked(5, 'ok', 12.5, 13), f: 'read' };
+    const cutOff = [...served(5, 0, 10), asked(5, 'info', 10, 12.5), read, ...served(5, 14, 60)];
+    expect(outagesOf([...others, ...cutOff]).reported).toMatchObject([{ client: id(5), lengthUs: 3 * second }]);
+  });
+
   it('is not reported separately during a total outage', () => {
     const all = [5, 6, 7].flatMap((client) => [
       ...served(client, 0, 10),

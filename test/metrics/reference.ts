@@ -62,7 +62,7 @@ export function referenceMetrics(history: readonly HistoryEvent[], setting: Sett
   for (const op of ops.toReversed()) {
     const later = ops.slice(ops.indexOf(op) + 1);
     const ofType = later.filter(({ client, f }) => client === op.client && f === op.f);
-    const next = isAnswered(op) ? [] : [later[0], ofType[0]];
+    const next = isAnswered(op) ? [] : [later[0], later.find(({ client }) => client === op.client), ofType[0]];
     const idleBefore = (each: Op) => (isServed(each) || isStillInTime(each) ? Math.max(0, each.start - op.end) : 0);
     const longest = Math.max(op.end, ...next.map((each) => (each ? waitEnd.get(each)! - idleBefore(each) : 0)));
     waitEnd.set(op, Math.min(longest, ...ofType.filter(isServed).map((each) => each.end)));

@@ -30,6 +30,9 @@ const ACCEPTED: Readonly<Record<string, RegExp>> = {
   '0.2.0.json': /^splitbrain\/Host \.(sign|signedBy) /,
 };
 
+/** `Outages` is exported only as a type, so no program can call its constructor. */
+const NOT_CALLABLE = /^splitbrain\/Outages= \(0\)/;
+
 /** Literals that a wider template literal type now covers. */
 const WIDENED = /^splitbrain\/MetricExpectation \.stat "p\d+"$/;
 
@@ -53,7 +56,7 @@ function breaksOf(released: Declarations): readonly string[] {
 
 it.each(readdirSync(directory))('keeps the public types in %s', (file) => {
   const breaks = breaksOf(JSON.parse(readFileSync(join(directory, file), 'utf8')));
-  expect(breaks.filter((text) => !ACCEPTED[file]?.test(text))).toEqual([]);
+  expect(breaks.filter((text) => !ACCEPTED[file]?.test(text) && !NOT_CALLABLE.test(text))).toEqual([]);
 });
 
 it('reports a removed export, a removed member and a new required member', () => {

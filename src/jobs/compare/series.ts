@@ -66,7 +66,7 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
     const sampled = bySeed(({ samples }) => samples[name]?.length || null);
     if (!isRevised && hasVanished(sampled, after)) unmeasured.push(name);
     else if (isRevised || (before.units[name] ?? unit) !== unit)
-      skip(name, 'a new baseline is needed, because the reports use different definitions');
+      skip(name, 'the definitions differ (record a new baseline)');
     else if (moreIsBetter === undefined) skip(name, 'neither report says whether higher or lower values are better');
     else {
       const measured = bySeed(({ samples }) => meanOf((samples[name] ?? []).filter((value) => value !== null)));

@@ -29,6 +29,7 @@ export const lengthOf = ({ fromUs, untilUs }: Period): Microseconds => untilUs -
 /** Returns one wait per operation. A wait depends on later operations, so the history is read backwards. */
 export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule, endUs: Microseconds): Wait[] {
   let nextOfAll: Wait | undefined;
+  const nextOfClient: Wait[] = [];
   const byClient: Map<string, { next?: Wait; servedUs: Microseconds }>[] = [];
   const waitOf = (operation: ClientOperation): Wait => {
     const { client, f, invokedUs, endedUs, outcome } = operation;
@@ -41,10 +42,11 @@ export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule
     // If the next operation is served, service may have resumed at any time while the clients were idle.
     const through = (next?: Wait) =>
       next === undefined || isAnswer ? 0 : next.untilUs - (next.isMissed ? 0 : Math.max(0, next.fromUs - ownUs));
-    const untilUs = Math.min(Math.max(ownUs, through(ofType.next), through(nextOfAll)), ofType.servedUs);
+    const longestUs = Math.max(ownUs, through(nextOfAll), through(nextOfClient[client]), through(ofType.next));
+    const untilUs = Math.min(longestUs, ofType.servedUs);
     const wait = { client, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
     if (wait.servedUs !== null) ofType.servedUs = untilUs;
-    nextOfAll = ofType.next = wait;
+    nextOfAll = nextOfClient[client] = ofType.next = wait;
     return wait;
   };
   return operations.toReversed().map(waitOf).reverse();
