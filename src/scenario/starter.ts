@@ -69,7 +69,7 @@ function clientLines({ workloads }: ProtocolDefinition): readonly string[] {
   ];
 }
 
-function faultLines({ survives, leaderRole, name, runsPrograms }: ProtocolDefinition): readonly string[] {
+function faultLines({ survives, leaderRole, name, runsPrograms, isDetector }: ProtocolDefinition): readonly string[] {
   const built = runsPrograms ? '' : ` ${name} tolerates: ${survives.join(', ') || 'nothing'}.`;
   const heading = `# The faults to inject.${built}`;
   const random = '# For random faults, use: nemesis: hostile';
@@ -78,7 +78,8 @@ function faultLines({ survives, leaderRole, name, runsPrograms }: ProtocolDefini
   return [
     heading,
     'faults:',
-    `  - { at: 2s, ${first.verb}: ${leaderRole ?? 'any'}, for: 1s }`,
+    // A detector's properties concern permanent failures, and its timing depends on the phase of its heartbeats.
+    `  - { at: ${isDetector ? '2..3s' : '2s'}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
     '  # To trigger a fault on an event: { when: { observe: crash }, pause: any, for: 500ms }',
     random,
   ];

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
 import { presets } from '../../protocols/presets/index.js';
@@ -35,15 +36,17 @@ function configsNamedIn(file: string, text: string): readonly ScalarTree[] {
 }
 
 function read(scenario: string, { text: path, span }: ScalarTree): ConfigFile {
+  const file = resolve(dirname(scenario), path.replaceAll('\\', '/'));
   try {
-    const entries = [...parseConfig(path, readText(resolve(dirname(scenario), path.replaceAll('\\', '/'))))];
+    const entries = [...parseConfig(path, readText(file))];
     const isUsed = (key: string) => presets.some((preset) => settingAt(preset, key) !== null);
     return { path, values: Object.fromEntries(entries.map(([key, value]) => [key, isUsed(key) ? value : null])) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
+    const isMissing = !existsSync(file);
     throw new UsageError(
       `${scenario}:${positionOf(span).line}: cannot use this configuration file. ${error.message}`,
-      error.hint,
+      isMissing ? 'The path is relative to the scenario file that contains it.' : error.hint,
     );
   }
 }
