@@ -127,7 +127,9 @@ export function observersOf(
     mayKeepMessages:
       trace !== null ||
       protocol.metrics !== undefined ||
-      [...judge.listeners, ...liveness.listeners].some(({ onSend, onDeliver }) => onSend ?? onDeliver),
+      [...judge.properties.flatMap(({ listener, shared }) => [listener, ...shared]), ...liveness.listeners].some(
+        ({ onSend, onDeliver }) => onSend ?? onDeliver,
+      ),
   };
 }
 
