@@ -4,7 +4,7 @@ import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Job } from '../job.js';
 import { ShrinkSearch, type Shrunk } from './shrink.js';
 
-interface ShrinkInput {
+export interface ShrinkInput {
   readonly seed: number;
   readonly strict: boolean;
   readonly maxRuns: number;
