@@ -1,4 +1,4 @@
-// A linearizable key-value store on etcd's Raft library, as a splitbrain node. See docs/etcd.md.
+// A linearizable key-value store on etcd's Raft library, as a splitbrain node. See README.md.
 package main
 
 import (

@@ -2,7 +2,7 @@ module example.com/nats
 
 go 1.26.0
 
-require github.com/nats-io/nats-server/v2 v2.15.3
+require github.com/nats-io/nats-server/v2 v2.15.3 // indirect
 
 require (
 	github.com/antithesishq/antithesis-sdk-go v0.9.0-default-no-op // indirect
@@ -16,3 +16,5 @@ require (
 	golang.org/x/sys v0.50.0 // indirect
 	golang.org/x/time v0.16.0 // indirect
 )
+
+tool github.com/nats-io/nats-server/v2

@@ -3,7 +3,7 @@
 scenario: nats-lost-writes
 protocol:
   speaks: sockets
-  run: [., -c, /etc/nats.conf]
+  run: [github.com/nats-io/nats-server/v2, -c, /etc/nats.conf]
   driver: ./driver.ts
   files: { /etc/nats.conf: { from: ./nats.conf } }
   fileSystem: ext4

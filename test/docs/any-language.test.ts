@@ -4,9 +4,8 @@ import { page } from './excerpts.js';
 import { follow } from './page.js';
 import { Folder, root } from './shell.js';
 
-/** Runs with `npm run test:long -- languages`, and requires Python and Go. */
-describe.skipIf(process.env.MODE !== 'languages')('docs/any-language.md', () => {
-  /** To refresh the output: npm run test:long -- languages -u */
+describe('docs/any-language.md', () => {
+  /** To refresh the output: npx vitest run test/docs/any-language.test.ts -u */
   it('shows what its commands print', async () => {
     const folder = new Folder();
     onTestFinished(() => folder.remove());

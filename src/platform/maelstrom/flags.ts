@@ -51,7 +51,7 @@ export const unsupportedFlags: Readonly<Record<string, string>> = {
 export const unsupportedCommands: Readonly<Record<string, string>> = {
   serve: 'To see a run in a browser, save its scenario with --print-scenario and open it with splitbrain view.',
   demo: "Maelstrom's demo programs are not included. Run one with splitbrain maelstrom test --bin PATH.",
-  doc: 'See docs/maelstrom.md.',
+  doc: 'See docs/any-language.md.',
 };
 
 /** The values of the flags, as they were typed. */

@@ -47,6 +47,17 @@ export function tuneEngine(): void {
   for (const flag of [...FOR_RUNS, ...(owner === 'command' ? FOR_SHORT_WORK : [])]) setFlagsFromString(flag);
 }
 
+/**
+ * Call this function before compiling a Go server. On Node 20, optimising such a large module costs more than it gains.
+ * Later versions gain from optimising it sooner than they would by default.
+ */
+export function tuneWebAssembly(): void {
+  const flags = process.versions.node.startsWith('20.')
+    ? ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up']
+    : ['--wasm-tiering-budget=1000000'];
+  if (owner !== null) for (const flag of flags) setFlagsFromString(flag);
+}
+
 /** Whether the heap has room for more work, and the process uses at most `maxBytes`. */
 export function hasRoom(maxBytes: number): boolean {
   const { used_heap_size: used } = getHeapStatistics();

@@ -59,7 +59,11 @@ async function codeOf({ file, text }: ScenarioSource, overrides: Changes['overri
     return modulesOf(paths.filter((path) => path !== null).map(beside));
   }
   const words = programWords(text, overrides).map(beside);
-  const programs = [...words.filter(isFile), ...words.flatMap(goSourcesOf)];
+  // The version of a package that is named by its import path is in go.mod.
+  const programs = [
+    ...[...words, ...(words.length > 0 ? [beside('go.mod')] : [])].filter(isFile),
+    ...words.flatMap(goSourcesOf),
+  ];
   const modules = await Promise.all(programs.filter((path) => /\.[cm]?[jt]s$/.test(path)).map(localModules));
   return [...new Set([...programs, ...modules.flat()])];
 }

@@ -138,7 +138,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
   'console:output': (row) => say('›', 'plain', printable(String(row.text))),
   crash: (row) => {
-    if (row.exited === true) return say('■', 'plain', 'exits', 'exit code 0');
+    if (row.exited === true) return say('■', 'plain', 'exits');
     const lost = Number(row.lostWrites ?? 0);
     return say('✖', 'bad', 'crashes', lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);
   },

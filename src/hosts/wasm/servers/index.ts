@@ -4,6 +4,7 @@ import { crashRecovery } from '../../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Host } from '../../../sim/node.js';
+import { PROCESS_OPTION } from '../../async/process-options.js';
 import { type AsyncClass, type Resources, ServerNode, type ServerOptions } from './server-node.js';
 
 /** The faults that a named nemesis injects by default. */
@@ -14,12 +15,13 @@ export function isAsyncProgram(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path);
 }
 
-/** Makes an async program read `protocol.options` as its options, instead of all fields of `protocol`. */
+/** Makes an async program read `protocol.options` and `protocol.env`, instead of all fields of `protocol`. */
 export function withOwnOptions(base: AsyncClass): AsyncClass {
   return class extends (base as unknown as new (host: Host) => object) {
     constructor(host: Host) {
       super(host);
-      Object.assign(this, { options: (host.options as ServerOptions).options });
+      const { options, env } = host.options as ServerOptions;
+      Object.assign(this, { options: { ...options, [PROCESS_OPTION]: { env } } });
     }
   } as unknown as AsyncClass;
 }

@@ -13,7 +13,7 @@ export interface LogPattern {
 const LONGEST_LINE = 16_384;
 
 /** The fields of a structured log line that the trace already shows, or that only locate its source. */
-const OMITTED_FIELDS = ['ts', 'time', 'timestamp', '@timestamp', 'caller', 'source'];
+const OMITTED_FIELDS = ['ts', 'time', 'timestamp', '@timestamp', 'caller', 'source', 'stacktrace'];
 
 /** Rewrites a JSON line from a structured logger, such as zap or slog, as its level, its message and `key=value` pairs. */
 export function readableLine(line: string): string {

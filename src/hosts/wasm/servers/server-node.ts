@@ -138,7 +138,7 @@ export abstract class ServerNode extends Node<Message, ServerOptions> {
 
   override onAnyMessage(from: NodeId, message: Message): void {
     if (isSegment(message) && (this.#driver === null || this.#process!.owns(message)))
-      this.toServer((process) => process.receive(from, message));
+      this.toServer(({ net }) => net.receive(from, message));
     else this.driver?.onAnyMessage(from, message);
   }
 

@@ -79,13 +79,6 @@ export class ServerProcess {
     return $to === undefined || this.net.hasConnection($to);
   }
 
-  receive(from: NodeId, segment: Segment): void {
-    // The stack knows only ports, but a socket that is bound to the loopback address refuses other nodes.
-    if (segment.type === 'TcpOpen' && this.sockets.listenerFor(from, segment.port) === undefined)
-      this.send(from, { type: 'TcpReset', $to: segment.$from, $from: 0 });
-    else this.net.receive(from, segment);
-  }
-
   onSocketTimeout(id: number): void {
     const callback = this.timers.get(id);
     this.timers.delete(id);
@@ -126,7 +119,7 @@ export class ServerProcess {
 
   private runUntilIdle(): void {
     for (let round = 0; round < MOST_ROUNDS; round += 1) {
-      while (this.loopback.length > 0) this.receive(this.host.id, this.loopback.shift()!);
+      while (this.loopback.length > 0) this.net.receive(this.host.id, this.loopback.shift()!);
       if (!this.wasi.canRun) return;
       this.instance!.run(this.wasi);
       this.plan.log.report(this.host);

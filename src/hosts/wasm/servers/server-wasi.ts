@@ -17,7 +17,7 @@ const OPTION = { keepAlive: 8, linger: 0x80, keepIdle: 4, keepInterval: 5, keepC
 const SHUT = { reading: 1, writing: 2 } as const;
 const LOCK = { exclusive: 2, nonblocking: 4, unlock: 8 } as const;
 const [WRITABLE, SHARED] = [2, 1];
-const SIGNAL_ACTIONS = ['default', 'notify', 'ignore'] as const;
+const SIGNAL_ACTIONS = ['terminate', 'notify', 'ignore'] as const;
 
 /** A descriptor that yields one byte for each event. */
 class Events implements Pollable {
@@ -69,9 +69,9 @@ export class ServerWasi extends Wasi {
 
   /** Returns false if the program does not handle or ignore the signal, which then ends it. */
   signal(signal: number): boolean {
-    const action = this.signalActions.get(signal) ?? 'default';
+    const action = this.signalActions.get(signal) ?? 'terminate';
     if (action === 'notify') this.signals.push(signal);
-    return action !== 'default';
+    return action !== 'terminate';
   }
 
   protected override isReady(fd: number, forReading: boolean): boolean {

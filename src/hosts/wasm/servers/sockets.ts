@@ -60,10 +60,16 @@ export class Sockets {
     return ip === ANY || isLoopback(ip) ? LOOPBACK : this.ip;
   }
 
-  /** Returns the socket that accepts a node's connections to a port. */
-  listenerFor(peer: number, port: unknown): TcpSocket | undefined {
-    const reaches = ({ ip }: Address) => peer === this.id || !isLoopback(ip);
-    return [...this.tcp].find(({ local, backlog }) => backlog !== null && local.port === port && reaches(local));
+  /** Tells the stack, which knows ports but no addresses, who may connect to a port. */
+  updateListeners(port: number): void {
+    const { servers, loopbackOnly } = this.net;
+    const listeners = [...this.tcp].filter(({ local, backlog }) => backlog !== null && local.port === port);
+    const external = listeners.find(({ local }) => !isLoopback(local.ip));
+    loopbackOnly.delete(port);
+    servers.delete(port);
+    if (listeners.length === 0) return;
+    if (external === undefined) loopbackOnly.add(port);
+    servers.set(port, (connection) => (connection.peer === this.id ? listeners[0] : external)?.admit(connection));
   }
 
   /** Checks an address, and chooses its port if it has none. */
@@ -102,17 +108,19 @@ export class TcpSocket implements Pollable, ConnectionListener {
   }
 
   listen(): void {
-    const { sockets } = this;
     if (this.local.port === 0) this.bind(this.local);
     this.backlog = [];
-    sockets.net.servers.set(this.local.port, (connection) => {
-      const listener = sockets.listenerFor(connection.peer, connection.localPort);
-      if (listener === undefined) return;
-      const socket = new TcpSocket(sockets);
-      const own = listener.local.ip || (connection.peer === sockets.id ? LOOPBACK : sockets.ip);
-      socket.attach(connection, own, connection.peer === sockets.id ? own : ipOf(connection.peer));
-      listener.backlog!.push(socket);
-    });
+    this.sockets.updateListeners(this.local.port);
+  }
+
+  /** Adds a connection to the backlog. */
+  admit(connection: Connection): void {
+    const { sockets } = this;
+    const isOwn = connection.peer === sockets.id;
+    const ip = this.local.ip || (isOwn ? LOOPBACK : sockets.ip);
+    const socket = new TcpSocket(sockets);
+    socket.attach(connection, ip, isOwn ? ip : ipOf(connection.peer));
+    this.backlog!.push(socket);
   }
 
   connect({ ip, port }: Address): never {
@@ -190,7 +198,7 @@ export class TcpSocket implements Pollable, ConnectionListener {
     } else connection?.close();
     if (this.backlog === null) return;
     for (const waiting of this.backlog) waiting.connection!.reset();
-    if (sockets.listenerFor(sockets.id, this.local.port) === undefined) sockets.net.servers.delete(this.local.port);
+    sockets.updateListeners(this.local.port);
   }
 }
 

@@ -19,7 +19,7 @@ import type { GoBuild } from '../../../protocols/kit/definition.js';
 import { userCode } from '../../load/load-settings.js';
 import { overlayForDependencies } from './go-dependencies.js';
 import { type Overlay, overlayForLibrary } from './go-overlay.js';
-import { BuildError, GoTool } from './go-tool.js';
+import { BuildError, type GoPackage, GoTool } from './go-tool.js';
 
 /** Several builds of a package are kept, because a command that is still running may need an older one. */
 const BUILDS_KEPT = 4;
@@ -35,14 +35,14 @@ export function digestOf(content: Uint8Array | string): string {
  *
  * @throws BuildError if Go is missing or the package does not compile
  */
-export function buildGoPackage(directory: string, kind: GoBuild): string {
-  const cache = cacheFor(`${kind} ${directory}`);
+export function buildGoPackage(target: GoPackage, kind: GoBuild): string {
+  const cache = cacheFor(`${kind} ${target.directory} ${target.name}`);
   const builds = buildsIn(cache);
   const output = join(cache, `${process.pid}.tmp`);
   try {
     // Go skips linking if the output file is up to date.
     if (builds[0] !== undefined) copyFileSync(builds[0], output);
-    compile(directory, kind, output);
+    compile(target, kind, output);
     const binary = readFileSync(output);
     if (binary.toString('latin1', 0, 7) === '!<arch>') throw new BuildError('is not a program: it is not package main');
     const path = join(cache, `${digestOf(binary)}.wasm`);
@@ -54,14 +54,14 @@ export function buildGoPackage(directory: string, kind: GoBuild): string {
   }
 }
 
-function compile(directory: string, kind: GoBuild, output: string): void {
+function compile(target: GoPackage, kind: GoBuild, output: string): void {
   const scratch = mkdtempSync(join(tmpdir(), 'splitbrain-overlay-'));
-  const stopProgress = kind === 'sockets' || process.stderr.isTTY ? showProgress(directory) : null;
+  const stopProgress = kind === 'sockets' || process.stderr.isTTY ? showProgress(target) : null;
   try {
-    const go = new GoTool(directory, kind, scratch);
+    const go = new GoTool(target, kind, scratch);
     const overlay = { ...overlayForLibrary(go, kind), ...(kind === 'sockets' && overlayForDependencies(go)) };
     const flags = kind === 'unmodified' ? [] : ['-overlay', writeOverlay(overlay, scratch)];
-    go.run('build', '-trimpath', '-buildvcs=false', '-ldflags=-s=false', ...flags, '-o', output, '.');
+    go.run('build', '-trimpath', '-buildvcs=false', '-ldflags=-s=false', ...flags, '-o', output, target.name);
   } finally {
     stopProgress?.();
     rmSync(scratch, { recursive: true, force: true });
@@ -69,7 +69,7 @@ function compile(directory: string, kind: GoBuild, output: string): void {
 }
 
 /** The main thread waits for Go, so another thread prints the lines. Returns a function that stops them. */
-function showProgress(directory: string): (() => void) | null {
+function showProgress({ directory, name }: GoPackage): (() => void) | null {
   if (!userCode.showsBuilds) return null;
   const printer = `
     const { workerData: { done, name } } = require('node:worker_threads');
@@ -78,7 +78,7 @@ function showProgress(directory: string): (() => void) | null {
       require('node:fs').writeSync(2, \`Building \${name} (\${(seconds += wait)} s).\${note}\\n\`);
     }`;
   const done = new Int32Array(new SharedArrayBuffer(4));
-  const workerData = { done, name: relative('.', directory) || 'this directory' };
+  const workerData = { done, name: name === '.' ? relative('.', directory) || 'this directory' : name };
   new Worker(printer, { eval: true, workerData, env: {}, execArgv: [] }).unref();
   return () => {
     Atomics.store(done, 0, 1);

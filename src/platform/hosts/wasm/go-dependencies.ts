@@ -30,7 +30,7 @@ const MIRRORS = '_splitbrain';
 
 export function overlayForDependencies(go: GoTool): Overlay {
   const template = '{{.ImportPath}}\t{{.Dir}}\t{{with .Module}}{{.Path}}\t{{.Dir}}{{end}}';
-  const packages = go.run('list', '-e', '-deps', '-f', template, '.').split('\n');
+  const packages = go.run('list', '-e', '-deps', '-f', template, go.target.name).split('\n');
   const { GOMOD } = go.settings;
   const overlay: Overlay = {};
   const replacements = new Set<string>();

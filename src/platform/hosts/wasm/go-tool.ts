@@ -9,6 +9,13 @@ export class BuildError extends Error {}
 const LINES_SHOWN = 20;
 const LARGEST_OUTPUT = 2 ** 28;
 
+/** A package as `go build` names it, and the directory in which that name is resolved. */
+export interface GoPackage {
+  readonly directory: string;
+  /** `.`, or the import path of a dependency. */
+  readonly name: string;
+}
+
 interface Settings {
   readonly GOROOT: string;
   readonly GOVERSION: string;
@@ -19,16 +26,16 @@ interface Settings {
 /** The `go` command, set up to compile one package for wasip1. */
 export class GoTool {
   readonly settings: Settings;
-  private readonly directory: string;
+  readonly target: GoPackage;
   private readonly kind: GoBuild;
   private readonly env: NodeJS.ProcessEnv;
   private readonly program: string = 'go';
 
   /** @param scratch a directory that lasts as long as this object is used */
-  constructor(directory: string, kind: GoBuild, scratch: string) {
-    this.directory = directory;
+  constructor(target: GoPackage, kind: GoBuild, scratch: string) {
+    this.target = target;
     this.kind = kind;
-    this.env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', PWD: directory };
+    this.env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', PWD: target.directory };
     this.settings = JSON.parse(this.run('env', '-json', 'GOROOT', 'GOVERSION', 'GOMODCACHE', 'GOMOD')) as Settings;
     if (!this.isInModuleCache(this.settings.GOROOT)) return;
     // Go refuses overlays in the module cache, where it also keeps the toolchains that it downloads.
@@ -49,7 +56,7 @@ export class GoTool {
    * @throws BuildError if Go is missing or the subcommand fails
    */
   run(...args: readonly string[]): string {
-    const options = { cwd: this.directory, env: this.env, encoding: 'utf8', maxBuffer: LARGEST_OUTPUT } as const;
+    const options = { cwd: this.target.directory, env: this.env, encoding: 'utf8', maxBuffer: LARGEST_OUTPUT } as const;
     const { error, status, signal, stdout, stderr } = spawnSync(this.program, args, options);
     if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') {
       const alternative = this.kind === 'sockets' ? '' : ', or name a .wasm file built with GOOS=wasip1 GOARCH=wasm';
@@ -69,10 +76,9 @@ export class GoTool {
   /** Names the cause of a failed build and the ways out, unless the error is in the user's own code. */
   private adviceFor(errors: readonly string[]): readonly string[] {
     const native =
-      this.kind === 'sockets' ? [] : ["- Build the program natively, and run it in real time with 'time: real'."];
-    const tags =
-      '- If a build tag selects portable code, set it, as in GOFLAGS=-tags=purego or GOFLAGS=-tags=appengine.';
-    const list = (template: string) => this.run('list', '-e', '-deps', '-f', template, '.').split('\n');
+      this.kind === 'sockets' ? [] : ["Or build the program natively, and run it in real time with 'time: real'."];
+    const tags = 'If a build tag selects portable code, set it, as in GOFLAGS=-tags=purego or GOFLAGS=-tags=appengine.';
+    const list = (template: string) => this.run('list', '-e', '-deps', '-f', template, this.target.name).split('\n');
     const isNamed = (path: string) =>
       path !== '' && errors.some((line) => line === `# ${path}` || line.includes(` ${path}: build constraints`));
     // With cgo enabled, `go list` reports the files that import "C" instead of ignoring them.
@@ -81,15 +87,15 @@ export class GoTool {
     const broken = list('{{with .Module}}{{if not .Main}}{{$.ImportPath}}{{end}}{{end}}').filter(isNamed);
     const needsCgo = cgo.find((path) => broken.length === 0 || broken.includes(path));
     if (needsCgo !== undefined) {
-      const pure = '- Use a package written in pure Go instead.';
+      const pure = 'Use a package written in pure Go instead.';
       return [`The package ${needsCgo} uses cgo, and C code cannot be simulated.`, pure, tags, ...native];
     }
     if (broken.length === 0) return [];
     return [
       `The dependency ${broken[0]} does not compile for WebAssembly.`,
-      `- Try a newer version: go get ${broken[0]}@latest`,
+      `Try a newer version with 'go get ${broken[0]}@latest'.`,
       tags,
-      "- Add the missing definitions to a copy of the module, in a file named *_wasip1.go, and name the copy in a 'replace' line of go.mod.",
+      "Or add the missing definitions to a copy of the module, in a file named *_wasip1.go, and name the copy in a 'replace' line of go.mod.",
       ...native,
     ];
   }

@@ -4,9 +4,10 @@ import { compileGo, isWebAssembly, UnsupportedModule } from '../../../hosts/wasm
 import { InstancePool } from '../../../hosts/wasm/instance.js';
 import type { GoBuild } from '../../../protocols/kit/definition.js';
 import { userCode } from '../../load/load-settings.js';
+import { tuneWebAssembly } from '../../pool/engine.js';
 import { buildGoPackage, digestOf } from './go-build.js';
 import { isGoPackage } from './go-sources.js';
-import { BuildError } from './go-tool.js';
+import { BuildError, type GoPackage } from './go-tool.js';
 
 /** A compiled Go program. */
 export interface LoadedModule {
@@ -40,28 +41,38 @@ export function runsAsWebAssembly(path: string): boolean {
  * @returns the module, or the rest of a sentence that explains why the path cannot be run
  */
 export function loadModule(path: string, build: GoBuild): LoadedModule | string {
-  const isPackage = isGoPackage(path);
+  if (isGoPackage(path)) return loadPackage({ directory: path, name: '.' }, build);
   const { mtimeMs, size } = statSync(path);
-  const version = isPackage ? `${userCode.revision}` : `${mtimeMs} ${size}`;
-  const key = isPackage ? `${build} ${path}` : path;
-  if (loaded.get(key)?.version !== version) loaded.set(key, { version, result: load(path, isPackage ? build : null) });
-  return loaded.get(key)!.result;
+  return loadOnce(path, `${mtimeMs} ${size}`, () => {
+    const binary = readFileSync(path);
+    const pool = new InstancePool(compileGo(binary));
+    return { pool: () => pool, digest: digestOf(binary) };
+  });
 }
 
-/** @param build null for a WebAssembly file */
-function load(path: string, build: GoBuild | null): LoadedModule | string {
-  try {
-    if (build === null) {
-      const binary = readFileSync(path);
-      const pool = new InstancePool(compileGo(binary));
-      return { pool: () => pool, digest: digestOf(binary) };
-    }
-    const key = `${build} ${path}`;
-    userCode.goBuilds[key] ??= buildGoPackage(path, build);
+export function loadPackage(target: GoPackage, build: GoBuild): LoadedModule | string {
+  const key = `${build} ${target.directory} ${target.name}`;
+  return loadOnce(key, `${userCode.revision}`, () => {
+    userCode.goBuilds[key] ??= buildGoPackage(target, build);
     const file = userCode.goBuilds[key];
     // Compiling a large module takes a second, and a process that only starts workers does not need it.
     let pool: InstancePool | null = null;
-    return { pool: () => (pool ??= new InstancePool(compileGo(readFileSync(file)))), digest: basename(file, '.wasm') };
+    const compile = () => {
+      if (build === 'sockets') tuneWebAssembly();
+      return new InstancePool(compileGo(readFileSync(file)));
+    };
+    return { pool: () => (pool ??= compile()), digest: basename(file, '.wasm') };
+  });
+}
+
+function loadOnce(key: string, version: string, load: () => LoadedModule): LoadedModule | string {
+  if (loaded.get(key)?.version !== version) loaded.set(key, { version, result: resultOf(load) });
+  return loaded.get(key)!.result;
+}
+
+function resultOf(load: () => LoadedModule): LoadedModule | string {
+  try {
+    return load();
   } catch (error) {
     if (error instanceof BuildError || error instanceof UnsupportedModule) return error.message;
     if ((error as NodeJS.ErrnoException).syscall !== undefined) return `cannot be loaded: ${(error as Error).message}`;

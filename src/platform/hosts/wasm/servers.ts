@@ -8,7 +8,10 @@ import type { ServerSupport } from '../../../scenario/registry.js';
 import { registerBinaries } from './binaries.js';
 import { digestOf } from './go-build.js';
 import { isGoPackage } from './go-sources.js';
-import { type LoadedModule, loadModule } from './modules.js';
+import { type LoadedModule, loadModule, loadPackage } from './modules.js';
+
+/** A package in the scenario's module or its dependencies, such as github.com/nats-io/nats-server/v2. */
+const IMPORT_PATH = /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[\w./~-]*\w$/;
 
 /** Loads the Go packages, async programs and files that the scenarios of one file name with `speaks: sockets`. */
 export class Servers implements ServerSupport {
@@ -37,6 +40,8 @@ export class Servers implements ServerSupport {
 
   problemWithProgram(program: string): string | null {
     const path = resolve(this.directory, program);
+    if (!existsSync(path) && IMPORT_PATH.test(program))
+      return this.add(program, loadPackage({ directory: resolve(this.directory), name: program }, 'sockets'));
     if (!existsSync(path)) return `there is no ${program} next to the scenario`;
     if (isAsyncProgram(program)) {
       if (this.programs.has(program)) return null;
@@ -47,7 +52,10 @@ export class Servers implements ServerSupport {
     if (!isGoPackage(path)) {
       return `${program} is not a Go package. Sockets are simulated only for a package that splitbrain builds itself, or for a .ts or .js file`;
     }
-    const module = loadModule(path, 'sockets');
+    return this.add(program, loadModule(path, 'sockets'));
+  }
+
+  private add(program: string, module: LoadedModule | string): string | null {
     if (typeof module === 'string') return `${program === '.' ? 'this directory' : program} ${module}`;
     this.modules.set(program, module);
     this.digests[program] = module.digest;
