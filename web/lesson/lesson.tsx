@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { Fragment } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { type Exercise, type Option, solved } from '../../src/lessons/lesson.js';
 import { arrive } from '../player/playback.js';
@@ -88,24 +89,25 @@ function Question({ options }: { readonly options: readonly Option[] }) {
   const isRevealed = revealed.value.has(at.value);
   return (
     <section class="options" aria-label="Your answer">
-      {options.map(({ parts, isRight }, index) => {
+      {options.map(({ parts, isRight, feedback }, index) => {
         const look = isRevealed && isRight ? 'right' : choice !== index ? '' : isRevealed ? 'wrong' : 'chosen';
         return (
-          <button
-            key={index}
-            type="button"
-            class={look}
-            aria-disabled={choice !== undefined}
-            onClick={() => choice === undefined && answer(index)}
-          >
-            {look === 'right' && <i>✔</i>}
-            {look === 'wrong' && <i>✖</i>}
-            <span>{parts.map(wordsOf)}</span>
-            {choice === index && <small>{isRevealed && isRight ? 'correct' : 'your answer'}</small>}
-          </button>
+          <Fragment key={index}>
+            <button
+              type="button"
+              class={look}
+              aria-disabled={choice !== undefined}
+              onClick={() => choice === undefined && answer(index)}
+            >
+              {look === 'right' && <i>✔</i>}
+              {look === 'wrong' && <i>✖</i>}
+              <span>{parts.map(wordsOf)}</span>
+              {choice === index && <small>{isRevealed && isRight ? 'correct' : 'your answer'}</small>}
+            </button>
+            {isRevealed && choice === index && <Prose blocks={feedback} />}
+          </Fragment>
         );
       })}
-      {isRevealed && typeof choice === 'number' && <Prose blocks={options[choice]?.feedback ?? []} />}
       {choice !== undefined && !isRevealed && (
         <p class="watch" role="status">
           Watch the run.{' '}

@@ -2,7 +2,6 @@ import { HandsOn } from '../hands-on/hands-on.js';
 import { session } from '../hands-on/session.js';
 import { Caption } from './caption.js';
 import { Controls } from './controls.js';
-import { Counterexample } from './counterexample.js';
 import { Head } from './head.js';
 import { Help, help } from './help.js';
 import { Inspector } from './inspector.js';
@@ -14,7 +13,7 @@ import { drawStage } from './pictures/stage.js';
 import { drop, pickEvent, pickNode, scrub, zoom } from './pointing.js';
 import { stop } from './simulator.js';
 import * as state from './state.js';
-import { Timeline } from './timeline.js';
+import { Counterexample, Timeline } from './timeline.js';
 import { presentationZoom, presenting, viewport } from './viewport.js';
 import { Compare, WhatIf } from './what-if.js';
 

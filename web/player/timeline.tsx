@@ -39,8 +39,22 @@ export function Timeline() {
   );
 }
 
+/** Lists the steps that led to the first violation, as the terminal does. */
+export function Counterexample() {
+  const current = useComputed(() =>
+    state.counterexample.value.findLastIndex(({ timeUs }) => timeUs <= moment.value.timeUs),
+  );
+  return (
+    <ol class="timeline" aria-label="Counterexample">
+      {state.counterexample.value.map((row, index) => (
+        <Row key={index} row={row} after={index - current.value} />
+      ))}
+    </ol>
+  );
+}
+
 /** @param after how many rows come between the current row and this one; negative for an earlier row */
-export function Row({ row, after }: { readonly row: TimelineRow; readonly after: number }) {
+function Row({ row, after }: { readonly row: TimelineRow; readonly after: number }) {
   return (
     <li class={`${row.tone} ${after === 0 ? 'now' : after > 0 ? 'later' : ''}`}>
       <button type="button" aria-current={after === 0 ? 'step' : undefined} onClick={() => state.show(row.timeUs)}>

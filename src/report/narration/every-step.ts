@@ -1,25 +1,41 @@
 import type { TraceRow } from '../../runner/result.js';
 import { describeTrace } from '../counterexample/counterexample.js';
+import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import type { Words } from '../counterexample/narrate.js';
 import { Senders } from '../diagnosis/senders.js';
 import { describeStep, type SliceRow } from '../diagnosis/slice-row.js';
-import { stepsOf, triggerOf } from '../diagnosis/step.js';
+import { type Step, stepsOf, triggerOf } from '../diagnosis/step.js';
 
 /** A longer run is summarised by its causal slice instead. */
 const MOST_STEPS = 70;
-const ACTIONS: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'send']);
 
 /**
- * Describes each step of a short schedule, or returns null if there are too many. A schedule that has been shortened
+ * Describes each step that matters in a short schedule, or returns null if there are too many. A schedule that has been shortened
  * needs all its steps, and the mistake is often in a late message that is not a cause of the last response.
  */
 export function everyStep(trace: readonly TraceRow[], { leaderRole, notation }: Words): readonly SliceRow[] | null {
   const steps = stepsOf(describeTrace(trace, leaderRole, undefined, notation));
   const senders = new Senders(steps);
-  const shown = steps.filter(({ node, rows }) => node !== null && rows.some(({ row }) => row.kind !== 'durable'));
+  const clients = new Set(trace.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
+  const shown = steps.filter((step) => (clients.has(step.node) ? isResponse(step) : isOfInterest(step)));
   if (shown.length > MOST_STEPS) return null;
   return shown.map((step) => {
-    const focus = step.rows.map(({ row }) => row).filter(({ kind }) => ACTIONS.has(kind));
-    return describeStep(step, focus, senders.sendOf(triggerOf(step)), true);
+    const trigger = triggerOf(step);
+    const focus = step.rows.map(({ row }) => row).filter(isAction);
+    const described = describeStep(step, focus, senders.sendOf(trigger), true);
+    const isTimer = trigger.kind === 'timeout' && step.rows.length > 1;
+    return isTimer ? { ...described, text: `${described.text} (${trigger.timer} timer)` } : described;
   });
+}
+
+const isAction = ({ kind, node, to }: TraceRow) => DISK_WRITES.has(kind) || (kind === 'send' && to !== node);
+
+/** A request is shown where it arrives. */
+const isResponse = ({ rows }: Step) => rows.some(({ row }) => row.kind === 'ok' || row.kind === 'fail');
+
+/** Omits a sync that releases no message, and a server's message to itself that has no visible effect. */
+function isOfInterest(step: Step): boolean {
+  const { kind, node, from } = triggerOf(step);
+  if (kind !== 'durable' && !(kind === 'deliver' && from === node)) return node !== null;
+  return step.rows.some(({ row, weight }) => isAction(row) || weight === 'event');
 }
