@@ -122,11 +122,17 @@ const FILE = { type: 'string', pattern: '^\\.{0,2}/|\\.[cm]?[jt]s$' };
 
 const ASYNC_PROGRAMS = {
   type: 'object',
-  description: 'Nodes are async TypeScript or JavaScript programs.',
+  description: 'Nodes are Node.js programs, in TypeScript or JavaScript.',
   properties: {
     main: { anyOf: [{ type: 'string' }, { type: 'object', additionalProperties: { type: 'string' } }] },
     replace: { type: 'object', additionalProperties: { type: ['string', 'null'] } },
     options: { type: 'object' },
+    env: {
+      type: 'object',
+      description: "Environment variables. `{name}` in a value stands for the node's name.",
+      additionalProperties: { type: ['string', 'number', 'boolean', 'null'] },
+    },
+    transactions: { const: 'serial', description: 'Accepts that PostgreSQL runs one transaction at a time.' },
   },
   required: ['main'],
   additionalProperties: false,

@@ -61,6 +61,8 @@ const entryPoints = {
   splitbrain: 'api/index.ts',
   'splitbrain/node': 'platform/index.ts',
   'splitbrain/check': 'platform/testing/check.ts',
+  'splitbrain/node-test': 'platform/testing/node-test.ts',
+  'splitbrain/postgres': 'platform/testing/postgres.ts',
   'splitbrain/vitest': 'platform/testing/vitest.ts',
   'splitbrain/vitest-plugin': 'platform/testing/vitest-plugin.ts',
 };

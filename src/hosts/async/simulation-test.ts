@@ -49,6 +49,7 @@ export interface SimulationSetup {
   readonly [field: string]: unknown;
 }
 
+/** The body of a test. It runs as the node `test1`. */
 export type SimulationBody = (sim: Simulated) => unknown;
 
 export const DEFAULT_WITHIN_MS = 60_000;

@@ -1,7 +1,8 @@
 import { it } from 'node:test';
-import { callerOf, runSimulation, type SimulationBody, type SimulationSetup, TIMEOUT_MS } from './simulation.js';
+import type { SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
+import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
-export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from './simulation.js';
+export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
 
 /** Defines a test of `node:test` that runs its hosts and its body as simulated nodes, once per seed. */
 export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {

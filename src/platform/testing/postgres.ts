@@ -2,7 +2,8 @@
 import type { AsyncNode } from '../../hosts/async/guest/api.js';
 import type { PostgresOptions } from '../../hosts/async/postgres-options.js';
 
-export type { PostgresOptions };
+export type { AsyncNode } from '../../hosts/async/guest/api.js';
+export type { PostgresOptions } from '../../hosts/async/postgres-options.js';
 
 /**
  * Returns the main function of a PostgreSQL server. The project must have `@electric-sql/pglite` installed.

@@ -3,8 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { DEFAULT_WITHIN_MS, type SimulationSetup, TEST_ROLE } from '../../hosts/async/simulation-test.js';
 import { check, ScenarioError } from './check.js';
 
-export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
-
 export const TIMEOUT_MS = 120_000;
 const SEEDS = 20;
 

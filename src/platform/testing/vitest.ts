@@ -1,4 +1,5 @@
 import { describe, it } from 'vitest';
+import type { SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { skipText } from '../../report/skipped.js';
 import { diagnosticText } from '../../report/terminal/verdict.js';
@@ -6,9 +7,9 @@ import { parseChanges } from '../load/changes.js';
 import { applyFilter, filterOf } from '../load/filter.js';
 import { pathOrSource, type ScenarioInput, selectScenarios } from '../load/select.js';
 import { type CheckOptions, check, pathOf } from './check.js';
-import { callerOf, runSimulation, type SimulationBody, type SimulationSetup, TIMEOUT_MS } from './simulation.js';
+import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
-export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from './simulation.js';
+export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
 
 /** The options of `check`, and a time limit. */
 export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { timelineRows } from '../../../src/report/counterexample/format-timeline.js';
+import { diagnose } from '../../../src/report/diagnosis/index.js';
 import { temporaryDirectory } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { type Files, program, project, scenarioOf, simulate, simulateBody } from './simulate.js';
@@ -53,6 +55,28 @@ describe('a script', () => {
       { nodes: 2 },
     );
     expect(output).toEqual(["10.0.0.1 [ 'n2' ]"]);
+  });
+});
+
+describe('a report', () => {
+  it('shows requests once, repeated steps despite later traffic, and segments only if it is verbose', async () => {
+    const body = `if (node.name === 'n1')
+        return void (await import('node:http')).createServer((req, res) => res.writeHead(201).end()).listen(80);
+      const post = (path) => fetch('http://n1' + path, { method: 'POST', body: 'a' });
+      await post('/charges');
+      await post('/charges');
+      for (let page = 0; page < 15; page++) await post('/other/' + page);
+      throw new Error('charged twice');`;
+    const fields = { nodes: 2, network: { latency: '1..5ms', duplicate: '50%' } };
+    const { trace, result } = await simulateBody(body, fields);
+    const texts = (rows: readonly { readonly text: string }[]) => rows.map(({ text }) => text);
+    const exchange = ['receives POST /charges a', 'receives POST /charges → 201'];
+    for (const rows of [timelineRows(trace, {}), diagnose(trace, result.violations[0]!, []).timeline]) {
+      expect(texts(rows).slice(0, 4)).toEqual([...exchange, ...exchange]);
+      expect(JSON.stringify(rows.map(({ text, note }) => [text, note]))).not.toContain('Tcp');
+    }
+    expect(texts(timelineRows(trace, { verbose: true }))).toContain('sends TcpOpen to n1');
+    expect(result.inconclusive).toEqual([]);
   });
 });
 

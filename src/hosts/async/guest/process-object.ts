@@ -109,9 +109,9 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     uptime: () => uptimeUs() / 1e6,
     memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
     cpuUsage: () => ({ user: 0, system: 0 }),
-    // Packages call this inside `try` to read a limit, and have a fallback.
+    // Packages such as lodash look for optional helpers here, and have fallbacks.
     binding(name: string) {
-      if (name !== 'buffer') unsupported(`process.binding('${name}')`);
+      if (name !== 'buffer' && name !== 'util') unsupported(`process.binding('${name}')`);
       return {};
     },
     emitWarning: (warning: unknown) => print(`Warning: ${warning}`),

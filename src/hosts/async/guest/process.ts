@@ -15,7 +15,7 @@ import { complete, missing, refuseOptions } from './missing.js';
 import { createNode } from './node.js';
 import { createProcessObject, EXITED } from './process-object.js';
 import { promises, type VirtualPromise } from './promise.js';
-import { requireAtRunTime } from './require.js';
+import { createRequire } from './require.js';
 import { countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
 import { startTimer, stopTimer, timers } from './timers.js';
@@ -58,7 +58,7 @@ export function createProcess(
   const system: System = {
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
     ...{ missing, complete, refuseOptions, unsupported, giveUp, hasMainFunction: false, main: null, mainIn },
-    require: (name) => requireAtRunTime(name, port, program),
+    require: createRequire(port, program),
     afterSync(isDone, callback) {
       if (isDone()) timers.setImmediate(callback);
       else syncs.add({ isDone, callback: bindContext(callback) });

@@ -2,8 +2,19 @@ import type { Port, ProgramInfo } from '../port.js';
 import { Buffer } from './buffer.js';
 import { unsupported } from './state.js';
 
+/** Returns the `require` function that remains after bundling. */
+export function createRequire(port: Port, program: ProgramInfo): (name: string) => unknown {
+  const require = (name: string) => load(name, port, program);
+  function resolve(name: string): never {
+    if (program.absent.includes(name)) require(name);
+    unsupported(`require.resolve('${name}')`);
+  }
+  const main = { id: '.', filename: program.script, path: program.script.replace(/\/[^/]*$/, ''), paths: [] };
+  return Object.assign(require, { resolve, main, cache: {}, extensions: {} });
+}
+
 /** Loads what the bundler could not resolve. Only JSON files and the absence of a module can be simulated. */
-export function requireAtRunTime(name: string, port: Port, { absent }: ProgramInfo): unknown {
+function load(name: string, port: Port, { absent }: ProgramInfo): unknown {
   const packageName = /^(@[^/]+\/)?[^./][^/]*/.exec(name)?.[0];
   const isBuiltin = name.startsWith('node:') || port.project?.isBuiltin(name) === true;
   const path = packageName === undefined ? name : `/app/node_modules/${packageName}`;

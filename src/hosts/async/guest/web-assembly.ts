@@ -1,4 +1,5 @@
 import { bytesOf } from './buffer.js';
+import { current } from './state.js';
 
 interface WebAssemblyApi {
   readonly Module: new (bytes: Uint8Array) => object;
@@ -20,14 +21,19 @@ export function simulateWebAssembly(): void {
     compiled.push({ bytes: bytes.slice(), module });
     return module;
   }
-  Object.assign(api, {
+  const simulated = {
     compile: async (source: Source) => compile(source),
     async instantiate(source: object, imports: unknown) {
       if (source instanceof Module) return new Instance(source, imports);
       const module = compile(source as Source);
       return { module, instance: new Instance(module, imports) };
     },
-  });
+  };
+  // In a page, the simulator's own code shares this realm.
+  for (const [name, replacement] of Object.entries(simulated)) {
+    const native = Reflect.get(api, name);
+    Reflect.set(api, name, (...args: unknown[]) => Reflect.apply(current === null ? native : replacement, api, args));
+  }
 }
 
 function areEqual(a: Uint8Array, b: Uint8Array): boolean {

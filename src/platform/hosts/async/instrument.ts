@@ -46,7 +46,10 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
     },
   });
   for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
-  return withSloppyModules(code, [...edits, ...finishCleanup(code)], statements, sloppy);
+  // The compiler may have renamed a parameter.
+  const start = programStart(code) + '(function('.length;
+  const parameters = code.slice(start, code.indexOf(')', start)).split(', ');
+  return withSloppyModules(code, [...edits, ...finishCleanup(code)], { parameters, statements }, sloppy);
 }
 
 /**

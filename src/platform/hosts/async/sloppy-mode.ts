@@ -6,7 +6,11 @@ import { ASYNC_HELPER } from './async-functions.js';
 import { applyEdits, type Edit } from './edits.js';
 import { loadParser } from './tools.js';
 
-const PARAMETERS = ['__system', '__loop', 'globalThis', 'require', ASYNC_HELPER];
+/** The parameters and the body of the bundle's function. */
+export interface TopLevel {
+  readonly parameters: readonly string[];
+  readonly statements: readonly Statement[];
+}
 
 /** Whether a CommonJS source opts in to strict mode. */
 export function declaresStrictMode(source: string): boolean {
@@ -36,18 +40,16 @@ function namesDeclaredBy(statement: Statement): readonly string[] {
 
 /**
  * Applies the edits, and moves the functions of the modules in `sloppy` to the end. All other lines keep their numbers.
- *
- * @param statements the top level of the bundle
  */
 export function withSloppyModules(
   code: string,
   edits: readonly Edit[],
-  statements: readonly Statement[],
+  { parameters, statements }: TopLevel,
   sloppy: ReadonlySet<string>,
 ): Pick<ProgramInfo, 'moved'> & { readonly code: string } {
   // Only the bundler's own variables are visible to a CommonJS module.
   const isGenerated = (name: string) => /^(__|require_|init_)|_exports\d*$/.test(name);
-  const visible = new Set([...PARAMETERS, ...statements.flatMap(namesDeclaredBy).filter(isGenerated)]);
+  const visible = new Set([...parameters, ASYNC_HELPER, ...statements.flatMap(namesDeclaredBy).filter(isGenerated)]);
   const pending = edits.toSorted((a, b) => a.start - b.start || a.end - b.end).reverse();
   const [kept, functions, moved]: [Edit[], string[], [number, number][]] = [[], [], []];
   let line = linesIn(code) + 1;

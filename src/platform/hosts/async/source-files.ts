@@ -56,7 +56,7 @@ function withLocationInText(text: string, values: Record<string, string>): strin
   const declarations = constants.map((name) => `const ${name} = ${values[name]};`).join('');
   const replaced = text
     .replace(/(?<!['"`\w.])import\.meta\b/g, '__importMeta')
-    .replace(/(?<!['"`\w.])require\.main\b/g, values['require.main'] ?? 'undefined');
+    .replace(/(?<!['"`\w.])require\.main\b/g, values['require.main'] ?? '$&');
   return replaced.replace(
     /^(#!.*\n)?/,
     (hashbang) => `${hashbang}const __importMeta = ${values['import.meta']};${declarations}`,

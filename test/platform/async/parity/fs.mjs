@@ -80,6 +80,11 @@ const cases = {
       .map((entry) => [entry.name, entry.isFile(), entry.isSymbolicLink()]),
   'readdir of a file': (at) => fs.readdirSync(at('f')),
   stat: (at) => [fs.statSync(at('d/g')).size, fs.statSync(at('x'), { throwIfNoEntry: false }), fs.existsSync(at('x'))],
+  'stat with bigints': (at) =>
+    [fs.statSync(at('f'), { bigint: true })].map((each) => [typeof each.mtimeNs, each.size === 5n, each.isFile()]),
+  opendir: async (at) => {
+    for await (const { name } of await promises.opendir(at('d'))) return name;
+  },
   utimes: (at) => [fs.utimesSync(at('f'), 1, new Date(5000)), fs.statSync(at('f')).mtime],
   access: (at) => promises.access(at('x')),
   'a callback runs later': async (at) => {

@@ -25,7 +25,7 @@ const dates = [
 export default {
   'CommonJS is not strict': () => [sloppy.receiver, globalThis.undeclared, sloppy.fromThis],
   'CommonJS may be strict': () => sloppy.later(),
-  'CommonJS knows its file': () => [sloppy.file, sloppy.isMain],
+  'CommonJS knows its file': () => [sloppy.file, sloppy.isMain, sloppy.loader],
   'a module is strict': () => outcome(() => Object.assign(Object.freeze({}), {}).a++),
   'import.meta.url finds other files': () => readFileSync(new URL('strict.cjs', import.meta.url), 'utf8').length,
   createRequire: () => require('./strict.cjs'),

@@ -4,7 +4,7 @@ import type { OpenMode } from '../../../../../os/fs/file-system.js';
 import type { NodeFiles } from '../../../node-files.js';
 import { abortError, codedError, describeCode, invalidType, systemError } from '../errors.js';
 import { bufferOf, system } from '../support.js';
-import { Dirent, Stats } from './stats.js';
+import { Dir, Dirent, Stats } from './stats.js';
 
 export type Path = string | Buffer | URL;
 /** A path, a descriptor or a FileHandle. */
@@ -16,6 +16,7 @@ interface Options {
   readonly flush?: boolean;
   readonly recursive?: boolean;
   readonly force?: boolean;
+  readonly bigint?: boolean;
   readonly withFileTypes?: boolean;
   readonly throwIfNoEntry?: boolean;
   readonly signal?: AbortSignal;
@@ -29,7 +30,6 @@ export const lastSync = { number: 0 };
 
 function optionsOf(given: Options | string | null | undefined): Options {
   const options = (typeof given === 'string' ? { encoding: given } : (given ?? {})) as Options;
-  system.refuseOptions('node:fs', options, ['bigint']);
   if (options.signal?.aborted) throw abortError(options.signal);
   return options;
 }
@@ -115,7 +115,7 @@ function rangeOf(buffer: Buffer, args: readonly unknown[]): readonly [Buffer, nu
 
 function stat(syscall: string, path: Path, given?: Options): Stats | undefined {
   if (optionsOf(given).throwIfNoEntry === false && !exists(path)) return undefined;
-  return call(syscall, [path], (files, at) => new Stats(files.describe(at)));
+  return call(syscall, [path], (files, at) => new Stats(files.describe(at), given?.bigint));
 }
 
 export function exists(path: Path): boolean {
@@ -187,7 +187,7 @@ export const calls = {
   stat: (path: Path, options?: Options) => stat('stat', path, options),
   lstat: (path: Path, options?: Options) => stat('lstat', path, options),
   fstat: (fd: number, options?: Options): Stats =>
-    optionsOf(options) && call('fstat', [], (files) => new Stats(files.describe(fd))),
+    call('fstat', [], (files) => new Stats(files.describe(fd), options?.bigint)),
   // There are no permissions or symbolic links.
   access: (path: Path): void => void stat('access', path),
   chmod: (path: Path): void => void stat('chmod', path),
@@ -223,6 +223,8 @@ export const calls = {
     const nameOf = ({ parentPath, name }: Dirent) => posix.relative(textOf(path), posix.join(parentPath, name));
     return withFileTypes ? entries : entries.map((entry) => decoded(Buffer.from(nameOf(entry)), encoding ?? 'utf8'));
   },
+  opendir: (path: Path, options?: Options): Dir =>
+    new Dir(textOf(path), entriesOf(textOf(path), options?.recursive ?? false)),
   /** With `recursive`, returns the first directory that it had to create. */
   mkdir(path: Path, options?: Options | number): string | undefined {
     const isRecursive = typeof options === 'object' && options?.recursive;

@@ -19,7 +19,7 @@ export class Stats extends Entry {
   readonly mode: number;
   readonly size: number;
 
-  constructor({ inode, size, isDirectory, modifiedMs = EPOCH_MS }: FileInfo) {
+  constructor({ inode, size, isDirectory, modifiedMs = EPOCH_MS }: FileInfo, usesBigints = false) {
     super();
     this.mode = isDirectory ? 0o40755 : 0o100644;
     this.size = isDirectory ? BLOCK_BYTES : size;
@@ -27,10 +27,19 @@ export class Stats extends Entry {
     Object.assign(this, { blocks: Math.ceil(this.size / BLOCK_BYTES) * 8 });
     for (const time of ['atime', 'mtime', 'ctime', 'birthtime'])
       Object.assign(this, { [time]: new Date(modifiedMs), [`${time}Ms`]: modifiedMs });
+    for (const [name, value] of usesBigints ? Object.entries(this) : []) {
+      if (typeof value !== 'number') continue;
+      const exact = BigInt(Math.floor(value));
+      Object.assign(
+        this,
+        { [name]: exact },
+        name.endsWith('Ms') && { [name.replace(/Ms$/, 'Ns')]: exact * 1_000_000n },
+      );
+    }
   }
 
   isDirectory(): boolean {
-    return this.mode === 0o40755;
+    return Number(this.mode) === 0o40755;
   }
 }
 
@@ -51,5 +60,36 @@ export class Dirent extends Entry {
 
   isDirectory(): boolean {
     return this.#stat().isDirectory();
+  }
+}
+
+/** The entries that a directory had when it was opened. */
+export class Dir {
+  readonly path: string;
+  readonly #entries: Dirent[];
+
+  constructor(path: string, entries: readonly Dirent[]) {
+    this.path = path;
+    this.#entries = [...entries];
+  }
+
+  readSync(): Dirent | null {
+    return this.#entries.shift() ?? null;
+  }
+
+  closeSync(): void {}
+
+  async read(done?: (error: null, entry: Dirent | null) => void): Promise<Dirent | null> {
+    const entry = this.readSync();
+    if (done) setImmediate(done, null, entry);
+    return entry;
+  }
+
+  async close(done?: () => void): Promise<void> {
+    if (done) setImmediate(done);
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
+    yield* this.#entries.splice(0);
   }
 }
