@@ -21,7 +21,7 @@ function loaded(scenario: string, files: Readonly<Record<string, string>>) {
 const patroni = `scope: demo
 bootstrap:
   dcs:
-    ttl: 40
+    ttl: "40"
     synchronous_mode: on
     synchronous_mode_strict: yes
     maximum_lag_on_failover: 1048576
@@ -91,6 +91,11 @@ describe('a configuration file', () => {
     ['a.cfg', 'a=1\n[b]', /a\.cfg:2 is not of the form/],
   ])('%s is refused with its place', (name, text, message) => {
     expect(() => loaded(`protocol: { preset: etcd, config: ${name} }`, text ? { [name]: text } : {})).toThrow(message);
+  });
+
+  it('gets a warning if it is empty', () => {
+    const { warnings } = loaded('protocol: { preset: etcd, config: a.yml }', { 'a.yml': '' });
+    expect(warnings).toMatchObject([{ message: expect.stringContaining('empty') }]);
   });
 
   it('of any content is parsed or refused', () => {

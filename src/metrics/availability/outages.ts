@@ -17,7 +17,7 @@ export interface Outage {
   readonly goesOn: boolean;
 }
 
-/** The outages of a run, for the service and for each client. */
+/** The waits of a whole run, for all clients together and for each client. */
 export class Outages {
   /** The outages in chronological order. `resumedUs` is the next answer, or null if there was none. */
   readonly periods: readonly (Period & { readonly resumedUs: Microseconds | null })[];

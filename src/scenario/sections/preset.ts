@@ -60,7 +60,10 @@ function kindOf(preset: Preset, key: string): 'setting' | 'irrelevant' | 'not mo
 function configOf(protocol: MapTree, problems: Problems): readonly MapEntry[] {
   const config = valueAt(protocol, 'config');
   if (config === null || isNothing(config)) return [];
-  if (config.kind === 'map') return flattened(config);
+  if (config.kind === 'map') {
+    if (config.entries.length === 0) problems.warning(config.span, 'the configuration is empty, so the defaults apply');
+    return flattened(config);
+  }
   problems.error(config.span, `the configuration file ${described(config)} was not loaded`, {
     expected: "one path, written under 'protocol' or in a variant of a scenario file",
   });
@@ -108,9 +111,11 @@ function settingsOf(preset: Preset, given: MapTree, problems: Problems): ValuesO
   return { ...read, ...Object.fromEntries(changes) } as ValuesOf<Fields>;
 }
 
-/** The products read YAML 1.1, in which `yes`, `no`, `on` and `off` are flags. */
+/** Patroni reads YAML 1.1, in which `yes`, `no`, `on` and `off` are flags. Templates often quote numbers. */
 function asProductReads(tree: Tree, { kind }: Field): Tree {
-  if (tree.kind !== 'scalar' || kind === 'count' || !/^(yes|no|on|off|true|false)$/i.test(tree.text)) return tree;
+  if (tree.kind !== 'scalar') return tree;
+  if (kind === 'count') return /^\d{1,15}$/.test(tree.text) ? { ...tree, value: Number(tree.text) } : tree;
+  if (!/^(yes|no|on|off|true|false)$/i.test(tree.text)) return tree;
   const value = /^(yes|on|true)$/i.test(tree.text);
   return { ...tree, value, text: String(value) };
 }
