@@ -98,7 +98,7 @@ describe('a metric', () => {
   it('is skipped if its definition was revised', async () => {
     const { verdict, text } = await compared(recovery(), recovery(2, { metricRevisions: { 'recovery-time': 2 } }));
     expect(verdict).toBe('pass');
-    expect(text).toContain('record a new baseline): recovery-time');
+    expect(text).toMatch(/record a new baseline\):\s+recovery-time/);
   });
 
   it('gets a wider interval with more tests, but not with more identical scenarios', async () => {
