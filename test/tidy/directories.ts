@@ -96,7 +96,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   cli: {
     directories: [...everyDirectory, 'lessons', 'jobs', 'platform'],
     types: [],
-    packages: ['commander', 'chalk', 'yaml'],
+    packages: ['marked', 'commander', 'chalk', 'yaml'],
   },
   '': { directories: [], types: [], packages: [] },
 };

@@ -108,15 +108,15 @@ async function writeFeedback(
       makeDirectory(output);
       return writeFileAtomically(path, [text()]);
     };
-    return await written(join(output, `${scenario}-${seed ?? 'explored'}.${extension}`), write, plan);
+    return await written(join(output, `${scenario}-${seed ?? 'explored'}${extension}`), write, plan);
   };
   const saved =
     artifact &&
-    (await save('json', () => JSON.stringify({ ...artifact, source: { ...artifact.source, file } }, null, 2)));
+    (await save('.json', () => JSON.stringify({ ...artifact, source: { ...artifact.source, file } }, null, 2)));
   const schedule = order?.schedule && { ...order.schedule, file: saved ?? file };
   const page =
     order &&
-    (await save('html', () => pageOf(playerPage(), { order: { ...order, file, schedule }, around: 'violation' })));
+    (await save('.html', () => pageOf(playerPage(), { order: { ...order, file, schedule }, around: 'violation' })));
   let reproduce: ScenarioGrade['reproduce'] = null;
   if (saved) reproduce = { here: commandOf('replay', saved), inLab: commandOf('grade', '.', '--stage', stage) };
   if (reproduction !== undefined) {

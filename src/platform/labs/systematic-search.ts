@@ -89,7 +89,8 @@ function* explore(scenario: Scenario, states: number): Interruptible<Schedule | 
 function withDistinctDraws(schedule: Schedule, { nodes }: Scenario): Schedule {
   const random = randomStream('', 'draws');
   const draws = () => Array.from({ length: 8 }, random);
-  const steps = schedule.steps.map((step) => ('crash' in step ? step : { ...step, draws: draws() }));
+  const runsHandler = (step: object) => ['deliver', 'timeout', 'start'].some((field) => field in step);
+  const steps = schedule.steps.map((step) => (runsHandler(step) ? { ...step, draws: draws() } : step));
   return { ...schedule, steps, startDraws: nodes.map(draws) };
 }
 
