@@ -48,6 +48,10 @@ export function readServers(
   const { run, driver, logs } = options;
   const commands: readonly (readonly string[])[] = Array.isArray(run) ? [run] : Object.values(run);
   const isAsync = commands.map(([program]) => isAsyncProgram(program!));
+  if (isAsync.every(Boolean)) {
+    problems.error(field('run')!.span, "'run' names no Go package", { expected: "'main' for async programs alone" });
+    return null;
+  }
   if (driver !== null && isAsync[0])
     problems.error(field('driver')!.span, `a driver runs beside a Go server, but ${commands[0]![0]} is not one`);
   const clients = valueAt(root, 'clients');

@@ -107,7 +107,7 @@ describe('a Go server', { timeout: 600_000 }, () => {
     const file = scenario(['drain'], { faults }, { logs: [{ match: '^drained$', mark: 'done' }] });
     const { trace } = await library.replay(file, { pool, seed: 1 });
     const timeOf = (kind: string) =>
-      trace.filter((row) => row.kind === kind).map(({ t }) => Math.round(Number(t) / 1000));
+      trace.filter((row) => row.kind === kind).map(({ timeUs }) => Math.round(timeUs / 1000));
     expect([timeOf('mark'), timeOf('crash')]).toEqual([[130], [130]]);
   });
 
@@ -185,7 +185,8 @@ describe('a scenario with sockets', { timeout: 600_000 }, () => {
     [{ run: 'example.com/b' }, { ...dependency, 'b/b.go': 'package b\n' }, 'example.com/b is not a program'],
     [{ run: './a.wasm' }, { 'a.wasm': '' }, './a.wasm is not a Go package'],
     [{ run: './a.js 1' }, { 'a.js': '' }, './a.js takes no arguments'],
-    [{ run: './a.js' }, { 'a.js': 'let let' }, 'a.js:1'],
+    [{ run: './a.js' }, { 'a.js': '' }, "'run' names no Go package"],
+    [{ driver: './a.js' }, { 'a.js': 'let let' }, 'a.js:1'],
     [{ run: { Store: './a.js' } }, { 'a.js': '' }, "invalid role name 'Store'"],
     [{ driver: './a.py' }, {}, "'./a.py' is not a .ts or .js file"],
     [{ logs: [{ match: '(', mark: 'a' }] }, {}, 'Invalid regular expression'],

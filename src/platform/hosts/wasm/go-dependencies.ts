@@ -16,6 +16,7 @@ function copyOf(name: string): Addition {
 }
 
 const ADDITIONS: Readonly<Record<string, Addition>> = {
+  'github.com/bgentry/speakeasy': () => overlayFile('modules/speakeasy.go'),
   'github.com/boltdb/bolt': copyOf('bolt_amd64.go'),
   'github.com/hashicorp/go-sockaddr': copyOf('route_info_default.go'),
   'github.com/sirupsen/logrus': () => overlayFile('modules/logrus.go'),

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { defineAsync, sourceWithoutFile } from '../../../hosts/async/define.js';
 import { defineServers, isAsyncProgram, withOwnOptions } from '../../../hosts/wasm/servers/index.js';
@@ -85,7 +85,10 @@ export class Servers implements ServerSupport {
       const { localModules } = await import('../../load/imports.js');
       await linkPrograms(files, scenario);
       // The hash covers only the user's sources, so that it outlasts a change to splitbrain's own modules.
-      const sources = (await localModules(resolve(this.directory, program))).map((file) => readFileSync(file, 'utf8'));
+      const modules = await localModules(resolve(this.directory, program));
+      const sources = modules
+        .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile())
+        .map((file) => readFileSync(file, 'utf8'));
       this.digests[program] = digestOf(sources.join('\0').replaceAll('\r\n', '\n'));
     }
   }
