@@ -19,6 +19,7 @@ const ADDITIONS: Readonly<Record<string, Addition>> = {
   'github.com/bgentry/speakeasy': () => overlayFile('modules/speakeasy.go'),
   'github.com/boltdb/bolt': copyOf('bolt_amd64.go'),
   'github.com/hashicorp/go-sockaddr': copyOf('route_info_default.go'),
+  'github.com/hashicorp/go-syslog': copyOf('unsupported.go'),
   'github.com/sirupsen/logrus': () => overlayFile('modules/logrus.go'),
   'go.etcd.io/bbolt': copyOf('bolt_amd64.go'),
   'go.etcd.io/bbolt/internal/common': copyOf('bolt_amd64.go'),
