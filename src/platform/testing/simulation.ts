@@ -55,5 +55,13 @@ export async function runSimulation(name: string, setup: SimulationSetup, file: 
     ...fields,
   };
   const source = { text: JSON.stringify(scenario, null, 2), file: `${relative('.', file)}.yaml` };
-  await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal });
+  await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal }).catch((error) => {
+    if (!(error instanceof ScenarioError)) throw error;
+    // The scenario has no file that a command could name.
+    const message = error.message.replace(
+      /^Reproduce: .* --seed (\d+).*$/gm,
+      "Reproduce: add 'seed: $1' to the test's setup",
+    );
+    throw new ScenarioError(message, error.exitCode);
+  });
 }

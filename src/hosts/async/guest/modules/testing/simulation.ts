@@ -11,6 +11,10 @@ import type { AsyncNode } from '../../api.js';
 import { system } from '../support.js';
 
 const ENDINGS = ['crash', 'kill', 'stop'];
+/** How long a process takes to start. Resets for the old process arrive meanwhile, and do not hit new connections. */
+const RESTART_MS = 100;
+
+const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 export function simulation(name: string, setup: SimulationSetup, body: SimulationBody): void {
   if (name !== (system.port.options as { readonly simulation?: string }).simulation) return;
@@ -67,6 +71,7 @@ function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
     stop: end('stop'),
     async restart(host) {
       for (const name of nodesIn(host)) if (!ended.delete(name)) await start('crash', [name]);
+      await sleep(RESTART_MS);
       await recover(ENDINGS, nodesIn(host));
     },
     async pause(host) {
@@ -76,6 +81,6 @@ function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
     isolate: async (host) => start('isolate', nodesIn(host)),
     partition: async (one, other) => start('partition', nodesIn(one), nodesIn(other)),
     heal: () => recover(['isolate', 'partition'], node.nodes),
-    sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+    sleep,
   };
 }
