@@ -70,7 +70,7 @@ const inTurn = async (get) => [await get(), await sleep(5), await get()];
 
 export default {
   'a response with a length': served(GET + LAST, (req, res) => res.end(req.url)),
-  'a chunked response': served(LAST, (_, res) => res.write('a') && res.end('é')),
+  'a chunked response': served(LAST, (_, res) => res.write('a', () => res.end('é'))),
   writeHead: served(LAST, (_, res) =>
     res
       .setHeader('A', 1)
@@ -100,7 +100,7 @@ export default {
   'an invalid header value': attempt((res) => res.setHeader('a', 'b\nc')),
   'an invalid status': attempt((res) => res.writeHead(42)),
   'an invalid chunk': attempt((res) => res.write({})),
-  'a piped response': served(LAST, (_, res) => pipeline(Readable.from(['a', 'b']), res)),
+  'a piped response': served(LAST, (_, res) => pipeline(Readable.from(['ab']), res)),
   'a GET request': sent({ path: '/a?b', headers: { A: 1, Cookie: ['b', 'c'] }, auth: 'u:p' }),
   'a request with a length': sent({ method: 'post' }, (req) => req.end('é')),
   'an empty POST': sent({ method: 'POST' }),
