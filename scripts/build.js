@@ -82,6 +82,7 @@ const together = {
   command: ['cli/project', 'cli/terminal/painter'],
   sweep: ['platform/operations/sweep'],
   run: ['cli/commands/run'],
+  isolation: ['platform/labs/isolation'],
   // Without a chunk of its own, the bundler moves the explorer into the grader's entry file, which runs when imported.
   exploration: ['explorer/exploration'],
 };
@@ -128,6 +129,10 @@ async function bundle() {
     codeSplitting: { groups },
     comments: { legal: true, annotation: false, jsdoc: false },
   });
+  // Loading one of these entries starts its process, so no other file may get shared code from it.
+  const importer = output.find(({ imports = [] }) => imports.includes('worker.js') || imports.includes('grader.js'));
+  if (importer !== undefined)
+    throw new Error(`${importer.fileName} imports a process's entry file. Add the shared modules to \`together\`.`);
   const files = new Set(output.map(({ fileName }) => fileName));
   for (const name of readdirSync(`${root}dist/chunks`)) {
     if (!files.has(`chunks/${name}`)) rmSync(`${root}dist/chunks/${name}`);

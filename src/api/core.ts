@@ -37,6 +37,7 @@ export { defineProtocol } from '../protocols/kit/define.js';
 export type {
   AsyncPrograms,
   BugDefinition,
+  GoBuild,
   MonitorDefinition,
   NodeClass,
   PersistentFault,

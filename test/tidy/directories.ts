@@ -36,7 +36,7 @@ export const table: Readonly<Record<string, Permissions>> = {
   protocols: { directories: ['options', 'sim', 'models', 'checkers'], types: ['metrics', 'workloads'], packages: [] },
   hosts: {
     directories: ['options', 'sim', 'os', 'models', 'checkers', 'protocols'],
-    types: ['workloads'],
+    types: ['workloads', 'faults'],
     packages: ['buffer', '@jridgewell', '@noble', 'events', 'pako', 'web-streams-polyfill'],
   },
   faults: { directories: ['options', 'sim'], types: [], packages: [] },

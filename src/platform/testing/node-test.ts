@@ -1,8 +1,13 @@
 import { it } from 'node:test';
-import type { SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
+import type { SimulationBody, SimulationSetup } from '../../hosts/async/guest/modules/testing/api.js';
 import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
-export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
+export type {
+  HostProgram,
+  Simulated,
+  SimulationBody,
+  SimulationSetup,
+} from '../../hosts/async/guest/modules/testing/api.js';
 
 /** Defines a test of `node:test` that runs its hosts and its body as simulated nodes, once per seed. */
 export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {

@@ -1,5 +1,5 @@
 import { describe, it } from 'vitest';
-import type { SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
+import type { SimulationBody, SimulationSetup } from '../../hosts/async/guest/modules/testing/api.js';
 import { NothingSelected, UsageError } from '../../options/usage-error.js';
 import { skipText } from '../../report/skipped.js';
 import { diagnosticText } from '../../report/terminal/verdict.js';
@@ -9,7 +9,12 @@ import { pathOrSource, type ScenarioInput, selectScenarios } from '../load/selec
 import { type CheckOptions, check, pathOf } from './check.js';
 import { callerOf, runSimulation, TIMEOUT_MS } from './simulation.js';
 
-export type { HostProgram, Simulated, SimulationBody, SimulationSetup } from '../../hosts/async/simulation-test.js';
+export type {
+  HostProgram,
+  Simulated,
+  SimulationBody,
+  SimulationSetup,
+} from '../../hosts/async/guest/modules/testing/api.js';
 
 /** The options of `check`, and a time limit. */
 export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {

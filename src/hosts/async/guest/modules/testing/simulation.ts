@@ -1,14 +1,8 @@
 // Every node of a test evaluates the whole test file. This version of `simulation` then selects the node's program.
 import type { FaultRecovery, FaultRequest } from '../../../../../faults/requests.js';
-import {
-  DEFAULT_WITHIN_MS,
-  type Simulated,
-  type SimulationBody,
-  type SimulationSetup,
-  TEST_ROLE,
-} from '../../../simulation-test.js';
 import type { AsyncNode } from '../../api.js';
 import { system } from '../support.js';
+import { DEFAULT_WITHIN_MS, type Simulated, type SimulationBody, type SimulationSetup, TEST_ROLE } from './api.js';
 
 const ENDINGS = ['crash', 'kill', 'stop'];
 /** How long a process takes to start. Resets for the old process arrive meanwhile, and do not hit new connections. */

@@ -1,4 +1,4 @@
-import type { AsyncNode } from './guest/api.js';
+import type { AsyncNode } from '../../api.js';
 
 /** The role of the node that runs the body of a test. */
 export const TEST_ROLE = 'test';
