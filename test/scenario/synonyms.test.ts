@@ -63,10 +63,8 @@ it("lists the protocol's own metrics first, and the command for the others", () 
   expect(error).toMatch(/mistake-rate.*splitbrain list metrics --protocol heartbeat/);
 });
 
-it('reports only the unit if a slow disk is given a duration', () => {
-  expect(errorsOf('raft', 'faults: [{ at: 1s, disk: n1, slow: 50ms }]')).toEqual([
-    expect.stringContaining('a factor such as 10x'),
-  ]);
+it('accepts a duration for a slow disk', () => {
+  expect(errorsOf('raft', 'faults: [{ at: 1s, disk: n1, slow: 50ms }]')).toEqual([]);
 });
 
 it("explains how to select several nodes if a fault has a 'count'", () => {
