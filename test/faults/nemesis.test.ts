@@ -4,6 +4,7 @@ import { drawFaults, drawNetwork } from '../../src/faults/nemesis.js';
 import { pinned } from '../../src/jobs/shrink/pin.js';
 import type { RunResult, TraceRow } from '../../src/runner/result.js';
 import { recorded, scenarioOf, scenariosOf } from '../runner/scenario-of.js';
+import { sized } from '../size.js';
 import { roles } from './roles-protocol.js';
 
 const MINUTE = 'network: { latency: 1ms }\nrun: { for: 10s, settle: 1s }\nexpect: { always: [] }\n';
@@ -71,7 +72,7 @@ describe('keep: majority', () => {
         expect(least).toBeGreaterThanOrEqual(Math.floor(nodes / 2) + 1);
         expect(result.faults.length).toBeGreaterThan(5);
       }),
-      { numRuns: 15, seed: 7 },
+      { numRuns: sized(5, 50), seed: 7 },
     );
   });
 
