@@ -56,8 +56,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(code, output).toBe(0);
   });
 
-  it('runs the test of docs/in-your-tests.md with node:test', () => {
-    expect(read('docs/in-your-tests.md')).toContain(read('examples/shop/shop.test.js'));
+  it('runs the test of docs/library.md with node:test', () => {
+    expect(read('docs/library.md')).toContain(read('examples/shop/shop.test.js'));
     const { code, output } = node('--test', 'shop/shop.test.js');
     expect(code, output).toBe(0);
   });

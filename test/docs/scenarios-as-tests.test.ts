@@ -7,15 +7,14 @@ import { Folder, root } from './shell.js';
 
 const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
 
-describe('docs/in-your-tests.md', () => {
+describe('scenarios as tests in docs/library.md', () => {
   let folder: Folder;
 
   /** Sets up the page's project with the output of `npm pack`. */
   beforeAll(() => {
     folder = new Folder();
     folder.write('package.json', '{ "type": "module" }');
-    folder.run('npm install splitbrain');
-    follow(readFileSync(join(root, 'docs', 'in-your-tests.md'), 'utf8'), folder);
+    follow(readFileSync(join(root, 'docs', 'library.md'), 'utf8').split('## Commands as functions')[0]!, folder);
     for (const name of ['vitest', '@types']) {
       symlinkSync(join(root, 'node_modules', name), join(folder.path, 'node_modules', name), 'junction');
     }
