@@ -46,7 +46,7 @@ export function takesOut(entry: Written): boolean {
   return fault.disables === true || fault.disablesLater?.(entry.modifiers) === true;
 }
 
-/** Whether the fault crashes or pauses nodes or cuts links. Recovery is measured for these faults. */
+/** Whether the fault crashes or pauses nodes or cuts links. Recovery is always measured for these faults. */
 export function disrupts(entry: Written): boolean {
   return takesOut(entry) || faultOf(entry).cutsLinks === true;
 }

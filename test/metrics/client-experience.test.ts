@@ -39,6 +39,13 @@ describe('hand-made histories of 30 s', () => {
     expect(impacts([fault(5000, 14_000)], history)).toEqual([[10_000, 9000, false]]);
   });
 
+  it('give an outage to dropped messages, without taking it from a disruptive fault', () => {
+    const history = [...requests(0, 6000), waiting(6000, 9000), ...requests(9000, 30_000)];
+    const drops = [2000, 6010, 8000].map((at) => fault(at, at, { disrupts: false }));
+    expect(impacts(drops, history).map(([recovery]) => recovery)).toEqual([3000, 1010]);
+    expect(impacts([fault(5000, 9000), ...drops], history)[0]).toEqual([4000, 3000, false]);
+  });
+
   it('count service that only trickles as an outage if clients go unserved beyond the deadline', () => {
     const trickle = (every: number) => [
       ...requests(0, 5000),

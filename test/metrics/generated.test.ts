@@ -35,7 +35,11 @@ function run(protocol: string | object, given: object, faults: readonly object[]
     end: result.virtualTimeUs,
     rejectable: scenario.protocol.name.endsWith('-commit') ? [] : ['cas', 'acquire', 'release', 'transfer'],
     reads: ['read', 'get'],
-    faults: result.faults.map(({ startUs, endUs }) => ({ from: startUs, to: endUs ?? Infinity })),
+    faults: result.faults.map(({ startUs, endUs, verb }) => ({
+      from: startUs,
+      to: endUs ?? Infinity,
+      isDisruptive: ['crash', 'pause', 'isolate'].includes(verb),
+    })),
   };
   return { result, trace: record!.trace, reference: referenceMetrics(record!.history, setting) };
 }
@@ -92,5 +96,27 @@ describe.each([
     const { id, startUs, nodes } = result.faults.find(({ entry }) => entry === 'faults[0]')!;
     const next = trace.find(({ kind, role, timeUs }) => kind === 'role' && role === leader && timeUs > startUs)!;
     expect(sampleOf(result, 'failover-time', id)).toBe(nodes.includes(next.node!) ? undefined : next.timeUs - startUs);
+  });
+});
+
+describe('a fault that only affects the messages of clients', () => {
+  const clients = { count: 3, rate: '4/s' };
+  const replies = { from: 'all', to: ['c1', 'c2', 'c3'] };
+  const crash = { at: '500ms', crash: 'follower', for: '100ms' };
+
+  it.each([
+    { at: '2s', link: replies, delay: '2s', for: '2s' },
+    { at: '2s', link: replies, loss: '99%', for: '2s' },
+  ])('has a recovery time if it causes an outage: %j', (fault) => {
+    const outcome = run('raft', clients, [crash, fault], 1, '200ms');
+    expectAgreement(outcome);
+    const id = outcome.result.faults.findLast(({ entry }) => entry === 'faults[1]')!.id;
+    expect(sampleOf(outcome.result, 'recovery-time', id)).toBeGreaterThan(200_000);
+  });
+
+  it('has no recovery time if service continues', () => {
+    const outcome = run('raft', clients, [{ at: '2s', link: replies, delay: '5ms', for: '2s' }], 1);
+    expectAgreement(outcome);
+    expect(outcome.result.metrics['recovery-time']).toBeUndefined();
   });
 });

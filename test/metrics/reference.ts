@@ -23,7 +23,7 @@ export interface Setting {
   /** The operations that the data model can reject, and those that only read. */
   readonly rejectable: readonly string[];
   readonly reads: readonly string[];
-  readonly faults: readonly Span[];
+  readonly faults: readonly (Span & { readonly isDisruptive: boolean })[];
 }
 
 const size = ({ from, to }: Span) => to - from;
@@ -87,9 +87,13 @@ export function referenceMetrics(history: readonly HistoryEvent[], setting: Sett
   const ofFaults = faults.map((fault) => {
     const own = outages.filter(({ from, to }) => {
       const active = faults.filter((each) => each.from <= from + deadline && each.to >= from - deadline);
-      const isLatest = active.includes(fault) && !active.some((each) => each.from > fault.from);
+      const isLatest = [active, active.filter(({ isDisruptive }) => isDisruptive)].some(
+        (some) => some.includes(fault) && !some.some((each) => each.from > fault.from),
+      );
       return isLatest || (from <= fault.from && fault.from < to);
     });
+    if (!fault.isDisruptive && own.length === 0 && !outages.some(({ from }) => fault.from <= from && from <= fault.to))
+      return { 'recovery-time': undefined, unavailability: undefined };
     const later = ops.filter(({ start }) => start >= fault.from);
     const writes = later.filter(({ f }) => !reads.includes(f));
     const answer = first(

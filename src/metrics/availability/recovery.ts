@@ -3,7 +3,7 @@ import type { MeasuredEpisode } from '../measured-episode.js';
 import type { MeasuredRun } from '../metric.js';
 import { lengthOf, longestOf, type Period } from './stalls.js';
 
-/** The impact of one disruptive fault on clients. A time is null if the run ended before service resumed. */
+/** The impact of one fault on clients. A time is null if the run ended before service resumed. */
 export interface Impact {
   readonly episode: MeasuredEpisode;
   /** The time at which service had recovered, or undefined if no client had a request after the fault. */
@@ -13,21 +13,15 @@ export interface Impact {
   readonly isTolerated: boolean;
 }
 
+/** Measures every disruptive fault, and any other fault that an outage belongs to or begins in. */
 export function impactsOf({ episodes, service, outages, boundUs, unsafe }: MeasuredRun): readonly Impact[] {
-  const faults = service.hasOperations ? episodes.filter(({ disrupts }) => disrupts) : [];
-  const { deadlineUs } = service.rule;
-  const faultsOf = ({ fromUs, untilUs }: Period) => {
-    const active = faults.filter(
-      ({ hitUs, endUs }) => hitUs <= fromUs + deadlineUs && (endUs ?? fromUs) >= fromUs - deadlineUs,
-    );
-    const latestUs = Math.max(...active.map(({ hitUs }) => hitUs));
-    const during = faults.filter(({ hitUs }) => fromUs <= hitUs && hitUs < untilUs);
-    return [...active.filter(({ hitUs }) => hitUs === latestUs), ...during];
-  };
-  const owners = outages.periods.map(faultsOf);
-  return faults.map((episode) => {
-    const { hitUs } = episode;
-    const own = outages.periods.filter((_, index) => owners[index]!.includes(episode));
+  if (!service.hasOperations) return [];
+  const owners = outages.periods.map((outage) => ownersOf(outage, episodes, service.rule.deadlineUs));
+  return episodes.flatMap((episode) => {
+    const { hitUs, endUs, disrupts } = episode;
+    const own = outages.periods.filter((_, index) => owners[index]!.has(episode));
+    const beginsInFault = ({ fromUs }: Period) => hitUs <= fromUs && fromUs <= (endUs ?? fromUs);
+    if (!disrupts && own.length === 0 && !outages.periods.some(beginsInFault)) return [];
     const answer = firstAnswerAfter(hitUs, service);
     const ends = [...answer, ...own.map(({ resumedUs }) => resumedUs)];
     const stalledUs = Math.max(lengthOf(longestOf(own, hitUs)), service.longestWait(hitUs, answer[0] ?? service.endUs));
@@ -40,6 +34,20 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
       isTolerated: !unsafe && !isUnfinished && Math.max(stalledUs, downUs) <= boundUs,
     };
   });
+}
+
+/** Returns the faults that an outage belongs to. A harmless later fault must not take it away from a disruptive one. */
+function ownersOf({ fromUs, untilUs }: Period, faults: readonly MeasuredEpisode[], deadlineUs: Microseconds) {
+  const active = faults.filter(
+    ({ hitUs, endUs }) => hitUs <= fromUs + deadlineUs && (endUs ?? fromUs) >= fromUs - deadlineUs,
+  );
+  const during = faults.filter(({ hitUs }) => fromUs <= hitUs && hitUs < untilUs);
+  return new Set([...latestOf(active), ...latestOf(active.filter(({ disrupts }) => disrupts)), ...during]);
+}
+
+function latestOf(faults: readonly MeasuredEpisode[]): readonly MeasuredEpisode[] {
+  const latestUs = faults.reduce((latest, { hitUs }) => Math.max(latest, hitUs), 0);
+  return faults.filter(({ hitUs }) => hitUs === latestUs);
 }
 
 /**
