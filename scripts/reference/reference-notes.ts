@@ -122,5 +122,5 @@ matrix: { nodes: [3, 5], protocol.heartbeat: [20ms, 50ms] }
   '`variants` and `matrix` both override fields by dotted path. Every combination runs as a separate scenario, such as `name[lossy,nodes=3,heartbeat=20ms]`, and the results are ' +
     'reported in one table. To also run the unmodified file, add a variant with `{}`. Setting a fault to `none` removes it without changing when the other faults ' +
     'fire. Setting `faults` or `nemesis` to `none` removes all entries. `--variant lossy` or `--variant nodes=3` selects the combinations whose ' +
-    'label contains that text. `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
+    'label contains that text. A setting that a later one replaces completely is refused. `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
 ];

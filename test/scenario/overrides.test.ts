@@ -244,3 +244,29 @@ matrix: { nodes: [3, 5], network.duplicate: [0%, 1%] }
     ]);
   });
 });
+
+describe('a setting that a later setting replaces', () => {
+  test.each([
+    ['matrix: { network.loss: [0%, 50%], network: [{ latency: 1ms }] }', 'network.loss', 'network'],
+    ['variants: { big: { nodes: 7 } }\nmatrix: { nodes: [3, 5] }', 'nodes', 'nodes'],
+    ['variants: { a: { protocol.heartbeat: 20ms, protocol: raft } }', 'protocol.heartbeat', 'protocol'],
+    ['variants: { a: { clients: 2 } }\nmatrix: { clients.count: [1, 3] }', 'clients', 'clients.count'],
+  ])('is refused: %s', (text, earlier, later) => {
+    expect(load(`${MINIMAL}\n${text}`).problems.map(({ message }) => message)).toEqual([
+      `'${earlier}' has no effect, because a later setting of '${later}' replaces it`,
+    ]);
+  });
+
+  test.each([
+    'matrix: { network: [{ latency: 1ms }], network.loss: [0%, 50%] }',
+    'variants: { a: { clients: { count: 2, rate: 5/s } } }\nmatrix: { clients.count: [1, 3] }',
+    'variants: { a: { expect.metrics.recovery-time.p99: {}, expect.metrics.recovery-time: {} } }',
+  ])('is not confused with a refinement or a sibling: %s', (text) => {
+    expect(load(`${MINIMAL}\n${text}`).problems).toEqual([]);
+  });
+
+  test('is accepted if the later setting is --set', () => {
+    const text = `${MINIMAL}\nvariants: { big: { nodes: 7 } }\nmatrix: { nodes: [3, 5] }`;
+    expect(load(text, set('nodes', '3')).scenarios.map(({ nodes }) => nodes.length)).toEqual([3]);
+  });
+});
