@@ -3,7 +3,7 @@ import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
-import { isEmptyState, isSameState } from './same-state.js';
+import { ConvergesOnError, isEmptyState, isSameState, undefinedField } from './same-state.js';
 
 /** Checks that every member that is not down durably stores the entries that were committed when the window began. */
 export class Converged implements LivenessMonitor {
@@ -44,6 +44,8 @@ export class Converged implements LivenessMonitor {
 
 /** Checks that all members that are not down have the same state at some point in the window. */
 export class AllTheSame implements LivenessMonitor {
+  /** Set if a window passed although part of the state was missing on every server. */
+  warning: string | null = null;
   private readonly world: World;
   private readonly held: (node: NodeId) => unknown;
   private readonly advice: string;
@@ -83,7 +85,12 @@ export class AllTheSame implements LivenessMonitor {
     const up = this.world.members.filter((node) => !this.world.isDown(node));
     if (up.length < 2 || (since !== null && up.every((node) => isEmptyState(this.stateOf(node)))))
       return { kind: 'idle' };
-    if (since !== null) return { kind: 'met', tookUs: since - fromUs };
+    if (since !== null) {
+      const field = undefinedField(up.map((node) => this.stateOf(node)));
+      if (field !== null)
+        this.warning ??= `converged did not compare the field '${field}', because convergesOn returned undefined for it on every server. Check its spelling, or return null if it has no value`;
+      return { kind: 'met', tookUs: since - fromUs };
+    }
     const nodes = this.firstThatDiffer()!;
     const [one, other] = nodes.map((node) => this.world.nameOf(node));
     return { kind: 'late', nodes, message: `${one} and ${other} have different state.${this.advice}` };
@@ -106,7 +113,9 @@ export class AllTheSame implements LivenessMonitor {
   private stateOf(node: NodeId): unknown {
     const state = this.held(node);
     if (state !== undefined) return state;
-    throw new Error(`convergesOn returned undefined for ${this.world.nameOf(node)}; expected the state of the replica`);
+    throw new ConvergesOnError(
+      `convergesOn returned undefined for ${this.world.nameOf(node)}; expected the state of the replica`,
+    );
   }
 }
 

@@ -1,8 +1,11 @@
+/** A failure of the user's `convergesOn`. Reports show only the message, because the current event is not the cause. */
+export class ConvergesOnError extends Error {}
+
 /**
  * Compares the states that `convergesOn` returns. The order of an array matters, but not that of an object, a Map or a
  * Set.
  *
- * @throws Error if a value has contents that cannot be read, because any two such values would seem equal
+ * @throws ConvergesOnError if a value has contents that cannot be read, because any two such values would seem equal
  */
 export function isSameState(left: unknown, right: unknown): boolean {
   if (typeof left === 'function') refuse('a function');
@@ -30,6 +33,19 @@ export function isEmptyState(state: unknown): boolean {
   return typeof state.valueOf?.() !== 'number' && Object.values(state).every(isEmptyState);
 }
 
+/** Returns the path of a field that is undefined in all the states, or null. Such a field is usually misspelt. */
+export function undefinedField(states: readonly unknown[]): string | null {
+  if (!states.every((state): state is Record<string, unknown> => typeof state === 'object' && state !== null))
+    return null;
+  for (const field of Object.keys(states[0] ?? {})) {
+    const values = states.map((state) => state[field]);
+    if (values.every((value) => value === undefined)) return field;
+    const nested = undefinedField(values);
+    if (nested !== null) return `${field}.${nested}`;
+  }
+  return null;
+}
+
 function isSameList(left: readonly unknown[], right: readonly unknown[]): boolean {
   if (left.length !== right.length) return false;
   // Logs and queues usually differ at the end.
@@ -46,5 +62,5 @@ function isSameCollection(left: readonly unknown[], right: unknown[]): boolean {
 }
 
 function refuse(what: string): never {
-  throw new Error(`convergesOn returned ${what}, which cannot be compared; expected data`);
+  throw new ConvergesOnError(`convergesOn returned ${what}, which cannot be compared; expected data`);
 }

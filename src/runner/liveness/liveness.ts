@@ -1,17 +1,20 @@
+import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
 import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
+import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import { seconds } from '../../checkers/wording.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
-import type { Microseconds } from '../../sim/message.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
+import { stackWithinRun } from '../stack.js';
 
 interface OpenWindow extends Window {
   readonly expectation: number;
@@ -64,7 +67,7 @@ export class LivenessWatch implements FaultWatcher {
       losesMessages: losesMessages(scenario),
       clientsGoOn: scenario.clients.count > 0 && scenario.clients.untilUs === null,
       model: scenario.clients.workload?.model ?? null,
-      held: convergesOn === undefined ? null : (node) => convergesOn(world, node),
+      held: convergesOn === undefined ? null : (node) => replicaState(convergesOn, world, node),
       replicatedLogs() {
         if (protocol.replicatedLog === null) throw new Error(`${protocol.name} names no replicatedLog`);
         const watched = new ReplicatedLogs(world, protocol.replicatedLog, replicasOf(scenario, world));
@@ -76,6 +79,10 @@ export class LivenessWatch implements FaultWatcher {
     this.monitors = this.properties.map((property) => validMonitor(property.name, property.create(context), judge));
     this.listeners = [...logs, ...this.monitors, { onEnd: () => this.checkOpenWindows() }];
     this.outcomes = this.expectations.map(() => []);
+  }
+
+  get warnings(): readonly string[] {
+    return this.monitors.flatMap((monitor) => (monitor instanceof AllTheSame ? (monitor.warning ?? []) : []));
   }
 
   runStarts(): void {
@@ -207,6 +214,14 @@ export class LivenessWatch implements FaultWatcher {
       evidence: () => outcome.evidence ?? [],
       ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
     });
+  }
+}
+
+function replicaState(convergesOn: (world: World, node: NodeId) => unknown, world: World, node: NodeId): unknown {
+  try {
+    return convergesOn(world, node);
+  } catch (error) {
+    throw new ConvergesOnError(`convergesOn failed for ${world.nameOf(node)}: ${stackWithinRun(error)}`);
   }
 }
 

@@ -177,3 +177,25 @@ it.each([
     warnings,
   );
 });
+
+describe('a mistake in convergesOn', () => {
+  function resultOf(convergesOn: () => unknown) {
+    const text =
+      'nodes: 2\nrun: { for: 200ms, settle: 200ms }\nexpect: { eventually: [{ converged: true, within: 100ms, after: settle }] }';
+    return runSeed(scenarioOf(text, { ...beatingWith(Beating), convergesOn }), 1).result;
+  }
+
+  it('is a warning if a field is undefined on every server', () => {
+    expect(resultOf(() => ({ epoch: 1, data: { items: undefined } })).warnings).toEqual([
+      expect.stringContaining("did not compare the field 'data.items'"),
+    ]);
+    expect(resultOf(() => ({ epoch: 1, data: { items: null } })).warnings).toBeUndefined();
+  });
+
+  it('is not attributed to the current event', () => {
+    expect(resultOf(() => undefined).violations[0]!.message).toBe(
+      'convergesOn returned undefined for n1; expected the state of the replica',
+    );
+    expect(resultOf(() => JSON.parse('')).violations[0]!.message).toMatch(/^convergesOn failed for n1: SyntaxError/);
+  });
+});

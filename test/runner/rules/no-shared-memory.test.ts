@@ -138,6 +138,25 @@ it('gives a property a status that the node cannot change afterwards', () => {
   expect([kept[0], kept.at(-1)]).toMatchObject([{ seen: [] }, { seen: [1, 1] }]);
 });
 
+it('explains that a copy has no private fields', () => {
+  class Counter {
+    readonly label = 'counter';
+    #count = 0;
+    increment(): void {
+      this.#count += 1;
+    }
+  }
+  class Storing extends Beating {
+    override onStart(): void {
+      const cell = this.disk.cell<Counter | null>('counter', null);
+      cell.value = new Counter();
+      cell.value.increment();
+    }
+  }
+  const { violations } = runSeed(scenarioOf('run: { for: 250ms, settle: 0s }', beatingWith(Storing)), 1).result;
+  expect(violations[0]!.message.split('\n')[0]).toContain('copies have no #private fields');
+});
+
 describe('copyOf', () => {
   const refusing = { cannotCopy: (what: string) => expect.fail(what) };
 
