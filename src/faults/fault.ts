@@ -42,7 +42,7 @@ export interface Trigger {
   readonly event: 'send' | 'deliver' | 'observe' | 'mark' | 'write' | 'durable';
   /** A message type, an observation kind, or the name of a coverage mark, cell, log or map. */
   readonly subject: string;
-  /** `subject` is a key in a map on disk instead of the name of the map. */
+  /** If true, `subject` names a key, and the trigger matches writes to that key of an on-disk map. */
   readonly isKey?: true;
   readonly from: Target | null;
   readonly to: Target | null;

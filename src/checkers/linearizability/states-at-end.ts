@@ -18,8 +18,8 @@ const BUDGET_OF_OTHERS = 20_000;
 const MOST_REACHED = 64;
 
 /**
- * Returns the candidate states that the object can be in at the end of a history, based on the first few orders found.
- * The result is empty if no order is found within the budget.
+ * Returns the candidates that are possible final states of the object. The search tries linearizations until its step
+ * budget runs out, so it may miss some states; `mayBeMore` is then true.
  */
 export function statesAtEnd(
   history: ObjectHistory,

@@ -98,7 +98,7 @@ export class Streams {
     if (this.tail.length > 2 * TAIL_BYTES) this.tail.drop(this.tail.length - TAIL_BYTES);
   }
 
-  /** The standard error of the current event. */
+  /** Returns the lines that the program wrote to stderr while it handled the current event. */
   errorLines(): readonly string[] {
     return stderrLines(decoder.decode(this.errors.content), this.errorBytes - this.errors.length);
   }

@@ -152,7 +152,10 @@ class Probe {
     return { reactionUs, recovers: true };
   }
 
-  /** No other server can take over from a single one, so its reaction to a crash is its slowest restart. */
+  /**
+   * Measures the reaction time of a one-server cluster. Such a cluster cannot fail over, so this method crashes and
+   * restarts the server several times and returns the longest time until it works again.
+   */
   private *restartServer() {
     const { simulation } = this;
     let reactionUs = 0;

@@ -17,8 +17,8 @@ const MIN_WORK = 0.025;
  */
 const SUSPECT = { seconds: 0.5, perGigabyte: 2 } as const;
 /**
- * If memory is nearly full, a handler that takes this many seconds is either exhausting memory or stalled by garbage
- * collection.
+ * The CPU seconds that a handler may run while memory is nearly full. After that, the watchdog reports that the worker
+ * is out of memory.
  */
 const LIMIT_WITH_FULL_MEMORY = 5;
 /** Memory counts as nearly full above this fraction of the heap limit. */

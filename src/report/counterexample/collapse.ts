@@ -66,7 +66,10 @@ function sumUpWork(work: readonly DescribedRow[], reached: Map<string | null, nu
   return [{ ...last, node: null, text: `${many} ${range}`, note: note === '' ? null : note }];
 }
 
-/** A commit covers all earlier entries, but a node may skip entries that a snapshot or another shard holds. */
+/**
+ * Describes the applied entries as a range, or as a count if there are gaps. Gaps occur when a node skips entries that
+ * are in a snapshot or belong to another shard.
+ */
 function appliedInWords(work: readonly DescribedRow[]): string {
   const indexes = [...new Set(work.map(({ row }) => Number(row.index)))].sort((a, b) => a - b);
   const [first, last] = [indexes[0]!, indexes.at(-1)!];

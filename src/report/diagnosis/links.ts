@@ -70,12 +70,12 @@ export class Links {
     return open.length === 0 ? null : Math.min(...open.map(({ row }) => row.timeUs));
   }
 
-  /** Whether a node has sent a message since a time, to the given peer or to any. */
+  /** Returns true if `node` sent a message after `sinceUs`. If `to` is given, only messages to that node count. */
   hasSent(node: string, sinceUs: number, to?: string): boolean {
     return (this.sentUs.get(to === undefined ? node : `${node} ${to}`) ?? -1) > sinceUs;
   }
 
-  /** Whether a node has received a message from a peer since a time. */
+  /** Returns true if `node` received a message from the node `from` at or after `sinceUs`. */
   hasReceived(node: string, from: string, sinceUs: number): boolean {
     return (this.deliveredUs.get(`${from} ${node}`) ?? -1) >= sinceUs;
   }

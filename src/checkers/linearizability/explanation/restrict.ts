@@ -5,15 +5,15 @@ export interface Restriction {
   /** The length of the prefix. Operations that return later are treated as open. */
   readonly length: number;
   /**
-   * For each operation, the value is 1 if the operation may take effect at any time or not at all, and 2 if it is
-   * omitted. If the array is null, all operations keep their constraints.
+   * Marks the operations whose constraints are removed, indexed by operation: 0 keeps the constraints, 1 lets the
+   * operation take effect at any time or never, and 2 omits it. Null keeps all constraints.
    */
   readonly free: Uint8Array | null;
   /** For each operation, the ID of the operation kind to use if `free` removes its constraints. */
   readonly freeKind: Int32Array;
   /**
-   * For each operation kind, the value is 1 if such operations never change the state and can therefore be ignored when
-   * their result is unknown.
+   * Marks with 1 the operation kinds that never change the state, such as reads. An operation of such a kind can be
+   * ignored if its result is unknown.
    */
   readonly preserves: Uint8Array;
   /** An operation to omit entirely, or NOTHING. */

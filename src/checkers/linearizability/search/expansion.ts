@@ -206,7 +206,10 @@ export class Expansion {
     }
   }
 
-  /** Records the crashed operations of a path as steps in the derivation of the configuration in `scratch`. */
+  /**
+   * Appends a path's crashed operations, in order, to the derivation: the list of operations that led to the
+   * configuration in `scratch`.
+   */
   private derive(end: PathEnd): void {
     const path: number[] = [];
     for (let step: PathEnd | null = end; step !== null; step = step.before) path.push(step.operation);

@@ -25,7 +25,10 @@ const VIRTUAL = 'virtual';
  * jobs run. Optional chains are compiled too, because `super.method?.()` would otherwise be left inside a generator.
  */
 const LOWERED = { 'async-await': false, 'async-generator': false, 'for-await': false, 'optional-chain': false };
-/** The location that files see if their language is neither JavaScript nor TypeScript, such as JSX. */
+/**
+ * The fallback values of `import.meta`, `__filename` and `__dirname`, for files that are not plain JavaScript or
+ * TypeScript, such as JSX files.
+ */
 const META = { url: 'file:///app/main.js', filename: '/app/main.js', dirname: '/app' };
 /** Smaller bundles are built as quickly as they are read from the cache. */
 const CACHED_FROM_BYTES = 200_000;

@@ -7,12 +7,11 @@ import type { Digest, Executed, PbftMessage, Progress, StableCheckpoint } from '
 import type { Replica } from './replica.js';
 import { tallyOf } from './tallies.js';
 
-/**
- * The last sequence number that a peer had executed when it sent its progress report, and this replica's highest
- * sequence number at that time.
- */
+/** What this replica remembers about a peer's latest progress report. */
 interface Report {
+  /** The last sequence number that the peer had executed. */
   readonly executed: number;
+  /** This replica's highest sequence number when the report arrived. */
   readonly last: number;
 }
 
