@@ -147,7 +147,8 @@ function* fewerNodes(failing: Failing): Generator<Document> {
   const { nodes } = document;
   if (typeof nodes === 'number') {
     const first = fieldsOf(document.protocol).firstNode === 'n0' ? 0 : 1;
-    for (let fewer = 1; fewer < nodes; fewer += 1) {
+    // Fewer than three nodes tolerate no fault, and many programs cannot elect a leader alone.
+    for (let fewer = failing.violation.kind === 'liveness' ? 3 : 1; fewer < nodes; fewer += 1) {
       const gone = new Set(Array.from({ length: nodes - fewer }, (_, index) => `n${fewer + first + index}`));
       yield { ...withoutNodes(document, gone), nodes: fewer };
     }

@@ -27,7 +27,9 @@ const endings: Readonly<Record<Shrunk['end'], (runs: string) => string>> = {
 /** The command that continues to shrink a saved scenario. It starts its passes again, so it needs a higher limit. */
 export function continueCommand(file: string, runs: number, strict: boolean): string {
   const limit = Math.max(1000, 2 * runs);
-  return `splitbrain shrink ${quoted(file)}${strict ? ' --strict' : ''} --max-runs ${limit} -o ${quoted(file)}`;
+  // A command never overwrites a scenario.
+  const output = file.replace(/(\.ya?ml)?$/i, '-smaller$1');
+  return `splitbrain shrink ${quoted(file)}${strict ? ' --strict' : ''} --max-runs ${limit} -o ${quoted(output)}`;
 }
 
 /** Summarizes the result of shrinking, with one line for each quantity that changed. */

@@ -77,21 +77,27 @@ function duplicatedIn(read: Access, accesses: readonly Access[]): FaultyValue | 
   return write === undefined ? null : describe(write, read, 'returned it more than once');
 }
 
-/** Returns the first write that a read should have seen, because it was visible before the read and not replaced. */
+/** Returns a write that a read should have seen, because it was visible before the read and not replaced. */
 function missingFrom(read: Access, accesses: readonly Access[]): FaultyValue | null {
   const isCollection = typeof read.value === 'string' || Array.isArray(read.value);
   const writes = accesses.filter(({ effect }) => effect === 'replaces' || (effect === 'adds' && isCollection));
   const isSeenBy = ({ value }: Access, write: Access) => occurrencesIn(value, write.value) > 0;
+  const readers = accesses.filter(({ effect, end }) => effect === 'reads' && end !== null);
   const visibleUs = (write: Access) => {
-    const readers = accesses.filter(({ effect, end }) => effect === 'reads' && end !== null);
     const reader = readers.find((each) => each.end!.timeUs > write.call.timeUs && isSeenBy(each, write));
     return Math.min(write.end?.timeUs ?? Number.POSITIVE_INFINITY, reader?.end?.timeUs ?? Number.POSITIVE_INFINITY);
   };
   const sources = writes.filter((write) => write.effect === 'replaces' && isSeenBy(read, write));
   const replacedUntilUs = Math.max(-1, ...sources.map(visibleUs));
-  const missed = writes.find(
-    (write) => write.call.timeUs > replacedUntilUs && !isSeenBy(read, write) && visibleUs(write) < read.call.timeUs,
+  // An addition that overlapped the source is known to follow it if a read returned both.
+  const followsSource = (write: Access) =>
+    write.call.timeUs > replacedUntilUs ||
+    readers.some((each) => isSeenBy(each, write) && sources.some((source) => isSeenBy(each, source)));
+  const missing = writes.filter(
+    (write) => !isSeenBy(read, write) && followsSource(write) && visibleUs(write) < read.call.timeUs,
   );
+  // A later write explains why an earlier value is gone, but not why it is missing itself.
+  const missed = missing.findLast(({ effect }) => effect === 'replaces') ?? missing[0];
   return missed === undefined ? null : describe(missed, read, 'did not return it');
 }
 
