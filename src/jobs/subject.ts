@@ -20,6 +20,8 @@ export interface Changes {
   readonly overrides: readonly Override[];
   readonly bug: string | null;
   readonly variant: string | null;
+  /** See `LoadInput.isStored`. */
+  readonly isStored?: true;
 }
 
 /**

@@ -265,6 +265,11 @@ describe('a setting that a later setting replaces', () => {
     expect(load(`${MINIMAL}\n${text}`).problems).toEqual([]);
   });
 
+  test('is accepted in a stored run', () => {
+    const text = 'variants: { big: { nodes: 7 } }\nmatrix: { nodes: [3] }';
+    expect(scenarioOf(text, { isStored: true }).nodes).toHaveLength(3);
+  });
+
   test('is accepted if the later setting is --set', () => {
     const text = `${MINIMAL}\nvariants: { big: { nodes: 7 } }\nmatrix: { nodes: [3, 5] }`;
     expect(load(text, set('nodes', '3')).scenarios.map(({ nodes }) => nodes.length)).toEqual([3]);

@@ -62,7 +62,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     );
   }
   const { source, changes, seed, strict } = artifact;
-  const subject = onlySubject(await selectScenarios(source, changes, options), command);
+  const subject = onlySubject(await selectScenarios(source, { ...changes, isStored: true }, options), command);
   for (const warning of changedBinaries(artifact.binaries, subject.scenario.protocol)) options.onWarning?.(warning);
   return { subject, seed, strict, artifact };
 }

@@ -67,7 +67,7 @@ export async function mergeShards(files: readonly string[], options: MergeOption
   if (ranBy !== version)
     onWarning?.(`Version mismatch: the shards were run by splitbrain ${ranBy}, but this is splitbrain ${version}.`);
   const selection = forSweep(
-    await selectScenarios(shard.sources, shard.changes, { painter, onWarning }),
+    await selectScenarios(shard.sources, { ...shard.changes, isStored: true }, { painter, onWarning }),
     shard.filter ?? null,
   );
   const results = selection.scenarios

@@ -74,7 +74,7 @@ async function subjectOf(
 ): Promise<Subject> {
   const changes = { variant, bug, overrides: Object.entries(flags).map(([path, value]) => ({ path, value })) };
   try {
-    const { subjects } = await selectScenarios(file, changes);
+    const { subjects } = await selectScenarios(file, { ...changes, isStored: true });
     const subject = subjects.find(({ scenario }) => scenario.name === name && scenario.variant === variant);
     if (subject !== undefined) return subject;
   } catch (error) {
