@@ -140,10 +140,9 @@ describe('the reproduce command', () => {
 class Moody extends Node {
   onStart() { this.setTimer('Tell', 1000); }
   onTellTimeout() {
-    const message = { type: 'Mood', mood: this.options.isRandom ? Math.random() : 1 };
+    const message = { type: 'Mood', mood: this.options.isRandom ? Math.random() : new Set() };
     this.send(this.nodes[0], message);
-    if (!this.options.isRandom) message.mood = 2;
-    else this.setTimer('Tell', Math.ceil(1e5 * message.mood));
+    if (this.options.isRandom) this.setTimer('Tell', Math.ceil(1e5 * message.mood));
   }
   onMood() {}
 }

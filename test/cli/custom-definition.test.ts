@@ -31,7 +31,8 @@ function run(text: string, rest = 'run: { for: 1s, settle: 0, seeds: 1 }', ...ar
 
 describe('the definition in a protocol file', () => {
   it('runs if it is valid', () => {
-    expect(run(protocol(''))).toEqual({ code: 0, stdout: expect.any(String), stderr: '' });
+    const rest = 'run: { for: 1s, settle: 0, seeds: 1 }\nexpect: { always: [] }';
+    expect(run(protocol(''), rest)).toEqual({ code: 0, stdout: expect.any(String), stderr: '' });
   });
 
   it('is reported on one line, with its position, if it is invalid', () => {

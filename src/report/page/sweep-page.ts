@@ -83,7 +83,10 @@ export function sweepPage(
     return {
       label: labelOf(scenario),
       ...{ name: scenario.name, about: scenario.about, axes: scenario.axes, verdict, seeds },
-      expectations: expectations.map((each) => ({ ...each, name: displayLabel(each.name) })),
+      // The fields have a fixed order, so that a stored report gives the same page as its run.
+      expectations: expectations.map(({ kind, name, verdict, detail, firstSeed, line }) => {
+        return { kind, name: displayLabel(name), verdict, detail, firstSeed, line };
+      }),
       diagnostics: result.diagnostics.map((each) => ({ severity: each.severity, text: diagnosticText(each) })),
       metrics: metricsOf(result),
       toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),

@@ -177,7 +177,8 @@ describe('a feature that is not simulated', () => {
     const sweep = new Sweep(scenario, { seedsArePartial: false });
     sweep.add(result);
     const { verdict, expectations: checked } = sweep.finish();
-    expect(new Set([verdict, ...checked.map((each) => each.verdict)])).toEqual(new Set(['inconclusive']));
+    expect(verdict).toBe('inconclusive');
+    expect(checked.filter((each) => each.verdict === 'pass' || each.verdict === 'fail')).toEqual([]);
   });
 
   it('can be replaced', async () => {

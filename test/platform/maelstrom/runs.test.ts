@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/runner/result.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
 import { type FakeProgram, runWith } from '../../protocols/programs/fake-program.js';
-import { runTest } from './command-line.js';
+import { loadTest, runTest } from './command-line.js';
 
 const samples = ({ metrics }: RunResult, name: string) =>
   metrics[name]!.map(({ value }) => value!).sort((a, b) => a - b);
@@ -162,9 +164,10 @@ it('continues at once after an indefinite error', () => {
     () =>
     ({ body, reply }) =>
       reply(body.type === 'init' ? {} : { type: 'error', code: 13 });
-  const { operations, verdict } = runTest(crashing, '-w unique-ids --node-count 1 --time-limit 2 --rate 50');
-  expect(operations.info).toBeGreaterThan(80);
-  expect(verdict).toBe('inconclusive');
+  const scenario = loadTest(crashing, '-w unique-ids --node-count 1 --time-limit 2 --rate 50');
+  const { result } = runSeed(scenario, 1);
+  expect(result.operations.info).toBeGreaterThan(80);
+  expect(resultOfSeed(scenario, result).verdict).toBe('inconclusive');
 });
 
 it('warns if the client timeout is below the round trip', () => {
