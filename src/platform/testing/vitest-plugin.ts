@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
+import type { AnyNode } from 'acorn';
 import { forwardSlashes } from '../files/files.js';
-import { loadParser, loadWalker } from '../hosts/async/tools.js';
 import { dependenciesOf, isFile, scenarioFiles } from '../project/dependencies.js';
 
 const ENTRY_POINTS = ['splitbrain/vitest', 'splitbrain/check', 'splitbrain/node'];
@@ -23,11 +23,12 @@ export function splitbrain(): ScenarioPlugin {
   return {
     name: 'splitbrain',
     enforce: 'post',
-    async transform(this: { addWatchFile(file: string): void }, code, id) {
+    async transform(this: { addWatchFile(file: string): void; parse(code: string): unknown }, code, id) {
       // Vitest parses every dependency as JavaScript. Another plugin may already have converted this file.
       if (dependencies.has(id) && !/\.([cm]?[jt]sx?|json)$/.test(id))
         return /^export /m.test(code) && /\.ya?ml$/i.test(id) ? null : { code: 'export {};', map: null };
-      const literals = id.includes('/node_modules/') || !code.includes('splitbrain/') ? [] : stringsIn(code);
+      const literals =
+        id.includes('/node_modules/') || !code.includes('splitbrain/') ? [] : stringsIn(this.parse(code));
       if (!literals.some((text) => ENTRY_POINTS.includes(text))) return null;
       const found = await dependenciesOf(scenarioFiles(pathsAmong(literals, dirname(id))));
       const files = [...new Set(found.flatMap((each) => each.files))].filter(isFile).map(forwardSlashes);
@@ -42,16 +43,13 @@ export function splitbrain(): ScenarioPlugin {
   };
 }
 
-/** Returns the string literals of a module. Vite reports a syntax error itself. */
-function stringsIn(code: string): readonly string[] {
-  const strings: string[] = [];
-  try {
-    loadWalker().simple(loadParser().parse(code, { ecmaVersion: 'latest', sourceType: 'module' }), {
-      Literal: ({ value }) => typeof value === 'string' && strings.push(value),
-      TemplateLiteral: ({ quasis }) => quasis.length === 1 && strings.push(quasis[0]!.value.cooked ?? ''),
-    });
-  } catch {}
-  return strings;
+/** Returns the string literals in a syntax tree. */
+function stringsIn(tree: unknown): readonly string[] {
+  if (typeof tree !== 'object' || tree === null) return [];
+  const node = tree as AnyNode;
+  if (node.type === 'Literal') return typeof node.value === 'string' ? [node.value] : [];
+  if (node.type === 'TemplateLiteral' && node.quasis.length === 1) return [node.quasis[0]!.value.cooked ?? ''];
+  return Object.values(tree).flatMap(stringsIn);
 }
 
 /** Treats every short string literal as a possible path, relative to either the working directory or the test file. */
