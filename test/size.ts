@@ -6,3 +6,9 @@ if (size !== 'small' && size !== 'full') throw new Error(`TEST_SIZE is '${size}'
 export function sized<T>(small: T, full: T): T {
   return size === 'full' ? full : small;
 }
+
+/** Returns every `step`th case at the small size, and all cases at the full size. */
+export function sampled<T>(cases: readonly T[], step: number, offset = 0): readonly T[] {
+  const sample = cases.filter((_, index) => (index + offset) % step === 0);
+  return sized(sample, cases);
+}

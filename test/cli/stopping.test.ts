@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../size.js';
 import { binary, root, splitbrain, temporaryDirectory } from './binary.js';
 
 const ENTERED = 'entered the handler\n';
@@ -85,13 +86,16 @@ const causes = [
 ].filter(({ cause }) => process.platform !== 'win32' || !cause.startsWith('SIG'));
 
 describe.each(Object.keys(commands) as Command[])('%s with a handler that never returns', (command) => {
-  it.each(causes)('stops at $cause and names the cause', async ({ end, code, reason }) => {
-    const ended = await end(command);
-    expect(ended.stdout + ended.stderr).toMatch(new RegExp(`✖ LOST .*${reason}`));
-    expect(ended.stdout).not.toMatch(/PASS|NOTHING FOUND/);
-    if (command === 'shrink') expect(ended.stdout).toContain('scenario: stuck-shrunk');
-    expect(ended.code).toBe(code);
-  });
+  it.each(sampled(causes, 2, Object.keys(commands).indexOf(command)))(
+    'stops at $cause and names the cause',
+    async ({ end, code, reason }) => {
+      const ended = await end(command);
+      expect(ended.stdout + ended.stderr).toMatch(new RegExp(`✖ LOST .*${reason}`));
+      expect(ended.stdout).not.toMatch(/PASS|NOTHING FOUND/);
+      if (command === 'shrink') expect(ended.stdout).toContain('scenario: stuck-shrunk');
+      expect(ended.code).toBe(code);
+    },
+  );
 });
 
 it.skipIf(process.platform === 'win32')('run exits with 129 on SIGHUP', async () => {

@@ -3,7 +3,7 @@ import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/
 import type { RunResult } from '../../src/runner/result.js';
 import { Run, runSeed } from '../../src/runner/run.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { galleryOf, scenarioFor } from './subjects.js';
 
 /** The protocols whose conformance `npm test` checks. The integration tests check all others. */
@@ -27,7 +27,7 @@ export function conformanceTests(protocol: ProtocolDefinition): void {
   it('handles every message and timer in its bundled scenarios without violations', () => {
     const scenarios = galleryOf(name, null).filter(({ expect: { violated } }) => violated.length === 0);
     expect(scenarios.length).toBeGreaterThan(0);
-    for (const scenario of scenarios) expectSound(runSeed(scenario, 1).result);
+    for (const scenario of sampled(scenarios, CORE.includes(name) ? 2 : 3)) expectSound(runSeed(scenario, 1).result);
   });
 
   it('sends only heartbeats when idle', () => {

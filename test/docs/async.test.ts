@@ -66,7 +66,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     cpSync(join(root, 'test/docs/simulation-example.js'), join(folder.path, 'faults.test.js'));
     const { output } = node('node_modules/vitest/vitest.mjs', 'run', 'faults.test.js', '--reporter=verbose');
     expect(output).toMatch(/Tests {2}2 failed \| 1 passed/);
-    expect(output).toMatch(/first in seed 1.*expected '' to be 'x'.*faults\.test\.js:\d+/s);
+    expect(output).toMatch(/first in seed 1.*expected ''\s+to be 'x'.*faults\.test\.js:\d+/s);
     expect(output).toContain("Reproduce: add 'seed: 1'");
     expect(output).toContain('did not finish within 50 ms');
   });

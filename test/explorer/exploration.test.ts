@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Exploration, type Question } from '../../src/explorer/exploration.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { scenariosOf } from '../runner/scenario-of.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 import { byDeviations, bySteps } from './explore.js';
 import { fragile } from './fragile.js';
 
@@ -60,10 +60,11 @@ describe('a goal', () => {
     expect(leaders.length).toBe(2);
   });
 
-  it.each([
+  const changes = [
     ['configuration-appended', '{ add: n4 }'],
     ['leader-removed', '{ remove: n1 }'],
-  ])('%s is reached with the membership change %s', (goal, change) => {
+  ];
+  it.each(sampled(changes, 2))('%s is reached with the membership change %s', (goal, change) => {
     const text = `protocol: raft\nnodes: 3\ndisk: { sync: 0 }\nexplore: { commands: [], timers: { Election: 1 }, changes: [${change}] }`;
     const { finding, schedule } = explore(text, { ...bySteps, goal }).result().found!;
     expect(finding.property).toBe(goal);

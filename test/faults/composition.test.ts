@@ -5,7 +5,7 @@ import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
 import { scenarioOf } from '../runner/scenario-of.js';
-import { sized } from '../size.js';
+import { sampled, sized } from '../size.js';
 
 const SEEDS = sized(1, 50);
 
@@ -30,6 +30,7 @@ const faults: readonly string[] = [
   'at: 500ms, clock: any, jump: -500ms',
   'at: 500ms, clock: any, drift: 10%, for: 400ms',
   'at: 500ms, disk: any, slow: 20x, for: 400ms',
+  'at: 500ms, disk: any, sync: 50ms, for: 400ms',
   'at: 500ms, disk: leader, stall: true, for: 400ms',
   'at: 500ms, disk: any, fail-sync: true, for: 400ms',
   'at: 500ms, disk: any, full: true, for: 400ms',
@@ -82,7 +83,7 @@ describe('every pair of faults', () => {
     expect(modifiers.filter((name) => !faults.some((fault) => fault.includes(` ${name}: `)))).toEqual([]);
   });
 
-  it.each(pairs)('%s + %s', (one, other) => {
+  it.each(sampled(pairs, 3))('%s + %s', (one, other) => {
     const fired = new Set<string>();
     for (let seed = 1; seed <= SEEDS; seed += 1) {
       const { violations, faults: episodes } = run([one, other], seed);

@@ -32,10 +32,10 @@ it('a saved trace plays like the simulated run', async () => {
   expect(timelineOf(recorded.kept)).toEqual(timelineOf(simulated.kept));
   const states = ({ actors }: Animation, term: string) =>
     [...simulated.animation.steps].map((step) =>
-      actors.map(({ name, up, status }) => [
+      actors.map(({ name, up, status, stored }) => [
         name,
         valueAt(up, step),
-        valueAt(up, step) === 'up' && (valueAt(status[term], step) ?? 0),
+        valueAt(up, step) === 'up' && (valueAt({ ...stored, ...status }[term], step) ?? 0),
       ]),
     );
   expect(trace.some(({ lostWrites }) => Number(lostWrites) > 0)).toBe(true);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { diagnose } from '../../../src/report/index.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { sampled } from '../../size.js';
 
 /** Returns the rows of a planted bug's failure trace as node and action. */
 function storyOf(path: string, bug: string, property: string, seed = 1, setting = ''): readonly string[] {
@@ -113,7 +114,7 @@ const cases: readonly (readonly [what: string, story: Parameters<typeof storyOf>
 ];
 
 describe('a failure trace shows both sides of the conflict', () => {
-  it.each(cases)('%s', (_, story, rows) => {
+  it.each(sampled(cases, 2, 1))('%s', (_, story, rows) => {
     const told = storyOf(...story);
     expect(told.length).toBeLessThanOrEqual(20);
     let from = 0;
