@@ -165,7 +165,7 @@ function presetSchema(
     properties: { preset: { const: name }, use: { const: protocol.name }, config, ...(properties as JsonSchema) },
     patternProperties: { [irrelevant.source]: {}, [notModelled.source]: {} },
     required: ['preset'],
-    additionalProperties: { type: 'object' },
+    additionalProperties: false,
   };
 }
 

@@ -40,7 +40,10 @@ describe('the examples for protocol authors', () => {
   });
 
   it('include a TypeScript protocol that runs', () => {
-    folder.write('typed.yaml', 'scenario: typed\nprotocol: ./typed.ts\nrun: { for: 1s, settle: 1s, seeds: 1..2 }\n');
+    folder.write(
+      'typed.yaml',
+      'scenario: typed\nprotocol: ./typed.ts\nrun: { for: 1s, settle: 1s, seeds: 1..2 }\nexpect: { always: [] }\n',
+    );
     expect(folder.run('npx splitbrain run typed.yaml --quiet')).toContain('✔ PASS  typed');
   });
 });

@@ -28,8 +28,10 @@ describe('explore agrees with run', () => {
 
   it.each(cases)('on a correct protocol with state held as $holder ($place)', ({ question, ...design }) => {
     const { verdict, coverage } = explore(smallScenario(generated({ ...design, bug: null })), question);
-    expect(verdict).toBe('pass');
-    expect(coverage).toMatchObject({ isComplete: true, unchecked: [], assumptions: [] });
+    // A property that listens only for the node's report of the bug has nothing to examine.
+    const unchecked = design.place === 'node' ? [expect.stringContaining('no property examined anything')] : [];
+    expect(verdict).toBe(unchecked.length === 0 ? 'pass' : 'inconclusive');
+    expect(coverage).toMatchObject({ isComplete: true, unchecked, assumptions: [] });
   });
 
   it.each(cases.filter(({ place }) => place !== 'end of run'))(
