@@ -46,7 +46,7 @@ describe("the example of etcd's Raft library", () => {
   }
 
   it('has a stale read on v3.6.0, but not on v3.7.0 or without retries', { timeout: LONG_MS }, () => {
-    expect(outcomes('stale-read.yaml', '--seeds', sized('4..5', '1..20'))).toEqual({
+    expect(outcomes('stale-read.yaml', '--seeds', sized('4..4', '1..20'))).toEqual({
       'v3.6.0': 'linearizable',
       'v3.7.0': 'pass',
       'no-retry': 'pass',
@@ -57,7 +57,7 @@ describe("the example of etcd's Raft library", () => {
 
   it('passes with faults, membership changes and a rolling upgrade', { timeout: LONG_MS }, () => {
     const files = ['kv.yaml', 'membership.yaml', 'upgrade.yaml'];
-    const { code, stdout } = splitbrain(['run', ...files, '--seeds', sized('1..2', '1..10'), '--deny-warnings'], {
+    const { code, stdout } = splitbrain(['run', ...files, '--seeds', sized('1', '1..10'), '--deny-warnings'], {
       directory,
     });
     expect(code, stdout).toBe(0);
@@ -68,7 +68,7 @@ describe("the example of etcd's Raft library", () => {
       ([, bug]) => bug!,
     );
     const properties: Record<string, string> = { 'hardstate-first': 'exception', 'snapshot-not-reported': 'progress' };
-    for (const bug of sized(['send-before-persist', 'hardstate-first'], bugs)) {
+    for (const bug of sized(['send-before-persist'], bugs)) {
       const args = ['bugs.yaml', '--variant', bug];
       expect(outcomes(...args)).toEqual({ [bug]: properties[bug] ?? 'linearizable' });
       expect(outcomes(...args, '--set', 'protocol.run.2=none')).toEqual({ [bug]: 'pass' });

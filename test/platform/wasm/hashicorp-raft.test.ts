@@ -8,7 +8,7 @@ const example = (name: string) => join(root, 'examples/hashicorp-raft', name);
 
 describe('hashicorp/raft', { timeout: 600_000 }, () => {
   it('passes with crashes, partitions and loss', async () => {
-    const { verdict, text } = await library.run(example('faults.yaml'), { seeds: sized(3, 20) });
+    const { verdict, text } = await library.run(example('faults.yaml'), { seeds: sized(1, 20) });
     expect(verdict, text).toBe('pass');
   });
 

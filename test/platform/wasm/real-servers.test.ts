@@ -10,17 +10,17 @@ type Case = readonly [scenario: string, variant: string | undefined, seeds: stri
 const ETCD: readonly Case[] = [
   ['etcd/lost-write.yaml', 'v3.5.2', sized('1', '1..10'), ['linearizable']],
   ['etcd/lost-write.yaml', 'v3.7.5', sized('1..2', '1..10'), []],
-  ['etcd/cluster.yaml', undefined, sized('1', '1..100'), []],
 ];
 
-/** Building NATS takes another CPU minute. */
-const NATS: readonly Case[] = [
+/** A cluster is slow to simulate, and building NATS takes another CPU minute. */
+const MORE: readonly Case[] = [
+  ['etcd/cluster.yaml', undefined, '1..100', []],
   ['nats/lost-writes.yaml', 'default', '1..6', ['nothing-lost']],
   ['nats/lost-writes.yaml', 'sync-always', '1..6', []],
 ];
 
 describe('a real server', { timeout: 1_800_000 }, () => {
-  it.each(sized(ETCD, [...ETCD, ...NATS]))(
+  it.each(sized(ETCD, [...ETCD, ...MORE]))(
     'in %s %s with seeds %s violates %j',
     async (file, variant, seeds, violated) => {
       const runs: RunResult[] = [];
