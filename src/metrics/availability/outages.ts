@@ -27,6 +27,8 @@ export class Outages {
   readonly longestByClient: readonly (Microseconds | null)[];
   /** The longest outage, and each client's longest wait if it also missed the deadline outside outages. */
   readonly reported: readonly Outage[];
+  /** What a run's result lists: `reported`, and the longest stall if a fault disabled the leader before it ended. */
+  readonly listed: readonly Outage[];
 
   constructor({ service, episodes }: { readonly service: Service; readonly episodes: readonly MeasuredEpisode[] }) {
     const { waits, stalls, endUs, rule } = service;
@@ -56,6 +58,10 @@ export class Outages {
     const sharedUs = ({ client, fromUs, lengthUs }: Outage) =>
       client === null ? 0 : lengthOf(longestOf(merged, fromUs, fromUs + lengthUs));
     this.reported = [ofService, ...ofClients].filter((each) => each.lengthUs - sharedUs(each) > rule.deadlineUs);
+    const isFailover = episodes.some(
+      ({ disablesLeader, startUs }) => disablesLeader && startUs < ofService.fromUs + ofService.lengthUs,
+    );
+    this.listed = isFailover ? [...new Set([ofService, ...this.reported])] : this.reported;
     this.downtime = { periods: this.periods, stallUs: rule.deadlineUs, retryUs: rule.deadlineUs };
     this.toTell = this.reported;
   }
