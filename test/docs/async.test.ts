@@ -68,7 +68,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(output).toMatch(/Tests {2}2 failed \| 1 passed/);
     expect(output).toMatch(/first in seed 1.*expected ''\s+to be 'x'.*faults\.test\.js:\d+/s);
     expect(output).toContain("Reproduce: add 'seed: 1'");
-    expect(output).toContain('did not finish within 50 ms');
+    expect(output).toMatch(/did not\s+finish within 50 ms/);
   });
 
   it('keeps committed data through a crash of PostgreSQL, and refuses to hide a race', () => {
