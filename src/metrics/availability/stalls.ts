@@ -26,23 +26,32 @@ export interface Wait extends Period {
 
 export const lengthOf = ({ fromUs, untilUs }: Period): Microseconds => untilUs - fromUs;
 
+/** How long the wait of an operation that ended without an answer at `endedUs` continues through the next operation. */
+function through(next: Wait | undefined, endedUs: Microseconds): Microseconds {
+  if (next === undefined) return 0;
+  // If the next operation is served, service may have resumed at any time while the clients were idle.
+  return next.untilUs - (next.isMissed ? 0 : Math.max(0, next.fromUs - endedUs));
+}
+
 /** Returns one wait per operation. A wait depends on later operations, so the history is read backwards. */
 export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule, endUs: Microseconds): Wait[] {
   let nextOfAll: Wait | undefined;
   const nextOfClient: Wait[] = [];
-  const byClient: Map<string, { next?: Wait; servedUs: Microseconds }>[] = [];
+  const byClient: Map<string, { next: Wait | undefined; servedUs: Microseconds }>[] = [];
   const waitOf = (operation: ClientOperation): Wait => {
     const { client, f, invokedUs, endedUs, outcome } = operation;
     byClient[client] ??= new Map();
-    if (!byClient[client].has(f)) byClient[client].set(f, { servedUs: endUs });
-    const ofType = byClient[client].get(f)!;
+    let ofType = byClient[client].get(f);
+    if (ofType === undefined) {
+      ofType = { next: undefined, servedUs: endUs };
+      byClient[client].set(f, ofType);
+    }
     const ownUs = endedUs ?? endUs;
     const isAnswer = rule.isAnswer(operation);
     const isMissed = ownUs - invokedUs > rule.deadlineUs || (outcome !== null && !isAnswer);
-    // If the next operation is served, service may have resumed at any time while the clients were idle.
-    const through = (next?: Wait) =>
-      next === undefined || isAnswer ? 0 : next.untilUs - (next.isMissed ? 0 : Math.max(0, next.fromUs - ownUs));
-    const longestUs = Math.max(ownUs, through(nextOfAll), through(nextOfClient[client]), through(ofType.next));
+    const longestUs = isAnswer
+      ? ownUs
+      : Math.max(ownUs, through(nextOfAll, ownUs), through(nextOfClient[client], ownUs), through(ofType.next, ownUs));
     const untilUs = Math.min(longestUs, ofType.servedUs);
     const wait = { client, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
     if (wait.servedUs !== null) ofType.servedUs = untilUs;
@@ -54,40 +63,51 @@ export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule
 
 const [ENDS, SERVED, STARTS] = [0, 1, 2];
 
+/** Lists the events of the waits in chronological order. Event 3n + k is the event of kind k in wait n. */
+function eventsOf(waits: readonly Wait[]): { events: readonly number[]; times: readonly Microseconds[] } {
+  const times: Microseconds[] = [];
+  const events: number[] = [];
+  for (const { fromUs, untilUs, servedUs } of waits) {
+    // The sort is fastest if the events are almost in order already.
+    events.push(times.length + STARTS, times.length + ENDS);
+    if (servedUs !== null) events.push(times.length + SERVED);
+    times.push(untilUs, servedUs ?? 0, fromUs);
+  }
+  return { events: events.sort((a, b) => times[a]! - times[b]! || (a % 3) - (b % 3)), times };
+}
+
 /**
  * Returns the longest periods in which the clients that wait throughout outnumber the other clients that are served.
  * They are in chronological order and may overlap. Every part of such a period also qualifies, so a sliding window
  * finds them all.
  */
 export function stallsOf(waits: readonly Wait[]): readonly Period[] {
-  // Event 3n + k is the event of kind k in wait n.
-  const times = waits.flatMap(({ fromUs, untilUs, servedUs }) => [untilUs, servedUs ?? -1, fromUs]);
-  const events = [...times.keys()].filter((event) => times[event]! >= 0);
-  events.sort((a, b) => times[a]! - times[b]! || (a % 3) - (b % 3));
-  const clients: { waits: number; served: number }[] = [];
+  const { events, times } = eventsOf(waits);
+  const clients = waits.reduce((count, { client }) => Math.max(count, client + 1), 0);
+  const [waiting, served] = [new Int32Array(clients), new Int32Array(clients)];
+  const voteOf = (client: NodeId) => (waiting[client]! > 0 ? 1 : served[client]! > 0 ? -1 : 0);
   let lead = 0;
-  const count = (event: number, field: 'waits' | 'served', step: number) => {
+  const count = (event: number, counts: Int32Array, step: number) => {
     const { client } = waits[Math.floor(event / 3)]!;
-    clients[client] ??= { waits: 0, served: 0 };
-    const own = clients[client];
-    lead -= own.waits > 0 ? 1 : -Math.sign(own.served);
-    own[field] += step;
-    lead += own.waits > 0 ? 1 : -Math.sign(own.served);
+    lead -= voteOf(client);
+    counts[client]! += step;
+    lead += voteOf(client);
   };
   // `hasPassed` marks starts that are before the window, and ends that are not after it.
   const hasPassed = new Uint8Array(times.length);
   let right = 0;
   const widen = () => {
     const event = events[right++]!;
-    if (event % 3 === SERVED) count(event, 'served', 1);
-    if (event % 3 === ENDS && hasPassed[event + STARTS]) count(event, 'waits', -1);
+    if (event % 3 === SERVED) count(event, served, 1);
+    if (event % 3 === ENDS && hasPassed[event + STARTS]) count(event, waiting, -1);
     if (event % 3 === ENDS) hasPassed[event] = 1;
   };
   const stalls: Period[] = [];
-  for (const [left, event] of events.entries()) {
+  for (let left = 0; left < events.length; left += 1) {
+    const event = events[left]!;
     while (right <= left) widen();
-    if (event % 3 === SERVED) count(event, 'served', -1);
-    if (event % 3 === STARTS && !hasPassed[event - STARTS]) count(event, 'waits', 1);
+    if (event % 3 === SERVED) count(event, served, -1);
+    if (event % 3 === STARTS && !hasPassed[event - STARTS]) count(event, waiting, 1);
     if (event % 3 === STARTS) hasPassed[event] = 1;
     if (lead <= 0) continue;
     while (lead > 0) widen();

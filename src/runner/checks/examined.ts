@@ -1,7 +1,7 @@
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
+import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import type { Observers } from './observers.js';
 import { entering } from './running-property.js';
@@ -13,12 +13,7 @@ export function examinedIn(
   { judge, episodes, decision, definition, listeners }: Observers,
   operations: readonly ClientOperation[],
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle'> {
-  const invoked: Record<string, number> = {};
-  const succeeded: Record<string, number> = {};
-  for (const { f, outcome } of operations) {
-    invoked[f] = (invoked[f] ?? 0) + 1;
-    succeeded[f] = (succeeded[f] ?? 0) + Number(outcome === 'ok');
-  }
+  const { invoked, succeeded } = countOperations(operations);
   const events = new Map(simulation.eventCounts());
   for (const [role, count] of definition.entered) events.set(entering(role), count);
   const examined: Record<string, Counts> = {};
@@ -42,6 +37,17 @@ export function examinedIn(
 
 export function total(counts: Counts = {}): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
+}
+
+/** Counts the operations by type. */
+function countOperations(operations: readonly ClientOperation[]): { invoked: Counts; succeeded: Counts } {
+  const types = [...groupBy(operations, ({ f }) => f)];
+  const successes = (ofType: readonly ClientOperation[]) =>
+    ofType.reduce((count, { outcome }) => (outcome === 'ok' ? count + 1 : count), 0);
+  return {
+    invoked: Object.fromEntries(types.map(([f, ofType]) => [f, ofType.length])),
+    succeeded: Object.fromEntries(types.map(([f, ofType]) => [f, successes(ofType)])),
+  };
 }
 
 /** Counts the nodes whose main function finished, by role. */
