@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { defineProtocol, Node } from '../../src/api/index.js';
 import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
 import type { Failing } from '../../src/jobs/shrink/trial.js';
@@ -104,4 +105,41 @@ expect: { always: [linearizable], eventually: [] }
   expect(end).toBe('minimal');
   expect(after.result.virtualTimeUs).toBeLessThan(2_000_000);
   expect((after.document.clients as { count: number }).count).toBeLessThanOrEqual(2);
+});
+
+it('does not shrink a stall to a cluster that stalls without any fault', () => {
+  /** The first node needs a peer before it serves, and forgets to ask again after a restart. */
+  class Forgetful extends Node {
+    private isReady = false;
+    private readonly asked = this.disk.cell('asked', false);
+    onStart() {
+      if (!this.asked.value) for (const peer of this.peers) this.send(peer, { type: 'Hello' });
+      this.asked.value = true;
+    }
+    onHello() {
+      this.isReady = true;
+    }
+    onRequest(from, { session, sequence }) {
+      if (this.isReady) this.send(from, { type: 'Reply', session, sequence, result: { outcome: 'ok', value: null } });
+    }
+  }
+  const registry = defaultRegistry(
+    defineProtocol({
+      ...{ name: 'forgetful', about: 'A test', node: Forgetful, nodes: 4, workloads: ['register'] },
+      ...{ receives: { Hello: true, Request: true }, timers: {} },
+    }),
+  );
+  const text = `scenario: stall
+protocol: { use: ./forgetful.js }
+clients: { count: 1, rate: 5/s }
+faults: [{ at: 500ms, crash: all, for: 100ms }]
+run: { for: 1s, settle: 2s }
+expect: { always: [], eventually: [{ progress: true, within: 1s, after: settle }] }`;
+  const source = { file: 'stall.yaml', text, registry };
+  const { scenarios, problems } = loadScenarios(source);
+  expect(problems).toEqual([]);
+  const plan = { document: documentOf(source)!, scenario: scenarios[0]!, seed: 1, strict: false, registry };
+  const search = new ShrinkSearch({ ...plan, file: source.file });
+  search.run();
+  expect(search.found!.after.document).toMatchObject({ nodes: 2, faults: [{ crash: ['n1', 'n2'] }] });
 });

@@ -147,8 +147,7 @@ function* fewerNodes(failing: Failing): Generator<Document> {
   const { nodes } = document;
   if (typeof nodes === 'number') {
     const first = fieldsOf(document.protocol).firstNode === 'n0' ? 0 : 1;
-    // Fewer than three nodes tolerate no fault, and many programs cannot elect a leader alone.
-    for (let fewer = failing.violation.kind === 'liveness' ? 3 : 1; fewer < nodes; fewer += 1) {
+    for (let fewer = 1; fewer < nodes; fewer += 1) {
       const gone = new Set(Array.from({ length: nodes - fewer }, (_, index) => `n${fewer + first + index}`));
       yield { ...withoutNodes(document, gone), nodes: fewer };
     }
@@ -212,6 +211,11 @@ function* fewerOperations({ document }: Failing): Generator<Document> {
   for (const key of ['retry', 'think', 'timeout']) {
     if (clients[key] !== undefined) yield { ...document, clients: without(clients, key) };
   }
+}
+
+/** Returns the same cluster and clients without any fault or message loss. */
+export function undisturbed(document: Document): Document {
+  return ['faults', 'nemesis', 'network', 'disk', 'clocks'].reduce(without, document);
 }
 
 /** Reduces message loss, and resets the network, disk and clock settings to their defaults. */

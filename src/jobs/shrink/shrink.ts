@@ -3,10 +3,11 @@ import { runSeedInterruptibly } from '../../runner/run.js';
 import { type Interruptible, withoutPause } from '../../runner/turns.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { isEqual } from '../../sim/plain-data.js';
 import { type Decisive, decisiveFault } from './decisive.js';
 import { earlierFaults } from './earlier-faults.js';
 import { removeFaults } from './fewer-faults.js';
-import { earlierEnd, fewerNemesisEntries, type Pass, passes } from './passes.js';
+import { earlierEnd, fewerNemesisEntries, type Pass, passes, undisturbed } from './passes.js';
 import { pinned } from './pin.js';
 import { asDuration } from './times.js';
 import { type Failing, Trial, type TrialPlan } from './trial.js';
@@ -119,9 +120,16 @@ export class ShrinkSearch {
   private *attempt(candidate: Document, otherSeeds: number): Interruptible<Failing | null> {
     const seeds = new Set([this.after!.seed, ...Array.from({ length: otherSeeds }, (_, index) => index + 1)]);
     const failing = yield* this.trial!.attempt(withSeed(candidate, this.after!.seed), [...seeds]);
-    if (failing === null) return null;
+    if (failing === null || (yield* this.isTooSmall(failing))) return null;
     this.after = { ...failing, document: withSeed(failing.document, failing.seed) };
     return this.after;
+  }
+
+  /** A smaller cluster that stalls even without faults, such as one node that cannot elect itself, shows another problem. */
+  private *isTooSmall({ document, seed, violation }: Failing): Interruptible<boolean> {
+    const { nodes } = this.after!.document;
+    if (violation.kind !== 'liveness' || nodes === undefined || isEqual(document.nodes, nodes)) return false;
+    return (yield* this.trial!.attempt(undisturbed(document), [seed])) !== null || this.trial!.isOver;
   }
 }
 

@@ -51,7 +51,7 @@ const PER_PROPERTY = 3;
  * and the remaining failures are not shrunk.
  */
 const SHRINK_MS = { least: 1500, tooShort: 500 } as const;
-/** The time limit for rerunning a saved scenario, either to print its trace or to see whether it still fails. */
+/** The time limit for rerunning a saved scenario to see whether it still fails. */
 const RERUN_MS = 10_000;
 
 /** Orders failures round-robin by property, so that a failure of each property is shrunk before time runs out. */
@@ -161,6 +161,8 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
   const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
   if (!corpus?.accepts(subject)) return unsaved;
   const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
+  // The new finding is known to end, so a slow machine need not cost its counterexample.
+  const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
   try {
     const added = await corpus.add({ name: subject.scenario.name, property, text }, again);
     const isFinished = added.isKnown || draft.cutOffAfter === null;
@@ -168,19 +170,20 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
       ? added
       : { ...added, continueWith: continueCommand(added.file, draft.cutOffAfter, strict) };
     if (!explain || saved.isKnown || property === 'lost-seed') return { ...unsaved, ...saved };
-    const outcome = await rerun([saved.file], again);
+    const outcome = await rerun([saved.file], unhurried);
     const results = outcome.results.map((result) => ({
       ...result,
       diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each.message, subject.document)),
     }));
     const [counterexample = null] =
-      results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, again) : [];
+      results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, unhurried) : [];
     return { ...finding, ...saved, counterexample };
   } catch (error) {
     warn(error, plan);
     return unsaved;
   } finally {
     again.stop.release();
+    unhurried.stop.release();
   }
 }
 

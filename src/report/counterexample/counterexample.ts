@@ -3,6 +3,7 @@ import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
 import { printable } from '../terminal/text.js';
 import { DiskWatch } from './disk-watch.js';
+import { hasField } from './message-fields.js';
 import { narrate, operationInWords, type Sentence, type Words } from './narrate.js';
 import type { Notation } from './notation.js';
 import { HttpArrivals, summaryOf } from './segments.js';
@@ -173,9 +174,8 @@ export function wordsOf(rows: readonly TraceRow[], leaderRole: string | null | u
 const epochWords: readonly string[] = ['term', 'ballot', 'view', 'epoch'];
 
 /** Infers the protocol's name for an epoch from the fields of its messages. */
-export function epochWord(rows: readonly TraceRow[]): string {
+function epochWord(rows: readonly TraceRow[]): string {
   const sends = rows.filter(({ kind }) => kind === 'send' || kind === 'deliver');
-  const used = (name: string) =>
-    sends.some(({ message }) => typeof message === 'object' && message !== null && name in message);
+  const used = (name: string) => sends.some(({ message }) => hasField(message, name));
   return epochWords.find(used) ?? 'epoch';
 }

@@ -1,7 +1,7 @@
 import type { TraceRow } from '../../runner/result.js';
 import { printable } from '../terminal/text.js';
 import { summaryOf } from './segments.js';
-import { inFull, valueInWords } from './states.js';
+import { fieldsInWords, inFull, valueInWords } from './states.js';
 
 type Field = readonly [name: string, value: unknown];
 type Fields = Readonly<Record<string, unknown>>;
@@ -45,6 +45,19 @@ function fieldsOf(message: unknown): readonly Field[] {
   if (own.length === 1 && own.length < fields.length && isRecord(body)) return fieldsOf(body);
   if (own.length <= MANY_FIELDS) return own;
   return own.toSorted(([, a], [, b]) => Number(isEmpty(a)) - Number(isEmpty(b)));
+}
+
+/** Whether the protocol put a field into a message, which a host may have wrapped in an envelope. */
+export function hasField(message: unknown, name: string): boolean {
+  return isRecord(message) && (name in message || (isRecord(message.body) && name in message.body));
+}
+
+/** Formats the operation of a client's request or the result in its reply, or returns null for any other message. */
+export function clientContentOf(message: unknown): string | null {
+  if (clientTypeOf(message) === null || clientBodyOf(message as Fields) !== null) return null;
+  const { operation, result } = message as Fields;
+  const content = operation ?? result;
+  return isRecord(content) ? fieldsInWords(content) : null;
 }
 
 /** Returns the fields of a message, with one entry per field of a nested object, such as `ballot.round`. */

@@ -40,7 +40,7 @@ export function shrunkLines({ before, after, runs, end, decisive }: Shrunk): rea
   const less = names.filter((name) => now[name] !== then[name]);
   const table = less.map((name) => `  ${left(name, width)}${then[name]} → ${now[name]}`);
   return [
-    ...(table.length === 0 ? ['  nothing could be removed'] : table),
+    ...(table.length === 0 ? ['  the numbers of faults, nodes and operations are unchanged'] : table),
     ...(decisive === null ? [] : [decisiveSentence(decisive)]),
     endings[end](withCommas(runs)),
   ];

@@ -11,6 +11,8 @@ export interface FaultyValue extends Sought {
   readonly summary: string;
   /** No node can hold the value before this time. */
   readonly sinceUs: number;
+  /** When a client first saw the value, or a node applied it. */
+  readonly visibleUs: number;
   /** The step in which a client learned that the value was written, if one did. */
   readonly acknowledged: Step | null;
   /** The step in which a client received the wrong result, if one did. */
@@ -55,7 +57,7 @@ function replacedEntry(steps: readonly Step[], index: number): FaultyValue | nul
   if (typeof first?.command !== 'string' || first.command === 'null') return null;
   const value = parsed(first.command);
   const summary = `${first.node} applied ${valueInWords(value)} at index ${index} at ${moment(first.timeUs)}.`;
-  return { key: '', value, summary, sinceUs: 0, acknowledged: null, misread: null };
+  return { key: '', value, summary, sinceUs: 0, visibleUs: first.timeUs, acknowledged: null, misread: null };
 }
 
 /** Programs report commands as JSON, but a class may report any text. */
@@ -74,7 +76,9 @@ function duplicatedIn(read: Access, accesses: readonly Access[]): FaultyValue | 
     const times = occurrencesIn(read.value, value);
     return times > 1 && times > timesAdded(value);
   });
-  return write === undefined ? null : describe(write, read, 'returned it more than once');
+  return write === undefined
+    ? null
+    : describe(write, read, 'returned it more than once', write.end?.timeUs ?? read.call.timeUs);
 }
 
 /** Returns a write that a read should have seen, because it was visible before the read and not replaced. */
@@ -98,14 +102,14 @@ function missingFrom(read: Access, accesses: readonly Access[]): FaultyValue | n
   );
   // A later write explains why an earlier value is gone, but not why it is missing itself.
   const missed = missing.findLast(({ effect }) => effect === 'replaces') ?? missing[0];
-  return missed === undefined ? null : describe(missed, read, 'did not return it');
+  return missed === undefined ? null : describe(missed, read, 'did not return it', visibleUs(missed));
 }
 
-function describe({ key, value, call, end }: Access, read: Access, problem: string): FaultyValue {
+function describe({ key, value, call, end }: Access, read: Access, problem: string, visibleUs: number): FaultyValue {
   const operation = (row: TraceRow) => `${row.node}'s ${operationInWords(row)}`;
   const written = end === null ? `began at ${moment(call.timeUs)}` : `succeeded at ${moment(end.timeUs)}`;
   const summary = `${operation(call)} ${written}, but ${operation(read.call)} at ${moment(read.end!.timeUs)} ${problem}.`;
-  return { key, value, summary, sinceUs: call.timeUs, acknowledged: end, misread: read.end };
+  return { key, value, summary, sinceUs: call.timeUs, visibleUs, acknowledged: end, misread: read.end };
 }
 
 /** Returns the accesses of all operations that may have taken effect, in the order of their calls. */

@@ -25,9 +25,13 @@ export class FileCopies {
     this.sought = sought;
   }
 
+  get hasCopy(): boolean {
+    return this.copies.size > 0;
+  }
+
   /** Whether a crash at this moment could leave no copy. */
   get isAtRisk(): boolean {
-    return this.copies.size > 0 && this.synced.size === 0;
+    return this.hasCopy && this.synced.size === 0;
   }
 
   follow(row: TraceRow, isWritten: boolean): readonly FileEvent[] {

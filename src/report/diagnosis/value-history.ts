@@ -1,19 +1,14 @@
 import type { RunViolation } from '../../runner/result.js';
-import { changeOf } from '../counterexample/disk-changes.js';
-import { epochInWords, fateOf, type Words } from '../counterexample/narrate.js';
-import { valueInWords } from '../counterexample/states.js';
-import { type TimelineRow, type Tone, timelineTable } from '../counterexample/timeline.js';
+import type { Words } from '../counterexample/narrate.js';
+import { type TimelineRow, timelineTable } from '../counterexample/timeline.js';
 import type { Painter } from '../painter.js';
-import { moment } from '../quantities.js';
-import { cutAtWord, printable, wrap } from '../terminal/text.js';
-import { Copies } from './copies.js';
-import { type FaultyValue, faultyValueOf } from './faulty-value.js';
-import { FileCopies, type FileEvent } from './file-copies.js';
-import { holds } from './holds.js';
+import { printable, wrap } from '../terminal/text.js';
+import { Decisions } from './decisions.js';
+import { faultyValueOf } from './faulty-value.js';
 import type { Senders } from './senders.js';
-import { LATE_US } from './space-time.js';
+import { ServerHistory, STORED } from './server-history.js';
 import { namesInWords } from './stall-text.js';
-import { messageTypeOf, type Step, triggerOf } from './step.js';
+import type { Step } from './step.js';
 
 /** What each server did with a value that was lost, missed by a stale read, or applied twice. */
 export interface ValueHistory {
@@ -22,12 +17,6 @@ export interface ValueHistory {
   /** The servers that neither received nor stored the value. */
   readonly unaware: readonly string[];
 }
-
-/** If a server stored and removed the value many times, this many of its first and of its last rows are shown. */
-const ROWS_AT_EACH_END = 3;
-/** The maximum width of a stored value or of a message's fields. */
-const CONTENT = 160;
-const STORED = '+';
 
 /** Follows the value that a violation concerns through the servers. Returns null if it cannot be identified. */
 export function valueHistoryOf(
@@ -43,10 +32,10 @@ export function valueHistoryOf(
   for (const step of steps) if (step.timeUs <= endUs) servers.find(({ name }) => name === step.node)?.follow(step);
   // Nothing can be said about a program whose encoding hides the value.
   if (!servers.some(({ isAware }) => isAware)) return null;
+  const decisions = new Decisions(servers, value, senders).rows(words.leaderRole);
   return {
     summary: printable(value.summary),
-    rows: servers
-      .flatMap((server) => server.shown())
+    rows: [...servers.flatMap((server) => server.shown()), ...decisions]
       .toSorted((a, b) => a.timeUs - b.timeUs)
       .map(withoutRepeats),
     unaware: servers.filter(({ isAware }) => !isAware).map(({ name }) => name),
@@ -67,136 +56,4 @@ export function valueHistoryLines(history: ValueHistory | undefined, painter: Pa
     ...timelineTable(rows, painter, columns, true),
     ...(unaware.length === 0 ? [] : wrap(printable(`It was not seen on ${namesInWords(unaware)}.`), columns)),
   ];
-}
-
-/** Collects the steps in which one server received, stored, acknowledged or lost the value. */
-class ServerHistory {
-  readonly name: string;
-  isAware = false;
-  private readonly value: FaultyValue;
-  private readonly senders: Senders;
-  private readonly words: Words;
-  private readonly copies: Copies;
-  private readonly files: FileCopies;
-  private readonly rows: TimelineRow[] = [];
-  /** The steps that sent the responses to the write and to the wrong read. */
-  private readonly responses: ReadonlyMap<Step | null, string>;
-  private role: string | null = null;
-  /** The receipt of the value, until the server stores it. */
-  private receipt: TimelineRow | null = null;
-  /** The node from which the value came, and the first message to it while the value was not durable. */
-  private source: unknown = null;
-  private earlyResponse: TimelineRow | null = null;
-  private hasDrop = false;
-
-  constructor(name: string, value: FaultyValue, senders: Senders, words: Words) {
-    this.name = name;
-    this.value = value;
-    this.senders = senders;
-    this.words = words;
-    this.copies = new Copies(value);
-    this.files = new FileCopies(value);
-    const { acknowledged, misread } = value;
-    const senderOf = (step: Step | null) => step && senders.of(triggerOf(step));
-    this.responses = new Map([
-      [senderOf(acknowledged), `acknowledges it to ${acknowledged?.node}`],
-      [senderOf(misread), `sends the wrong result to ${misread?.node}`],
-    ]);
-  }
-
-  shown(): readonly TimelineRow[] {
-    const rows = this.rows.toSorted((a, b) => a.timeUs - b.timeUs);
-    return rows.toSpliced(ROWS_AT_EACH_END, Math.max(0, rows.length - 2 * ROWS_AT_EACH_END));
-  }
-
-  follow(step: Step): void {
-    const { copies } = this;
-    const before = copies.holders;
-    const isWritten = step.timeUs >= this.value.sinceUs;
-    const events: FileEvent[] = [];
-    for (const { row } of step.rows) {
-      copies.follow(row, isWritten);
-      events.push(...this.files.follow(row, isWritten));
-      if (row.kind === 'role')
-        this.role = `${row.role}${Number(row.epoch) > 0 ? ` in ${epochInWords(row.epoch, this.words)}` : ''}`;
-    }
-    if (isWritten && !this.isAware) this.followMessage(step);
-    for (const [variable, row] of copies.holders) {
-      if (before.has(variable) || triggerOf(step).kind === 'crash') continue;
-      const { value } = changeOf(row)!;
-      events.push({
-        effect: 'stores',
-        text: `stores ${variable} = ${valueInWords(this.words.notation?.value(value) ?? value)}`,
-      });
-    }
-    for (const variable of before.keys()) {
-      if (!copies.holders.has(variable)) events.push({ effect: 'loses', text: copies.removals.get(variable)! });
-    }
-    for (const { effect, text } of events) {
-      if (effect === 'stores') this.stores(step, text);
-      else this.rows.push(this.rowOf(step, '✖', 'bad', text));
-    }
-    if (triggerOf(step).kind === 'crash') this.crashes(step, events.length > 0);
-    this.followSends(step);
-  }
-
-  private followMessage(step: Step): void {
-    const trigger = triggerOf(step);
-    if (!['deliver', 'drop'].includes(trigger.kind) || !holds(trigger.message, this.value)) return;
-    if (trigger.kind === 'deliver') {
-      this.isAware = true;
-      this.source = trigger.from;
-      this.receipt = this.rowOf(step, '←', 'plain', 'receives it');
-      this.rows.push(this.receipt);
-    } else if (!this.hasDrop) {
-      this.hasDrop = true;
-      const text = `misses it: ${messageTypeOf(trigger)} from ${trigger.from} ${fateOf(trigger)}`;
-      this.rows.push(this.rowOf(step, '↛', 'warn', text));
-    }
-  }
-
-  private stores(step: Step, text: string): void {
-    if (this.receipt !== null) this.rows.splice(this.rows.indexOf(this.receipt), 1);
-    this.receipt = null;
-    this.isAware = true;
-    this.source = triggerOf(step).from ?? this.source;
-    this.earlyResponse = null;
-    this.rows.push(this.rowOf(step, STORED, 'plain', text));
-  }
-
-  /** A response that precedes the sync matters only if the write is then lost. */
-  private crashes(step: Step, losesCopy: boolean): void {
-    if (losesCopy && this.earlyResponse !== null) this.rows.push(this.earlyResponse);
-    if (this.receipt !== null) this.rows.push(this.rowOf(step, '✖', 'bad', 'crashes without having stored it'));
-    this.earlyResponse = null;
-    this.receipt = null;
-    this.role = null;
-  }
-
-  private followSends(step: Step): void {
-    const response = this.responses.get(step);
-    if (response !== undefined) this.rows.push(this.rowOf(step, '→', 'plain', response));
-    if (!(this.copies.isAtRisk || this.files.isAtRisk) || this.earlyResponse !== null) return;
-    const sent = step.rows.find(({ row }) => row.kind === 'send' && row.to === this.source);
-    if (sent === undefined) return;
-    const text = `sends ${messageTypeOf(sent.row)} to ${this.source} before it is durable`;
-    this.earlyResponse = { ...this.rowOf(step, '→', 'warn', text), note: sent.note };
-  }
-
-  private rowOf(step: Step, glyph: string, tone: Tone, text: string): TimelineRow {
-    const context = [this.role === null ? null : `as ${this.role}`, this.causeOf(step)].filter((part) => part !== null);
-    const note = context.length === 0 || triggerOf(step).kind === 'crash' ? null : printable(context.join(', '));
-    return { timeUs: step.timeUs, node: this.name, glyph, tone, text: cutAtWord(printable(text), CONTENT), note };
-  }
-
-  private causeOf(step: Step): string | null {
-    const trigger = triggerOf(step);
-    if (trigger.kind === 'timeout') return `on its ${trigger.timer} timer`;
-    if (trigger.kind === 'durable') return 'after a disk sync';
-    if (trigger.kind !== 'deliver') return null;
-    const sentUs = this.senders.sendOf(trigger)?.timeUs ?? step.timeUs;
-    const late = step.timeUs - sentUs >= LATE_US ? `, sent at ${moment(sentUs)}` : '';
-    const fields = step.rows[0]!.note;
-    return `on ${messageTypeOf(trigger)} from ${trigger.from}${late}${fields === null ? '' : `: ${cutAtWord(fields, CONTENT)}`}`;
-  }
 }

@@ -1,8 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { describeTrace } from '../../../src/report/counterexample/counterexample.js';
+import { faultyValueOf } from '../../../src/report/diagnosis/faulty-value.js';
 import { FileCopies } from '../../../src/report/diagnosis/file-copies.js';
 import { holds, occurrencesIn } from '../../../src/report/diagnosis/holds.js';
+import { stepsOf } from '../../../src/report/diagnosis/step.js';
 import { diagnose } from '../../../src/report/index.js';
+import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { scenariosOf } from '../../runner/scenario-of.js';
 
@@ -48,6 +52,18 @@ nemesis: [{ when: { send: Reply }, chance: 20%, message: drop }]`);
     expect(new Set(entries).size).toBeGreaterThan(1);
   });
 
+  it('shows the vote of a server that had the value for a leader that lacked it', () => {
+    const { text } = historyOf(`protocol: { use: raft, preVote: false }
+bug: grants-any-log
+${appends}
+run: { for: 3s, settle: 1s }
+faults: [{ at: 500ms, isolate: follower, for: 1s }]`);
+    expect(text).toMatch(/acknowledges it to c\d \(stored by n\d n\d\)/);
+    expect(text).toMatch(
+      /has it, but sends (n\d) RequestVoteReply .* on RequestVote from \1.*\n\1 becomes leader without it/s,
+    );
+  });
+
   it('shows that a stale read came from a deposed leader', () => {
     const { text } = historyOf(`protocol: { use: raft, reads: lease }
 bug: lease-by-role
@@ -57,6 +73,33 @@ faults: [{ at: 500ms, isolate: leader }]`);
     expect(text).toMatch(
       /acknowledges it to c\d . as leader in term 2.*sends the wrong result to c\d . as leader in term 1/s,
     );
+  });
+});
+
+describe('the faulty value', () => {
+  /** Each operation is `CLIENT F VALUE FROM UNTIL`. The last one is the wrong read. */
+  function faultyIn(...operations: string[]) {
+    const rows = operations.flatMap((operation) => {
+      const [node, f, value, from, until] = operation.split(' ');
+      const [asked, answered] = f === 'get' ? [null, value] : [value, value];
+      return [
+        { kind: 'invoke', node, process: node, f, key: 'x', value: asked, timeUs: Number(from) },
+        { kind: 'ok', node, process: node, f, key: 'x', value: answered, timeUs: Number(until) },
+      ];
+    });
+    const steps = stepsOf(describeTrace(rows.toSorted((a, b) => a.timeUs - b.timeUs) as TraceRow[], null));
+    return faultyValueOf(steps, { kind: 'safety', atUs: rows.at(-1)!.timeUs } as RunViolation)?.value;
+  }
+
+  it('is the last write that is missing, because that write replaced the earlier ones', () => {
+    expect(faultyIn('c1 put 1; 1 2', 'c1 put 2; 3 4', 'c1 append 3; 5 6', 'c1 put 4; 7 8', 'c2 get 1; 9 10')).toBe(
+      '4;',
+    );
+  });
+
+  it('is an append that overlapped the write before it, if another read saw both', () => {
+    expect(faultyIn('c1 put 1; 1 5', 'c2 append 2; 2 6', 'c3 get 1;2; 7 8', 'c3 get 1; 9 10')).toBe('2;');
+    expect(faultyIn('c1 put 1; 1 5', 'c2 append 2; 2 6', 'c3 get 1; 9 10')).toBeUndefined();
   });
 });
 

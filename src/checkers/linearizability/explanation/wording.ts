@@ -4,6 +4,8 @@ import type { HistoryEvent } from '../../../workloads/history.js';
 import type { Expectation } from '../kinds.js';
 
 const LONGEST_VALUE = 60;
+/** Further states are listed only while the list has at most this many characters. */
+const LONGEST_LIST = 80;
 /** The maximum number of possible states to list in a message. */
 export const MOST_STATES = 4;
 
@@ -36,8 +38,11 @@ export function describeReturn(
 
 /** Describes the possible states, such as `was 5`, `was 5 or 7` or `was one of 5, 7, 9, 11 and 3 more`. */
 export function describeStates(states: readonly Json[], mayBeMore: boolean, say: Say): string {
-  const shown = states.slice(0, MOST_STATES).map(say);
+  const texts = states.slice(0, MOST_STATES).map(say);
+  const shown = texts.filter((_, index) => index === 0 || texts.slice(0, index + 1).join('').length <= LONGEST_LIST);
   const hidden = states.length - shown.length;
+  if (hidden > 0 && shown.length === 1)
+    return `was ${shown[0]} or ${mayBeMore || hidden > 1 ? 'another value' : texts[1]}`;
   if (hidden > 0) return `was one of ${shown.join(', ')} and ${mayBeMore ? 'others' : `${hidden} more`}`;
   const all = mayBeMore ? [...shown, 'possibly another value'] : shown;
   return all.length <= 2 ? `was ${all.join(' or ')}` : `was ${all.slice(0, -1).join(', ')} or ${all.at(-1)}`;
