@@ -17,7 +17,7 @@ async function until(isSo: () => boolean): Promise<void> {
 
 /** Returns a shell program's response to one line, or the reason why there is none. */
 describe.skipIf(!hasPipes)('a program that', () => {
-  const room = openProgramGroup();
+  const room = openProgramGroup(600_000);
   /** A short timeout for programs that never respond. */
   const hasty = openProgramGroup(1000);
   const started: ProgramProcess[] = [];

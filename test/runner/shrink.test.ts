@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { defineProtocol, Node } from '../../src/api/index.js';
+import { defineProtocol, Node, type NodeId, type Reply, type Request } from '../../src/api/index.js';
 import { passes, rounderTimes } from '../../src/jobs/shrink/passes.js';
 import { ShrinkSearch } from '../../src/jobs/shrink/shrink.js';
 import type { Failing } from '../../src/jobs/shrink/trial.js';
@@ -108,23 +108,24 @@ expect: { always: [linearizable], eventually: [] }
 });
 
 it('does not shrink a stall to a cluster that stalls without any fault', () => {
-  /** The first node needs a peer before it serves, and forgets to ask again after a restart. */
-  class Forgetful extends Node {
+  type Hello = { type: 'Hello' };
+  /** Serves only after a peer has greeted it, but forgets to greet again after a restart. */
+  class Forgetful extends Node<Hello | Request | Reply> {
     private isReady = false;
     private readonly asked = this.disk.cell('asked', false);
-    onStart() {
+    override onStart() {
       if (!this.asked.value) for (const peer of this.peers) this.send(peer, { type: 'Hello' });
       this.asked.value = true;
     }
     onHello() {
       this.isReady = true;
     }
-    onRequest(from, { session, sequence }) {
+    onRequest(from: NodeId, { session, sequence }: Request) {
       if (this.isReady) this.send(from, { type: 'Reply', session, sequence, result: { outcome: 'ok', value: null } });
     }
   }
   const registry = defaultRegistry(
-    defineProtocol({
+    defineProtocol<Hello | Request, never>({
       ...{ name: 'forgetful', about: 'A test', node: Forgetful, nodes: 4, workloads: ['register'] },
       ...{ receives: { Hello: true, Request: true }, timers: {} },
     }),
