@@ -57,6 +57,13 @@ export class BaseScenario {
     return this.scenario.protocol.nodes === 1 ? { nodes: 1 } : {};
   }
 
+  /** Whether every scenario has a single server, which is a program that must survive crashes. */
+  get isOneDurableProgram(): boolean {
+    const { nodes, protocol } = this.scenario;
+    const isAlone = this.fixed.nodes !== undefined && nodes.length === 1;
+    return isAlone && protocol.runsPrograms === true && protocol.survives.includes('crash');
+  }
+
   /** Whether the user has set a field of a section, such as `timeout` of `clients`. */
   sets(section: string, field: string): boolean {
     const fields = this.fixed[section];

@@ -43,6 +43,11 @@ const FOR_PROGRAMS = [
   strategies.catchUp,
   strategies.rivals,
 ];
+/** Most kinds set replicas against each other. A single server is instead tested for durability, recovery and load. */
+const FOR_ONE_SERVER = [
+  [strategies.unsyncedWrites, strategies.restarts, strategies.unsyncedWrites, strategies.recovery],
+  [strategies.unsyncedWrites, strategies.restarts, strategies.unsyncedWrites, strategies.reordering],
+].flat();
 /** The timing of scenarios with one-off faults is fixed, and suits protocols whose timeout is at most this long. */
 const ONE_OFF_TIMEOUT_US = 700_000;
 /** The length of the settle phase, in timeouts, for a seed that has not passed with a short one. */
@@ -95,6 +100,9 @@ export class ScenarioGenerator {
     const { name, profile } = this.settings;
     const draws = new Draws(randomStream(name, `world ${index}`));
     if (profile === null) return this.oneOff(draws, null);
+    const forOneServer = this.base.isOneDurableProgram ? FOR_ONE_SERVER[index % FOR_ONE_SERVER.length] : undefined;
+    const generated = forOneServer && this.recurring(draws, this.adapted(forOneServer, draws), profile);
+    if (generated) return generated;
     const turn = index % ROTATION.length;
     const { runsPrograms } = this.base.scenario.protocol;
     // A server takes about as long to restart as to start, and may need an election afterwards.
