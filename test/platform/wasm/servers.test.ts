@@ -157,6 +157,17 @@ describe('a Go server', { timeout: 600_000 }, () => {
     expect([lines, readdirSync(directory), connections]).toEqual([['true true true true'], ['real.txt'], 1]);
   });
 
+  it('is hunted for lost writes from the first seed if it is alone, and keeps its setup when shrunk', async () => {
+    const protocol = { speaks: 'sockets', run: [server, 'set'], driver, env: { UNUSED: 'a' } };
+    const file = written({
+      'a.yaml': JSON.stringify({ scenario: 'a', protocol, nodes: 1, clients: { workload: 'g-set' } }),
+    });
+    const { findings } = await library.hunt(file, { pool, seeds: 1 });
+    expect(findings).toMatchObject([
+      { property: 'nothing-lost', isShrunk: true, text: expect.stringContaining('UNUSED') },
+    ]);
+  });
+
   it('leaves an artifact that notices a changed driver', () => {
     const faults = [{ at: '400ms', crash: 'n1', for: '10ms' }];
     const directory = directoryWith({
