@@ -66,7 +66,8 @@ export function readServers(
   const protocol = {
     ...base,
     ...faultModel,
-    name: nameOf(commands[0]!.slice(0, 1)),
+    // Like Go, this skips the major version at the end of an import path.
+    name: nameOf([commands[0]![0]!.replace(/(?<=\w)\/v\d+$/, '')]),
     heldRoles: [...new Set([...base.heldRoles, ...logs.flatMap(({ role }) => role ?? [])])],
     properties: hasEpochs ? base.properties : [],
   };
