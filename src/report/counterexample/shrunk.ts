@@ -12,6 +12,7 @@ import { plainPainter } from '../painter.js';
 import { duration } from '../quantities.js';
 import { quoted } from '../reproduce.js';
 import { left, printable, widest, withCommas, wrap } from '../terminal/text.js';
+import { logLines } from './log-lines.js';
 import { notationOf } from './notation.js';
 
 /** The width of the comment in the file, excluding the comment marker. */
@@ -68,7 +69,7 @@ export function shrunkComment(
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
 ): readonly string[] {
   const { property, message } = after.violation;
-  const { timeline, stall, valueHistory } = diagnose(
+  const { timeline, stall, valueHistory, log } = diagnose(
     trace,
     after.violation,
     after.result.faults,
@@ -78,6 +79,7 @@ export function shrunkComment(
   const shownRows = [
     ...spaceTime(timeline, plainPainter, commentColumns - 2),
     ...valueHistoryLines(valueHistory, plainPainter, commentColumns - 2),
+    ...logLines(log, plainPainter, commentColumns - 2),
     ...(stall === undefined ? [] : stallLines(stall, plainPainter, commentColumns - 2)),
   ];
   const origin =
