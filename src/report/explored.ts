@@ -184,7 +184,7 @@ function partSentence({ runs, covered, isComplete }: PartCovered, { goal }: Ques
 }
 
 /** Returns notes on the limitations of the result, with one paragraph per note. */
-export function exploredNotes({ coverage, found, unconfirmed, scenario, question, plan }: Explored): readonly string[] {
+function exploredNotes({ coverage, found, unconfirmed, scenario, question, plan }: Explored): readonly string[] {
   const { covered, isComplete, part, unchecked, assumptions, fallback, isUnanswered } = coverage;
   const method = fallback === null ? [] : [`Searched by re-execution, which is much slower: ${fallback}.`];
   if (found !== null) return method;

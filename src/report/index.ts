@@ -1,8 +1,8 @@
-export { type DescribedRow, describeTrace } from './counterexample/counterexample.js';
+export type { DescribedRow } from './counterexample/counterexample.js';
 export { formatTimeline, type TimelineOptions } from './counterexample/format-timeline.js';
 export { narrate, type Sentence, type Words } from './counterexample/narrate.js';
 export type { TimelineRow, Tone } from './counterexample/timeline.js';
-export { courseBetween, type Diagnosis, diagnose } from './diagnosis/index.js';
+export { type Diagnosis, diagnose, keyEventsBetween } from './diagnosis/index.js';
 export type { SliceRow } from './diagnosis/slice-row.js';
 export type { FailureDetail } from './failure.js';
 export { markSentence, sampleSentence } from './faults-in-words.js';

@@ -3,6 +3,6 @@
 export { defaultRegistry } from './default-registry.js';
 export { customProtocolPath, type Loaded, type LoadInput, loadScenarios, type Override } from './load.js';
 export type { Registry } from './registry.js';
-export { type Document, documentOf, writeDocument } from './text/document.js';
+export { type Document, documentOf } from './text/document.js';
 export { formatProblem, type Painter } from './text/frame.js';
 export type { Problem } from './text/problem.js';

@@ -17,11 +17,11 @@ async function until(isSo: () => boolean): Promise<void> {
 
 /** Returns a shell program's response to one line, or the reason why there is none. */
 describe.skipIf(!hasPipes)('a program that', () => {
-  const room = openProgramGroup(600_000);
+  const group = openProgramGroup(600_000);
   /** A short timeout for programs that never respond. */
   const hasty = openProgramGroup(1000);
   const started: ProgramProcess[] = [];
-  const start = (script: string, where = room) => {
+  const start = (script: string, where = group) => {
     const program = new ProgramProcess('n1', ['/bin/sh', '-c', script], { cwd: '/', time: 'virtual' }, where);
     started.push(program);
     return program;
@@ -39,7 +39,7 @@ describe.skipIf(!hasPipes)('a program that', () => {
   });
 
   it('runs in real time can be sent more than its pipes hold before its output is read', () => {
-    const program = new ProgramProcess('n1', ['cat'], { cwd: '/', time: 'real' }, room);
+    const program = new ProgramProcess('n1', ['cat'], { cwd: '/', time: 'real' }, group);
     started.push(program);
     const sent = ['ä', 'b', 'c'].map((character) => character.repeat(200_000));
     for (const line of sent) program.say(line);
@@ -81,7 +81,7 @@ describe.skipIf(!hasPipes)('a program that', () => {
   });
 
   it.runIf(process.platform === 'linux')('keeps allocating is stopped', () => {
-    const small = { ...room, watchdog: new Watchdog(undefined, 16 * 2 ** 20) };
+    const small = { ...group, watchdog: new Watchdog(undefined, 16 * 2 ** 20) };
     const program = start('x=$(printf %020000000d 0); read -r line', small);
     expect(() => program.exchange(null)).toThrow('n1 used more than 16 MB of memory');
   });
@@ -91,7 +91,7 @@ describe.skipIf(!hasPipes)('a program that', () => {
     ['echo | dd bs=1 seek=1100000000 >&2', 'real', 'flooded standard error'],
     ['head -c 20000000 /dev/zero', 'real', 'printed more than 16 MB'],
   ] as const)('runs `%s` in %s time is stopped', (command, time, expected) => {
-    const program = new ProgramProcess('n1', ['/bin/sh', '-c', `${command}; read -r line`], { cwd: '/', time }, room);
+    const program = new ProgramProcess('n1', ['/bin/sh', '-c', `${command}; read -r line`], { cwd: '/', time }, group);
     started.push(program);
     expect(() => (time === 'real' ? program.heard(null) : program.exchange(null))).toThrow(expected);
   });

@@ -1,6 +1,5 @@
 export { ColumnHistory } from './column-history.js';
 export { EdnReader } from './edn.js';
-export { possibleOpenings } from './opening-balances.js';
 export { type EventSink, OperationEvents } from './operation-events.js';
 export type { ParsedEvent } from './parsed-event.js';
 export { HistoryProblem } from './problem.js';

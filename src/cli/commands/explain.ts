@@ -1,5 +1,5 @@
 import { UsageError } from '../../options/usage-error.js';
-import { protocolNamed } from '../../platform/load/load-protocol.js';
+import { loadProtocol } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
 import { mixes } from '../../scenario/sections/faults/mixes.js';
@@ -36,7 +36,7 @@ const singular: Readonly<Record<Entry['kind'], string>> = {
 
 /** `splitbrain explain <name>`: prints every definition of a name, with its source. */
 export async function explainCommand(name: string, options: ExplainOptions): Promise<ExitCode> {
-  const protocols = protocolsWith(options.protocol === undefined ? null : await protocolNamed(options.protocol));
+  const protocols = protocolsWith(options.protocol === undefined ? null : await loadProtocol(options.protocol));
   const entries: readonly Named[] = [
     ...catalogue(protocols).map((entry) => ({ ...entry, name: displayName(entry.name), kind: singular[entry.kind] })),
     ...markEntries(protocols).map((entry) => ({ ...entry, kind: 'mark' })),

@@ -1,7 +1,7 @@
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import { bundledScenarios } from '../../platform/files/bundled-scenarios.js';
-import { protocolNamed } from '../../platform/load/load-protocol.js';
+import { loadProtocol } from '../../platform/load/load-protocol.js';
 import type { Painter } from '../../report/painter.js';
 import { paragraph } from '../../report/terminal/text.js';
 import { jsonText } from '../../text/display.js';
@@ -31,7 +31,7 @@ interface Row {
 /** `splitbrain list [kind]`: prints names and one-sentence descriptions, by category. */
 export async function listCommand(kind: string | null, options: ListOptions): Promise<ExitCode> {
   const chosen = kind === null ? listable : [parseKind(kind)];
-  const protocol = options.protocol === undefined ? null : await protocolNamed(options.protocol);
+  const protocol = options.protocol === undefined ? null : await loadProtocol(options.protocol);
   const entries = catalogue(protocolsWith(protocol));
   const isMeant = ({ name, protocols }: Row, of: Listable) =>
     protocol === null || (of === 'protocols' ? name === protocol.name : goesWith(protocol.name, protocols));

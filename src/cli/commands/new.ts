@@ -7,7 +7,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { packageRoot } from '../../platform/files/package-root.js';
 import { writeNewFile } from '../../platform/files/sink.js';
 import { type Language, languages } from '../../platform/hosts/programs/languages.js';
-import { protocolNamed } from '../../platform/load/load-protocol.js';
+import { loadProtocol } from '../../platform/load/load-protocol.js';
 import { quoted } from '../../report/index.js';
 import { starterScenario } from '../../scenario/starter.js';
 import { editorSchema } from '../editor-schema.js';
@@ -28,7 +28,7 @@ export async function newCommand(name: string, { protocol, language, output }: N
   }
   if (language !== undefined) return newProgram(name, language, output ?? name);
   const file = output ?? `${name}.yaml`;
-  const definition = await protocolNamed(protocol, file === '-' ? 'scenario.yaml' : file);
+  const definition = await loadProtocol(protocol, file === '-' ? 'scenario.yaml' : file);
   const text = starterScenario(name, definition, protocol, editorSchema(file === '-' ? `${name}.yaml` : file));
   if (file === '-') {
     printFile(text.trimEnd());

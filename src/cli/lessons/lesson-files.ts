@@ -62,8 +62,8 @@ export async function protocolOf(lesson: Lesson, file: string) {
   if (paths.length > 1)
     throw new UsageError(`${file}: a lesson can use only one protocol file, not ${paths.join(' and ')}.`);
   if (paths.length === 0) return undefined;
-  const { protocolNamed } = await import('../../platform/load/load-protocol.js');
-  const definition = await protocolNamed(paths[0]!, file);
+  const { loadProtocol } = await import('../../platform/load/load-protocol.js');
+  const definition = await loadProtocol(paths[0]!, file);
   if (definition.asyncPrograms !== undefined) throw new UsageError(`${file}: a lesson cannot use an async program.`);
   return { definition, source: { file, text: own[0]! } };
 }

@@ -1,9 +1,9 @@
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import {
-  courseBetween,
   diagnose,
   type FailureDetail,
+  keyEventsBetween,
   markSentence,
   outageInWords,
   sampleSentence,
@@ -132,7 +132,7 @@ function explainSample(
   const untilUs = Math.min(virtualTimeUs, fault.startUs + lengthOf(worst));
   const cut = (trace.find((row) => row.kind === 'fault' && row.fault === fault.id)?.cut ?? []) as readonly string[][];
   return {
-    timeline: courseBetween(trace, fault.startUs, untilUs, leaderRole),
+    timeline: keyEventsBetween(trace, fault.startUs, untilUs, leaderRole),
     example: sampleSentence(seed, { ...fault, cut }, worst.value),
   };
 }
@@ -152,7 +152,7 @@ function explainOutage(
   const lastAnswer = trace.findLast(({ kind, timeUs }) => kind === 'ok' && timeUs <= fromUs);
   const sinceUs = lastAnswer === undefined ? fromUs : lastAnswer.timeUs + 1;
   return {
-    timeline: courseBetween(trace, sinceUs, fromUs + lengthUs, protocol.leaderRole ?? null),
+    timeline: keyEventsBetween(trace, sinceUs, fromUs + lengthUs, protocol.leaderRole ?? null),
     example: `seed ${seed}: ${outageInWords(worst, clients.count)}`,
   };
 }

@@ -11,7 +11,7 @@ import { CustomProtocolError, loadCustomProtocol } from './custom-protocol.js';
  * @param scenario the file to which a path is relative
  * @throws UsageError if it does not exist or cannot be loaded
  */
-export async function protocolNamed(name: string, scenario = 'scenario.yaml'): Promise<ProtocolDefinition> {
+export async function loadProtocol(name: string, scenario = 'scenario.yaml'): Promise<ProtocolDefinition> {
   if (isProtocolFile(name)) return await load(name, scenario);
   const protocol = protocols.find((candidate) => candidate.name === name);
   if (protocol !== undefined) return protocol;

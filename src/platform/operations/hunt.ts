@@ -22,7 +22,7 @@ import { OutputError } from '../files/write-all.js';
 import { type OutputOptions, outputDirOf } from '../formats/artifact.js';
 import { buildIdentity, type Identity, identityOf } from '../formats/identity.js';
 import { parseChanges } from '../load/changes.js';
-import { protocolNamed } from '../load/load-protocol.js';
+import { loadProtocol } from '../load/load-protocol.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { onlySubject, pathOrSource, type ScenarioInput, selectScenarios } from '../load/select.js';
 import { withPool } from '../pool/pool.js';
@@ -301,7 +301,7 @@ async function scenarioFor(protocol: string): Promise<ScenarioInput> {
   if (isPath && !/\.[cm]?[jt]s$/.test(protocol)) {
     throw new UsageError(`${protocol} is not a protocol file.`, 'To hunt a program, name the scenario that runs it.');
   }
-  const { name } = await protocolNamed(protocol);
+  const { name } = await loadProtocol(protocol);
   const use = isProtocolFile(protocol) && !isPath ? `./${protocol}` : protocol;
   return { file: 'hunt.yaml', text: `scenario: ${name}-hunt\nprotocol: { use: ${JSON.stringify(use)} }\n` };
 }

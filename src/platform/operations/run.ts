@@ -96,7 +96,7 @@ export async function reportOf(
   };
 }
 
-export function summaryOf(result: ScenarioResult, failure: FailureDetail | null): ScenarioSummary {
+function summaryOf(result: ScenarioResult, failure: FailureDetail | null): ScenarioSummary {
   const { scenario, verdict, seeds, expectations, diagnostics, metrics, marks, neverFired, evidence } = result;
   return {
     name: scenario.name,

@@ -11,7 +11,7 @@ import { type Step, stepsOf, triggerOf } from './step.js';
  * most recent events are kept.
  * @param leaderRole the leader role from the protocol's definition
  */
-export function courseBetween(
+export function keyEventsBetween(
   trace: readonly TraceRow[],
   fromUs: Microseconds,
   untilUs: Microseconds,

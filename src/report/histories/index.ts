@@ -3,10 +3,8 @@ export {
   type CheckVerdict,
   type HistoryCounts,
   shownEvents,
-  verdictOf,
   withLines,
 } from './checked-history.js';
-export { historiesReport, worstOf } from './combined-report.js';
 export { type HistoryReportOptions, historyReport } from './default-report.js';
 export { Excerpt } from './excerpt.js';
 export { historyDocument } from './json-report.js';

@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import type { Launch } from '../../../hosts/programs/child.js';
 import { Guard } from './guard.js';
 import { Pipes } from './pipes.js';
-import { ProgramProcess, type Room } from './program-process.js';
+import { type ProgramGroup, ProgramProcess } from './program-process.js';
 import { Watchdog } from './watchdog.js';
 
 /**
  * The shared resources are created when the first external program starts, because most runs use no external programs.
  */
-let room: Room | null = null;
+let group: ProgramGroup | null = null;
 
 /** @param patienceMs the response timeout for programs, if not the default */
-export function openProgramGroup(patienceMs?: number): Room {
+export function openProgramGroup(patienceMs?: number): ProgramGroup {
   const directory = join(tmpdir(), `splitbrain-programs-${process.pid}-${performance.now()}`);
   // Start the guard first, because this process may be killed at any moment.
   const guard = new Guard(directory);
@@ -25,13 +25,13 @@ export function openProgramGroup(patienceMs?: number): Room {
 
 /** Gives programs their full response timeout again, so that a hang in one scenario cannot fail the next. */
 export function resetResponseTimeout(): void {
-  room?.watchdog.reset();
+  group?.watchdog.reset();
 }
 
 /** Starts programs in their scenario's directory, to which their paths are relative. */
 export function launcher(directory: string): Launch {
   return (node, command, time) => {
-    room ??= openProgramGroup();
-    return new ProgramProcess(node, command, { cwd: directory, time }, room);
+    group ??= openProgramGroup();
+    return new ProgramProcess(node, command, { cwd: directory, time }, group);
   };
 }

@@ -22,7 +22,7 @@ const BYTES_SHOWN = 4096;
 const MOST_UNREAD = 64 * 2 ** 20;
 
 /** The resources that all programs started by this process share. */
-export interface Room {
+export interface ProgramGroup {
   readonly directory: string;
   readonly pipes: Pipes;
   readonly guard: Guard;
@@ -66,7 +66,7 @@ export class ProgramProcess implements Child {
   private readonly name: string;
   private readonly command: readonly string[];
   private readonly place: Place;
-  private readonly room: Room;
+  private readonly group: ProgramGroup;
   private readonly pid: number;
   /** The file descriptor of the program's input pipe, or null after the pipe is closed. */
   private input: number | null;
@@ -85,12 +85,12 @@ export class ProgramProcess implements Child {
   private unanswered: string[] | null = [];
 
   /** @throws ProgramError if the program cannot be started */
-  constructor(name: string, command: readonly string[], place: Place, room: Room) {
+  constructor(name: string, command: readonly string[], place: Place, group: ProgramGroup) {
     const [file = '', ...args] = command;
     const { cwd, time, blocks = time === 'virtual' } = place;
-    const input = room.pipes.open(true, blocks);
-    const output = room.pipes.open(blocks);
-    const log = join(room.directory, `log-${input.write}`);
+    const input = group.pipes.open(true, blocks);
+    const output = group.pipes.open(blocks);
+    const log = join(group.directory, `log-${input.write}`);
     this.log = openSync(log, 'w+');
     unlinkSync(log);
     const env = { ...process.env, SPLITBRAIN: time, PYTHONHASHSEED: '0', PYTHONUNBUFFERED: '1' };
@@ -102,7 +102,7 @@ export class ProgramProcess implements Child {
     this.name = name;
     this.command = command;
     this.place = place;
-    this.room = room;
+    this.group = group;
     this.input = input.write;
     this.queue = new InputQueue(input.write);
     this.output = output.read;
@@ -113,11 +113,11 @@ export class ProgramProcess implements Child {
         `${name}: ${file} cannot be started. Check that it is executable (chmod +x) and that the interpreter in its #! line exists.`,
       );
     }
-    room.guard.watch(this.pid);
+    group.guard.watch(this.pid);
   }
 
   exchange(line: string | null): readonly string[] {
-    const { watchdog } = this.room;
+    const { watchdog } = this.group;
     watchdog.begin(this.pid, this.log);
     if (line !== null) this.write(`${line}\n`);
     const lines: string[] = [];
@@ -130,11 +130,11 @@ export class ProgramProcess implements Child {
         watchdog.end();
         return lines;
       }
-      const count = readSync(this.output, this.room.buffer);
+      const count = readSync(this.output, this.group.buffer);
       bytes += count;
       if (count === 0) this.fail(this.reason, line, lines);
       if (bytes > MOST_ANSWERED) this.fail(`printed more than ${MOST_ANSWERED / 2 ** 20} MB`, line, lines);
-      this.rest += this.decoder.write(this.room.buffer.subarray(0, count));
+      this.rest += this.decoder.write(this.group.buffer.subarray(0, count));
     }
   }
 
@@ -150,7 +150,7 @@ export class ProgramProcess implements Child {
 
   heard(atUs: number | null): readonly string[] {
     if (atUs !== null) this.waitUntil(atUs / 1000);
-    const untilMs = performance.now() + this.room.watchdog.patienceMs;
+    const untilMs = performance.now() + this.group.watchdog.patienceMs;
     for (;;) {
       this.queue.flush();
       const lines = this.printed();
@@ -170,7 +170,7 @@ export class ProgramProcess implements Child {
 
   /** Returns the complete lines that are currently available. */
   private printed(): readonly string[] {
-    const { buffer } = this.room;
+    const { buffer } = this.group;
     try {
       if (fstatSync(this.log).size > MOST_LOGGED_IN_REAL_TIME) this.fail(FLOODED, null, []);
       for (let count = buffer.length; count === buffer.length; ) {
@@ -208,7 +208,7 @@ export class ProgramProcess implements Child {
 
   /** The reason why the program stopped responding. */
   private get reason(): string {
-    const { watchdog } = this.room;
+    const { watchdog } = this.group;
     if (!watchdog.hasKilled(this.pid)) return ENDED;
     if (watchdog.exceededMemory) return `used more than ${watchdog.memoryLimit / 2 ** 20} MB of memory`;
     return watchdog.isFlooded(this.log) ? FLOODED : SILENT;
@@ -230,7 +230,7 @@ export class ProgramProcess implements Child {
   }
 
   private fail(what: string, line: string | null, lines: readonly string[]): never {
-    const { watchdog } = this.room;
+    const { watchdog } = this.group;
     const patience = what === SILENT || what === UNREADY ? ` within ${watchdog.patienceMs / 1000} s` : '';
     watchdog.end();
     const ending = what === ENDED ? this.ending : '';
@@ -264,8 +264,8 @@ export class ProgramProcess implements Child {
    * has buffered.
    */
   private keptBack(): readonly string[] {
-    const { watchdog, buffer } = this.room;
-    const again = new ProgramProcess(this.name, this.command, { ...this.place, blocks: true }, this.room);
+    const { watchdog, buffer } = this.group;
+    const again = new ProgramProcess(this.name, this.command, { ...this.place, blocks: true }, this.group);
     watchdog.begin(again.pid, again.log, LAST_WORDS_MS);
     for (const line of this.unanswered ?? []) again.write(`${line}\n`);
     again.closeInput();
@@ -296,7 +296,7 @@ export class ProgramProcess implements Child {
   kill(): void {
     if (this.isGone) return;
     this.signal('SIGKILL');
-    this.room.guard.forget(this.pid);
+    this.group.guard.forget(this.pid);
     this.close();
   }
 

@@ -87,7 +87,7 @@ export function isChosen({ voters }: Proposal, acceptors: readonly unknown[]): b
   return voters.size >= majorityOf(acceptors.length);
 }
 
-export function describeValue(value: Value): string {
+function describeValue(value: Value): string {
   return typeof value === 'string' ? value : describeCommand(value as Request | null);
 }
 

@@ -39,7 +39,7 @@ export function readPart(
 }
 
 /** Reads protocol options without applying defaults. For external programs, `run` selects a different program. */
-export function readOptions(
+function readOptions(
   tree: Tree,
   { protocol }: Pick<Cast, 'protocol'>,
   reading: Reading,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { courseBetween } from '../../../src/report/index.js';
+import { keyEventsBetween } from '../../../src/report/index.js';
 import type { TraceRow } from '../../../src/runner/result.js';
 
 const row = (timeUs: number, node: string | null, kind: string, fields: object = {}): TraceRow => {
   return { timeUs, node, kind, ...fields };
 };
 const told = (trace: readonly TraceRow[], fromUs: number, untilUs: number) =>
-  courseBetween(trace, fromUs, untilUs, 'leader').map(({ node, text }) => `${node} ${text}`);
+  keyEventsBetween(trace, fromUs, untilUs, 'leader').map(({ node, text }) => `${node} ${text}`);
 
 describe('the events between two times', () => {
   const failover = [
