@@ -4,9 +4,11 @@ import { faults } from './registry.js';
 
 type Written = Pick<FaultEntry, 'verb' | 'modifiers'>;
 
+const byVerb: ReadonlyMap<string, FaultDefinition> = new Map(faults.map((fault) => [fault.verb, fault]));
+
 /** The fault with this verb, or undefined if there is none. */
 export function faultNamed(verb: string): FaultDefinition | undefined {
-  return faults.find((fault) => fault.verb === verb);
+  return byVerb.get(verb);
 }
 
 /**

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { customProtocolPath } from '../../src/scenario/load.js';
+import { parseCompactJson } from '../../src/scenario/text/json.js';
+import { Problems } from '../../src/scenario/text/problem.js';
+import { sourceOf } from '../../src/scenario/text/tree.js';
+import { parseYaml } from '../../src/scenario/text/yaml.js';
+import { sized } from '../size.js';
 import { headings, load, MINIMAL } from './fixtures.js';
 
 describe('files that are not scenarios', () => {
@@ -217,3 +222,26 @@ test('a very long list of errors is truncated with a count', () => {
   expect(problems).toHaveLength(501);
   expect(problems.at(-1)).toMatchObject({ message: '11500 more problems are not shown', line: 503, column: 1 });
 });
+
+test('compact JSON gives the same tree as the YAML parser', () => {
+  const objects = fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 3 }), { minKeys: 1 });
+  let parsed = 0;
+  const property = fc.property(objects, (value) => {
+    const text = JSON.stringify(value);
+    const tree = parseCompactJson(sourceOf('a.yaml', text, null));
+    if (tree === null) return;
+    parsed += 1;
+    // With a comment, the text is no longer JSON, but its spans stay the same.
+    const expected = parseYaml(sourceOf('a.yaml', `${text} #`, null), new Problems());
+    const withoutSource = (each: unknown) => JSON.stringify(each, (key, part) => (key === 'source' ? null : part));
+    expect(JSON.parse(withoutSource(tree))).toEqual(JSON.parse(withoutSource(expected)));
+  });
+  fc.assert(property, { seed: 1, numRuns: sized(200, 5000) });
+  // The others contain a number that is too large to be exact.
+  expect(parsed).toBeGreaterThan(20);
+});
+
+test.each(['{"a":1,"a":2}', '{"a": 1}', '{"a":1.0}', '{"a":12345678901234567890}', '{"b":1,"1":2}', '{"a":1'])(
+  '%s is left to the YAML parser',
+  (text) => expect(parseCompactJson(sourceOf('a.yaml', text, null))).toBeNull(),
+);

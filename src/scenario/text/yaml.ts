@@ -10,6 +10,7 @@ import {
   type Node as YamlNode,
 } from 'yaml';
 import { nearest } from '../../options/nearest.js';
+import { parseCompactJson } from './json.js';
 import { didYouMean, type Problems, placeOf } from './problem.js';
 import { type MapEntry, type ScalarTree, type Source, type Span, shortened, type Tree } from './tree.js';
 import { DEEPEST, refusalOf } from './yaml-limits.js';
@@ -22,6 +23,8 @@ const MOST_SYNTAX_ERRORS = 5;
 
 /** Parses YAML into a tree. If it returns null, at least one problem has been reported. */
 export function parseYaml(source: Source, problems: Problems): Tree | null {
+  const json = parseCompactJson(source);
+  if (json !== null) return json;
   const tooLarge = refusalOf(source.text);
   if (tooLarge !== null) {
     problems.error({ source, start: 0, end: 1 }, tooLarge);
