@@ -110,7 +110,7 @@ function subjectSchema({ subject }: FaultDefinition): JsonSchema {
     }
     case 'message': {
       const delay = { type: 'object', properties: { delay: spreadSchema(DURATION) }, required: ['delay'] };
-      return { anyOf: [{ enum: ['drop', 'duplicate'] }, delay] };
+      return { anyOf: [{ enum: ['drop', 'duplicate', 'hold'] }, delay] };
     }
     case 'all':
       return { const: 'all' };

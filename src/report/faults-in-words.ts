@@ -39,7 +39,12 @@ export function decisiveSentence({ verb, nodes, cut, startUs, intercepted }: Dec
 
 /** Describes a message fault, such as `drop of Vote from n1 to n2` or `300 ms delay of Vote from n1 to n2`. */
 export function interceptedInWords({ action, delayUs, message, from, to }: Intercepted): string {
-  const noun = { drop: 'drop', duplicate: 'duplication', delay: `${figure(delayUs / 1_000, 'ms')} delay` }[action];
+  const noun = {
+    drop: 'drop',
+    duplicate: 'duplication',
+    hold: 'hold',
+    delay: `${figure(delayUs / 1_000, 'ms')} delay`,
+  }[action];
   return printable(`${noun} of ${message.type} from ${from} to ${to}`);
 }
 

@@ -119,7 +119,7 @@ export interface Intercepted {
   readonly from: string;
   readonly to: string;
   readonly message: { readonly type: string };
-  readonly action: 'drop' | 'duplicate' | 'delay';
+  readonly action: 'drop' | 'duplicate' | 'delay' | 'hold';
   /** The extra delay, or 0 for other actions. */
   readonly delayUs: number;
 }

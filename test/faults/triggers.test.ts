@@ -212,3 +212,32 @@ faults: [{ when: { send: RequestVoteReply, unsynced: true }, crash: sender }]
 `;
   expect(recorded(scenarioOf(text), 1).result.faults).toHaveLength(faults);
 });
+
+describe('message: hold', () => {
+  const votes = ({ trace }: Recorded) =>
+    trace.filter((row) => row.kind === 'deliver' && (row.message as { type: string }).type === 'RequestVoteReply');
+
+  it('delivers a message when its receiver takes the same role again', () => {
+    const held = run(
+      [1, 2]
+        .map((nth) => `{ when: { deliver: RequestVoteReply, nth: ${nth} }, message: hold }`)
+        .concat('{ at: 0s, crash: n3, for: 2s }'),
+    );
+    const [first] = votes(held);
+    const candidacies = held.trace.filter(
+      (row) => row.kind === 'role' && row.role === 'candidate' && row.node === first!.to,
+    );
+    expect(first!.timeUs).toBe(candidacies[1]!.timeUs);
+    expect(held.result.violations).toEqual([]);
+  });
+
+  it('delivers a message at the start of the settle phase at the latest', () => {
+    const { trace } = run(['{ when: { deliver: AppendEntriesReply, nth: 20 }, message: hold }']);
+    const replies = trace.filter(({ kind, timeUs }) => kind === 'deliver' && timeUs === 3_000_000);
+    expect(replies).toMatchObject([{ message: { type: 'AppendEntriesReply' } }]);
+  });
+
+  it('needs a deliver trigger', () => {
+    expect(() => run(['{ when: { send: RequestVoteReply }, message: hold }'])).toThrow(/only an arriving message/);
+  });
+});

@@ -3,9 +3,10 @@ import { defineFault } from '../definition.js';
 export const clock = defineFault({
   verb: 'clock',
   noun: 'clock fault',
-  about: 'A clock jumps or drifts.',
+  about: 'The clock of a node, or of a client such as `c1`, jumps or drifts.',
   example: '{ at: 2s, clock: n1, jump: -500ms }',
   subject: 'target',
+  namedClients: true,
   modifiers: {
     jump: { kind: 'durations', about: 'the wall clock jumps once by this amount', default: null, signed: true },
     drift: { kind: 'drift', about: 'the amount by which the clock runs fast while the fault lasts', default: null },

@@ -4,7 +4,8 @@ export const message = defineFault({
   verb: 'message',
   explored: 'always',
   noun: 'message fault',
-  about: 'Drops, duplicates or delays the message that matched a `when: { send }` or `when: { deliver }` trigger.',
+  about:
+    'Drops, duplicates or delays the message that matched a `when: { send }` or `when: { deliver }` trigger. `message: hold` keeps an arriving message until its receiver takes its current role again, such as in its next election, or until the settle phase. It has no effect on connections.',
   example: '{ when: { send: Decision, to: participant1 }, message: drop }',
   subject: 'message',
   clients: true,
@@ -29,6 +30,8 @@ export const message = defineFault({
         return { ...fate, isDropped: true };
       case 'duplicate':
         return { ...fate, isDuplicated: true };
+      case 'hold':
+        return { ...fate, isHeld: true };
       case 'delay':
         return { ...fate, extraDelay: fate.extraDelay + subject.delay.quantile(random()) };
     }

@@ -7,6 +7,8 @@ export interface Interception {
   readonly isDuplicated: boolean;
   /** The extra delay in microseconds, which also applies to a duplicate. */
   readonly extraDelay: number;
+  /** Makes an arriving message wait in `HeldMessages`. Connections deliver in order, and ignore this. */
+  readonly isHeld?: true;
 }
 
 export const PASS: Interception = { isDropped: false, isDuplicated: false, extraDelay: 0 };

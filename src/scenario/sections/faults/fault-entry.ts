@@ -99,13 +99,17 @@ export function readVerb(map: MapTree, timing: readonly string[], context: Entry
   const isRefused = textOf(valueAt(map, 'expected')) === 'refused';
   const target: TargetContext = {
     ...{ ...context, verb: definition.verb, clients: definition.clients === true },
-    ...{ parties, isRefused },
+    ...{ parties, isRefused, namedClients: definition.namedClients === true },
   };
   const subject = readSubject(verbEntry.value, definition, target);
   if (subject.kind === 'message' && parties?.message !== true) {
     const expected = "'when: { send: … }' or 'when: { deliver: … }' in the same entry";
     problems.error(verbEntry.keySpan, `'${definition.verb}' needs a trigger that matches a message`, { expected });
   }
+  if (subject.kind === 'message' && subject.action === 'hold' && when?.kind === 'map' && entryOf(when, 'send') !== null)
+    problems.error(verbEntry.value.span, 'only an arriving message can be held', {
+      expected: "'when: { deliver: … }'",
+    });
   const delay = subject.kind === 'message' && when?.kind === 'map' ? entryOf(when, 'delay') : null;
   if (delay !== null) {
     const suggestion = "Did you mean 'message: { delay: 300ms }'?";

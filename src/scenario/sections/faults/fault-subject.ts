@@ -101,7 +101,7 @@ function checkMember(node: string, { span }: Tree, { problems, cast, joining }: 
 }
 
 function readMessage(tree: Tree, { problems }: TargetContext): FaultSubject {
-  if (tree.kind === 'scalar' && (tree.text === 'drop' || tree.text === 'duplicate')) {
+  if (tree.kind === 'scalar' && (tree.text === 'drop' || tree.text === 'duplicate' || tree.text === 'hold')) {
     return { kind: 'message', action: tree.text };
   }
   const delay = tree.kind === 'map' && tree.entries.length === 1 ? valueAt(tree, 'delay') : null;
@@ -109,7 +109,7 @@ function readMessage(tree: Tree, { problems }: TargetContext): FaultSubject {
     const read = readLeaf(delay, DELAY, problems);
     if (isDistribution(read)) return { kind: 'message', action: 'delay', delay: read };
   } else {
-    const expected = 'drop, duplicate, or { delay: 300ms }';
+    const expected = 'drop, duplicate, hold, or { delay: 300ms }';
     problems.error(tree.span, `${described(tree)} is not a message fault`, { expected });
   }
   return { kind: 'message', action: 'drop' };

@@ -23,6 +23,7 @@ export interface TargetContext {
   /** The name of the fault, used in error messages. */
   readonly verb: string;
   readonly clients: boolean;
+  readonly namedClients?: boolean;
   /** The sender and receiver of the trigger event, or null if the fault has no trigger. */
   readonly parties: EventParties | null;
   /** True if the target is an endpoint of a link. */
@@ -133,8 +134,9 @@ function readParty(tree: ScalarTree, party: 'sender' | 'receiver', context: Targ
   return { kind: 'party', party };
 }
 
-function readClient(tree: ScalarTree, { clients, verb, problems }: TargetContext): Target {
-  if (!clients) problems.error(tree.span, `'${tree.text}' is a client, but ${verb} applies only to nodes`);
+function readClient(tree: ScalarTree, { clients, namedClients, verb, problems }: TargetContext): Target {
+  if (!clients && !namedClients)
+    problems.error(tree.span, `'${tree.text}' is a client, but ${verb} applies only to nodes`);
   return { kind: 'node', name: tree.text };
 }
 

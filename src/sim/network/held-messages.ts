@@ -1,0 +1,44 @@
+import type { Core } from '../core.js';
+import type { SimulationEvent } from '../events/event.js';
+import type { NodeId } from '../message.js';
+
+interface Held {
+  readonly event: SimulationEvent;
+  readonly role: string;
+  readonly epoch: number;
+  hasLeftRole: boolean;
+}
+
+/** Messages that wait until their receiver takes the role again that it had when they arrived. */
+export class HeldMessages {
+  private readonly core: Core;
+  private held: Held[] = [];
+
+  constructor(core: Core) {
+    this.core = core;
+  }
+
+  add(event: SimulationEvent): void {
+    const { role, epoch } = this.core.machines[event.node]!;
+    this.held.push({ event, role, epoch, hasLeftRole: false });
+  }
+
+  /** A node that repeats its role and epoch has not taken the role again. */
+  noteRole(node: NodeId): void {
+    if (this.held.length === 0) return;
+    const { role, epoch } = this.core.machines[node]!;
+    for (const each of this.held) each.hasLeftRole ||= each.event.node === node && each.role !== role;
+    this.release(
+      (each) => each.event.node === node && each.role === role && (each.hasLeftRole || each.epoch !== epoch),
+    );
+  }
+
+  release(isDue: (held: Held) => boolean = () => true): void {
+    const due = this.held.filter(isDue);
+    this.held = this.held.filter((each) => !isDue(each));
+    for (const { event } of due) {
+      event.time = this.core.time;
+      this.core.push(event);
+    }
+  }
+}
