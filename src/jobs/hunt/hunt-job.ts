@@ -7,6 +7,9 @@ import { BaseScenario } from './base-scenario.js';
 import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.js';
 import { isVacuous } from './tally.js';
 
+/** A tenth of the usual budget. A history that needs more would take as long as hundreds of other seeds. */
+const SEARCH_BUDGET = 2_000_000;
+
 const latest = new WeakMap<Subject, { readonly key: string; readonly generator: ScenarioGenerator }>();
 
 /** Returns the scenario generator of a hunt. Fields that the subject sets stay fixed. */
@@ -52,10 +55,11 @@ export function* runGenerated(
 ): Interruptible<SeedOutcome> {
   const { screening } = generated;
   // A hunt reports no metrics, but the artifact of a failure does.
-  const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...options, withoutMetrics: true }, isSample);
+  const limited = { ...options, searchBudget: SEARCH_BUDGET };
+  const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...limited, withoutMetrics: true }, isSample);
   const { verdict } = outcome.result;
   if (verdict === 'pass' || isVacuous(outcome.result) || (screening === undefined && verdict !== 'fail'))
     return outcome;
   yield 'events';
-  return yield* runOne(generated.scenario, seed, options, isSample);
+  return yield* runOne(generated.scenario, seed, limited, isSample);
 }

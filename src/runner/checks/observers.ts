@@ -53,14 +53,19 @@ export function observersOf(
   scenario: Scenario,
   world: World,
   record: boolean | TraceWindow,
-  { strict = false, withoutMetrics = false, inspections = (): number => 0 } = {},
+  {
+    strict = false,
+    withoutMetrics = false,
+    inspections = (): number => 0,
+    searchBudget = undefined as number | undefined,
+  } = {},
 ): Observers {
   const { protocol, clients } = scenario;
   const history = new HistoryRecorder(world);
   const model = clients.workload?.model ?? null;
   const judge = new PropertyChecker(
     checkedProperties(scenario),
-    { world, model, leaderRole: protocol.leaderRole, options: scenario.options, history, inspections },
+    { world, model, leaderRole: protocol.leaderRole, options: scenario.options, history, inspections, searchBudget },
     record !== false,
   );
   const permanentFailures = new PermanentFailures(world);

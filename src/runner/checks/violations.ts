@@ -63,7 +63,7 @@ const TRACKED: PropertyDescriptorMap = {
 };
 
 /** The parts of a run that properties check. */
-interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options'> {
+interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options' | 'searchBudget'> {
   readonly history: HistoryRecorder;
   /** Returns how often the state of a node has been read. */
   readonly inspections?: () => number;
@@ -156,7 +156,7 @@ export class PropertyChecker {
 
   private contextOf(running: RunningProperty, base: Watched): PropertyContext {
     const { name } = running;
-    const { world, model, leaderRole = null, options = {}, history } = base;
+    const { world, model, leaderRole = null, options = {}, history, searchBudget } = base;
     const violate: PropertyContext['violate'] = (nodes, message, atUs = world.now(), evidence = () => [], logIndex) => {
       if (!Array.isArray(nodes) || typeof message !== 'string') {
         throw new Error(
@@ -174,6 +174,7 @@ export class PropertyChecker {
       leaderRole,
       office: leaderRole,
       options,
+      searchBudget,
       shared: (key, create) => {
         const listener = this.shared(key, create);
         running.shared.push(listener);
