@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import type { PropertyContext } from '../../src/checkers/property.js';
 import { BaseScenario } from '../../src/jobs/hunt/base-scenario.js';
 import { runGenerated } from '../../src/jobs/hunt/hunt-job.js';
 import { probe } from '../../src/jobs/hunt/probe.js';
@@ -31,7 +33,8 @@ function violationsOf(generator: ScenarioGenerator, seed: number): readonly stri
 
 /** Returns the first violated property in scenarios of one kind. */
 function firstViolation(generator: ScenarioGenerator, kind: string, scenarios: number): string | undefined {
-  for (const first of firstSeeds(scenarios).filter((seed) => generator.of(seed).kind === kind)) {
+  for (const first of firstSeeds(scenarios)) {
+    if (generator.of(first).kind !== kind) continue;
     for (let seed = first; seed < first + SEEDS_PER_SCENARIO; seed += 1) {
       const [property] = violationsOf(generator, seed);
       if (property !== undefined) return property;
@@ -151,6 +154,42 @@ describe('generated scenarios', () => {
     expect(firstViolation(generator, 'rivals', 400)).toBe('linearizable');
   });
 
+  it.each([
+    ['byzantine-generals', 'silence-is-consent', 'ic1-same-plan', 'cascade'],
+    ['phi-accrual', 'outage-in-window', 'strong-completeness', 'second-failure'],
+    ['phi-accrual', 'own-pause-counted', 'strong-completeness', 'second-failure'],
+  ])('expose the bug %s %s through %s', (use, bug, property, kind) => {
+    expect(firstViolation(generatorOf({ protocol: { use }, bug }), kind, 1000)).toBe(property);
+  });
+
+  it("make a client's clock jump only if servers see that clock", () => {
+    const jumps = (use: string) => {
+      const generator = generatorOf({ protocol: { use } });
+      return firstSeeds(8).some((seed) => JSON.stringify(generator.of(seed).document).includes('"clock":"c1"'));
+    };
+    expect(['multi-primary', 'quorum-replication'].map(jumps)).toEqual([true, false]);
+    const { scenario } = baseOf({
+      protocol: { use: 'multi-primary' },
+      bug: 'believes-clocks',
+      clients: { workload: 'register', count: 1, keys: 1 },
+      run: { for: '1s', settle: '0s' },
+      faults: [{ at: '500ms', clock: 'c1', jump: '-1s' }],
+    });
+    expect(runSeed(scenario, 1).result.violations.map(({ property }) => property)).toContain('read-your-writes');
+  });
+
+  it('combine one Byzantine node with partitions, but never with a second faulty node', () => {
+    const generator = generatorOf({ protocol: { use: 'pbft' } });
+    const entries = firstSeeds(24)
+      .map((seed) => generator.of(seed))
+      .filter(({ kind }) => kind !== 'one-off')
+      .flatMap(({ scenario }) => scenario.nemesis?.entries ?? []);
+    const limited = (verb: string) => [
+      ...new Set(entries.filter((each) => each.verb === verb).map((each) => each.keepMajority)),
+    ];
+    expect(['byzantine', 'crash', 'partition'].map(limited)).toEqual([[true], [true], [false]]);
+  });
+
   it('expose locks that are never released, although every transaction gets a response', () => {
     const fixed = { protocol: { use: 'two-phase-commit' }, bug: 'does-not-resend' };
     const generator = generatorOf({ ...fixed, expect: { always: ['conservation'] } });
@@ -239,6 +278,24 @@ it('counts seeds without a successful operation as passed only if most seeds had
   expect(notes()).toEqual([expect.stringMatching(/^1 of the 3 seeds .* First seed 1: none$/)]);
 });
 
+it('gives the linearizability search of a hunt a smaller budget than that of a run', () => {
+  const budgets: unknown[] = [];
+  const create = (context: PropertyContext) => {
+    budgets.push(context.searchBudget);
+    return {};
+  };
+  const quorum = protocols.find(({ name }) => name === 'quorum-replication')!;
+  const custom = { ...quorum, properties: [...quorum.properties, { name: 'spy', about: '', source: '', create }] };
+  const fixed = { protocol: { use: './mine.js' }, run: { for: '300ms' }, expect: { always: ['spy', 'linearizable'] } };
+  const { scenario } = new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', { ...registry, custom });
+  runSeed(scenario, 1);
+  withoutPause(runGenerated({ kind: 'test', document: {}, scenario }, 1, { strict: false, checkDeterminism: false }));
+  expect(budgets).toEqual([undefined, 2_000_000]);
+  expect(runSeed(scenario, 1, { searchBudget: 1 }).result.inconclusive).toContainEqual(
+    expect.objectContaining({ property: 'linearizable', why: expect.stringMatching(/budget ran out/) }),
+  );
+});
+
 describe('generator 1', () => {
   it('generates the scenarios of version 0.3.0', () => {
     const documents = protocols.flatMap(({ name }) => {
@@ -250,7 +307,10 @@ describe('generator 1', () => {
 
   it('supplies every fourth scenario of generator 2', () => {
     const [one, two] = [generatorOf(RAFT, '1', 1), generatorOf(RAFT, '1')];
-    for (const seed of [5, 21]) expect(two.of(seed).document).toEqual(one.of(seed).document);
+    const seeds = [5, 21, 37, 53];
+    expect(seeds.map((seed) => two.of(seed).kind)).toEqual(seeds.map(() => 'one-off'));
+    // After a rejected scenario, generator 2 varies fewer options.
+    expect(seeds.some((seed) => isDeepStrictEqual(two.of(seed).document, one.of(seed).document))).toBe(true);
   });
 
   it('requires no progress from clients that stop at settle', () => {

@@ -35,6 +35,13 @@ export const slowClients: ClientPattern = (context) => {
   };
 };
 
+/** Like `slowClients`, but with enough operations for a fault that affects only some of them. */
+export const steadyClients: ClientPattern = (context) => ({
+  ...slowClients(context),
+  count: 3,
+  rate: context.time.rate(2, 4),
+});
+
 /** Clients that mostly read, and keep asking every server, including a deposed leader. */
 export const readingClients: ClientPattern = (context) => {
   const { draws, time } = context;
@@ -76,6 +83,28 @@ export const persistentClients: ClientPattern = (context) => {
     ask: isProgram(context.base.scenario.protocol) ? 'sticky' : draws.pick(['sticky', 'any']),
   };
 };
+
+/** Clients that read often and write rarely, so that a node that was cut off briefly has missed nothing. */
+export const rareWriters: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
+  return {
+    ...common(context, workload, 0.1, 0.3),
+    ...withMoreReads(context, workload, [10, 20]),
+    count: 4,
+    rate: time.rate(4, 8),
+    keys: keysOf(draws, workload, 1),
+    ask: 'any',
+  };
+};
+
+/** Clients that write each key only a few times, so that later writes do not repair it. */
+export const scatteredClients: ClientPattern = (context) => ({
+  ...persistentClients(context),
+  count: 3,
+  rate: context.time.rate(3, 8),
+  keys: context.draws.pick([4, 8, 16]),
+});
 
 /** The timeout is between `low` and `high`, but long enough for a healthy cluster to respond. */
 function common(

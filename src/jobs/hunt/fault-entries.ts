@@ -1,29 +1,44 @@
-import { faultNamed } from '../../faults/traits.js';
+import { faultNamed, verbOfSection } from '../../faults/traits.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Document } from '../../scenario/index.js';
 
 /** Whether an entry belongs in `faults`, as opposed to `nemesis`. */
 export function isScripted(entry: Document): boolean {
-  return entry.every === undefined && entry.chance === undefined;
+  return entry.every === undefined && entry.chance === undefined && entry.times === undefined;
 }
 
 /** Whether a generated entry is within the protocol's fault model. */
 export function isTolerated(entry: Document, { survives, cooperates }: ProtocolDefinition): boolean {
   const fault = faultOfEntry(entry);
-  if (fault.needsProtocol && !cooperates.includes(fault.verb)) return false;
+  if (isOperatorCommand(entry) && !cooperates.includes(fault.verb)) return false;
   const noWorseThan = fault.lies === undefined ? fault.noWorseThan?.(entry) : null;
   return [fault.verb, noWorseThan].some((verb) => survives.includes(verb ?? ''));
 }
 
 /** Whether an entry may take out more nodes than the protocol tolerates. Only a nemesis can respect that limit. */
-export function mayExceedLimit(entry: Document, { tolerates }: ProtocolDefinition): boolean {
-  const { disables = false, cutsLinks = false } = faultOfEntry(entry);
-  return tolerates !== undefined && isScripted(entry) && (disables || cutsLinks);
+export function mayExceedLimit(entry: Document, protocol: ProtocolDefinition): boolean {
+  return isScripted(entry) && countsTowardsLimit(entry, protocol);
+}
+
+/**
+ * Whether the nodes that an entry affects count as faulty. The limit of a Byzantine protocol is about what nodes do, so
+ * it does not restrict the network, unless the protocol needs reliable links.
+ */
+export function countsTowardsLimit(entry: Document, protocol: ProtocolDefinition): boolean {
+  const { disables = false, cutsLinks = false, disablesLater } = faultOfEntry(entry);
+  const counts = disables || disablesLater !== undefined || (cutsLinks && !isAsynchronousByzantine(protocol));
+  return protocol.tolerates !== undefined && counts;
+}
+
+/** Whether a protocol tolerates both lies and lost messages. */
+export function isAsynchronousByzantine({ lies, survives }: ProtocolDefinition): boolean {
+  return lies !== undefined && survives.includes(verbOfSection('network'));
 }
 
 /** Whether an entry is a request that the protocol carries out, such as a membership change. */
 export function isOperatorCommand(entry: Document): boolean {
-  return faultOfEntry(entry).needsProtocol === true;
+  const { needsProtocol, lies } = faultOfEntry(entry);
+  return needsProtocol === true && lies === undefined;
 }
 
 function faultOfEntry(entry: Document) {

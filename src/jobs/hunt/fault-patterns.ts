@@ -1,28 +1,17 @@
-// Patterns of faults that bring a cluster into unusual states. Durations are multiples of the protocol's timeout.
-import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+// Patterns of faults that hit nodes. Durations are multiples of the protocol's timeout.
 import type { Document } from '../../scenario/index.js';
-import type { Draws } from '../../sim/random/draws.js';
-import { isTolerated } from './fault-entries.js';
-import type { Occurrences, Profile } from './profile.js';
+import {
+  declaredMessages,
+  messageTypes,
+  outage,
+  type Pattern,
+  type PatternContext,
+  percent,
+  quickRestart,
+  randomName,
+  someVotes,
+} from './pattern.js';
 import { inUs } from './random-options.js';
-import type { Timing } from './timing.js';
-
-export interface PatternContext {
-  readonly draws: Draws;
-  readonly time: Timing;
-  readonly protocol: ProtocolDefinition;
-  readonly profile: Profile;
-  /** The servers that have the counted role. */
-  readonly replicas: readonly string[];
-  /** The leader role, or null if no server reports it. */
-  readonly leader: string | null;
-  /** The interval in which faults start, in timeouts. */
-  readonly from: number;
-  readonly until: number;
-}
-
-/** Returns entries for `nemesis`, or for `faults` if they have an `at` field. */
-export type Pattern = (context: PatternContext) => readonly Document[];
 
 /** Replaces the leader again and again, so that nodes keep uncommitted state of several terms. */
 export const leaderChurn: Pattern = (context) => {
@@ -58,174 +47,6 @@ export const outageAfterRequest: Pattern = (context) => {
   return [{ when, chance: percent(draws, 10, 50), ...outage(context, 'receiver'), max: 1 }];
 };
 
-/** Restarts nodes right after they have voted. A vote is a promise that the node must not forget. */
-export const restartsAfterVotes: Pattern = (context) => {
-  const { draws, time } = context;
-  return someVotes(context).map((send) => {
-    const when = { send, delay: time.random(0.0001, 0.01) };
-    return { when, chance: percent(draws, 40, 100), ...quickRestart(context, 'sender') };
-  });
-};
-
-/** Delays votes, so that elections overlap and a candidate receives votes that are out of date. */
-export const lateVotes: Pattern = (context) => {
-  const { draws, time } = context;
-  const delay = time.range(0, draws.logBetween(0.4, 2));
-  return someVotes(context).map((send) => ({ when: { send }, chance: percent(draws, 50, 100), message: { delay } }));
-};
-
-/** Duplicates votes. This matters only if a quorum needs more than one vote from other nodes. */
-export const duplicatedVotes: Pattern = (context) =>
-  someVotes(context).map((send) => ({ when: { send }, chance: percent(context.draws, 50, 100), message: 'duplicate' }));
-
-/** Restarts nodes faster than their peers notice, so that a node acts on what it has forgotten. */
-export const quickRestarts: Pattern = (context) => [
-  { ...quickRestart(context, anyServer(context)), every: context.time.random(0.4, 4) },
-];
-
-/** Restarts all nodes, or a majority, at the same moment. No surviving node can then mask lost state. */
-export const clusterRestarts: Pattern = (context) => {
-  const { draws, time, protocol } = context;
-  const restart = quickRestart(context, draws.pick(['all', 'all', 'majority']));
-  if (protocol.workloads.length === 0 || draws.chance(0.5)) return [{ ...restart, every: time.random(2, 8) }];
-  // A response to a client promises that the operation is durable.
-  return [
-    { when: { send: 'Reply', delay: time.random(0.0001, 0.01) }, chance: percent(draws, 2, 15), ...restart, max: 1 },
-  ];
-};
-
-/**
- * Restarts the whole cluster right after a response, or a node right after a message that it sent with unsynced
- * writes. The second fault never fires for a node that waits for its disk.
- */
-export const restartsBeforeSync: Pattern = (context) => {
-  const { draws, time, profile, protocol } = context;
-  const type = randomName(draws, profile.messages, declaredMessages(context));
-  if (protocol.workloads.length > 0 && (type === null || draws.chance(0.6))) {
-    const when = { send: 'Reply', ...(context.leader !== null && { from: context.leader }), delay: '1us' };
-    return [{ when, chance: percent(draws, 20, 60), ...quickRestart(context, 'all'), max: 1 }];
-  }
-  return [...new Set([...someVotes(context), ...(type === null ? [] : [type.name])])].map((send) => {
-    const when = { send, unsynced: true, delay: time.random(0.0001, 0.03) };
-    return { when, chance: percent(draws, 30, 100), ...quickRestart(context, 'sender') };
-  });
-};
-
-/** Interrupts a node at a step of the protocol: a disk write, a message or a coverage mark. */
-export const faultAtStep: Pattern = (context) => {
-  const { draws, time } = context;
-  const step = randomStep(context);
-  if (step === null) return [];
-  const { when, chance, isMessage } = step;
-  const delay = draws.chance(0.6) ? { delay: time.random(0.0002, 0.05) } : {};
-  const target = draws.weighted([
-    ['sender', 6],
-    ['receiver', isMessage ? 2 : 0],
-    [context.leader ?? 'any', 1],
-  ]);
-  const fault = draws.chance(0.6) ? quickRestart(context, target) : { ...outage(context, target), max: 1 };
-  return [{ when: { ...when, ...delay }, chance, ...fault }];
-};
-
-/** Delays, drops or duplicates the messages of one type. A delayed message may arrive after a leader change. */
-export const messageFaults: Pattern = (context) => {
-  const { draws, time } = context;
-  const type = randomName(draws, context.profile.messages, declaredMessages(context));
-  if (type === null) return [];
-  const message = draws.weighted<unknown>([
-    [{ delay: time.range(0, draws.logBetween(0.5, 8)) }, 4],
-    ['drop', 2],
-    ['duplicate', 1],
-  ]);
-  return [{ when: { send: type.name }, chance: percent(draws, type.isRare ? 20 : 5, 70), message }];
-};
-
-/** Cuts single links, so that nodes disagree about which nodes are reachable. */
-export const cutLinks: Pattern = (context) => {
-  const { draws, time, leader } = context;
-  const one = { any: 1 };
-  const ends = draws.weighted<Document>([
-    [{ from: one, to: one }, 4],
-    [{ from: leader, to: one }, leader === null ? 0 : 2],
-    [{ from: 'all', to: leader ?? one }, 1],
-  ]);
-  return [{ block: ends, every: time.random(0.7, 2.5), for: outageLength(context), max: 2 }];
-};
-
-/** Keeps two nodes or groups apart most of the time, while a node in the middle hears from both. */
-export const bridges: Pattern = ({ draws, time }) => [
-  { partition: 'bridge', every: time.exactly(0.1), for: time.range(1.5, draws.between(2, 5)), max: 1 },
-];
-
-/**
- * Makes the first election a contest for one node that keeps restarting. At startup all logs are equal, so every
- * candidate can win, and the votes stay in flight for long enough to give each candidate its turn.
- */
-export const contestedStart: Pattern = (context) => {
-  const { draws, time, profile } = context;
-  const send = profile.votes.at(-1) ?? someVotes(context)[0];
-  if (send === undefined) return [];
-  const held = draws.logBetween(0.3, 1);
-  return [
-    { at: '0s', partition: 'bridge' },
-    { when: { send }, chance: '100%', message: { delay: time.range(held / 2, held) } },
-    { when: { send, delay: time.random(0.005, 0.05) }, chance: '100%', ...quickRestart(context, 'sender') },
-  ];
-};
-
-export const partitions: Pattern = ({ draws, time, replicas }) => {
-  const ring = replicas.length >= 5 ? ['majorities-ring'] : [];
-  const partition = draws.pick(['bridge', 'majority-minority', 'halves', 'random', ...ring]);
-  return [{ partition, every: time.random(0.2, 2), for: time.range(1, draws.logBetween(2, 8)), max: 1 }];
-};
-
-/** Makes links slow and lets them duplicate messages, so that copies arrive long after the original. */
-export const slowLinks: Pattern = ({ draws, time }) => {
-  const link = draws.pick([
-    { from: { any: 1 }, to: { any: 1 } },
-    { from: { any: 1 }, to: 'all' },
-    { from: 'all', to: 'all' },
-  ]);
-  const duplicate = draws.chance(0.5) ? { duplicate: percent(draws, 10, 80) } : {};
-  const delay = time.range(0, draws.logBetween(0.3, 6));
-  return [{ link, delay, ...duplicate, every: time.random(1.5, 5), for: time.range(0.2, 1.5), max: 1 }];
-};
-
-/**
- * Holds back the messages to or from the leader, and then cuts it off while those messages are still in flight. They
- * arrive after a successor has been elected. The cut is total loss, because a blocked link also drops messages in flight.
- */
-export const lateMessages: Pattern = ({ draws, time, leader, replicas, from, until }) => {
-  const [held, cut] = [draws.logBetween(0.3, 1.2), draws.between(3, 7)];
-  const direction = draws.weighted([
-    ['inbound', 3],
-    ['outbound', 1],
-  ]);
-  const faults: Document[] = [];
-  for (let at = from + draws.between(0.5, 1.5); at + held + cut < until; at += held + cut + draws.between(1, 2)) {
-    const node = leader ?? draws.pick(replicas);
-    const [inbound, outbound] = [
-      { from: 'all', to: node },
-      { from: node, to: 'all' },
-    ];
-    faults.push(
-      {
-        at: time.exactly(at),
-        link: direction === 'inbound' ? inbound : outbound,
-        delay: time.range(0, cut),
-        for: time.exactly(held),
-      },
-      ...[inbound, outbound].map((link) => ({
-        at: time.exactly(at + held),
-        link,
-        loss: '100%',
-        for: time.exactly(cut),
-      })),
-    );
-  }
-  return faults;
-};
-
 /** Pauses the leader, or cuts it off from some or all nodes, so that it overlaps with its successor. */
 export const deposedLeader: Pattern = ({ draws, time, leader }) => {
   const target = leader ?? 'any';
@@ -237,10 +58,41 @@ export const deposedLeader: Pattern = ({ draws, time, leader }) => {
   return [{ ...fault, every: time.random(0.5, 2), for: time.range(1.2, draws.between(2, 5)), max: 1 }];
 };
 
+/** Suspends the leader together with its clock, as a migration of its virtual machine does. */
+export const suspendedLeader: Pattern = ({ draws, time, leader, replicas, from, until }) => {
+  const faults: Document[] = [];
+  const length = draws.between(1.5, 3);
+  for (let at = from + draws.between(0.5, 1.5); at + length < until; at += length + draws.between(1, 2)) {
+    const node = leader ?? draws.pick(replicas);
+    faults.push(
+      { at: time.exactly(at), clock: node, jump: `-${time.exactly(length)}` },
+      { at: time.exactly(at), isolate: node, for: time.exactly(length + 0.5) },
+      { at: time.exactly(at), pause: node, for: time.exactly(length) },
+    );
+  }
+  return faults;
+};
+
 /** Lets a node fall so far behind that it needs a state transfer. */
 export const laggingNode: Pattern = (context) => {
   const { draws, time } = context;
   return [{ ...outage(context, 'any'), every: time.random(1, 4), for: time.range(2, draws.between(3, 8)), max: 1 }];
+};
+
+/** Keeps a replica out for most of the run, so that timeouts and estimates grow. */
+export const longOutage: Pattern = (context) => {
+  const { draws, time, replicas, from, until } = context;
+  const start = from + draws.between(0.5, 2);
+  const length = until - start - draws.between(1, 2);
+  if (length <= 1) return [];
+  const fault = draws.pick(['crash', 'isolate', 'pause']);
+  const node = draws.pick(replicas);
+  // The buffers of a paused process overflow, so it receives only the first messages that were sent to it.
+  const overflow = { at: time.exactly(start + 0.3), isolate: node, for: time.exactly(length - 0.3) };
+  return [
+    { at: time.exactly(start), [fault]: node, for: time.exactly(length) },
+    ...(fault === 'pause' ? [overflow] : []),
+  ];
 };
 
 /**
@@ -277,24 +129,90 @@ function catchUp(context: PatternContext, node: string, lossProbability: number)
   return back + 1.5 < until ? faults : [];
 }
 
-/** Suspends the leader together with its clock, as a migration of its virtual machine does. */
-export const suspendedLeader: Pattern = ({ draws, time, leader, replicas, from, until }) => {
-  const faults: Document[] = [];
-  const length = draws.between(1.5, 3);
-  for (let at = from + draws.between(0.5, 1.5); at + length < until; at += length + draws.between(1, 2)) {
-    const node = leader ?? draws.pick(replicas);
-    faults.push(
-      { at: time.exactly(at), clock: node, jump: `-${time.exactly(length)}` },
-      { at: time.exactly(at), isolate: node, for: time.exactly(length + 0.5) },
-      { at: time.exactly(at), pause: node, for: time.exactly(length) },
-    );
-  }
-  return faults;
+/** Restarts nodes faster than their peers notice, so that a node acts on what it has forgotten. */
+export const quickRestarts: Pattern = (context) => [
+  { ...quickRestart(context, anyServer(context)), every: context.time.random(0.4, 4) },
+];
+
+/** Restarts all nodes, or a majority, at the same moment. No surviving node can then mask lost state. */
+export const clusterRestarts: Pattern = (context) => {
+  const { draws, time, protocol } = context;
+  const restart = quickRestart(context, draws.pick(['all', 'all', 'majority']));
+  if (protocol.workloads.length === 0 || draws.chance(0.5)) return [{ ...restart, every: time.random(2, 8) }];
+  // A response to a client promises that the operation is durable.
+  return [
+    { when: { send: 'Reply', delay: time.random(0.0001, 0.01) }, chance: percent(draws, 2, 15), ...restart, max: 1 },
+  ];
+};
+
+/** Restarts nodes right after they have voted. A vote is a promise that the node must not forget. */
+export const restartsAfterVotes: Pattern = (context) => {
+  const { draws, time } = context;
+  return someVotes(context).map((send) => {
+    const when = { send, delay: time.random(0.0001, 0.01) };
+    return { when, chance: percent(draws, 40, 100), ...quickRestart(context, 'sender') };
+  });
+};
+
+/** Restarts the whole cluster right after a response, which promises that the operation is durable. */
+export const restartsAfterResponse: Pattern = (context) => {
+  const when = { send: 'Reply', ...(context.leader !== null && { from: context.leader }), delay: '1us' };
+  return [{ when, chance: percent(context.draws, 20, 60), ...quickRestart(context, 'all'), max: 1 }];
+};
+
+/** Restarts a node right after a message that it sent with unsynced writes. A node that waits for its disk is spared. */
+export const restartsAfterUnsyncedMessages: Pattern = (context) => {
+  return messageTypes(context).map((send) => {
+    const when = { send, unsynced: true, delay: '1us' };
+    return { when, chance: percent(context.draws, 15, 100), ...quickRestart(context, 'sender') };
+  });
+};
+
+/** Crashes nodes in the middle of the writes of one step, so that only the first of them survive. */
+export const tornWrites: Pattern = (context) => {
+  const { draws, profile, protocol } = context;
+  const file = randomName(draws, profile.writes, protocol.disk);
+  if (file === null) return [];
+  const chance = file.isRare ? percent(draws, 30, 70) : percent(draws, 5, 30);
+  return [{ when: { write: file.name }, chance, ...quickRestart(context, 'sender'), torn: true }];
+};
+
+/** Interrupts a node at a step of the protocol: a disk write, a message or a coverage mark. */
+export const faultAtStep: Pattern = (context) => {
+  const { draws, time } = context;
+  const step = randomStep(context);
+  if (step === null) return [];
+  const { when, chance, isMessage } = step;
+  const delay = draws.chance(0.6) ? { delay: time.random(0.0002, 0.05) } : {};
+  const target = draws.weighted([
+    ['sender', 6],
+    ['receiver', isMessage ? 2 : 0],
+    [context.leader ?? 'any', 1],
+  ]);
+  const fault = draws.chance(0.6) ? quickRestart(context, target) : { ...outage(context, target), max: 1 };
+  return [{ when: { ...when, ...delay }, chance, ...fault }];
+};
+
+/** Crashes a node between the messages of one step, and keeps it down until the others have dealt with that. */
+export const interruptedBroadcasts: Pattern = (context) => {
+  const { draws, time, profile } = context;
+  const type = randomName(draws, profile.messages, draws.chance(0.3) ? declaredMessages(context) : []);
+  if (type === null) return [];
+  return [
+    { when: { send: type.name }, chance: percent(draws, 20, 40), crash: 'sender', for: time.range(2, 7), max: 1 },
+  ];
 };
 
 export const clockJumps: Pattern = ({ draws, time, leader }) => {
   const most = time.random(0.5, 8);
   return [{ clock: draws.pick(['any', leader ?? 'any']), jump: `-${most}..${most}`, every: time.random(0.3, 2) }];
+};
+
+/** Makes a client's clock jump, if servers see that clock. */
+export const clientClockJumps: Pattern = ({ draws, time, protocol }) => {
+  if (protocol.datesRequests !== true || draws.chance(0.5)) return [];
+  const most = time.random(1, 8);
+  return [{ clock: 'c1', jump: `-${most}..${most}`, every: time.random(0.5, 2) }];
 };
 
 export const stalledDisks: Pattern = (context) => {
@@ -303,47 +221,22 @@ export const stalledDisks: Pattern = (context) => {
   return [{ disk: anyServer(context), stall: true, every: time.random(1, 4), for: time.range(0.1, 2), max: 1 }];
 };
 
-export const byzantineNodes: Pattern = ({ draws, time, protocol: { lies = {} }, leader }) =>
-  Object.keys(lies)
-    .filter(() => draws.chance(0.7))
-    .map((lie) => ({
-      byzantine: draws.pick(['any', leader ?? 'any']),
-      [lie]: true,
-      every: time.random(0.1, 2),
-      for: time.range(1, 12),
-    }));
-
-/** Makes a node unavailable for about as long as a failover takes. */
-function outage(context: PatternContext, target: string): Document {
-  const fault = context.draws.weighted<Document>([
-    [{ isolate: target }, 10],
-    [{ crash: target, torn: true }, 5],
-    [{ pause: target }, 2],
-    [{ kill: target }, 1],
-    [{ stop: target }, 1],
-  ]);
-  return { ...(isTolerated(fault, context.protocol) ? fault : { crash: target }), for: outageLength(context) };
-}
-
-function outageLength({ draws, time }: PatternContext): string {
-  return time.range(draws.logBetween(0.4, 1.2), draws.logBetween(1.2, 3.2));
-}
-
-function quickRestart({ draws, time }: PatternContext, target: string): Document {
-  return { crash: target, ...(draws.chance(0.5) && { torn: true }), for: time.range(0.002, draws.pick([0.02, 0.08])) };
-}
+/** Makes one node lie from the start, before other faults can use up the failures that the protocol tolerates. */
+export const byzantineNodes: Pattern = ({ draws, time, protocol: { lies = {} } }) => {
+  const names = Object.keys(lies);
+  if (names.length === 0) return [];
+  const chosen = Object.fromEntries(
+    [draws.pick(names), ...names.filter(() => draws.chance(0.15))].map((lie) => [lie, true]),
+  );
+  return draws.chance(0.7)
+    ? [{ byzantine: 'any', ...chosen, times: 1, between: ['0s', '0s'] }]
+    : [{ byzantine: 'any', ...chosen, every: time.random(0.1, 2), for: time.range(1, 12), max: 1 }];
+};
 
 /** A random selector skips nodes with a secondary role, such as a coordinator, so these roles are named. */
 function anyServer({ draws, protocol: { roles = {}, countedRole } }: PatternContext): string {
   const secondary = Object.keys(roles).filter((role) => role !== countedRole && roles[role]! > 0);
   return countedRole !== undefined && secondary.length > 0 && draws.chance(0.4) ? draws.pick(secondary) : 'any';
-}
-
-/** If no election was observed, any message that is rare in a healthy cluster may be a vote. */
-function someVotes({ draws, profile: { votes, messages } }: PatternContext): readonly string[] {
-  if (votes.length > 0)
-    return votes.filter((_, index) => (index === votes.length - 1 ? draws.chance(0.85) : draws.chance(0.5)));
-  return messages.rare.length === 0 ? [] : [draws.pick(messages.rare)];
 }
 
 function randomStep(context: PatternContext) {
@@ -356,21 +249,4 @@ function randomStep(context: PatternContext) {
   if (name === null) return null;
   const chance = name.isRare ? percent(draws, 15, 80) : percent(draws, 1, 15);
   return { when: { [event]: name.name }, chance, isMessage: event === 'send' || event === 'deliver' };
-}
-
-/** Requests of clients and operators are not messages between servers. */
-function declaredMessages({ protocol }: PatternContext): readonly string[] {
-  return Object.keys(protocol.receives).filter((type) => !['Request', 'Reply', 'Reconfigure'].includes(type));
-}
-
-/** Prefers observed names, because a name that is only declared may need options that are not set. */
-function randomName(draws: Draws, { frequent, rare }: Occurrences, declared: readonly string[]) {
-  const names = [...frequent, ...rare, ...rare, ...declared];
-  if (names.length === 0) return null;
-  const name = draws.pick(names);
-  return { name, isRare: !frequent.includes(name) };
-}
-
-function percent(draws: Draws, low: number, high: number): string {
-  return `${Math.round(draws.logBetween(low, high))}%`;
 }

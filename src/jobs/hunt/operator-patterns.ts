@@ -1,7 +1,7 @@
 // Patterns of commands that an operator gives. Durations are multiples of the protocol's timeout.
 import { RETRY_INTERVAL } from '../../faults/verbs/reconfigure.js';
 import type { Document } from '../../scenario/index.js';
-import type { Pattern, PatternContext } from './fault-patterns.js';
+import type { Pattern, PatternContext } from './pattern.js';
 
 export const leadershipTransfers: Pattern = ({ time, leader, replicas }) =>
   leader === null

@@ -5,12 +5,13 @@ import type { Document } from '../../scenario/index.js';
 import type { Draws } from '../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { isProgram } from './client-patterns.js';
-import { isOperatorCommand, isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
-import type { PatternContext } from './fault-patterns.js';
+import { countsTowardsLimit, isOperatorCommand, isScripted, isTolerated, mayExceedLimit } from './fault-entries.js';
+import { clientClockJumps } from './fault-patterns.js';
 import { randomHardware, reliableHardware, slowDisks } from './hardware.js';
 import { RECOVERY } from './liveness.js';
 import { oneOffFaults } from './one-off-faults.js';
 import { decidesOnce, nodesWith } from './one-off-scenario.js';
+import type { PatternContext } from './pattern.js';
 import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 import { inUs, randomOptions } from './random-options.js';
 import type { Strategy } from './strategies.js';
@@ -33,7 +34,10 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const reliesOnProbe =
     checksLiveness && protocol.progressDespite === undefined && (strategy.liveness !== 'healed' || draws.chance(0.5));
   // Randomly chosen options would override the options of a preset.
-  const keepsOptions = reliesOnProbe || base.scenario.preset !== undefined;
+  const keepsOptions =
+    reliesOnProbe ||
+    base.scenario.preset !== undefined ||
+    (strategy.prefersDefaultOptions === true && draws.chance(0.6));
   const options = keepsOptions
     ? {}
     : effective(
@@ -80,6 +84,7 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   };
   const entries = [
     ...strategy.faults.flatMap(([pattern, probability]) => (draws.chance(probability) ? pattern(context) : [])),
+    ...clientClockJumps(context),
     ...(strategy.liveness === 'none' && draws.chance(0.15) ? scaledOneOffFaults(context, plan, options, servers) : []),
   ].filter((entry) => isTolerated(entry, protocol) && !mayExceedLimit(entry, protocol));
   const document = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
@@ -187,8 +192,9 @@ function scaledOneOffFaults(
 
 function withFaults(document: Document, entries: readonly Document[], { base, protocol }: RecurringPlan): Document {
   const faults = [...base.fixedFaults, ...entries.filter(isScripted)];
-  const keep = protocol.tolerates === undefined ? {} : { keep: 'majority' };
-  const recurring = entries.filter((entry) => !isScripted(entry)).map((entry) => ({ ...entry, ...keep }));
+  const recurring = entries
+    .filter((entry) => !isScripted(entry))
+    .map((entry) => (countsTowardsLimit(entry, protocol) ? { ...entry, keep: 'majority' } : entry));
   // A nemesis that the user has chosen stays as it is.
   const nemesis = base.fixed.nemesis === undefined && recurring.length > 0 ? { nemesis: recurring } : {};
   return { ...document, ...(faults.length > 0 && { faults }), ...nemesis };
@@ -203,7 +209,8 @@ function withPersistentFaults(
 ): Document {
   const { draws, time, replicas, leader, from, until } = context;
   const { base, protocol, profile } = plan;
-  const sparesLastReplica = plan.strategy.dependsOnLastReplica === true && replicas.length > 1;
+  const { dependsOnLastReplica, failsInLast } = plan.strategy;
+  const sparesLastReplica = dependsOnLastReplica === true && replicas.length > 1;
   const options = base.load(document).scenarios[0]?.options ?? base.scenario.options;
   const kinds = protocol.progressDespite?.(options) ?? profile.progressDespite;
   const most = protocol.tolerates?.(replicas.length, options) ?? Math.floor((replicas.length - 1) / 2);
@@ -214,7 +221,9 @@ function withPersistentFaults(
   const needsRepair = protocol.roles !== undefined || protocol.tolerates !== undefined;
   const count = needsRepair || protocol.progressDespite === undefined ? Math.min(1, most) : most;
   const persistent = Array.from({ length: count }, () => {
-    const at = needsRepair ? until + RECOVERY : draws.between(sparesLastReplica ? until - 1.5 : from, until - 0.1);
+    const at = needsRepair
+      ? until + RECOVERY
+      : draws.between(failsInLast === undefined ? from : until - failsInLast, until - 0.1);
     const candidates = sparesLastReplica ? replicas.slice(0, -1) : replicas;
     const target = leader !== null && !sparesLastReplica && draws.chance(0.6) ? leader : draws.pick(candidates);
     return { at: time.exactly(at), ...persistentFault(draws.pick(kinds), target, context), for: 'forever' };

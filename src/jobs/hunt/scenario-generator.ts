@@ -7,9 +7,10 @@ import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
 import { isProgram, toleratesUnknownOutcomes } from './client-patterns.js';
+import { isAsynchronousByzantine } from './fault-entries.js';
 import { needsFinalReads, withFinalReads } from './final-reads.js';
 import { withLiveness } from './liveness.js';
-import { oneOffScenario } from './one-off-scenario.js';
+import { oneOffScenario, survives } from './one-off-scenario.js';
 import type { Profile } from './profile.js';
 import { inUs } from './random-options.js';
 import { recurringScenario } from './recurring-scenario.js';
@@ -17,19 +18,22 @@ import { seedsPerScenario } from './result.js';
 import * as strategies from './strategies.js';
 
 /**
- * The kinds of scenario take turns, so that even a short hunt tries all of them. Null stands for a scenario with
- * one-off faults.
+ * The kinds of scenario take turns, so that even a short hunt tries all of them. The first kind is the cheapest
+ * to run. Null stands for a scenario with one-off faults.
  */
 const ROTATION = [
-  [strategies.handover, null, strategies.rivals, strategies.lateMessages],
-  [strategies.unsyncedWrites, null, strategies.neededReplica, strategies.unsyncedWrites],
+  [strategies.unsyncedWrites, null, strategies.handover, strategies.rivals],
+  [strategies.lateMessages, null, strategies.neededReplica, strategies.staleVotes],
   [strategies.degraded, null, strategies.churn, strategies.staleLeader],
   [strategies.rivals, null, strategies.restarts, strategies.recovery],
-  [strategies.handover, null, strategies.reordering, strategies.degraded],
-  [strategies.firstElection, null, strategies.restarts, strategies.operations],
-  [strategies.splits, null, strategies.rivals, strategies.reconfiguration],
+  [strategies.handover, null, strategies.reordering, strategies.tornWrites],
+  [strategies.firstElection, null, strategies.lossy, strategies.operations],
+  [strategies.splits, null, strategies.earlySuccessor, strategies.reconfiguration],
+  [strategies.staleMessages, null, strategies.unsyncedPromises, strategies.catchUp],
+  [strategies.secondFailure, null, strategies.cascade, strategies.unsyncedFailover],
+  [strategies.handover, null, strategies.restarts, strategies.degraded],
   [strategies.staleLeader, null, strategies.recovery, strategies.reordering],
-  [strategies.catchUp, null, strategies.handover, strategies.catchUp],
+  [strategies.catchUp, null, strategies.rivals, strategies.tornWrites],
 ].flat();
 /** Programs declare no messages or files for one-off faults to aim at, so these kinds take most of those turns. */
 const FOR_PROGRAMS = [
@@ -42,6 +46,9 @@ const FOR_PROGRAMS = [
   strategies.lateMessages,
   strategies.catchUp,
   strategies.rivals,
+  strategies.handover,
+  strategies.lateMessages,
+  null,
 ];
 /** Most kinds set replicas against each other. A single server is instead tested for durability, recovery and load. */
 const FOR_ONE_SERVER = [
@@ -108,7 +115,7 @@ export class ScenarioGenerator {
     // A server takes about as long to restart as to start, and may need an election afterwards.
     const slowestUs = runsPrograms ? profile.timeoutUs + profile.startupUs / 2 : profile.timeoutUs;
     const isSlow = Math.max(slowestUs, profile.startupUs / 2) > ONE_OFF_TIMEOUT_US;
-    const strategy = ROTATION[turn] ?? (runsPrograms ? FOR_PROGRAMS[Math.floor(turn / 4)] : null) ?? null;
+    const strategy = strategyOf(turn, this.base.scenario.protocol);
     return (
       (strategy && this.recurring(draws, this.adapted(strategy, draws), profile)) ??
       (isSlow ? this.recurring(draws, draws.pick([strategies.churn, strategies.restarts]), profile) : null) ??
@@ -140,8 +147,9 @@ export class ScenarioGenerator {
       operator: protocol.cooperates.some((verb) => protocol.survives.includes(verb)),
     };
     if (strategy.needs !== undefined && !supports[strategy.needs]) return null;
-    const plan = { base, protocol: without(protocol, protocol.notFuzzed), profile, strategy };
+    const varied = without(protocol, protocol.notFuzzed);
     for (let attempt = 0; attempt < MOST_ATTEMPTS.recurring; attempt += 1) {
+      const plan = { base, protocol: withFewerOptions(draws, varied, attempt), profile, strategy };
       const document = recurringScenario(draws, plan);
       const scenario = this.validated(document);
       if (scenario === null || this.checksTooMuch(scenario)) continue;
@@ -183,13 +191,14 @@ export class ScenarioGenerator {
 
   private oneOff(draws: Draws, profile: Profile | null): GeneratedScenario {
     const { base } = this;
-    const { notFuzzed = [], notInGenerator1 = [], nemesisFaults, survives } = base.scenario.protocol;
+    const { notFuzzed = [], notInGenerator1 = [], nemesisFaults, survives: tolerated } = base.scenario.protocol;
     const protocol = {
       ...without(base.scenario.protocol, [...notFuzzed, ...notInGenerator1]),
-      survives: profile === null ? (nemesisFaults ?? survives) : survives,
+      survives: profile === null ? (nemesisFaults ?? tolerated) : tolerated,
     };
     for (let attempt = 0; attempt < MOST_ATTEMPTS.oneOff; attempt += 1) {
-      const document = oneOffScenario(draws, base, protocol);
+      const varied = profile === null ? protocol : withFewerOptions(draws, protocol, attempt);
+      const document = oneOffScenario(draws, base, varied);
       // The released sequence of scenarios includes options without an effect, and recognizes them by this text.
       const scenario = this.validated(document, 'has no effect');
       if (scenario === null || !this.promisesEnough(scenario, draws) || this.checksTooMuch(scenario)) continue;
@@ -248,6 +257,16 @@ export class ScenarioGenerator {
   }
 }
 
+/** Returns the kind of scenario for a turn of the rotation, or null for one-off faults. */
+function strategyOf(turn: number, protocol: ProtocolDefinition): strategies.Strategy | null {
+  const strategy = ROTATION[turn] ?? null;
+  if (strategy !== null)
+    return strategy.disturbsNetwork && !survives(protocol, 'network') ? strategies.cascade : strategy;
+  if (protocol.runsPrograms) return FOR_PROGRAMS[Math.floor(turn / 4)] ?? null;
+  // A lie is outvoted unless honest messages are lost, so Byzantine protocols get half of these turns for that.
+  return isAsynchronousByzantine(protocol) && turn % 8 < 4 ? strategies.lossy : null;
+}
+
 /**
  * Whether generated clients give up early on operations whose effects last. The checker would have to try every
  * subset of these operations, and would probably run out of budget.
@@ -255,6 +274,16 @@ export class ScenarioGenerator {
 function isHardToCheck({ clients: { workload, retry } }: Scenario, base: BaseScenario): boolean {
   if (workload === null || retry.attempts >= base.scenario.clients.retry.attempts) return false;
   return !toleratesUnknownOutcomes(workload);
+}
+
+/**
+ * Varies fewer options after each rejected scenario. If most combinations of options give up guarantees, a hunt would
+ * otherwise spend its time on generating them.
+ */
+function withFewerOptions(draws: Draws, protocol: ProtocolDefinition, rejections: number): ProtocolDefinition {
+  if (rejections === 0) return protocol;
+  const kept = Object.entries(protocol.options).filter(() => draws.chance(1 / (1 + rejections)));
+  return { ...protocol, options: Object.fromEntries(kept) };
 }
 
 /** Removes options, messages and coverage marks from a definition. */

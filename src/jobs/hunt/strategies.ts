@@ -1,12 +1,23 @@
-import { busyClients, type ClientPattern, persistentClients, readingClients, slowClients } from './client-patterns.js';
+import {
+  busyClients,
+  type ClientPattern,
+  persistentClients,
+  rareWriters,
+  readingClients,
+  scatteredClients,
+  slowClients,
+  steadyClients,
+} from './client-patterns.js';
 import * as patterns from './fault-patterns.js';
+import * as network from './network-patterns.js';
 import * as operator from './operator-patterns.js';
+import type { Pattern } from './pattern.js';
 
 /** A kind of scenario with recurring faults. */
 export interface Strategy {
   readonly name: string;
   /** The fault patterns, each with the probability that a scenario includes it. */
-  readonly faults: readonly (readonly [pattern: patterns.Pattern, probability: number])[];
+  readonly faults: readonly (readonly [pattern: Pattern, probability: number])[];
   /** The client patterns, each with its weight. */
   readonly clients: readonly (readonly [pattern: ClientPattern, weight: number])[];
   /** The cluster sizes to choose from. By default, most clusters have three nodes. */
@@ -16,8 +27,14 @@ export interface Strategy {
   /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
   readonly prefersFastHardware?: true;
   readonly hasSlowDisks?: true;
+  /** Set if the faults need a protocol that works as usual. Extreme options often repair or hide their effects. */
+  readonly prefersDefaultOptions?: true;
+  /** Set if the strategy is pointless for a protocol that needs a reliable network. */
+  readonly disturbsNetwork?: true;
   /** Set if the persistent faults hit other replicas, so that clients depend on the last one. */
   readonly dependsOnLastReplica?: true;
+  /** Set if the persistent faults begin this many timeouts before the end of the fault phase, at the earliest. */
+  readonly failsInLast?: number;
   /** What a protocol must support. If it does not, the scenario has one-off faults instead. */
   readonly needs?: 'clients' | 'operator';
   /**
@@ -29,8 +46,8 @@ export interface Strategy {
 
 /** Faults that any scenario may include, so that rare combinations occur too (Groce et al. 2012). */
 const occasional: Strategy['faults'] = [
-  [patterns.messageFaults, 0.2],
-  [patterns.slowLinks, 0.1],
+  [network.messageFaults, 0.2],
+  [network.slowLinks, 0.1],
   [patterns.laggingNode, 0.1],
   [patterns.clockJumps, 0.1],
   [patterns.stalledDisks, 0.05],
@@ -53,8 +70,8 @@ export const churn: Strategy = {
     [patterns.shortLeadership, 0.7],
     [patterns.quickRestarts, 0.4],
     [patterns.faultAtStep, 0.4],
-    [patterns.cutLinks, 0.5],
-    [patterns.partitions, 0.15],
+    [network.cutLinks, 0.5],
+    [network.partitions, 0.15],
     ...occasional,
   ],
   clients: mostlySlow,
@@ -69,9 +86,9 @@ export const handover: Strategy = {
     [patterns.shortLeadership, 0.7],
     [patterns.outageAfterRequest, 0.6],
     [patterns.restartsAfterVotes, 0.3],
-    [patterns.messageFaults, 0.3],
+    [network.messageFaults, 0.3],
     [patterns.quickRestarts, 0.15],
-    [patterns.cutLinks, 0.15],
+    [network.cutLinks, 0.15],
     [patterns.byzantineNodes, 0.8],
   ],
   clients: [[slowClients, 1]],
@@ -81,10 +98,11 @@ export const handover: Strategy = {
 /** Makes two leaders compete for a node that keeps restarting, to expose forgotten promises. */
 export const rivals: Strategy = {
   name: 'rivals',
+  disturbsNetwork: true,
   faults: [
     [patterns.restartsAfterVotes, 0.85],
-    [patterns.lateVotes, 0.5],
-    [patterns.bridges, 1],
+    [network.lateVotes, 0.5],
+    [network.bridges, 1],
     [patterns.quickRestarts, 0.3],
     [patterns.clusterRestarts, 0.2],
     [patterns.outageAfterResponse, 0.4],
@@ -97,9 +115,10 @@ export const rivals: Strategy = {
 /** Exposes forgotten promises in the first election, which needs only a short run. */
 export const firstElection: Strategy = {
   name: 'first-election',
+  disturbsNetwork: true,
   prefersFastHardware: true,
   faults: [
-    [patterns.contestedStart, 1],
+    [network.contestedStart, 1],
     [patterns.byzantineNodes, 0.8],
   ],
   clients: [[busyClients, 1]],
@@ -118,8 +137,8 @@ export const restarts: Strategy = {
     [patterns.clusterRestarts, 0.5],
     [patterns.leaderChurn, 0.6],
     [patterns.shortLeadership, 0.3],
-    [patterns.cutLinks, 0.4],
-    [patterns.partitions, 0.4],
+    [network.cutLinks, 0.4],
+    [network.partitions, 0.4],
     ...occasional,
   ],
   clients: mostlySlow,
@@ -130,8 +149,24 @@ export const restarts: Strategy = {
 export const unsyncedWrites: Strategy = {
   name: 'unsynced-writes',
   hasSlowDisks: true,
+  needs: 'clients',
   faults: [
-    [patterns.restartsBeforeSync, 1],
+    [patterns.restartsAfterResponse, 1],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  sizes: [3],
+  length: [8, 14],
+  liveness: 'none',
+};
+
+/** Exposes votes and other promises between servers that are sent before they are durable. */
+export const unsyncedPromises: Strategy = {
+  name: 'unsynced-promises',
+  hasSlowDisks: true,
+  faults: [
+    [patterns.restartsAfterUnsyncedMessages, 1],
+    [network.bridges, 0.5],
     [patterns.byzantineNodes, 0.8],
   ],
   clients: [[slowClients, 1]],
@@ -143,14 +178,15 @@ export const unsyncedWrites: Strategy = {
 /** Exposes stale reads: a deposed leader keeps its clients. */
 export const staleLeader: Strategy = {
   name: 'stale-leader',
+  disturbsNetwork: true,
   prefersFastHardware: true,
   needs: 'clients',
   faults: [
     [patterns.deposedLeader, 0.8],
     [patterns.suspendedLeader, 0.35],
     [patterns.clockJumps, 0.5],
-    [patterns.cutLinks, 0.3],
-    [patterns.messageFaults, 0.3],
+    [network.cutLinks, 0.3],
+    [network.messageFaults, 0.3],
     [patterns.quickRestarts, 0.2],
     ...occasional,
   ],
@@ -164,11 +200,12 @@ export const staleLeader: Strategy = {
 /** Delivers messages after the end of the term in which they were sent. */
 export const lateMessages: Strategy = {
   name: 'late-messages',
+  disturbsNetwork: true,
   prefersFastHardware: true,
   needs: 'clients',
   faults: [
-    [patterns.lateMessages, 1],
-    [patterns.slowLinks, 0.1],
+    [network.lateMessages, 1],
+    [network.slowLinks, 0.1],
     [patterns.quickRestarts, 0.1],
   ],
   clients: [
@@ -181,15 +218,16 @@ export const lateMessages: Strategy = {
 /** Tests retransmission, catch-up and membership changes under load. */
 export const reordering: Strategy = {
   name: 'reordering',
+  disturbsNetwork: true,
   faults: [
-    [patterns.messageFaults, 0.7],
-    [patterns.slowLinks, 0.6],
+    [network.messageFaults, 0.7],
+    [network.slowLinks, 0.6],
     [patterns.laggingNode, 0.5],
     [patterns.leaderChurn, 0.6],
     [patterns.quickRestarts, 0.3],
     [patterns.faultAtStep, 0.3],
     [operator.membershipChanges, 0.5],
-    [patterns.partitions, 0.3],
+    [network.partitions, 0.3],
     [patterns.byzantineNodes, 0.8],
   ],
   clients: [
@@ -203,10 +241,11 @@ export const reordering: Strategy = {
 /** Tests quorum arithmetic, which has more ways to go wrong with more than three nodes. */
 export const splits: Strategy = {
   name: 'splits',
+  disturbsNetwork: true,
   faults: [
-    [patterns.partitions, 1],
-    [patterns.duplicatedVotes, 0.7],
-    [patterns.lateVotes, 0.3],
+    [network.partitions, 1],
+    [network.duplicatedVotes, 0.7],
+    [network.lateVotes, 0.3],
     [patterns.shortLeadership, 0.3],
     [patterns.outageAfterResponse, 0.3],
     [patterns.byzantineNodes, 0.8],
@@ -222,7 +261,7 @@ export const reconfiguration: Strategy = {
   faults: [
     [operator.changesInMinority, 0.8],
     [operator.membershipChanges, 0.3],
-    [patterns.partitions, 0.7],
+    [network.partitions, 0.7],
     [patterns.leaderChurn, 0.3],
     [operator.leadershipTransfers, 0.3],
   ],
@@ -238,10 +277,10 @@ const beforeRecovery: Strategy['faults'] = [
   [patterns.quickRestarts, 0.25],
   [patterns.clusterRestarts, 0.2],
   [patterns.faultAtStep, 0.35],
-  [patterns.cutLinks, 0.25],
+  [network.cutLinks, 0.25],
   [patterns.laggingNode, 0.4],
-  [patterns.messageFaults, 0.4],
-  [patterns.slowLinks, 0.2],
+  [network.messageFaults, 0.4],
+  [network.slowLinks, 0.2],
 ];
 
 /** Looks for states from which the cluster does not recover. */
@@ -252,6 +291,7 @@ export const recovery: Strategy = {
     [operator.leadershipTransfers, 0.4],
     [operator.membershipChanges, 0.3],
     [patterns.clockJumps, 0.1],
+    [patterns.byzantineNodes, 0.8],
   ],
   clients: [[persistentClients, 1]],
   liveness: 'healed',
@@ -263,7 +303,7 @@ export const catchUp: Strategy = {
   faults: [
     [patterns.interruptedCatchUp, 1],
     [patterns.interruptedCatchUp, 0.3],
-    [patterns.messageFaults, 0.3],
+    [network.messageFaults, 0.3],
     [patterns.byzantineNodes, 0.5],
   ],
   clients: [[persistentClients, 1]],
@@ -287,6 +327,7 @@ export const degraded: Strategy = {
 export const neededReplica: Strategy = {
   name: 'needed-replica',
   dependsOnLastReplica: true,
+  failsInLast: 1.5,
   faults: [[patterns.lossyCatchUp, 1]],
   clients: [[persistentClients, 1]],
   sizes: [3],
@@ -305,4 +346,119 @@ export const operations: Strategy = {
   ],
   clients: [[persistentClients, 1]],
   liveness: 'throughout',
+};
+
+/** Makes most rounds incomplete, so that nodes hold votes and entries of many attempts. */
+export const lossy: Strategy = {
+  name: 'lossy',
+  prefersDefaultOptions: true,
+  prefersFastHardware: true,
+  disturbsNetwork: true,
+  faults: [
+    [patterns.byzantineNodes, 1],
+    [network.heavyLoss, 0.3],
+    [network.lossByType, 1],
+    [network.lossByType, 0.5],
+    [patterns.leaderChurn, 0.7],
+    [patterns.leaderChurn, 0.3],
+  ],
+  clients: [[steadyClients, 1]],
+  sizes: [3, 5, 5],
+  liveness: 'none',
+};
+
+/** Interrupts a step that involves several nodes, and then the recovery from that interruption. */
+export const cascade: Strategy = {
+  name: 'cascade',
+  prefersDefaultOptions: true,
+  prefersFastHardware: true,
+  faults: [
+    [patterns.interruptedBroadcasts, 1],
+    [patterns.interruptedBroadcasts, 1],
+    [patterns.interruptedBroadcasts, 0.5],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[steadyClients, 1]],
+  length: [20, 30],
+  liveness: 'none',
+};
+
+/** Exposes decisions of a failover that are announced before they are durable, and are then made differently. */
+export const unsyncedFailover: Strategy = {
+  name: 'unsynced-failover',
+  faults: [
+    [patterns.restartsAfterUnsyncedMessages, 1],
+    [patterns.leaderChurn, 0.6],
+    [network.cutLinks, 0.4],
+  ],
+  clients: [[scatteredClients, 1]],
+  liveness: 'healed',
+};
+
+/** Exposes a restart that recovers an inconsistent state, such as the first of two writes that belong together. */
+export const tornWrites: Strategy = {
+  name: 'torn-writes',
+  faults: [
+    [patterns.tornWrites, 0.8],
+    [patterns.tornWrites, 0.4],
+    [patterns.quickRestarts, 0.5],
+    [network.heavyLoss, 0.25],
+    [network.cutLinks, 0.5],
+  ],
+  clients: [[scatteredClients, 1]],
+  liveness: 'healed',
+};
+
+/** Exposes a leader that still serves reads in the first moments of its successor. */
+export const earlySuccessor: Strategy = {
+  name: 'early-successor',
+  disturbsNetwork: true,
+  prefersFastHardware: true,
+  needs: 'clients',
+  faults: [[network.gradualIsolation, 1]],
+  clients: [[rareWriters, 1]],
+  sizes: [3],
+  liveness: 'none',
+};
+
+/** Exposes timeouts and estimates that stay too long after an outage, and delay the reaction to the next failure. */
+export const secondFailure: Strategy = {
+  name: 'second-failure',
+  failsInLast: 0.5,
+  faults: [[patterns.longOutage, 1]],
+  clients: [[persistentClients, 1]],
+  sizes: [3],
+  length: [20, 30],
+  liveness: 'persistent',
+};
+
+/** Delivers messages after one or more failovers, possibly to a node that has the same role again. */
+export const staleMessages: Strategy = {
+  name: 'stale-messages',
+  disturbsNetwork: true,
+  faults: [
+    [network.delayByType, 1],
+    [patterns.leaderChurn, 1],
+    [patterns.leaderChurn, 0.5],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[scatteredClients, 1]],
+  sizes: [3, 5],
+  liveness: 'none',
+};
+
+/** Exposes votes that are counted in a later election than their own. */
+export const staleVotes: Strategy = {
+  name: 'stale-votes',
+  disturbsNetwork: true,
+  prefersFastHardware: true,
+  faults: [
+    [network.heldVotes, 1],
+    [network.bridges, 1],
+    [patterns.leaderChurn, 0.7],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  sizes: [3],
+  liveness: 'none',
 };
