@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { encode } from '../../src/os/data.js';
 import { HttpLabeller } from '../../src/os/net/http-labels.js';
 import { addressOf, resolveHost } from '../../src/os/net/names.js';
-import { orphansIn, orphansMessage, type Segment } from '../../src/os/net/segment.js';
+import { orphansMessage, type Segment } from '../../src/os/net/segment.js';
 import { NetStack } from '../../src/os/net/stack.js';
 import { type Connection, RECEIVE_BUFFER_BYTES } from '../../src/os/net/tcp.js';
 import { randomStream } from '../../src/sim/random/random.js';
@@ -60,7 +60,7 @@ function connected(seed = 1, faultRate = 0) {
     client.listener!.onWritable();
     return progress;
   };
-  const endClient = () => stacks[1].peerEnded(0, orphansIn(orphansMessage(stacks[0].orphans())));
+  const endClient = () => stacks[1].peerEnded(0, orphansMessage(stacks[0].orphans()));
   return { client, server, link, errors, run, upload, endClient };
 }
 

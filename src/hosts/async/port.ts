@@ -1,5 +1,5 @@
 import type { OrphanedConnection } from '../../os/net/segment.js';
-import type { Microseconds } from '../../sim/message.js';
+import type { Message, Microseconds } from '../../sim/message.js';
 import type { NodeFiles } from './node-files.js';
 
 // The boundary between the kernel and a program. The two sides run in different realms and exchange only plain data.
@@ -96,7 +96,7 @@ export interface Failure {
 export type ProcessEvent =
   | readonly [kind: 'start' | 'durable' | 'shutdown']
   | readonly [kind: 'timer', id: number]
-  | readonly [kind: 'peer-ended', peer: number, orphans: readonly OrphanedConnection[] | undefined]
+  | readonly [kind: 'peer-ended', peer: number, notice: Message | undefined]
   | readonly [kind: 'message', from: number, message: Envelope];
 
 /** One incarnation of a program. */

@@ -1,7 +1,7 @@
 import type { Fields } from '../../options/fields.js';
 import { encode } from '../../os/data.js';
 import { FILES, type FileRecord } from '../../os/fs/storage.js';
-import { orphansIn, orphansMessage } from '../../os/net/segment.js';
+import { orphansMessage } from '../../os/net/segment.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
@@ -57,8 +57,8 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
     this.dispatch(['durable']);
   }
 
-  override onConnectionReset(peer: NodeId, orphans?: Message): void {
-    this.dispatch(['peer-ended', peer, orphansIn(orphans)]);
+  override onConnectionReset(peer: NodeId, notice?: Message): void {
+    this.dispatch(['peer-ended', peer, notice]);
   }
 
   orphanedSockets(): Message {

@@ -1,5 +1,7 @@
+import type { Message } from '../../sim/message.js';
+import type { ResetNotice } from '../../sim/node.js';
 import { resolveHost } from './names.js';
-import type { NetEnvironment, OrphanedConnection, Segment, Service } from './segment.js';
+import { type NetEnvironment, type OrphanedConnection, orphansIn, type Segment, type Service } from './segment.js';
 import { Connection, type ConnectionListener, type ConnectionOwner, HTTP_PORT } from './tcp.js';
 import { Udp } from './udp.js';
 
@@ -110,17 +112,16 @@ export class NetStack {
 
   /**
    * Handles the kernel's notice that a peer's process has ended, which is repeated for every later segment to that peer.
-   *
-   * @param orphans the encoded result of the peer's `orphans`
+   * Once the peer has restarted, a connection may belong to its new process, so only those that the notice names end.
    */
-  peerEnded(peer: number, orphans: readonly OrphanedConnection[] = []): void {
+  peerEnded(peer: number, notice?: Message): void {
+    const { refused, hasRestarted } = (notice ?? {}) as Partial<ResetNotice>;
     for (const connection of [...this.#connections.values()]) {
       if (connection.peer !== peer) continue;
-      const isThis = (orphan: OrphanedConnection) =>
-        orphan.peer === this.environment.id && orphan.$to === connection.id;
-      const segments = orphans.find(isThis)?.segments ?? null;
-      if (segments === null) connection.onReset();
-      else connection.receiveLast(segments);
+      const orphan = orphansIn(notice)?.find((each) => each.peer === this.environment.id && each.$to === connection.id);
+      const wasRefused = refused !== undefined && isSegment(refused) && refused.$from === connection.id;
+      if (orphan?.segments) connection.receiveLast(orphan.segments);
+      else if (orphan !== undefined || wasRefused || !hasRestarted) connection.onReset();
     }
   }
 

@@ -58,8 +58,8 @@ export class Executor {
   }
 
   /** Refuses a connection on behalf of a killed or stopped process, whose host is still up. */
-  refuse(machine: Machine, from: NodeId): void {
-    this.simulation.termination.sendReset(machine, from);
+  refuse(machine: Machine, from: NodeId, message: Message): void {
+    this.simulation.termination.sendReset(machine, from, message);
   }
 
   private findHandler(machine: Machine, type: MessageType): Handler {

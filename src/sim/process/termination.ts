@@ -1,9 +1,9 @@
 import type { Core } from '../core.js';
 import { EXIT, RESET, SHUTDOWN, SimulationEvent } from '../events/event.js';
-import type { Microseconds, NodeId } from '../message.js';
+import type { Message, Microseconds, NodeId } from '../message.js';
 import type { Connections } from '../network/connections.js';
 import type { Network } from '../network/network.js';
-import type { Handler } from '../node.js';
+import type { Handler, ResetNotice } from '../node.js';
 import type { Executor } from './executor.js';
 import type { Lifecycle } from './lifecycle.js';
 import type { Machine } from './machine.js';
@@ -82,15 +82,16 @@ export class Termination {
   /**
    * Sends a connection reset. The reset is lost only if the link is blocked, because TCP retransmission hides other
    * packet loss.
+   *
+   * @param refused the message to which the reset responds, if any
    */
-  sendReset(from: Machine, to: NodeId): void {
+  sendReset(from: Machine, to: NodeId, refused?: Message): void {
     const { process, incarnation } = this.core.machines[to]!;
     if (process === null || this.isBlocked(from.id, to)) return;
     const link = this.network.link(from.id, to);
     const at = link.arrival(this.core.time + link.latency.quantile(from.faultRandom()));
-    this.core.push(
-      new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, from.orphanedSockets, null, null),
-    );
+    const notice = from.orphanedSockets && { ...from.orphanedSockets, refused, incarnation: from.incarnation };
+    this.core.push(new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, notice, null, null));
   }
 
   deliver(event: SimulationEvent): void {
@@ -132,8 +133,11 @@ export class Termination {
     if (this.isBlocked(peer, machine.id)) return;
     this.core.count(event, 0);
     const handler = machine.process!.onConnectionReset as Handler | undefined;
-    if (handler !== undefined)
-      this.executor.run(machine, handler, 'onConnectionReset', peer, event.message ?? undefined);
+    const sent = event.message as (Message & { readonly incarnation: number }) | null;
+    const notice: ResetNotice | undefined = sent
+      ? { ...sent, hasRestarted: this.core.machines[peer]!.incarnation !== sent.incarnation }
+      : undefined;
+    if (handler !== undefined) this.executor.run(machine, handler, 'onConnectionReset', peer, notice);
     if (machine.isUp) this.connections?.notify(machine.id, peer, this.connections.breaks(machine.id, peer));
   }
 

@@ -46,6 +46,24 @@ describe('a script', () => {
     expect(output.toSorted()).toEqual(['n1 200', 'n2 ECONNREFUSED']);
   });
 
+  it.each(['kill', 'stop'])('keeps the connections that it accepts after a %s and a quick restart', async (verb) => {
+    const files = {
+      'api.mjs': `import { createServer } from 'node:net';
+        createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(80);`,
+      'web.mjs': `import { connect } from 'node:net';
+        const open = () => connect(80, 'api1').on('error', ({ code }) => console.log(code)).resume();
+        const old = open().on('end', () => console.log('the old connection ends'));
+        await new Promise((resolve) => setTimeout(resolve, 1005));
+        open().end('x').on('data', (data) => console.log(String(data)));`,
+    };
+    const scenario = await scenarioOf(project(files), {
+      protocol: { main: { api: './api.mjs', web: './web.mjs' } },
+      network: { latency: '20..40ms' },
+      faults: [{ at: '1s', [verb]: 'api', for: '2ms' }],
+    });
+    for (const seed of [1, 2, 3]) expect(simulate(scenario, seed).output).toEqual(['the old connection ends', 'x']);
+  });
+
   it('reaches other nodes with HTTPS, and resolves their names', async () => {
     const { output } = await simulateBody(
       `const [https, dns] = [await import('node:https'), await import('node:dns/promises')];

@@ -170,9 +170,9 @@ export abstract class ServerNode extends Node<Message, ServerOptions> {
     this.toServer((process) => process.terminate());
   }
 
-  override onConnectionReset(peer: NodeId, orphans?: Message): void {
-    this.toServer(({ net }) => net.peerEnded(peer, orphansIn(orphans)));
-    this.driver?.onConnectionReset(peer, orphans);
+  override onConnectionReset(peer: NodeId, notice?: Message): void {
+    this.toServer(({ net }) => net.peerEnded(peer, notice));
+    this.driver?.onConnectionReset(peer, notice);
   }
 
   orphanedSockets(): Message {

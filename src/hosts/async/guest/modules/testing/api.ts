@@ -16,7 +16,7 @@ export interface Simulated {
   kill(host: string): Promise<void>;
   /** Sends SIGTERM, and SIGKILL if the process has not exited after the grace period. */
   stop(host: string): Promise<void>;
-  /** Starts a host that the test has ended, or crashes and starts a host that is running. This takes 100 ms. */
+  /** Starts a host that the test has ended, or crashes and starts a host that is running. */
   restart(host: string): Promise<void>;
   pause(host: string): Promise<void>;
   resume(host: string): Promise<void>;

@@ -5,8 +5,6 @@ import { system } from '../support.js';
 import { DEFAULT_WITHIN_MS, type Simulated, type SimulationBody, type SimulationSetup, TEST_ROLE } from './api.js';
 
 const ENDINGS = ['crash', 'kill', 'stop'];
-/** How long a process takes to start. Resets for the old process arrive meanwhile, and do not hit new connections. */
-const RESTART_MS = 100;
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -65,7 +63,6 @@ function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
     stop: end('stop'),
     async restart(host) {
       for (const name of nodesIn(host)) if (!ended.delete(name)) await start('crash', [name]);
-      await sleep(RESTART_MS);
       await recover(ENDINGS, nodesIn(host));
     },
     async pause(host) {
