@@ -12,3 +12,11 @@ export function labelOf({ name, variant }: Pick<Scenario, 'name' | 'variant'>): 
 export function isAssertionResult({ kind, name }: Pick<ExpectationResult, 'kind' | 'name'>): boolean {
   return (kind === 'always' || kind === 'violated') && isAssertion(name);
 }
+
+/** Names what the nodes run: the protocol, or the number of programs if the protocol is named after only one of them. */
+export function codeLabelOf({ name, asyncPrograms }: Scenario['protocol']): string {
+  const main = asyncPrograms?.main ?? {};
+  const files = new Set(typeof main === 'string' ? [] : Object.values(main));
+  const isNamedAfterFile = [...files].some((file) => file.split('/').at(-1) === name);
+  return files.size > 1 && isNamedAfterFile ? `${files.size} programs` : name;
+}

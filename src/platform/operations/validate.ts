@@ -1,7 +1,7 @@
 import type { FaultEntry, Target } from '../../faults/fault.js';
 import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import { labelOf } from '../../report/label.js';
+import { codeLabelOf, labelOf } from '../../report/label.js';
 import type { ValidatedFile, ValidationProblem, ValidationResult } from '../../report/validation.js';
 import { worstVerdict } from '../../runner/verdict.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
@@ -64,7 +64,7 @@ async function validateSource(source: ScenarioSource, options: ValidateOptions):
       name: scenario.name,
       variant: scenario.variant,
       label: labelOf(scenario),
-      protocol: scenario.protocol.name,
+      protocol: codeLabelOf(scenario.protocol),
       nodes: scenario.nodes.length,
       seeds: countSeeds(scenario.run.seeds),
       notes: scenario.faults.flatMap(randomTargetsOf),

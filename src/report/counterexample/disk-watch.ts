@@ -1,6 +1,8 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import { printable } from '../terminal/text.js';
 import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
+import { fileRecordOf, pathInWords } from './file-records.js';
 import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
 
@@ -107,7 +109,10 @@ function describe(rows: readonly TraceRow[], format: (value: unknown) => string)
   for (const row of rows) {
     const name = String(row.name);
     const key = keyChangeOf(row)?.variable;
+    const file = fileRecordOf(name, row.entry);
     if (key !== undefined) cells.set(key, format(key));
+    else if (file?.op === 'start') continue;
+    else if (typeof file?.path === 'string') cells.set(file.path, `changes to ${printable(pathInWords(file.path))}`);
     else if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
     else if (row.kind === 'append') appended.set(name, [...(appended.get(name) ?? []), Number(row.index)]);
     else others++;

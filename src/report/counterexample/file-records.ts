@@ -1,8 +1,14 @@
 import type { FileRecord } from '../../os/fs/storage.js';
+import { plural } from '../terminal/text.js';
 
 /** Returns an entry of the log in which a node keeps its files, or null for an entry of any other log. */
 export function fileRecordOf(log: unknown, entry: unknown): FileRecord | null {
   return log === 'files' && typeof entry === 'object' && entry !== null && 'op' in entry ? (entry as FileRecord) : null;
+}
+
+/** Paths are stored with one character per byte. */
+export function pathInWords(path: string): string {
+  return new TextDecoder().decode(Uint8Array.from(path, (byte) => byte.charCodeAt(0))) || '/';
 }
 
 /** Describes a change to a file. Returns null for any other log entry. */
@@ -11,14 +17,12 @@ export function fileRecordInWords(log: unknown, entry: unknown): string | null {
   if (record === null) return null;
   if (record.op === 'start') return 'starts changing files';
   if (typeof record.path !== 'string') return null;
-  // Paths are stored with one character per byte.
-  const decoded = (path: string) => new TextDecoder().decode(Uint8Array.from(path, (byte) => byte.charCodeAt(0)));
-  const path = decoded(record.path) || '/';
+  const path = pathInWords(record.path);
   switch (record.op) {
     case 'write':
-      return `writes ${record.data.length} bytes to ${path} at offset ${record.at}`;
+      return `writes ${plural(record.data.length, 'byte')} to ${path} at offset ${record.at}`;
     case 'truncate':
-      return `truncates ${path} to ${record.size} bytes`;
+      return `truncates ${path} to ${plural(record.size, 'byte')}`;
     case 'sync':
       return `starts to sync ${path}`;
     case 'create':
@@ -27,7 +31,7 @@ export function fileRecordInWords(log: unknown, entry: unknown): string | null {
     case 'mkdir':
       return `creates the directory ${path}`;
     case 'rename':
-      return `renames ${path} to ${decoded(record.newPath)}`;
+      return `renames ${path} to ${pathInWords(record.newPath)}`;
     case 'remove':
       return `removes ${path}`;
     default:

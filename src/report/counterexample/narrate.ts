@@ -56,6 +56,11 @@ export function fateOf({ reason }: TraceRow): string {
   return reasons[String(reason)] ?? `is dropped (${word(reason)})`;
 }
 
+/** Names a timer, as in `Election timer`. The name of a program's own timers is `Timer`, which is not repeated. */
+export function timerInWords(name: string): string {
+  return `${name.replace(/[-_ ]?timer$/i, '')} timer`.trim();
+}
+
 const narrators: Readonly<Record<string, Narrator>> = {
   send: (row) =>
     row.original === undefined
@@ -65,7 +70,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   drop: (row) => {
     return say('↛', 'warn', `${messageInWords(row)} from ${word(row.from)} to ${word(row.to)} ${fateOf(row)}`);
   },
-  timeout: (row) => say('◷', 'dim', `${word(row.timer)} timer expires`),
+  timeout: (row) => say('◷', 'dim', `${timerInWords(word(row.timer))} expires`),
   cell: (row) => say('·', 'dim', `writes ${word(row.name)} = ${word(row.value)}`),
   map: (row) => {
     const name = `${word(row.name)}[${word(row.key)}]`;

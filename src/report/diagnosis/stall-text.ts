@@ -1,6 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import { clientTypeOf, leavesOf } from '../counterexample/message-fields.js';
-import { fateOf } from '../counterexample/narrate.js';
+import { fateOf, timerInWords } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { Painter } from '../painter.js';
 import { figure, moment } from '../quantities.js';
@@ -48,7 +48,7 @@ function actionInWords({ timer, rows: described }: Repeated, rows: readonly Trac
   const names = (field: string) => namesInWords(rows.map((row) => String(row[field])));
   switch (last.kind) {
     case 'timeout':
-      return `${names('node')}: ${rows.every((row) => row.timer === last.timer) ? last.timer : timer} timer expires`;
+      return `${names('node')}: ${timerInWords(String(rows.every((row) => row.timer === last.timer) ? last.timer : timer))} expires`;
     case 'send':
       return `${names('from')} → ${names('to')}: ${messageTypeOf(last)}`;
     case 'drop':

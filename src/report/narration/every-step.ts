@@ -1,7 +1,7 @@
 import type { TraceRow } from '../../runner/result.js';
 import { describeTrace } from '../counterexample/counterexample.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
-import type { Words } from '../counterexample/narrate.js';
+import { timerInWords, type Words } from '../counterexample/narrate.js';
 import { Senders } from '../diagnosis/senders.js';
 import { describeStep, type SliceRow } from '../diagnosis/slice-row.js';
 import { type Step, stepsOf, triggerOf } from '../diagnosis/step.js';
@@ -24,7 +24,7 @@ export function everyStep(trace: readonly TraceRow[], { leaderRole, notation }: 
     const focus = step.rows.map(({ row }) => row).filter(isAction);
     const described = describeStep(step, focus, senders.sendOf(trigger), true);
     const isTimer = trigger.kind === 'timeout' && step.rows.length > 1;
-    return isTimer ? { ...described, text: `${described.text} (${trigger.timer} timer)` } : described;
+    return isTimer ? { ...described, text: `${described.text} (${timerInWords(String(trigger.timer))})` } : described;
   });
 }
 

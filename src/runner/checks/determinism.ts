@@ -1,6 +1,6 @@
 import { seconds } from '../../checkers/wording.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { describeEvent } from '../../sim/events/describe-event.js';
+import { describeCurrentEvent } from '../../sim/events/describe-event.js';
 import { isEqual } from '../../sim/plain-data.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { Run } from '../run.js';
@@ -78,7 +78,7 @@ function describe(a: Simulation, b: Simulation): Divergence {
 
 /** Describes the current event and the effect that differs from the other run. */
 function describeStep(simulation: Simulation, effect: number): string {
-  const event = simulation.current === null ? 'the start' : describeEvent(simulation.current, simulation);
+  const event = describeCurrentEvent(simulation);
   const differs = simulation.effects[effect];
   return `${seconds(simulation.now())}: ${event}${differs === undefined ? '' : `, then ${JSON.stringify(differs)}`}`;
 }

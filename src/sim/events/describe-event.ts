@@ -39,3 +39,11 @@ export function describeEvent(event: SimulationEvent, world: World): string {
       return `fault ${event.node} of the schedule`;
   }
 }
+
+/** Describes what a simulation is doing. Nodes first start before any event. */
+export function describeCurrentEvent(
+  world: World & { readonly current: SimulationEvent | null; readonly active: { readonly id: NodeId } | null },
+): string {
+  if (world.current !== null) return describeEvent(world.current, world);
+  return `${world.active === null ? 'the run' : world.nameOf(world.active.id)} starts`;
+}
