@@ -25,6 +25,8 @@ const FOR_RUNS = ['--no-lazy-feedback-allocation', '--max-valid-polymorphic-map-
  */
 const FOR_SHORT_WORK = ['--interrupt-budget=400000'];
 
+const BASELINE_WEB_ASSEMBLY = ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up'];
+
 /**
  * The kind of process that may change V8 flags. Null if splitbrain is used as a library, because a library must not
  * change its host's V8 flags.
@@ -52,10 +54,24 @@ export function tuneEngine(): void {
  * Later versions gain from optimising it sooner than they would by default.
  */
 export function tuneWebAssembly(): void {
-  const flags = process.versions.node.startsWith('20.')
-    ? ['--no-wasm-dynamic-tiering', '--no-wasm-tier-up']
-    : ['--wasm-tiering-budget=1000000'];
+  const flags = process.versions.node.startsWith('20.') ? BASELINE_WEB_ASSEMBLY : ['--wasm-tiering-budget=1000000'];
   if (owner !== null) for (const flag of flags) setFlagsFromString(flag);
+}
+
+/**
+ * Call this function before compiling PostgreSQL. Simulated statements are small, so optimising the module takes more
+ * time than it saves.
+ */
+export function skipWebAssemblyOptimisation(): void {
+  if (owner !== null) for (const flag of BASELINE_WEB_ASSEMBLY) setFlagsFromString(flag);
+}
+
+/**
+ * Call this function before running a large program. Every start evaluates its modules again, and they live long enough
+ * to reach the old generation, which by default grows fourfold before V8 collects it.
+ */
+export function limitHeapGrowth(): void {
+  if (owner !== null) setFlagsFromString('--heap-growing-percent=50');
 }
 
 /** Whether the heap has room for more work, and the process uses at most `maxBytes`. */

@@ -30,8 +30,8 @@ const LOWERED = { 'async-await': false, 'async-generator': false, 'for-await': f
  * TypeScript, such as JSX files.
  */
 const META = { url: 'file:///app/main.js', filename: '/app/main.js', dirname: '/app' };
-/** Smaller bundles are built as quickly as they are read from the cache. */
-const CACHED_FROM_BYTES = 200_000;
+/** Smaller bundles are built and compiled as quickly as they are read from the cache. */
+export const isLarge = ({ code }: Bundle): boolean => code.length >= 200_000;
 /** Files that decide how imports are resolved and compiled. */
 const SETTINGS_FILES = ['package.json', 'tsconfig.json', 'node_modules', 'node_modules/.package-lock.json'];
 
@@ -58,8 +58,7 @@ export async function bundleProgram(file: string, replace: AsyncPrograms['replac
   if (cached !== null && cached.stamp === stampOf(cached.files)) return cached.bundle;
   try {
     const { bundle, files } = await build(file, replace, directory);
-    if (bundle.code.length >= CACHED_FROM_BYTES)
-      writeCached(key, JSON.stringify({ bundle, files, stamp: stampOf(files) }));
+    if (isLarge(bundle)) writeCached(key, JSON.stringify({ bundle, files, stamp: stampOf(files) }));
     return bundle;
   } catch (error) {
     const { errors } = error as Partial<Esbuild.BuildFailure>;

@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../../../hosts/async/define.js';
 import { NotSimulatedError } from '../../../hosts/async/not-simulated.js';
 import { PROGRAM_SCRIPT, type Project } from '../../../hosts/async/port.js';
+import { UsageError } from '../../../options/usage-error.js';
 import { ProtocolSourceError } from '../../../protocols/kit/check-source.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { CarriedModules } from '../../../report/page/opening.js';
@@ -15,6 +16,8 @@ import { projectRoot, readableProject } from './project.js';
 import { launchInContexts, runtimeCode } from './realms.js';
 
 type Bundles = Readonly<Record<string, Bundle>>;
+
+const NOT_IN_PAGES = [POSTGRES, 'node:fs', 'node:fs/promises'];
 
 /** Scenarios that run the same programs share their bundles until `reloadProtocols` is called. */
 const cache = {
@@ -83,6 +86,7 @@ export async function loadWithoutDefinition(programs: AsyncPrograms, scenario: s
  * The modules that a page needs to run async programs. The last one exports the definition.
  *
  * @param definition the modules of the definition file, or null if the scenario has none
+ * @throws UsageError if a program may need the project's files or PostgreSQL, which a page lacks
  */
 export async function carriedPrograms(
   programs: AsyncPrograms,
@@ -92,6 +96,10 @@ export async function carriedPrograms(
   const source = JSON.stringify(sourceWithoutFile(programs));
   const first = definition ?? [['import { defineAsync } from "', -1, `"; export default defineAsync(${source});`]];
   const bundles = Object.entries(await bundlesOf(programs, dirname(resolve(file))));
+  for (const [program, { chains }] of bundles) {
+    const lacking = NOT_IN_PAGES.find((id) => id in chains);
+    if (lacking !== undefined) throw new UsageError(`A page cannot run ${program}, because it imports ${lacking}.`);
+  }
   const codes = bundles.map(([, { code }]) => [`export default ${code};\n//# sourceURL=${PROGRAM_SCRIPT}`]);
   const table = bundles.map(
     ([name, { code: _, ...info }], index) =>

@@ -5,6 +5,7 @@ import module from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Database } from '../../../hosts/async/port.js';
 import { CustomProtocolError } from '../../load/custom-protocol.js';
+import { skipWebAssemblyOptimisation } from '../../pool/engine.js';
 import { readCached, writeCached } from './cache.js';
 import { type Emscripten, snapshotOf } from './postgres-snapshot.js';
 
@@ -83,6 +84,7 @@ class VirtualInputs {
 }
 
 async function boot({ version, load }: Installation, inputs: VirtualInputs): Promise<Pglite> {
+  skipWebAssemblyOptimisation();
   const PGlite = load();
   const startParams = [...PGlite.defaultStartParams, '-c', 'shared_buffers=2MB', '-c', 'timezone=UTC'];
   const key = `initdb ${version}`;

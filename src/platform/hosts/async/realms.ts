@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { cachedDataVersionTag } from 'node:v8';
 import vm from 'node:vm';
 import type { StartProcess } from '../../../hosts/async/guest/runtime.js';
 import type { ProgramCode } from '../../../hosts/async/guest/system.js';
 import { type Launch, PROGRAM_SCRIPT } from '../../../hosts/async/port.js';
-import type { Bundle } from './bundle.js';
+import { limitHeapGrowth } from '../../pool/engine.js';
+import { type Bundle, isLarge } from './bundle.js';
+import { readCached, writeCached } from './cache.js';
 import { runtimeDirectory } from './modules.js';
 import { Snapshot } from './snapshot.js';
 
@@ -28,25 +31,49 @@ function createRealm(runtime: vm.Script, program: vm.Script): Realm {
   return { start, code: program.runInContext(context), pristine: new Snapshot(vm.runInContext('globalThis', context)) };
 }
 
+/** A compiled program, and the contexts in which it has run. */
+interface Pool {
+  readonly script: vm.Script;
+  readonly idle: Realm[];
+  /** The key under which to cache the bytecode, or null if that is unnecessary. */
+  missingKey: string | null;
+}
+
+function createPool(bundle: Bundle): Pool {
+  const options = { filename: PROGRAM_SCRIPT };
+  if (!isLarge(bundle)) return { script: new vm.Script(bundle.code, options), idle: [], missingKey: null };
+  limitHeapGrowth();
+  // The tag covers V8's version and flags. V8 itself compares only the length of the source.
+  const key = `bytecode ${cachedDataVersionTag()} ${bundle.code}`;
+  const script = new vm.Script(bundle.code, { ...options, cachedData: readCached(key) ?? undefined });
+  return { script, idle: [], missingKey: script.cachedDataRejected === false ? null : key };
+}
+
+/** V8 compiles a function when it is first called, so the bytecode is most complete after a process has run. */
+function cacheBytecode(pool: Pool): void {
+  if (pool.missingKey !== null) writeCached(pool.missingKey, pool.script.createCachedData());
+  pool.missingKey = null;
+}
+
 /**
  * Runs each process in a separate `vm` context, so that nodes share no globals or prototypes. A new context is slow to
  * create and has no optimized code, so each context is reset and reused after its process stops.
  */
 export function launchInContexts(bundles: Readonly<Record<string, Bundle>>): Launch {
-  const runtime = new vm.Script(runtimeCode(), { filename: 'splitbrain-runtime' });
-  const pools = new Map(
-    Object.entries(bundles).map(([file, bundle]) => {
-      const script = new vm.Script(bundle.code, { filename: PROGRAM_SCRIPT });
-      return [file, { bundle, script, idle: [] as Realm[] }];
-    }),
-  );
+  // Nothing is compiled before it runs, because a command whose workers run the seeds starts no program itself.
+  let runtime: vm.Script | undefined;
+  const pools = new Map<string, Pool>();
   return (file, port) => {
-    const { bundle, script, idle } = pools.get(file)!;
-    const realm = idle.pop() ?? createRealm(runtime, script);
+    const bundle = bundles[file]!;
+    runtime ??= new vm.Script(runtimeCode(), { filename: 'splitbrain-runtime' });
+    const pool = pools.get(file) ?? createPool(bundle);
+    pools.set(file, pool);
+    const realm = pool.idle.pop() ?? createRealm(runtime, pool.script);
     const guest = realm.start(port, realm.code, bundle);
     let isStopped = false;
     const stop = () => {
-      if (!isStopped && realm.pristine.restore()) idle.push(realm);
+      if (!isStopped && realm.pristine.restore()) pool.idle.push(realm);
+      cacheBytecode(pool);
       isStopped = true;
     };
     return { ...guest, stop };
