@@ -25,12 +25,19 @@ const keepBuiltins = {
   },
 };
 
-/** Node 20 prints no warning for `url.parse`, and output is part of a run's trace hash. */
-const withoutDeprecations = {
-  name: 'without-deprecations',
+const URL_FIELDS = 'protocol slashes auth host port hostname hash search query pathname path href'.split(' ');
+
+/**
+ * Makes the port of `url.parse` behave as in Node 20, which prints no warning and creates the fields in another order.
+ * Output and the order of fields are part of a run's hashes.
+ */
+const urlOfNode20 = {
+  name: 'url-of-node-20',
   setup(plugin) {
     plugin.onLoad({ filter: /unenv.*url\.mjs$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replaceAll('console.warn(', 'void ('),
+      contents: readFileSync(path, 'utf8')
+        .replaceAll('console.warn(', 'void (')
+        .replace(/(?<=class Url \{)(\s+\w+ = null;)+/, URL_FIELDS.map((name) => `${name} = null;`).join('')),
     }));
   },
 };
@@ -80,7 +87,7 @@ function buildPackages(names) {
     format: 'cjs',
     platform: 'node',
     outExtension: { '.js': '.cjs' },
-    plugins: [keepBuiltins, withoutDeprecations],
+    plugins: [keepBuiltins, urlOfNode20],
   });
 }
 

@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
+import { Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 
 /** Data that is the same on every machine. */
@@ -13,8 +14,13 @@ const GLOBALS = 'process performance console crypto Buffer Blob Request Response
 
 const isPublic = (name) => !name.startsWith('_') && !['length', 'name', 'prototype', 'constructor'].includes(name);
 const namesOf = (owner) => Object.getOwnPropertyNames(owner).filter(isPublic);
-const methodsOf = (owner) =>
-  namesOf(owner).filter((name) => typeof Object.getOwnPropertyDescriptor(owner, name).value === 'function');
+
+/** Includes inherited methods, because the simulator's classes need not have the same ancestors as Node's. */
+function methodsOf(owner) {
+  if (owner === null || owner === Object.prototype) return [];
+  const own = namesOf(owner).filter((name) => typeof Object.getOwnPropertyDescriptor(owner, name).value === 'function');
+  return [...new Set([...own, ...methodsOf(Object.getPrototypeOf(owner))])];
+}
 
 function describeModule(id) {
   const members = process.getBuiltinModule(id);
@@ -41,6 +47,7 @@ function describeGlobals() {
     parts[name] = { names: [...namesOf(value).filter((key) => value[key] !== undefined), ...inherited] };
     if (isClass) parts[`${name}.prototype`] = { names: methodsOf(value.prototype) };
   }
+  parts['process.stdout'] = { names: methodsOf(Writable.prototype) };
   return { names: namesOf(globalThis), parts };
 }
 

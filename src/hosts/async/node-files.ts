@@ -3,31 +3,32 @@ import { PageCache } from '../../os/fs/page-cache.js';
 import { type FileRecord, Storage } from '../../os/fs/storage.js';
 import { Directory, type Inode } from '../../os/fs/tree.js';
 import type { Log } from '../../sim/disk/disk-types.js';
+import { type Attributes, AttributeTable } from './file-attributes.js';
 import type { Project } from './port.js';
 
 /** The directory in which programs find the project's files. */
 export const APP = '/app';
 
-/** The project paths that a node has looked up. It must outlive crashes, because the disk's log refers to them. */
-export interface ProjectCopy {
-  readonly seen: Set<string>;
+/** What a node's disk holds beside its log of changes. It must outlive crashes, because the log refers to it. */
+export class ProjectCopy {
+  /** The project paths that the node has looked up. */
+  readonly seen = new Set<string>();
   /** The contents by path, in the order of their installation. The path of a directory ends with a slash. */
-  readonly installed: Record<string, string>;
+  readonly installed: Record<string, string> = {};
+  readonly attributes = new AttributeTable();
 }
 
 /** The state of a node's files that lasts until the node crashes. */
 export class FileCache extends PageCache {
-  /** Modification times by inode. They are not stored on the disk. */
-  readonly times = new Map<number, number>();
   /** The random stream of the running process. It is used only when a file changes, so reading changes no run. */
   random!: () => number;
 }
 
-export interface FileInfo {
+export interface FileInfo extends Attributes {
   readonly inode: number;
   readonly size: number;
   readonly isDirectory: boolean;
-  readonly modifiedMs: number | undefined;
+  readonly links: number;
 }
 
 /**
@@ -37,16 +38,17 @@ export interface FileInfo {
 export class NodeFiles {
   readonly system: FileSystem;
   readonly storage: Storage;
-  readonly #times: Map<number, number>;
+  readonly #nowMs: () => number;
   readonly #copy: ProjectCopy;
   readonly #project: Project | null;
 
-  constructor(cache: FileCache, log: Log<FileRecord>, copy: ProjectCopy, project: Project | null) {
+  constructor(cache: FileCache, log: Log<FileRecord>, copy: ProjectCopy, project: Project | null, nowMs: () => number) {
     cache.storage ??= new Storage(log, () => cache.random(), { durability: 'posix', installed: copy.installed });
-    const { storage, times } = cache;
+    const { storage } = cache;
+    storage.onChange = (change) => copy.attributes.follow(change, nowMs());
     this.system = new FileSystem(storage);
     this.storage = storage;
-    this.#times = times;
+    this.#nowMs = nowMs;
     this.#copy = copy;
     this.#project = project;
   }
@@ -55,23 +57,31 @@ export class NodeFiles {
     return this.system.open(ROOT, this.#loaded(path), mode);
   }
 
+  read(fd: number, into: Uint8Array, at: number | null): number {
+    const count = this.system.read(fd, into, at);
+    this.#copy.attributes.followRead(this.#inodeOf(fd).inode, this.#nowMs());
+    return count;
+  }
+
   /** @param file a path or a descriptor */
   describe(file: string | number): FileInfo {
     const found = this.#inodeOf(file);
     const { inode } = found;
-    return { inode, size: sizeOf(found), isDirectory: found instanceof Directory, modifiedMs: this.#times.get(inode) };
+    const isDirectory = found instanceof Directory;
+    const path = typeof file === 'number' ? this.system.opened(file).path : file;
+    // A directory is also named by its own `.` and by the `..` of each subdirectory.
+    const links = isDirectory ? 2 + [...this.#entriesOf(found, path).values()].filter(Boolean).length : found.links;
+    return { inode, size: sizeOf(found), isDirectory, links, ...this.#copy.attributes.of(inode, isDirectory) };
   }
 
-  touch(file: string | number, modifiedMs: number): void {
-    this.#times.set(this.#inodeOf(file).inode, modifiedMs);
+  setAttributes(file: string | number, attributes: Partial<Attributes>): void {
+    this.#copy.attributes.set(this.#inodeOf(file).inode, { ...attributes, ctime: this.#nowMs() });
   }
 
-  /** Returns the names in a directory, or null if the path is a file. */
-  list(path: string): readonly string[] | null {
+  /** Returns the sorted names in a directory and whether each is a directory, or null if the path is a file. */
+  list(path: string): readonly (readonly [name: string, isDirectory: boolean])[] | null {
     const found = this.#inodeOf(path);
-    if (!(found instanceof Directory)) return null;
-    const unseen = this.#projectNames(path).filter((name) => !this.#copy.seen.has(`${path}/${name}`));
-    return [...new Set([...found.entries.keys(), ...unseen])].sort();
+    return found instanceof Directory ? [...this.#entriesOf(found, path)].sort(([a], [b]) => (a < b ? -1 : 1)) : null;
   }
 
   makeDirectory(path: string): void {
@@ -83,15 +93,31 @@ export class NodeFiles {
   }
 
   unlink(path: string): void {
-    this.system.unlink(ROOT, this.#loaded(path));
+    this.#relink(path, () => this.system.unlink(ROOT, path));
   }
 
   link(from: string, to: string): void {
-    this.system.link(ROOT, this.#loaded(from), ROOT, this.#loaded(to));
+    this.#relink(from, () => this.system.link(ROOT, from, ROOT, this.#loaded(to)));
   }
 
   rename(from: string, to: string): void {
-    this.system.rename(ROOT, this.#loadedTree(from), ROOT, this.#loadedTree(to));
+    this.#relink(from, () => this.system.rename(ROOT, this.#loadedTree(from), ROOT, this.#loadedTree(to)));
+  }
+
+  /** Changing the names of a file changes its status time. */
+  #relink(path: string, change: () => void): void {
+    const { inode } = this.#inodeOf(path);
+    change();
+    this.#copy.attributes.set(inode, { ctime: this.#nowMs() });
+  }
+
+  /** Returns whether each entry is a directory, by name. This copies none of the project's files. */
+  #entriesOf(directory: Directory, path: string): ReadonlyMap<string, boolean> {
+    const unseen = this.#projectNames(path).filter((name) => !this.#copy.seen.has(`${path}/${name}`));
+    return new Map([
+      ...unseen.map((name) => [name, this.#project!.kindOf(`${path}/${name}`) === 'directory'] as const),
+      ...[...directory.entries].map(([name, inode]) => [name, inode instanceof Directory] as const),
+    ]);
   }
 
   #inodeOf(file: string | number): Inode {
@@ -100,7 +126,7 @@ export class NodeFiles {
 
   /** Copies the project's file or directory at each prefix of the path to the node, unless that has been done. */
   #loaded(path: string): string {
-    const { seen, installed } = this.#copy;
+    const { seen, installed, attributes } = this.#copy;
     if (seen.has(path) || !isInProject(path)) return path;
     if (path !== APP) this.#loaded(path.slice(0, path.lastIndexOf('/')));
     seen.add(path);
@@ -109,6 +135,7 @@ export class NodeFiles {
     const [key, data] = typeof found === 'string' ? [path, found] : [`${path}/`, ''];
     installed[key] = data;
     this.storage.tree.install(key, data);
+    if (this.#project?.kindOf(path) === 'executable') attributes.set(this.#inodeOf(path).inode, { permissions: 0o755 });
     return path;
   }
 

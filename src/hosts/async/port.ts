@@ -32,6 +32,8 @@ export interface Project {
    * byte, the names in a directory, or null if nothing has this path.
    */
   read(path: string): string | readonly string[] | null;
+  /** Returns what a path under /app is without reading it, or null if nothing has this path. */
+  kindOf(path: string): 'directory' | 'executable' | 'file' | null;
   isBuiltin(module: string): boolean;
   /** Creates an empty PostgreSQL database. */
   openDatabase(): Database;

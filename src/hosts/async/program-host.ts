@@ -7,7 +7,7 @@ import type { Message, NodeId } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import type { Status } from '../../sim/world.js';
-import { FileCache, NodeFiles, type ProjectCopy } from './node-files.js';
+import { FileCache, NodeFiles, ProjectCopy } from './node-files.js';
 import { NotSimulatedError } from './not-simulated.js';
 import type { Envelope, GuestProcess, Port, ProcessEvent, Project, Write } from './port.js';
 import { PROCESS_OPTION, type ProcessOptions } from './process-options.js';
@@ -87,12 +87,12 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
 
   private openFiles(): NodeFiles {
     const { copies, project } = this.settings();
-    const copy = copies.get(this.disk) ?? { seen: new Set(), installed: {} };
+    const copy = copies.get(this.disk) ?? new ProjectCopy();
     copies.set(this.disk, copy);
     const log = this.disk.log<FileRecord>(FILES);
     const cache = this.host.operatingSystem!(() => new FileCache());
     cache.random = () => this.host.random();
-    return new NodeFiles(cache, log, copy, project);
+    return new NodeFiles(cache, log, copy, project, () => Math.floor(this.host.wallClock() / 1000));
   }
 
   private createPort(): Port {

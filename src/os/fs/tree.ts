@@ -6,6 +6,8 @@ const PAGE = 1024;
 export class RegularFile {
   readonly inode: number;
   size = 0;
+  /** The number of names that the file has. */
+  links = 0;
   private readonly pages = new Map<number, Uint8Array>();
 
   constructor(inode: number) {
@@ -127,17 +129,17 @@ export class FileTree {
       case 'create':
       case 'mkdir':
         this.inodes.set(change.inode, new (change.op === 'mkdir' ? Directory : RegularFile)(change.inode));
-        this.entriesOf(change.to).set(change.to.name, this.inodes.get(change.inode)!);
+        this.setEntry(change.to, this.inodes.get(change.inode));
         break;
       case 'link':
-        this.entriesOf(change.to).set(change.to.name, this.inodes.get(change.inode)!);
+        this.setEntry(change.to, this.inodes.get(change.inode));
         break;
       case 'rename':
-        this.entriesOf(change.to).set(change.to.name, this.entriesOf(change.from).get(change.from.name)!);
-        this.entriesOf(change.from).delete(change.from.name);
+        this.setEntry(change.to, this.entriesOf(change.from).get(change.from.name));
+        this.setEntry(change.from, undefined);
         break;
       case 'remove':
-        this.entriesOf(change.from).delete(change.from.name);
+        this.setEntry(change.from, undefined);
     }
   }
 
@@ -151,6 +153,15 @@ export class FileTree {
     return [...directory.entries].flatMap(([name, inode]) =>
       inode instanceof Directory ? this.paths(inode, `${prefix}/${name}`) : [[`${prefix}/${name}`, inode] as const],
     );
+  }
+
+  private setEntry(link: Link, inode: Inode | undefined): void {
+    const entries = this.entriesOf(link);
+    const replaced = entries.get(link.name);
+    if (replaced instanceof RegularFile) replaced.links -= 1;
+    if (inode instanceof RegularFile) inode.links += 1;
+    if (inode === undefined) entries.delete(link.name);
+    else entries.set(link.name, inode);
   }
 
   private entriesOf({ directory }: Link): Map<string, Inode> {

@@ -11,7 +11,8 @@ const inNode = execFileSync(process.execPath, ['--no-warnings', 'run.mjs'], { cw
 const expected = resultsIn(inNode.trim().split('\n'));
 const scenario = await scenarioOf(directory, { protocol: { main: './run.mjs' }, run: { for: '20m', settle: 0 } });
 const { result, output } = simulate(scenario, 1);
-const actual = resultsIn(output);
+// Node prints warnings to standard error, which the simulator does not keep apart.
+const actual = resultsIn(output.filter((line) => !line.startsWith('Warning: ')));
 
 describe('Node and the simulator give the same result', () => {
   it('for at least 200 cases', () => {

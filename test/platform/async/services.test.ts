@@ -9,7 +9,67 @@ import { type Files, program, project, scenarioOf, simulate, simulateBody } from
 
 const run = async (files: Files, fields: object) => simulate(await scenarioOf(project(files), fields));
 
+describe('a feature that is not simulated', () => {
+  it.each([
+    ["require('net').connect({ port: 1, localAddress: '10.0.0.1' })", "option 'localAddress' of net.connect"],
+    ["require('http').get({ port: 1, family: 6 })", "option 'family' of net.connect"],
+    ["require('https').createServer({ requestCert: true })", "option 'requestCert' of tls.createServer"],
+    ["require('http').createServer().maxHeadersCount = 5", 'Setting server.maxHeadersCount'],
+    ["require('crypto').createHash('sha1').destroy()", 'Hash.destroy'],
+    ["require('readline').createInterface(require('stream').Readable.from([])).prompt()", 'Interface.prompt'],
+    ['structuredClone(1, { transfer: [new ArrayBuffer(1)] })', "option 'transfer' of structuredClone"],
+    ["require('fs').writeFileSync('/dev/null', '')", 'device /dev/null'],
+    ["require('fs').readFileSync('/etc/hosts')", 'system file /etc/hosts'],
+    ["require('fs').mkdirSync('/tmp/d', 0o500)", 'directory that its owner cannot'],
+  ])('is named: %s', async (code, name) => {
+    const { result } = await simulateBody(code);
+    expect(result.violations).toEqual([]);
+    expect(result.inconclusive[0]!.why).toContain(name);
+  });
+});
+
+describe('file attributes', () => {
+  it('restrict the process, which is not root', async () => {
+    const { output } = await simulateBody(`const fs = require('fs');
+      const attempt = (action) => { try { action(); } catch ({ code }) { console.log(code); } };
+      fs.writeFileSync('/tmp/f', 'a', { mode: 0o400 });
+      attempt(() => fs.writeFileSync('/tmp/f', 'b'));
+      attempt(() => fs.chownSync('/tmp/f', 0, 0));
+      attempt(() => fs.readFileSync('/proc/self/cgroup'));
+      fs.mkdirSync('/tmp/d');
+      console.log(fs.readFileSync('/tmp/f', 'utf8'), fs.statSync('/tmp').nlink);`);
+    expect(output).toEqual(['EACCES', 'EPERM', 'ENOENT', 'a 3']);
+  });
+
+  it('survive a crash', async () => {
+    const { output } = await simulateBody(
+      `const fs = require('fs');
+      if (!fs.existsSync('/tmp/f')) {
+        await sleep(500);
+        fs.writeFileSync('/tmp/f', 'a', { mode: 0o600, flush: true });
+        fs.fsyncSync(fs.openSync('/tmp'));
+      }
+      console.log(fs.statSync('/tmp/f').mode.toString(8), fs.statSync('/tmp/f').mtime);`,
+      { faults: [{ at: '1s', crash: 'n1', for: '100ms' }] },
+    );
+    expect(output).toEqual(Array(2).fill('100600 2025-01-01T00:00:00.500Z'));
+  });
+});
+
 describe('a script', () => {
+  it('gets the events with which Node exits', async () => {
+    const main = `process.once('beforeExit', () => setTimeout(console.log, 5, 'more'));
+      process.on('beforeExit', () => console.log('idle')).on('exit', () => { process.exitCode = 2; });`;
+    const { output, result } = await run({ 'main.ts': main }, {});
+    expect(output).toEqual(['idle', 'more', 'idle']);
+    expect(result.violations[0]!.message).toContain('process.exitCode 2');
+  });
+
+  it("sees none of the simulator's frames in a stack", async () => {
+    const { output } = await simulateBody("await sleep(1); console.log(new RangeError('x').stack);");
+    expect(output[0]).toMatch(/^RangeError: x(\n {4}at .*splitbrain-program:.*)+$/);
+  });
+
   it('is a node, with the environment of the scenario', async () => {
     const files = {
       'api.cjs': `const server = require('node:http').createServer((req, res) => res.end(process.env.GREETING));

@@ -1,10 +1,12 @@
 import { DOMException } from './events.js';
+import { refuseOptions } from './missing.js';
 
 /**
  * Implements `structuredClone`, without transferable objects. The host's implementation would create the copies in the
  * host's realm.
  */
-export function structuredClone(root: unknown): unknown {
+export function structuredClone(root: unknown, options?: object): unknown {
+  refuseOptions('structuredClone', options);
   const copies = new Map<object, unknown>();
   const clone = (value: unknown): unknown => {
     if (typeof value === 'function' || typeof value === 'symbol' || value instanceof Promise) {
@@ -28,7 +30,10 @@ export function structuredClone(root: unknown): unknown {
     }
     if (value instanceof Error) {
       const Kind = [RangeError, SyntaxError, TypeError].find((each) => value instanceof each) ?? Error;
-      return keep(Object.assign(new Kind(value.message), { stack: value.stack }));
+      const copy = keep(Object.assign(new Kind(value.message), { stack: value.stack }));
+      if ('cause' in value)
+        Object.defineProperty(copy, 'cause', { value: clone(value.cause), writable: true, configurable: true });
+      return copy;
     }
     if (value instanceof Map) {
       const copy = keep(new Map());

@@ -1,3 +1,4 @@
+import { uptimeUs } from './clock.js';
 import { timers } from './timers.js';
 
 // The host's own classes cannot be shared with a program, because they use real timers and promises.
@@ -29,25 +30,55 @@ export function timeoutError(message: string): DOMException {
   return error;
 }
 
+interface EventInit {
+  readonly bubbles?: boolean;
+  readonly cancelable?: boolean;
+  readonly composed?: boolean;
+}
+
 export class Event {
   readonly type: string;
   target: EventTarget | null = null;
   defaultPrevented = false;
+  readonly #init: EventInit;
+  readonly #timeStamp = uptimeUs() / 1000;
 
-  constructor(type: string) {
+  constructor(type: string, init?: EventInit | null) {
     this.type = type;
+    this.#init = { ...init };
+  }
+
+  // These are accessors, as in Node, so that they are not part of an event's JSON.
+  get bubbles(): boolean {
+    return Boolean(this.#init.bubbles);
+  }
+
+  get cancelable(): boolean {
+    return Boolean(this.#init.cancelable);
+  }
+
+  get composed(): boolean {
+    return Boolean(this.#init.composed);
+  }
+
+  get timeStamp(): number {
+    return this.#timeStamp;
+  }
+
+  get currentTarget(): EventTarget | null {
+    return this.target;
   }
 
   preventDefault(): void {
-    this.defaultPrevented = true;
+    this.defaultPrevented = this.cancelable;
   }
 }
 
 export class CustomEvent extends Event {
   readonly detail: unknown;
 
-  constructor(type: string, options?: { readonly detail?: unknown }) {
-    super(type);
+  constructor(type: string, options?: EventInit & { readonly detail?: unknown }) {
+    super(type, options);
     this.detail = options?.detail ?? null;
   }
 }

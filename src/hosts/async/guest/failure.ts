@@ -7,14 +7,24 @@ const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
 const maps = new WeakMap<ProgramInfo, TraceMap>();
 
+/**
+ * Formats `error.stack` with only the program's frames. The simulator's frames differ between commands, and a program
+ * may log a stack or send it in a response.
+ */
+export function formatStack(error: Error, sites: readonly NodeJS.CallSite[]): string {
+  const own = sites.filter((site) => site.getFileName() === PROGRAM_SCRIPT);
+  return [Error.prototype.toString.call(error), ...own].join('\n    at ');
+}
+
 /** Describes a fatal error with positions in the program's source files. */
 export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Failure {
   const frames = framesOf(error, program);
+  const used = frames[0] ? ` (used at ${frames[0].place})` : '';
   const newer = newerMemberIn(error);
-  if (newer !== undefined) {
-    const place = frames[0] ? ` (used at ${frames[0].place})` : '';
-    return { kind: 'unsupported', text: `${newer} is not simulated, because Node 20 lacks it${place}.` };
-  }
+  if (newer !== undefined)
+    return { kind: 'unsupported', text: `${newer} is not simulated, because Node 20 lacks it${used}.` };
+  const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause);
+  if (gap !== undefined) return { kind: 'unsupported', text: `${gap} is not simulated${used}.` };
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;

@@ -1,3 +1,4 @@
+import { REFUSED_OPTIONS } from '../node-api/options.js';
 import { current, unsupported } from './state.js';
 
 /** The members of one of Node's modules or objects, as scripts/record-node-api.js records them. */
@@ -81,8 +82,25 @@ function provide(owner: object, name: string, get: () => unknown): void {
   });
 }
 
-/** Ends the run if the program has set one of these options, which are not simulated. */
-export function refuseOptions(feature: string, options: object | undefined, names: readonly string[]): void {
-  const given = names.find((name) => Reflect.get(options ?? {}, name));
-  if (given !== undefined) unsupported(`The option '${given}' of ${feature}`);
+/** Ends the run if the program has set an option that is not simulated. An empty list sets nothing. */
+export function refuseOptions(feature: keyof typeof REFUSED_OPTIONS, options: unknown): void {
+  if (typeof options !== 'object' || options === null) return;
+  for (const [name, accepted] of Object.entries<readonly unknown[]>(REFUSED_OPTIONS[feature])) {
+    const value = Reflect.get(options, name);
+    const isSet = Array.isArray(value) ? value.length > 0 : Boolean(value);
+    if (isSet && !accepted.includes(value)) unsupported(`The option '${name}' of ${feature}`);
+  }
+}
+
+/** Adds properties of which only the default value is simulated. Assigning another value ends the run. */
+export function refuseChanges(owner: object, feature: string, defaults: Readonly<Record<string, unknown>>): void {
+  for (const [name, usual] of Object.entries(defaults)) {
+    Object.defineProperty(owner, name, {
+      configurable: true,
+      get: () => usual,
+      set(value) {
+        if ((value || usual) && value !== usual) unsupported(`Setting ${feature}.${name}`);
+      },
+    });
+  }
 }

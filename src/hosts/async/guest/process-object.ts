@@ -30,6 +30,14 @@ function hrtime([seconds, nanoseconds] = [0, 0]): readonly number[] {
   return [Math.floor(elapsed / 1e9), elapsed % 1e9];
 }
 
+/** Accepts `(error)`, `(message, type, code)` and `(message, { type, code, detail })`. */
+function warningOf(given: unknown, [second, third]: readonly unknown[]): unknown {
+  if (given instanceof Error) return given;
+  const { type, code, detail } = typeof second === 'string' ? { type: second, code: third } : Object(second);
+  const fields = { ...(typeof code === 'string' && { code }), ...(detail !== undefined && { detail }) };
+  return Object.assign(new Error(String(given)), { name: type ?? 'Warning' }, fields);
+}
+
 function createEmitter(): NodeJS.EventEmitter {
   return new EventEmitter().setMaxListeners(0);
 }
@@ -47,7 +55,8 @@ function outputStream(fd: number): object {
     return stream;
   };
   Object.assign(stream, { fd, isTTY: false, writable: true, _isStdio: true, write, end, cork() {}, uncork() {} });
-  return complete(stream, fd === 1 ? 'process.stdout' : 'process.stderr', { names: 'destroy setDefaultEncoding pipe' });
+  Object.assign(stream, { destroyed: false, writableEnded: false, writableNeedDrain: false, writableLength: 0 });
+  return complete(stream, fd === 1 ? 'process.stdout' : 'process.stderr', nodeGlobals.parts['process.stdout']);
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
@@ -58,6 +67,7 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
   const process: ProcessObject = createEmitter();
   let isStopping = false;
   let isExiting = false;
+  let mask = 0o022;
   const exitOnItsOwn = (code: unknown) => {
     process.exitCode = code ?? process.exitCode;
     if (!isExiting) {
@@ -89,7 +99,7 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     platform: 'linux',
     arch: 'x64',
     version: 'v20.19.0',
-    versions: { node: '20.19.0' },
+    versions: { node: '20.19.0', v8: '11.3.244.8', uv: '1.46.0', modules: '115', napi: '9' },
     release: { name: 'node' },
     features: {},
     config: { variables: {} },
@@ -99,7 +109,11 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     stderr: outputStream(2),
     stdin: Object.assign(missing('process.stdin', null) as object, { isTTY: undefined }),
     cwd: () => '/app',
-    umask: () => 0o022,
+    umask(given: number | string = mask) {
+      const previous = mask;
+      mask = (typeof given === 'string' ? Number.parseInt(given, 8) : given) & 0o777;
+      return previous;
+    },
     getuid: () => 1000,
     geteuid: () => 1000,
     getgid: () => 1000,
@@ -114,7 +128,10 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
       if (name !== 'buffer' && name !== 'util') unsupported(`process.binding('${name}')`);
       return {};
     },
-    emitWarning: (warning: unknown) => print(`Warning: ${warning}`),
+    emitWarning(given: unknown, ...rest: unknown[]) {
+      print(`Warning: ${given}`);
+      nextTick(() => process.emit('warning', warningOf(given, rest)));
+    },
     exit,
   });
   return {

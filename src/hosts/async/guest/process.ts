@@ -11,14 +11,16 @@ import { fetchOver } from './http/fetch.js';
 import { serveHttp } from './http/handler.js';
 import type { RequestInit } from './http/messages.js';
 import { HttpParser } from './http/parser.js';
-import { complete, missing, refuseOptions } from './missing.js';
+import { complete, missing, refuseChanges, refuseOptions } from './missing.js';
 import { createNode } from './node.js';
 import { createProcessObject, EXITED } from './process-object.js';
 import { promises, type VirtualPromise } from './promise.js';
 import { createRequire } from './require.js';
-import { countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
+import { attributeToGap, countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
 import { startTimer, stopTimer, timers } from './timers.js';
+
+const EXIT_EVENTS = ['beforeExit', 'exit'];
 
 function createStack(port: Port): NetStack {
   return new NetStack({
@@ -57,7 +59,8 @@ export function createProcess(
   const syncs = new Set<{ isDone(): boolean; callback(): void }>();
   const system: System = {
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
-    ...{ missing, complete, refuseOptions, unsupported, giveUp, hasMainFunction: false, main: null, mainIn },
+    ...{ missing, complete, refuseOptions, refuseChanges, unsupported, giveUp, attributeToGap },
+    ...{ hasMainFunction: false, main: null, mainIn },
     require: createRequire(port, program),
     afterSync(isDone, callback) {
       if (isDone()) timers.setImmediate(callback);
@@ -66,6 +69,7 @@ export function createProcess(
   };
   /** The result of the program's main function. */
   let main: VirtualPromise | null = null;
+  let exitEvents = EXIT_EVENTS.slice();
 
   function end(error: unknown): void {
     state.fatal ??= { error };
@@ -125,13 +129,24 @@ export function createProcess(
     return true;
   }
 
+  const isIdle = () => state.timers.size + syncs.size === 0 && !endpoint.expectsEvents() && !net.expectsEvents();
+
+  /** Emits the events with which Node ends a script that has nothing left to do. Returns false if there are none. */
+  function announceExit(): boolean {
+    const isListening = process.listenerCount('beforeExit') + process.listenerCount('exit') > 0;
+    if (!isListening || system.hasMainFunction || state.fatal !== null || state.unhandled.size > 0) return false;
+    if (exitEvents.length === 0 || main === null || promises.outcomeOf(main) === null || !isIdle()) return false;
+    const event = exitEvents.shift()!;
+    state.ticks.push(() => process.emit(event, Number(process.exitCode ?? 0)));
+    return true;
+  }
+
   /** Node exits when no event can reach the program: with code 13 if the main function still waits, or with `exitCode`. */
   function failureAtExit(): Failure | null {
     if (state.timers.size > 0 || main === null) return null;
     const isWaiting = promises.outcomeOf(main) === null;
     if (!isWaiting && !Number(process.exitCode)) return null;
-    if (endpoint.expectsEvents() || net.expectsEvents() || syncs.size + process.listenerCount('SIGTERM') > 0)
-      return null;
+    if (!isIdle() || process.listenerCount('SIGTERM') > 0) return null;
     if (isWaiting) return deadlockAt(sitesBlocking(main), program);
     return { kind: 'error', text: `the program ended with process.exitCode ${process.exitCode}` };
   }
@@ -149,6 +164,8 @@ export function createProcess(
     state.steps = 0;
     state.iterations = 0;
     state.context = undefined;
+    // A listener for `beforeExit` has started more work, so the event will be emitted again.
+    if (exitEvents.length === 1) exitEvents = EXIT_EVENTS.slice();
     try {
       handle(event);
     } catch (error) {
@@ -158,7 +175,7 @@ export function createProcess(
       do {
         state.ticks.drain(state);
         state.jobs.drain(state);
-      } while (state.ticks.length > 0 || reportRejections());
+      } while (state.ticks.length > 0 || reportRejections() || announceExit());
       return outcome();
     } finally {
       switchTo(previous);

@@ -1,5 +1,6 @@
 // The entry point of the runtime, which the build compiles to dist/async/runtime.js.
 import type { GuestProcess, Launch, Port, ProgramInfo } from '../port.js';
+import { formatStack } from './failure.js';
 import { createGlobals, STANDARD } from './globals.js';
 import { createProcess } from './process.js';
 import { current } from './state.js';
@@ -13,6 +14,7 @@ export type StartProcess = (port: Port, code: ProgramCode, program: ProgramInfo)
 /** Takes over a new realm, such as a `vm` context. */
 export function inPrivateRealm(): StartProcess {
   Object.assign(realm, createGlobals(), { process: null, fetch: null, global: realm });
+  Error.prepareStackTrace = formatStack;
   return (port, code, program) => createProcess(port, code, program, realm);
 }
 

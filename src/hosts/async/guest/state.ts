@@ -63,6 +63,8 @@ export class ProcessState {
   readonly timers = new Map<number, () => void>();
   /** The members of later Node versions that the program has read, and their full names. */
   readonly newerMembers = new Map<string, string>();
+  /** The errors that Node would not have raised, and the feature whose absence caused each. */
+  readonly gaps = new WeakMap<object, string>();
   context: ReadonlyMap<object, unknown> | undefined;
   onUncaught!: (error: unknown, origin?: string) => void;
   lastTimer = 0;
@@ -98,6 +100,11 @@ export function fatal(message: string): never {
 
 export function unsupported(feature: string, module: string | null = null): never {
   return giveUp(`${feature} is not simulated`, module);
+}
+
+/** Makes the run inconclusive if the program fails with this error. A program that handles the error continues. */
+export function attributeToGap(error: Error, feature: string): void {
+  current.gaps.set(error, feature);
 }
 
 /** Ends the run as inconclusive. */

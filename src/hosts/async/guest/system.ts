@@ -5,7 +5,7 @@ import type { callAsync } from './async-call.js';
 import type { bindContext, context } from './context.js';
 import type { listenersOf } from './events.js';
 import type { HttpParser } from './http/parser.js';
-import type { complete, missing, refuseOptions } from './missing.js';
+import type { complete, missing, refuseChanges, refuseOptions } from './missing.js';
 import type { VirtualPromise } from './promise.js';
 
 /**
@@ -26,6 +26,7 @@ export interface System {
   readonly missing: typeof missing;
   readonly complete: typeof complete;
   readonly refuseOptions: typeof refuseOptions;
+  readonly refuseChanges: typeof refuseChanges;
   /** Whether the entry point exports a main function. This is known once the entry point has been evaluated. */
   hasMainFunction: boolean;
   /** Replaces the entry point's default export. A test file sets it to the function of the node's host. */
@@ -33,6 +34,7 @@ export interface System {
   /** Returns the main function that a module exports, if it has one. */
   mainIn(module: unknown): System['main'];
   unsupported(feature: string, module?: string): never;
+  attributeToGap(error: Error, feature: string): void;
   /** Ends the run as inconclusive, with this explanation. */
   giveUp(explanation: string): never;
   /** Loads a module that the bundler could not resolve. */

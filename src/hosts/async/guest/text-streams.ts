@@ -14,10 +14,14 @@ export class TextDecoderStream extends TransformStream<Uint8Array, string> {
         if (text !== '') controller.enqueue(text);
       },
     });
+    const { encoding, fatal, ignoreBOM } = decoder;
+    Object.assign(this, { encoding, fatal, ignoreBOM });
   }
 }
 
 export class TextEncoderStream extends TransformStream<string, Uint8Array> {
+  readonly encoding = 'utf-8';
+
   constructor() {
     // A chunk may end in the middle of a surrogate pair.
     let pending = '';

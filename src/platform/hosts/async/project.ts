@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
 import { APP, isInProject } from '../../../hosts/async/node-files.js';
@@ -28,22 +28,39 @@ export function pathInProject(file: string, root: string): string {
 
 /** Gives programs read access to the project. Each file is read once, so every seed sees the same contents. */
 export function readableProject(root: string, openDatabase: Project['openDatabase']): Project {
-  const known = new Map<string, ReturnType<Project['read']>>();
-  const read = (path: string) => {
-    if (!known.has(path)) known.set(path, readFromProject(posix.normalize(path), root));
-    return known.get(path)!;
+  const find = remembering((path) => findInProject(posix.normalize(path), root));
+  const kindOf = (path: string) => {
+    const { found } = find(path) ?? {};
+    if (found === undefined) return null;
+    return found.isDirectory() ? 'directory' : found.mode & 0o100 ? 'executable' : 'file';
   };
-  return { read, isBuiltin: module.isBuiltin, openDatabase };
+  const read = remembering((path) => find(path) && contentsOf(find(path)!, path));
+  return { read, kindOf, isBuiltin: module.isBuiltin, openDatabase };
 }
 
-function readFromProject(path: string, root: string): ReturnType<Project['read']> {
+function remembering<Result>(compute: (path: string) => Result): (path: string) => Result {
+  const known = new Map<string, Result>();
+  return (path) => {
+    if (!known.has(path)) known.set(path, compute(path));
+    return known.get(path)!;
+  };
+}
+
+interface RealFile {
+  readonly real: string;
+  readonly found: Stats;
+}
+
+function findInProject(path: string, root: string): RealFile | null {
   const names = Buffer.from(path, 'latin1').toString().split('/').slice(2);
   if (!isInProject(path) || names.some((name) => HIDDEN.includes(name) || /[\\\0]/.test(name))) return null;
   // A workspace installs packages in a parent directory.
   const roots = `${path}/`.startsWith(PACKAGES) ? ancestorsOf(root) : [root];
   const real = roots.map((each) => join(each, ...names)).find((each) => existsSync(each));
-  if (real === undefined) return null;
-  const found = statSync(real);
+  return real === undefined ? null : { real, found: statSync(real) };
+}
+
+function contentsOf({ real, found }: RealFile, path: string): ReturnType<Project['read']> {
   if (found.isDirectory()) {
     const entries = readdirSync(real).filter((name) => !HIDDEN.includes(name));
     return entries.map((name) => Buffer.from(name).toString('latin1')).sort();

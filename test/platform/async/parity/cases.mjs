@@ -3,8 +3,11 @@ import fs from './fs.mjs';
 import http from './http.mjs';
 import library from './library.mjs';
 import net from './net.mjs';
+import options from './options.mjs';
 import runtime from './runtime.mjs';
 
 const named = ([group, table]) => Object.entries(table).map(([name, run]) => [`${group}: ${name}`, run]);
 
-export const cases = Object.fromEntries(Object.entries({ runtime, library, fs, net, http, fetch }).flatMap(named));
+export const cases = Object.fromEntries(
+  Object.entries({ runtime, library, fs, net, http, fetch, options }).flatMap(named),
+);

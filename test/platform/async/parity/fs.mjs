@@ -9,6 +9,7 @@ import { eventsOf, outcome } from './support.mjs';
 
 /** Runs an action in a new directory with the file `f` and the directory `d`, which holds `g`. */
 const inDirectory = (action) => async () => {
+  process.umask(0o022);
   const root = fs.mkdtempSync(join(tmpdir(), 'parity-'));
   const at = (name) => join(root, name);
   fs.writeFileSync(at('f'), 'hello');
@@ -31,6 +32,14 @@ const withFd = (path, flags, action) => {
     fs.closeSync(fd);
   }
 };
+const modeOf = (path) => fs.statSync(path).mode.toString(8);
+const secondsOf = (path) => ['atimeMs', 'mtimeMs'].map((time) => fs.statSync(path)[time] / 1000);
+/** Returns whether an action changes the modification time of a path. */
+function modifies(path, action) {
+  fs.utimesSync(path, 1, 1);
+  action();
+  return fs.statSync(path).mtimeMs !== 1000;
+}
 const { O_WRONLY, O_APPEND, O_RDWR, O_CREAT, O_TRUNC } = fs.constants;
 const FLAGS = ['r', 'r+', 'w', 'wx', 'w+', 'a', 'ax', 'a+', 'bad', O_WRONLY | O_APPEND, O_RDWR | O_CREAT | O_TRUNC];
 
@@ -86,6 +95,64 @@ const cases = {
     for await (const { name } of await promises.opendir(at('d'))) return name;
   },
   utimes: (at) => [fs.utimesSync(at('f'), 1, new Date(5000)), fs.statSync(at('f')).mtime],
+  'both times of utimes': (at) => [fs.utimesSync(at('f'), 1.5, '7'), secondsOf(at('f'))],
+  'utimes keeps the time of birth': (at) => [fs.utimesSync(at('f'), 1, 1), fs.statSync(at('f')).ctimeMs > 1000],
+  'truncation modifies a file': (at) => modifies(at('f'), () => fs.truncateSync(at('f'), 1)),
+  'chmod does not modify a file': (at) => modifies(at('f'), () => fs.chmodSync(at('f'), 0o600)),
+  'entries modify a directory': (at) => [
+    modifies(at('d'), () => fs.writeFileSync(at('d/h'), '')),
+    modifies(at('d'), () => fs.appendFileSync(at('d/h'), 'x')),
+    modifies(at('d'), () => fs.renameSync(at('d/h'), at('h'))),
+    modifies(at('d'), () => fs.unlinkSync(at('d/g'))),
+  ],
+  'default modes': (at) => ['', 'f', 'd'].map((name) => modeOf(at(name))),
+  chmod: (at) => [fs.chmodSync(at('f'), '600'), fs.chmodSync(at('d'), 0o1770), modeOf(at('f')), modeOf(at('d'))],
+  'a directory after chmod': (at) => [fs.chmodSync(at('d'), 0o700), fs.statSync(at('d')).isDirectory()],
+  fchmod: (at) => [withFd(at('f'), 'r', (fd) => fs.fchmodSync(fd, 0o640)), modeOf(at('f'))],
+  'the mode of new files': async (at) => {
+    fs.writeFileSync(at('a'), '', { mode: 0o600 });
+    fs.writeFileSync(at('f'), '', { mode: 0o600 });
+    fs.closeSync(fs.openSync(at('b'), 'w', 0o777));
+    fs.mkdirSync(at('c/e'), { recursive: true, mode: 0o750 });
+    await once(fs.createWriteStream(at('s'), { mode: 0o640 }).end(), 'close');
+    return ['a', 'f', 'b', 'c', 'c/e', 's'].map((name) => modeOf(at(name)));
+  },
+  umask: (at) => [process.umask(0o077), fs.writeFileSync(at('a'), ''), process.umask(0o022), modeOf(at('a'))],
+  'the mode follows a file': (at) => {
+    fs.chmodSync(at('f'), 0o700);
+    fs.copyFileSync(at('f'), at('c'));
+    fs.renameSync(at('f'), at('r'));
+    return [modeOf(at('c')), modeOf(at('r'))];
+  },
+  'access for execution': async (at) => [
+    await outcome(() => fs.accessSync(at('f'), fs.constants.X_OK)),
+    fs.chmodSync(at('f'), 0o744),
+    fs.accessSync(at('f'), fs.constants.X_OK),
+  ],
+  'chown to the same owner': (at) => fs.chownSync(at('f'), process.getuid(), -1),
+  'the number of links': (at) =>
+    withFd(at('f'), 'r', (fd) =>
+      [
+        () => fs.linkSync(at('f'), at('l')),
+        () => fs.renameSync(at('l'), at('m')),
+        () => fs.renameSync(at('d/g'), at('m')),
+        () => fs.unlinkSync(at('f')),
+      ].map((step) => step() ?? fs.fstatSync(fd).nlink),
+    ),
+  'an entry outlives its file': (at) => {
+    const [entry] = fs.readdirSync(at('d'), { withFileTypes: true });
+    return [fs.unlinkSync(at('d/g')), entry.isFile()];
+  },
+  'a file with a final slash': (at) => fs.statSync(`${at('f')}/`),
+  'names as buffers': (at) =>
+    [
+      fs.realpathSync(at('f'), 'buffer'),
+      fs.readdirSync(at('d'), { withFileTypes: true, encoding: 'buffer' })[0].name,
+    ].map(Buffer.isBuffer),
+  'the event of a closed handle': async (at) => {
+    const handle = await promises.open(at('f'));
+    return Promise.all([once(handle, 'close'), handle.close()]);
+  },
   access: (at) => promises.access(at('x')),
   'a callback runs later': async (at) => {
     const order = [];

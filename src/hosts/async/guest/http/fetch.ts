@@ -10,7 +10,9 @@ const MAX_REDIRECTS = 20;
 
 export async function fetchOver(net: NetStack, input: unknown, init?: RequestInit): Promise<Response> {
   const request = new Request(input, init);
-  refuseOptions('fetch', init, ['dispatcher', 'integrity']);
+  refuseOptions('fetch', init);
+  refuseOptions('fetch', request);
+  addImpliedHeaders(request);
   const { method, url, signal, redirect } = request;
   let sent: Outgoing = { method, url: url.split('#')[0]!, body: takeBody(request), $headers: [...request.headers] };
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects += 1) {
@@ -26,6 +28,16 @@ export async function fetchOver(net: NetStack, input: unknown, init?: RequestIni
     sent = redirected(sent, status, location);
   }
   throw new TypeError('fetch failed', { cause: new Error('unexpected redirect, or too many redirects') });
+}
+
+/** Node's `fetch` has no cache, but passes the request's cache mode on to the server. */
+function addImpliedHeaders({ cache, mode, headers }: Request): void {
+  const implied = {
+    ...(mode !== 'cors' && { 'sec-fetch-mode': mode }),
+    ...(cache === 'no-cache' && { 'cache-control': 'max-age=0' }),
+    ...((cache === 'no-store' || cache === 'reload') && { pragma: 'no-cache', 'cache-control': 'no-cache' }),
+  };
+  for (const [name, value] of Object.entries(implied)) if (!headers.has(name)) headers.set(name, value);
 }
 
 function redirected(request: Outgoing, status: number, location: string): Outgoing {

@@ -148,7 +148,25 @@ export interface RequestInit {
   readonly signal?: AbortSignal | null;
   readonly redirect?: string;
   readonly duplex?: 'half';
+  readonly cache?: string;
+  readonly credentials?: string;
+  readonly mode?: string;
+  readonly keepalive?: boolean;
+  readonly integrity?: string;
+  readonly referrer?: string;
+  readonly referrerPolicy?: string;
 }
+
+/** The settings of a request that mainly matter in a browser, and their defaults. */
+const BROWSER_SETTINGS = {
+  cache: 'default',
+  credentials: 'same-origin',
+  mode: 'cors',
+  keepalive: false,
+  integrity: '',
+  referrer: 'about:client',
+  referrerPolicy: '',
+};
 
 export class Request extends Body {
   readonly url: string;
@@ -156,7 +174,9 @@ export class Request extends Body {
   readonly signal: AbortSignal;
   readonly redirect: string;
   readonly duplex = 'half';
-  readonly credentials = 'same-origin';
+  readonly destination = '';
+  declare readonly cache: string;
+  declare readonly mode: string;
 
   constructor(input: unknown, init: RequestInit = {}) {
     const base = input instanceof Request ? input : undefined;
@@ -170,6 +190,8 @@ export class Request extends Body {
     this.method = /^(delete|get|head|options|post|put)$/i.test(method) ? method.toUpperCase() : method;
     this.signal = init.signal ?? base?.signal ?? new AbortSignal();
     this.redirect = init.redirect ?? base?.redirect ?? 'follow';
+    for (const [name, usual] of Object.entries(BROWSER_SETTINGS))
+      Reflect.set(this, name, Reflect.get(init, name) ?? Reflect.get(base ?? {}, name) ?? usual);
     if (this.hasBody && ['GET', 'HEAD'].includes(this.method)) {
       throw new TypeError('Request with GET/HEAD method cannot have body.');
     }

@@ -30,12 +30,14 @@ class KeyObject {
     return 'KeyObject';
   }
 
-  export(): Buffer {
+  export(options?: { readonly format?: string }): Buffer {
+    if (options?.format === 'jwk') system.unsupported('Exporting a key as JWK', 'node:crypto');
     return Buffer.from(this.#bytes);
   }
 }
 
-const keyOf = (key: Data | KeyObject) => (key instanceof KeyObject ? key.export() : bufferOf(key));
+const keyOf = (key: Data | KeyObject, encoding?: BufferEncoding) =>
+  key instanceof KeyObject ? key.export() : bufferOf(key, encoding);
 
 /** Packages tell secrets from asymmetric keys by whether this function throws. */
 function parseAsymmetricKey(key: unknown): never {
@@ -47,8 +49,8 @@ function parseAsymmetricKey(key: unknown): never {
 class Hash {
   #state: ReturnType<CHash['create']> | null;
 
-  constructor(state: ReturnType<CHash['create']>) {
-    this.#state = state;
+  constructor(given: string | ReturnType<CHash['create']>) {
+    this.#state = typeof given === 'string' ? hashNamed(given).create() : given;
   }
 
   get #open(): ReturnType<CHash['create']> {
@@ -71,8 +73,6 @@ class Hash {
     return encoding === 'buffer' ? digest : digest.toString(encoding);
   }
 }
-const STREAM_METHODS = 'write end read pipe on once emit setEncoding';
-system.complete(Hash.prototype, 'crypto.Hash', { names: STREAM_METHODS }, 'node:crypto');
 
 /** Returns the result, or passes it to the callback if the caller gave one. */
 function delivering(compute: (...args: never[]) => unknown) {
@@ -85,8 +85,10 @@ function delivering(compute: (...args: never[]) => unknown) {
   };
 }
 
-function randomFillSync(view: Uint8Array, offset = 0, size = view.byteLength - offset): Uint8Array {
-  crypto.getRandomValues(bufferOf(view).subarray(offset, offset + size));
+/** The offset and size count the elements of a typed array. */
+function randomFillSync(view: Uint8Array, offset = 0, size = Number.POSITIVE_INFINITY): Uint8Array {
+  const width = view.BYTES_PER_ELEMENT ?? 1;
+  crypto.getRandomValues(bufferOf(view).subarray(offset * width, (offset + size) * width));
   return view;
 }
 
@@ -95,7 +97,7 @@ function pbkdf2Sync(password: Data, salt: Data, c: number, dkLen: number, digest
   return Buffer.from(pbkdf2(hashNamed(digest), bufferOf(password), bufferOf(salt), { c, dkLen }));
 }
 
-const createHash = (algorithm: string) => new Hash(hashNamed(algorithm).create());
+const createHash = (algorithm: string) => new Hash(algorithm);
 
 export default {
   webcrypto: crypto,
@@ -107,15 +109,17 @@ export default {
   randomBytes: delivering((size: number) => randomFillSync(Buffer.alloc(size))),
   randomInt: delivering((first: number, second?: number) => {
     const [min, max] = second === undefined ? [0, first] : [first, second];
+    if (!(min < max)) throw codedError('ERR_OUT_OF_RANGE', 'The value of "max" is out of range.', RangeError);
     return min + Math.floor(Math.random() * (max - min));
   }),
   getHashes: () => [...HASHES],
   getFips: () => 0,
+  Hash,
   createHash,
   hash: (algorithm: string, data: Data, encoding: Encoding = 'hex') =>
     createHash(algorithm).update(data).digest(encoding),
-  createHmac: (algorithm: string, key: Data | KeyObject) =>
-    new Hash(require('@noble/hashes/hmac').hmac.create(hashNamed(algorithm), keyOf(key))),
+  createHmac: (algorithm: string, key: Data | KeyObject, options?: { readonly encoding?: BufferEncoding }) =>
+    new Hash(require('@noble/hashes/hmac').hmac.create(hashNamed(algorithm), keyOf(key, options?.encoding))),
   pbkdf2Sync,
   pbkdf2: delivering(pbkdf2Sync),
   KeyObject,

@@ -1,5 +1,6 @@
 /** The number and description of each system error, as libuv reports them on Linux. */
 const SYSTEM_ERRORS: Readonly<Record<string, readonly [errno: number, description: string]>> = {
+  EACCES: [-13, 'permission denied'],
   EADDRINUSE: [-98, 'address already in use'],
   EADDRNOTAVAIL: [-99, 'address not available'],
   EBADF: [-9, 'bad file descriptor'],

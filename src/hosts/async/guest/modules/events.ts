@@ -111,7 +111,7 @@ prototype.emit = function (this: EventEmitter, event: string | symbol, ...args: 
 // Node's constructor passes its options to this function, but the polyfill's does not.
 function EventEmitterWithOptions(this: EventEmitter, options?: object): void {
   init.call(this);
-  if (options !== undefined) system.refuseOptions('EventEmitter', options, ['captureRejections']);
+  system.refuseOptions('EventEmitter', options);
 }
 Object.defineProperties(EventEmitterWithOptions, Object.getOwnPropertyDescriptors(Emitter));
 prototype.constructor = EventEmitterWithOptions;

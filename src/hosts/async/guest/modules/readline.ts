@@ -11,7 +11,7 @@ class Interface extends EventEmitter {
 
   constructor(given: Readable | { readonly input: Readable }) {
     super();
-    system.refuseOptions('readline.createInterface', given, ['terminal', 'signal']);
+    system.refuseOptions('readline.createInterface', given);
     this.input = 'input' in given ? given.input : given;
     const decoder = new StringDecoder();
     let rest = '';

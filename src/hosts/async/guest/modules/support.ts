@@ -43,6 +43,15 @@ export function onDemand(owner: object, name: string, load: () => unknown): void
   });
 }
 
+/** Returns the functions `getName` and `setName` for a setting that affects nothing else in the simulation. */
+export function setting(name: string, initial: unknown): object {
+  let value = initial;
+  const set = (given: unknown) => {
+    value = given;
+  };
+  return { [`get${name}`]: () => value, [`set${name}`]: set };
+}
+
 /** Adds listeners, and returns the function that removes them. */
 export function listenTo(
   emitter: NodeJS.EventEmitter,

@@ -46,7 +46,7 @@ class Codec {
   #hasEnded = false;
 
   constructor(format: Format, options: Options) {
-    system.refuseOptions('node:zlib', options, ['info']);
+    system.refuseOptions('node:zlib', options);
     const [compresses, headerBits] = FORMATS[format];
     const { level = -1, memLevel = 8, strategy = 0, windowBits, dictionary } = options;
     const [zlib, bits] = [pako(), headerBits(Math.max(9, windowBits || 15))];

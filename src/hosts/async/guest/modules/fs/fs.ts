@@ -1,7 +1,10 @@
+import { EventEmitter } from 'node:events';
 import { onDemand, popCallback, system } from '../support.js';
-import { calls, exists, type Path } from './calls.js';
+import { calls } from './calls.js';
 import { promised, synchronous, withCallback } from './forms.js';
-import { Dirent, Stats } from './stats.js';
+import { exists } from './metadata.js';
+import { Dir, Dirent, Stats } from './stats.js';
+import type { Path } from './system-call.js';
 
 const PROMISIFY = Symbol.for('nodejs.util.promisify.custom');
 const READ_BYTES = 16_384;
@@ -25,17 +28,20 @@ const TRANSFERS = {
   writev: ['bytesWritten', 'buffers'],
 } as const;
 
-class FileHandle {
+class FileHandle extends EventEmitter {
   fd: number;
 
   constructor(fd: number) {
+    super();
     this.fd = fd;
   }
 
   async close(): Promise<void> {
     const { fd } = this;
     this.fd = -1;
-    if (fd !== -1) await promised(calls.close)(fd);
+    if (fd === -1) return;
+    this.emit('close');
+    await promised(calls.close)(fd);
   }
 
   createReadStream(options?: object): unknown {
@@ -95,7 +101,7 @@ for (const [name, operation] of Object.entries(ON_HANDLES)) {
     return promised(operation)(this.fd, ...args);
   };
 }
-system.complete(handleMethods, 'FileHandle', { names: 'readLines readableWebStream readv on once' }, 'node:fs');
+system.complete(handleMethods, 'FileHandle', { names: 'readLines readableWebStream readv' }, 'node:fs');
 
 fs.close = (fd, done = () => {}) => withCallback(calls.close)(fd, done);
 for (const name of ['realpath', 'realpathSync']) Object.assign(fs[name]!, { native: fs[name] });
@@ -110,4 +116,4 @@ promises.writeFile = async (file, data, options) => {
 onDemand(promises, 'constants', () => fs.constants);
 for (const name of ['ReadStream', 'WriteStream'] as const) onDemand(fs, name, () => streams()[name]);
 
-export default Object.assign(fs, { promises, Stats, Dirent });
+export default Object.assign(fs, { promises, Stats, Dir, Dirent });

@@ -1,8 +1,10 @@
 import type { FileInfo } from '../../../node-files.js';
 
-/** The time of files that have not been changed since the node booted. It is the start of virtual time. */
-const EPOCH_MS = Date.UTC(2025, 0, 1);
+export const USER_ID = 1000;
+/** The start of virtual time, which is also the time of files that the node has not changed. */
+export const EPOCH_MS = Date.UTC(2025, 0, 1);
 const BLOCK_BYTES = 4096;
+const [S_IFDIR, S_IFREG] = [0o40000, 0o100000];
 
 /** Every entry is a regular file or a directory. */
 abstract class Entry {
@@ -19,14 +21,15 @@ export class Stats extends Entry {
   readonly mode: number;
   readonly size: number;
 
-  constructor({ inode, size, isDirectory, modifiedMs = EPOCH_MS }: FileInfo, usesBigints = false) {
+  constructor(info: FileInfo, usesBigints = false) {
     super();
-    this.mode = isDirectory ? 0o40755 : 0o100644;
-    this.size = isDirectory ? BLOCK_BYTES : size;
-    Object.assign(this, { dev: 1, ino: inode, nlink: 1, uid: 1000, gid: 1000, rdev: 0, blksize: BLOCK_BYTES });
+    const { inode: ino, links: nlink, isDirectory } = info;
+    this.mode = (isDirectory ? S_IFDIR : S_IFREG) | info.permissions;
+    this.size = isDirectory ? BLOCK_BYTES : info.size;
+    Object.assign(this, { dev: 1, ino, nlink, uid: USER_ID, gid: USER_ID, rdev: 0, blksize: BLOCK_BYTES });
     Object.assign(this, { blocks: Math.ceil(this.size / BLOCK_BYTES) * 8 });
-    for (const time of ['atime', 'mtime', 'ctime', 'birthtime'])
-      Object.assign(this, { [time]: new Date(modifiedMs), [`${time}Ms`]: modifiedMs });
+    for (const time of ['atime', 'mtime', 'ctime', 'birthtime'] as const)
+      Object.assign(this, { [time]: new Date(EPOCH_MS + info[time]), [`${time}Ms`]: EPOCH_MS + info[time] });
     for (const [name, value] of usesBigints ? Object.entries(this) : []) {
       if (typeof value !== 'number') continue;
       const exact = BigInt(Math.floor(value));
@@ -39,7 +42,7 @@ export class Stats extends Entry {
   }
 
   isDirectory(): boolean {
-    return Number(this.mode) === 0o40755;
+    return (Number(this.mode) & S_IFDIR) !== 0;
   }
 }
 
@@ -47,19 +50,18 @@ export class Dirent extends Entry {
   readonly name: string;
   readonly parentPath: string;
   readonly path: string;
-  readonly #stat: () => Stats;
+  readonly #isDirectory: boolean;
 
-  /** @param stat is called only on demand, because it copies a file of the project to the node */
-  constructor(name: string, parentPath: string, stat: () => Stats) {
+  constructor(name: string, parentPath: string, isDirectory: boolean) {
     super();
     this.name = name;
     this.parentPath = parentPath;
     this.path = parentPath;
-    this.#stat = stat;
+    this.#isDirectory = isDirectory;
   }
 
   isDirectory(): boolean {
-    return this.#stat().isDirectory();
+    return this.#isDirectory;
   }
 }
 

@@ -2,14 +2,16 @@
 import { Readable, Writable } from 'node:stream';
 import type { Callback } from '../errors.js';
 import { system } from '../support.js';
-import { calls, type Path } from './calls.js';
+import { calls } from './calls.js';
 import { withCallback } from './forms.js';
+import type { Path } from './system-call.js';
 
 const CHUNK_BYTES = 65_536;
 
 interface Options {
   readonly fd?: number | { fd: number };
   readonly flags?: string;
+  readonly mode?: number;
   readonly encoding?: BufferEncoding;
   readonly autoClose?: boolean;
   readonly start?: number;
@@ -21,6 +23,7 @@ interface FileState {
   fd: number | null;
   path: Path;
   flags: string;
+  mode: number;
   pending: boolean;
   /** The offset of the next operation, or null to use the descriptor's position. */
   pos: number | null;
@@ -32,9 +35,10 @@ type WriteStream = Writable & FileState & { bytesWritten: number };
 
 function initialise(stream: FileState, path: Path, given: Options | string | undefined, flags: string): object {
   const options = (typeof given === 'string' ? { encoding: given } : (given ?? {})) as Options;
-  system.refuseOptions('a file stream', options, ['fs']);
+  system.refuseOptions('a file stream', options);
   const fd = typeof options.fd === 'object' ? (options.fd?.fd ?? null) : (options.fd ?? null);
   Object.assign(stream, { fd, path, flags: options.flags ?? flags, pending: fd === null, pos: options.start ?? null });
+  Object.assign(stream, { mode: options.mode ?? 0o666, start: options.start, autoClose: options.autoClose ?? true });
   stream._options = options;
   return { ...options, autoDestroy: options.autoClose ?? true, defaultEncoding: options.encoding };
 }
@@ -43,7 +47,7 @@ const shared = {
   _construct(this: ReadStream, done: Callback): void {
     if (this.fd !== null) done();
     else {
-      withCallback(calls.open)(this.path, this.flags, (error: Error | null, fd: number) => {
+      withCallback(calls.open)(this.path, this.flags, this.mode, (error: Error | null, fd: number) => {
         if (error === null) Object.assign(this, { fd, pending: false });
         done(error);
         if (error === null) for (const event of ['open', 'ready']) this.emit(event, fd);
@@ -65,6 +69,7 @@ const shared = {
 export function ReadStream(this: ReadStream, path: Path, options?: Options | string): void {
   this.bytesRead = 0;
   Readable.call(this, { highWaterMark: CHUNK_BYTES, ...initialise(this, path, options, 'r') });
+  Object.assign(this, { end: this._options.end ?? Number.POSITIVE_INFINITY });
 }
 
 Object.assign(Object.setPrototypeOf(ReadStream.prototype, Readable.prototype), shared, {
@@ -104,4 +109,5 @@ Object.assign(Object.setPrototypeOf(WriteStream.prototype, Writable.prototype), 
     else if (done) this.once('close', done);
     this.end(() => this.destroy());
   },
+  destroySoon: Writable.prototype.end,
 });

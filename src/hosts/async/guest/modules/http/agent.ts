@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { connect, type Options, type Socket } from '../net/socket.js';
-import { listenTo } from '../support.js';
+import { listenTo, system } from '../support.js';
 import type { ClientRequest } from './client.js';
 
 export interface AgentOptions extends Options {
@@ -56,6 +56,7 @@ export class Agent extends EventEmitter {
 
   constructor(options: AgentOptions = {}) {
     super();
+    system.refuseOptions('http.Agent', options);
     this.options = { ...options, path: null };
     this.keepAlive = Boolean(options.keepAlive);
     this.keepAliveMsecs = options.keepAliveMsecs || 1000;

@@ -14,6 +14,8 @@ interface RequestOptions extends Options {
   readonly headers?: HeaderSet;
   readonly auth?: string;
   readonly setHost?: boolean;
+  readonly defaultPort?: number | string;
+  readonly maxHeaderSize?: number;
   readonly agent?: Agent | false;
   readonly _defaultAgent?: Agent;
   readonly createConnection?: (options: Options, done: OnCreate) => Socket | undefined;
@@ -33,6 +35,7 @@ export class ClientRequest extends OutgoingMessage {
   method: string;
   path: string;
   timeout: number | undefined;
+  maxHeaderSize: number | undefined;
   res: IncomingMessage | null = null;
   reusedSocket = false;
   aborted = false;
@@ -44,7 +47,7 @@ export class ClientRequest extends OutgoingMessage {
     super();
     const listener = popCallback(args);
     const options: RequestOptions = Object.assign({}, ...args.map(optionsOf));
-    system.refuseOptions('http.request', options, ['socketPath', 'insecureHTTPParser', 'joinDuplicateHeaders']);
+    system.refuseOptions('http.request', options);
     const { agent, createConnection, _defaultAgent: usual = httpModule().globalAgent as unknown as Agent } = options;
     this.agent =
       agent === false ? new (usual.constructor as typeof Agent)() : (agent ?? (createConnection ? undefined : usual));
@@ -63,9 +66,10 @@ export class ClientRequest extends OutgoingMessage {
     this.method = (options.method || 'GET').toUpperCase();
     this.host = options.hostname || options.host || 'localhost';
     this.timeout = options.timeout;
+    this.maxHeaderSize = options.maxHeaderSize;
     this.useChunkedEncodingByDefault = !/^(GET|HEAD|DELETE|OPTIONS|TRACE|CONNECT)$/.test(this.method);
     this.shouldKeepAlive = this.agent !== undefined && (this.agent.keepAlive || Number.isFinite(this.agent.maxSockets));
-    const usualPort = (this.agent ?? usual).defaultPort;
+    const usualPort = Number(options.defaultPort || (this.agent ?? usual).defaultPort);
     const port = Number(options.port || usualPort);
     this.#setHeaders(options, port === usualPort ? this.host : `${this.host}:${port}`);
     if (listener) this.once('response', listener);
@@ -136,6 +140,8 @@ export class ClientRequest extends OutgoingMessage {
   }
 }
 
+system.refuseChanges(ClientRequest.prototype, 'request', { maxHeadersCount: null });
+
 /** Reads the response to one request, and then releases the socket. */
 class AwaitedResponse {
   readonly #req: ClientRequest;
@@ -153,6 +159,7 @@ class AwaitedResponse {
       onUpgrade: (rest) => this.#onUpgrade(rest),
       onError: (code) => socket.destroy(codedError(code, 'Parse Error')),
     });
+    parser.maxHeadBytes = req.maxHeaderSize || httpModule().maxHeaderSize;
     const { _inContext: inContext } = req;
     this.#detach = listenTo(socket, {
       data: (data: Buffer) => inContext(() => parser.push(data)),

@@ -2,7 +2,7 @@
 import 'node:http';
 import type { Options, Socket } from '../net/socket.js';
 import { connect, secured } from '../net/tls.js';
-import { callable, popCallback } from '../support.js';
+import { callable, popCallback, system } from '../support.js';
 import { Agent as HttpAgent } from './agent.js';
 import { ClientRequest } from './client.js';
 import { Server as HttpServer } from './server.js';
@@ -19,6 +19,7 @@ class Agent extends HttpAgent {
 class Server extends HttpServer {
   constructor(...args: unknown[]) {
     super(...args);
+    system.refuseOptions('tls.createServer', args[0]);
     this.prependListener('connection', (socket) => this.emit('secureConnection', secured(socket)));
   }
 }

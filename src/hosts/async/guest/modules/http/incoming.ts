@@ -29,6 +29,7 @@ function joined(raw: readonly string[]): Fields {
 // `node:http` therefore have no private members.
 export class IncomingMessage extends Readable {
   socket: Socket;
+  client: Socket;
   httpVersion: string | null = null;
   httpVersionMajor: number | null = null;
   httpVersionMinor: number | null = null;
@@ -48,6 +49,7 @@ export class IncomingMessage extends Readable {
   constructor(socket: Socket) {
     super();
     this.socket = socket;
+    this.client = socket;
   }
 
   get connection(): Socket {

@@ -46,6 +46,7 @@ export class OutgoingMessage extends Stream {
   finished = false;
   destroyed = false;
   closed = false;
+  errored: Error | null = null;
   writable = true;
   writableFinished = false;
   writableNeedDrain = false;
@@ -144,8 +145,13 @@ export class OutgoingMessage extends Stream {
   }
 
   /** Corking only combines writes into fewer segments. */
-  cork(): void {}
-  uncork(): void {}
+  cork(): void {
+    this.writableCorked += 1;
+  }
+
+  uncork(): void {
+    this.writableCorked = Math.max(0, this.writableCorked - 1);
+  }
 
   _implicitHeader(): void {}
 
@@ -261,7 +267,10 @@ export class OutgoingMessage extends Stream {
   destroy(error?: Error): this {
     if (this.destroyed) return this;
     this.destroyed = true;
+    this.errored = error ?? null;
     this.socket?.destroy(error);
     return this;
   }
 }
+
+system.refuseChanges(OutgoingMessage.prototype, 'message', { strictContentLength: false });

@@ -81,7 +81,6 @@ export class Server extends TcpServer {
   headersTimeout: number;
   requestTimeout: number;
   maxRequestsPerSocket = 0;
-  maxHeadersCount: number | null = null;
   readonly _options: ServerOptions;
   readonly _served = new Set<ServedConnection>();
 
@@ -89,7 +88,7 @@ export class Server extends TcpServer {
     const listener = popCallback(args);
     const options = (args[0] ?? {}) as ServerOptions;
     super({ ...options, allowHalfOpen: true });
-    system.refuseOptions('http.createServer', options, ['insecureHTTPParser', 'joinDuplicateHeaders', 'uniqueHeaders']);
+    system.refuseOptions('http.createServer', options);
     this._options = options;
     this.keepAliveTimeout = options.keepAliveTimeout ?? 5000;
     this.requestTimeout = options.requestTimeout ?? 300_000;
@@ -116,6 +115,8 @@ export class Server extends TcpServer {
     for (const { socket } of this._served) socket.destroy();
   }
 }
+
+system.refuseChanges(Server.prototype, 'server', { maxHeadersCount: null, httpAllowHalfOpen: false });
 
 /** Reads the requests of one connection, and sends their responses in order. */
 class ServedConnection {

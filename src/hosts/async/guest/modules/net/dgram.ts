@@ -1,8 +1,10 @@
+import type { BindOptions, SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
 import { MAX_DATAGRAM_BYTES } from '../../../../../os/net/udp.js';
-import { codedError } from '../errors.js';
+import { codedError, destroyOnAbort } from '../errors.js';
 import { bufferOf, type Data, system } from '../support.js';
+import { ANY_ADDRESS, boundAddress } from './address.js';
 
 const { net } = system;
 
@@ -19,22 +21,40 @@ function shownAddress(peer: number): string {
 
 /** A UDP socket. */
 class Socket extends EventEmitter {
+  readonly type: string;
+  readonly #reusesAddress: boolean;
   #port: number | null = null;
+  #address = ANY_ADDRESS;
   #remote: { readonly port: number; readonly address: string } | null = null;
   #isClosed = false;
 
+  constructor(given: string | SocketOptions, listener?: Callback) {
+    super();
+    const options = typeof given === 'object' ? given : ({ type: given } as SocketOptions);
+    system.refuseOptions('dgram.createSocket', options);
+    this.type = options.type;
+    this.#reusesAddress = options.reuseAddr === true;
+    destroyOnAbort(this, options.signal, () => this.#isClosed || this.close());
+    if (listener) this.on('message', listener);
+  }
+
   bind(...args: unknown[]): this {
     this.#requireOpen();
+    system.refuseOptions('socket.bind', args[0]);
     if (this.#port !== null) throw codedError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
     const port = Number((args[0] as { port?: number } | undefined)?.port ?? args[0]) || net.ephemeralPort();
     if (net.udp.sockets.has(port)) {
+      if (this.#reusesAddress) system.unsupported('Sharing a UDP port with reuseAddr');
       process.nextTick(() => this.emit('error', codedError('EADDRINUSE', `bind EADDRINUSE :${port}`)));
       return this;
     }
     const callback = callbackIn(args);
     if (callback) this.once('listening', callback);
+    const host = typeof args[1] === 'string' ? args[1] : (args[0] as BindOptions | undefined)?.address;
+    this.#address = boundAddress(host) ?? this.#address;
     this.#port = port;
     net.udp.sockets.set(port, (data, peer, from) => {
+      if (this.#address === LOOPBACK_ADDRESS && peer !== net.environment.id) return;
       const address = shownAddress(peer);
       const remote = this.#remote;
       if (remote !== null && (remote.port !== from || net.resolve(remote.address) !== net.resolve(address))) return;
@@ -87,7 +107,7 @@ class Socket extends EventEmitter {
   address(): object {
     this.#requireOpen();
     if (this.#port === null) throw codedError('EBADF', 'getsockname EBADF');
-    return { address: system.hasMainFunction ? net.hostName : '0.0.0.0', family: 'IPv4', port: this.#port };
+    return { address: system.hasMainFunction ? net.hostName : this.#address, family: 'IPv4', port: this.#port };
   }
 
   close(callback?: Callback): this {
@@ -118,6 +138,5 @@ class Socket extends EventEmitter {
 
 export default {
   Socket,
-  createSocket: (_type: unknown, listener?: Callback) =>
-    listener ? new Socket().on('message', listener) : new Socket(),
+  createSocket: (options: string | SocketOptions, listener?: Callback) => new Socket(options, listener),
 };

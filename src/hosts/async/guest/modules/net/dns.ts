@@ -1,7 +1,7 @@
 // Each node's name has one IPv4 address and no other record.
 import { addressOf, isLoopback, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
 import { systemError } from '../errors.js';
-import { popCallback, system } from '../support.js';
+import { popCallback, setting, system } from '../support.js';
 import net from './net.js';
 import { notFound } from './socket.js';
 
@@ -20,6 +20,7 @@ function noData(host: string, syscall: string): never {
 
 const queries = {
   lookup(host: string, given?: Options | number) {
+    system.refuseOptions('dns.lookup', given);
     const { all, family } = typeof given === 'number' ? ({ family: given } as Options) : (given ?? {});
     if (!net.isIP(host) && /6/.test(String(family))) throw notFound(host);
     const found = { address: net.isIP(host) ? host : addressFor(host, 'getaddrinfo'), family: net.isIP(host) || 4 };
@@ -41,8 +42,9 @@ const queries = {
   },
 };
 
-const promises: Record<string, unknown> = {};
-const dns: Record<string, unknown> = { promises, setDefaultResultOrder() {}, getDefaultResultOrder: () => 'verbatim' };
+const resultOrder = setting('DefaultResultOrder', 'verbatim');
+const promises: Record<string, unknown> = { ...resultOrder };
+const dns: Record<string, unknown> = { promises, ...resultOrder };
 for (const [name, query] of Object.entries(queries)) {
   const later = async (...args: unknown[]) => {
     await new Promise((resolve) => setImmediate(resolve));

@@ -1,4 +1,4 @@
-import { callable } from '../support.js';
+import { callable, setting } from '../support.js';
 import { Server } from './server.js';
 import { connect, Socket } from './socket.js';
 
@@ -17,8 +17,6 @@ export default {
   isIPv6,
   isIP: (text: string) => (isIPv4(text) ? 4 : isIPv6(text) ? 6 : 0),
   // Nodes have only IPv4 addresses, so there is no family to select.
-  getDefaultAutoSelectFamily: () => true,
-  setDefaultAutoSelectFamily() {},
-  getDefaultAutoSelectFamilyAttemptTimeout: () => 250,
-  setDefaultAutoSelectFamilyAttemptTimeout() {},
+  ...setting('DefaultAutoSelectFamily', true),
+  ...setting('DefaultAutoSelectFamilyAttemptTimeout', 250),
 };

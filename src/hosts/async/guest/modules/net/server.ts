@@ -1,19 +1,12 @@
 import { EventEmitter } from 'node:events';
-import { addressOf, isLoopback, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
+import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
 import type { Connection } from '../../../../../os/net/tcp.js';
 import { type Callback, codedError, describeCode, destroyOnAbort, systemError } from '../errors.js';
 import { popCallback, system } from '../support.js';
+import { ANY_ADDRESS, boundAddress } from './address.js';
 import { notFound, type Options, parseAddress, Socket } from './socket.js';
 
 const { net, bindContext } = system;
-const ANY_ADDRESS = '0.0.0.0';
-
-/** Returns the address that a host name stands for when a socket is bound to it, or null. */
-export function boundAddress(host: string | undefined): string | null {
-  if (!host || host === ANY_ADDRESS || host === '::') return ANY_ADDRESS;
-  const node = net.resolve(host);
-  return isLoopback(host) ? LOOPBACK_ADDRESS : node === null ? null : addressOf(node);
-}
 
 export class Server extends EventEmitter {
   maxConnections: number | undefined;
@@ -26,6 +19,7 @@ export class Server extends EventEmitter {
     super();
     const listener = popCallback(args);
     this.#options = (args[0] ?? {}) as Options;
+    system.refuseOptions('net.createServer', this.#options);
     if (listener) this.on('connection', listener);
   }
 
@@ -35,7 +29,7 @@ export class Server extends EventEmitter {
 
   listen(...args: unknown[]): this {
     const [options, callback] = parseAddress(args);
-    system.refuseOptions('server.listen', options, ['fd', 'handle', 'reusePort']);
+    system.refuseOptions('server.listen', options);
     if (this.listening)
       throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
     const port = Number(options.port ?? 0) || net.ephemeralPort();

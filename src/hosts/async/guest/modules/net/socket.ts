@@ -67,7 +67,7 @@ export class Socket extends Duplex {
   constructor(options: Options = {}) {
     const { signal, allowHalfOpen = false, highWaterMark, readableHighWaterMark, writableHighWaterMark } = options;
     super({ allowHalfOpen, highWaterMark, readableHighWaterMark, writableHighWaterMark });
-    system.refuseOptions('net.Socket', options, ['fd', 'handle', 'onread']);
+    system.refuseOptions('net.Socket', options);
     destroyOnAbort(this, signal, (error) => this.destroy(error!));
     if (options.keepAlive) this.setKeepAlive(true, options.keepAliveInitialDelay);
   }
@@ -100,7 +100,7 @@ export class Socket extends Duplex {
 
   connect(...args: unknown[]): this {
     const [options, callback] = parseAddress(args);
-    system.refuseOptions('net.connect', options, ['localPort', 'lookup', 'blockList']);
+    system.refuseOptions('net.connect', options);
     if (this.destroyed) this.#reopen();
     if (callback) this.once('connect', callback);
     if (options.timeout) this.setTimeout(options.timeout);

@@ -13,7 +13,7 @@ export function secured(socket: Socket): Socket {
 export function connect(...args: unknown[]): Socket {
   const [options, callback] = parseAddress(args);
   // The socket under a TLS socket is a different object in Node, with its own listeners and buffer.
-  system.refuseOptions('tls.connect', options, ['socket']);
+  system.refuseOptions('tls.connect', options);
   const socket = secured(connectTcp(options));
   if (callback) socket.once('secureConnect', callback);
   return socket.once('connect', () => process.nextTick(() => socket.emit('secureConnect')));
@@ -23,6 +23,7 @@ class Server extends TcpServer {
   constructor(...args: unknown[]) {
     const listener = popCallback(args);
     super(...args);
+    system.refuseOptions('tls.createServer', args[0]);
     this.on('connection', (socket) => this.emit('secureConnection', secured(socket)));
     if (listener) this.on('secureConnection', listener);
   }
