@@ -33,6 +33,10 @@ function describeModule(id) {
     if (WITH_CLASSES.test(id) && /^[A-Z]/.test(name) && value?.prototype)
       shape.parts[`${name}.prototype`] = { names: methodsOf(value.prototype) };
   }
+  // Packages also call undocumented functions, such as `Module._resolveFilename`.
+  shape.names.push(
+    ...Object.keys(members).filter((name) => /^_/.test(name) && Object(members[name]) === members[name]),
+  );
   if (members.promises) shape.parts.promises = { names: methodsOf(members.promises) };
   if (id === 'util') shape.parts.types = { names: methodsOf(members.types) };
   return shape;

@@ -30,8 +30,8 @@ const exchanges = {
   'socket-io': () => io(at(3006)).emitWithAck('double', body),
   async ioredis() {
     const redis = new Redis('redis://servers');
-    await redis.incrby('n', 21);
-    return { n: await redis.incrby('n', 21) };
+    await redis.multi().set('n', 21).incrby('n', 21).exec();
+    return { n: Number(await redis.get('n')) };
   },
   async pino() {
     const file = pino.destination({ dest: '/tmp/log', sync: false });

@@ -1,9 +1,9 @@
 import { createServer } from 'node:http';
-import net from 'node:net';
 import { json } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import express from 'express';
 import Fastify from 'fastify';
+import { createRedisServer } from 'js-redis-server';
 import Koa from 'koa';
 import { Server } from 'socket.io';
 import { WebSocketServer } from 'ws';
@@ -32,18 +32,4 @@ new WebSocketServer({ port: 3005, perMessageDeflate: { threshold: 0 } }).on('con
 
 new Server(3006).on('connection', (socket) => socket.on('double', (body, reply) => reply(double(body))));
 
-// Enough of Redis for one counter. Each command is an array of bulk strings.
-let counter = 0;
-net
-  .createServer((socket) =>
-    socket.on('data', (data) => {
-      for (const command of String(data)
-        .split(/^\*\d+\r\n/m)
-        .slice(1)) {
-        const [, name, , , , amount] = command.split('\r\n');
-        if (name === 'incrby') counter += Number(amount);
-        socket.write(name === 'incrby' ? `:${counter}\r\n` : name === 'info' ? '$9\r\nloading:0\r\n' : '+OK\r\n');
-      }
-    }),
-  )
-  .listen(6379);
+await createRedisServer({ port: 6379 });

@@ -17,6 +17,8 @@ describe('a feature that is not simulated', () => {
     ["require('http').createServer().maxHeadersCount = 5", 'Setting server.maxHeadersCount'],
     ["require('crypto').createHash('sha1').destroy()", 'Hash.destroy'],
     ["require('readline').createInterface(require('stream').Readable.from([])).prompt()", 'Interface.prompt'],
+    ["await import('file:///app/' + node.name)", "Loading 'file:///app/n1'"],
+    ["require('module')._nodeModulePaths('/')", 'node:module._nodeModulePaths'],
     ['structuredClone(1, { transfer: [new ArrayBuffer(1)] })', "option 'transfer' of structuredClone"],
     ["require('fs').writeFileSync('/dev/null', '')", 'device /dev/null'],
     ["require('fs').readFileSync('/etc/hosts')", 'system file /etc/hosts'],
@@ -25,6 +27,20 @@ describe('a feature that is not simulated', () => {
     const { result } = await simulateBody(code);
     expect(result.violations).toEqual([]);
     expect(result.inconclusive[0]!.why).toContain(name);
+  });
+
+  it.each([
+    [true, 1],
+    [false, 0],
+  ])('is named if decorators need metadata: %s', async (emitDecoratorMetadata, count) => {
+    const files = {
+      'base.json': JSON.stringify({ compilerOptions: { experimentalDecorators: true, emitDecoratorMetadata } }),
+      'tsconfig.json': '{\n// "emitDecoratorMetadata": false\n"extends": "./base" }',
+      'reflect.js': 'Reflect.metadata = () => {};',
+      'main.ts': "import './reflect.js';\n@Object\nclass Service {}",
+    };
+    const { inconclusive } = (await run(files, {})).result;
+    expect(inconclusive.filter(({ why }) => why.includes('emitDecoratorMetadata'))).toHaveLength(count);
   });
 });
 
@@ -63,6 +79,11 @@ describe('a script', () => {
     const { output, result } = await run({ 'main.ts': main }, {});
     expect(output).toEqual(['idle', 'more', 'idle']);
     expect(result.violations[0]!.message).toContain('process.exitCode 2');
+  });
+
+  it('resolves the paths of its modules', async () => {
+    const files = { 'main.ts': "console.log(require.resolve('./lib'));", 'lib/index.js': '' };
+    expect((await run(files, {})).output).toEqual(['/app/lib/index.js']);
   });
 
   it("sees none of the simulator's frames in a stack", async () => {

@@ -118,6 +118,7 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     geteuid: () => 1000,
     getgid: () => 1000,
     getegid: () => 1000,
+    getgroups: () => [1000],
     nextTick,
     hrtime: Object.assign((since?: [number, number]) => hrtime(since), { bigint: () => BigInt(uptimeUs()) * 1000n }),
     uptime: () => uptimeUs() / 1e6,

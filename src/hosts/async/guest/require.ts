@@ -1,6 +1,6 @@
 import type { Port, ProgramInfo } from '../port.js';
 import { Buffer } from './buffer.js';
-import { unsupported } from './state.js';
+import { attributeToGap, unsupported } from './state.js';
 
 /** Returns the `require` function that remains after bundling. */
 export function createRequire(port: Port, program: ProgramInfo): (name: string) => unknown {
@@ -13,16 +13,23 @@ export function createRequire(port: Port, program: ProgramInfo): (name: string) 
   return Object.assign(require, { resolve, main, cache: {}, extensions: {} });
 }
 
+const PACKAGES = '/app/node_modules/';
+const EXTENSIONS = ['', '.js', '.json', '.node'];
+
 /** Loads what the bundler could not resolve. Only JSON files and the absence of a module can be simulated. */
-function load(name: string, port: Port, { absent }: ProgramInfo): unknown {
-  const packageName = /^(@[^/]+\/)?[^./][^/]*/.exec(name)?.[0];
-  const isBuiltin = name.startsWith('node:') || port.project?.isBuiltin(name) === true;
-  const path = packageName === undefined ? name : `/app/node_modules/${packageName}`;
-  const found = isBuiltin || !path.startsWith('/') ? undefined : port.project?.read(path);
-  if (name.endsWith('.json') && packageName === undefined && typeof found === 'string')
-    return JSON.parse(Buffer.from(found, 'latin1').toString());
-  // A package that looks for an optional native addon falls back to JavaScript.
-  const isAbsent = absent.includes(name) || name.endsWith('.node') || (found === null && /\.json$|^[^/]/.test(name));
-  if (!isAbsent) unsupported(`Loading '${name}' by a computed name`);
-  throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
+function load(name: string, { project }: Port, { absent }: ProgramInfo): unknown {
+  const packageName = /^(@[^/]+\/)?[\w-][^/:]*(?=\/|$)/.exec(name)?.[0];
+  const path = packageName === undefined ? name : PACKAGES + packageName;
+  const isKnown = project !== null && path.startsWith('/') && !project.isBuiltin(name);
+  const json = isKnown && name.startsWith('/') && name.endsWith('.json') ? project.read(path) : undefined;
+  if (typeof json === 'string') return JSON.parse(Buffer.from(json, 'latin1').toString());
+  const isNotInstalled =
+    isKnown && path.startsWith(PACKAGES) && !EXTENSIONS.some((each) => project.kindOf(path + each));
+  const error = Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
+  if (absent.includes(name) || isNotInstalled) throw error;
+  // Packages fall back to JavaScript if a native addon is missing, and to defaults if a JSON file is.
+  const feature = `Loading '${name}' by a computed name`;
+  if (json !== null && !name.endsWith('.node')) unsupported(feature);
+  attributeToGap(error, feature);
+  throw error;
 }

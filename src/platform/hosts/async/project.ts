@@ -11,7 +11,7 @@ const PACKAGES = `${APP}/node_modules/`;
 /** These change between runs of the same scenario. */
 const HIDDEN = ['.git', '.splitbrain', '.cache'];
 
-function ancestorsOf(directory: string): readonly string[] {
+export function ancestorsOf(directory: string): readonly string[] {
   return dirname(directory) === directory ? [directory] : [directory, ...ancestorsOf(dirname(directory))];
 }
 

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
+import module from 'node:module';
+import { isAbsolute, posix } from 'node:path';
 import type * as Esbuild from 'esbuild';
+import { METADATA_GUARD, needsDecoratorMetadata } from './decorators.js';
 import { pathInProject } from './project.js';
 
 const USES_LOCATION = /__dirname|__filename|import\.meta|require\.main/;
@@ -21,8 +23,13 @@ export function sourceFiles(entry: string, root: string): Esbuild.Plugin {
     setup(build) {
       build.onLoad({ filter: /\.[cm]?[jt]s$/, namespace: 'file' }, async ({ path }) => {
         const source = readFileSync(path, 'utf8');
-        const text = IDIOMS.reduce((code, [idiom, replacement]) => code.replace(idiom, replacement), source);
         const loader = path.endsWith('ts') ? 'ts' : 'js';
+        const guarded =
+          loader === 'ts' && needsDecoratorMetadata(source, path) ? prefixed(source, METADATA_GUARD) : source;
+        const text = IDIOMS.reduce(
+          (code, [idiom, replacement]) => code.replace(idiom, replacement),
+          withResolvedPaths(guarded, path, root),
+        );
         if (!USES_LOCATION.test(text)) return text === source ? undefined : { contents: text, loader };
         // Only the expressions are replaced here. The bundler compiles TypeScript with the project's settings.
         if (loader === 'ts') return { contents: withLocationInText(text, locationOf(path, entry, root)), loader };
@@ -37,6 +44,19 @@ export function sourceFiles(entry: string, root: string): Esbuild.Plugin {
       });
     },
   };
+}
+
+/** Evaluates `require.resolve` for literal names, because the runtime does not know which file calls it. */
+function withResolvedPaths(text: string, path: string, root: string): string {
+  return text.replace(/(?<![\w$.])require\.resolve\((['"])([\w@./:-]+)\1\)/g, (call, quote, name) => {
+    try {
+      const found = module.createRequire(path).resolve(name);
+      const shown = isAbsolute(found) ? pathInProject(found, root) : found;
+      return shown.includes(quote) ? call : `${quote}${shown}${quote}`;
+    } catch {
+      return call;
+    }
+  });
 }
 
 /** Returns the code for each expression that depends on a file's location. */
@@ -57,8 +77,10 @@ function withLocationInText(text: string, values: Record<string, string>): strin
   const replaced = text
     .replace(/(?<!['"`\w.])import\.meta\b/g, '__importMeta')
     .replace(/(?<!['"`\w.])require\.main\b/g, values['require.main'] ?? '$&');
-  return replaced.replace(
-    /^(#!.*\n)?/,
-    (hashbang) => `${hashbang}const __importMeta = ${values['import.meta']};${declarations}`,
-  );
+  return prefixed(replaced, `const __importMeta = ${values['import.meta']};${declarations}`);
+}
+
+/** Inserts code at the start of a file without changing its line numbers. */
+function prefixed(text: string, code: string): string {
+  return text.replace(/^(#!.*\n)?/, (hashbang) => hashbang + code);
 }

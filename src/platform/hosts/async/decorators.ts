@@ -1,0 +1,44 @@
+// The bundler compiles decorators, but cannot emit the type metadata by which NestJS and some ORMs find dependencies.
+import { existsSync, readFileSync } from 'node:fs';
+import module from 'node:module';
+import { dirname, join } from 'node:path';
+import { ancestorsOf } from './project.js';
+
+const ADVICE =
+  "TypeScript's emitDecoratorMetadata is not simulated. Compile the project with tsc, and name the compiled file in 'main'";
+
+/** Ends the run if the metadata would have been stored, which TypeScript's output does only through `Reflect.metadata`. */
+export const METADATA_GUARD = `if (Reflect.metadata) __system.giveUp(${JSON.stringify(ADVICE)});`;
+
+/** Whether tsc would emit metadata for a TypeScript file. */
+export function needsDecoratorMetadata(source: string, path: string): boolean {
+  if (!/^\s*@\w/m.test(source)) return false;
+  const settings = ancestorsOf(dirname(path))
+    .map((directory) => join(directory, 'tsconfig.json'))
+    .find((file) => existsSync(file));
+  return settings !== undefined && emitsMetadata(settings) === true;
+}
+
+/** Returns undefined if neither the file nor those that it extends have the setting. */
+function emitsMetadata(file: string): boolean | undefined {
+  // The file may have comments, so it is not JSON.
+  const text = readFileSync(file, 'utf8').replace(/^\s*(\/\/.*|\/\*[\s\S]*?\*\/)/gm, '');
+  const [, value] = /"emitDecoratorMetadata"\s*:\s*(\w+)/.exec(text) ?? [];
+  if (value !== undefined) return value === 'true';
+  const [, bases = '[]'] = /"extends"\s*:\s*(".*?"|\[[\s\S]*?\])/.exec(text) ?? [];
+  const names = [...bases.matchAll(/"(.*?)"/g)].map(([, name]) => name!);
+  return names
+    .flatMap((name) => baseNamed(name, file))
+    .map(emitsMetadata)
+    .findLast((each) => each !== undefined);
+}
+
+function baseNamed(name: string, file: string): readonly string[] {
+  return [`${name.replace(/\.json$/, '')}.json`, `${name}/tsconfig.json`].flatMap((each) => {
+    try {
+      return module.createRequire(file).resolve(each);
+    } catch {
+      return [];
+    }
+  });
+}
