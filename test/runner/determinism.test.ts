@@ -106,6 +106,6 @@ describe('the determinism check', () => {
     }
     const divergence = findDivergence(scenario(Starts), 1)!;
     expect(divergence.timeUs).toBe(0);
-    expect(divergence.first).toContain('the start');
+    expect(divergence.first).toContain('the run starts');
   });
 });

@@ -43,7 +43,7 @@ describe('an exception', () => {
     }
     const { verdict, violations } = resultOf(Throws);
     expect(verdict).toBe('fail');
-    expect(violations[0]!.message).toContain('the start');
+    expect(violations[0]!.message).toContain('n1 starts: ');
     expect(violations[0]!.nodes).toEqual(['n1']);
   });
 

@@ -112,3 +112,13 @@ it.skipIf(missing !== null)('runs in a browser, with the same trace hash and sou
   expect(html).toContain('main.ts:3:');
   expect(troubles).toEqual([]);
 });
+
+it.skipIf(missing !== null)("shows a program that reads the project's files in a browser", async () => {
+  const main = "import { readFileSync } from 'node:fs';\nthrow new Error(readFileSync('message.txt', 'utf8'));";
+  const directory = project({ ...files, 'main.ts': main, 'message.txt': 'from the project' });
+  expect(splitbrain(['view', 'test.yaml', '--seed', '1', '-o', 'run.html'], { directory }).code).toBe(0);
+  const { page, troubles } = await visit(join(directory, 'run.html'));
+  await page.locator('button.verdict').click();
+  await page.getByText('Error: from the project').first().waitFor();
+  expect(troubles).toEqual([]);
+});

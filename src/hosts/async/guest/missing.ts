@@ -1,4 +1,4 @@
-import { REFUSED_OPTIONS } from '../node-api/options.js';
+import { REFUSED_OPTIONS } from './modules/options.js';
 import { current, unsupported } from './state.js';
 
 /** The members of one of Node's modules or objects, as scripts/record-node-api.js records them. */
