@@ -12,6 +12,7 @@ export abstract class ReplicaWatch
   extends Node<PrimaryBackupMessage | Reply, PrimaryBackupOptions>
   implements Timeouts<'Check'>
 {
+  protected readonly replicas = this.nodesOf('replica');
   protected readonly arrivals = new Arrivals(this.host, this.replicas, {
     period: this.options.pingInterval,
     window: this.options.window,
@@ -19,10 +20,6 @@ export abstract class ReplicaWatch
   /** For the SWIM detector, the time at which indirect pings to each silent replica began. */
   protected askedUs = new Map<NodeId, Microseconds>();
   protected readonly deviations = deviationsAt(this.options.threshold);
-
-  protected get replicas(): readonly NodeId[] {
-    return this.nodesOf('replica');
-  }
 
   protected scheduleCheck(): void {
     const { pingInterval, deadAfter, watch, detector } = this.options;

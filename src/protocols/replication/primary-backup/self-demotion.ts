@@ -32,7 +32,7 @@ export class SelfDemotion {
   }
 
   get isDue(): boolean {
-    return this.remaining <= 0;
+    return this.options.demoteAfter != null && this.remaining <= 0;
   }
 
   /** The time until a primary pings again if its last ping stays unanswered. */

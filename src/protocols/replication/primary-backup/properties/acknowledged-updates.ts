@@ -36,12 +36,13 @@ export abstract class AcknowledgedUpdates implements Listener {
   /** Returns the number of acknowledged updates that are missing from a replica's log, and the first such update. */
   protected missingOn(node: NodeId): { readonly first: Command; readonly count: number } | null {
     const log = this.context.world.diskOf(node).log<Entry>('log');
-    const held = new Set<string>();
+    const held = new Map<number, Set<number>>();
     for (let index = log.firstIndex; index <= log.length; index += 1) {
       const { session, sequence } = log.at(index)!.command;
-      held.add(`${session} ${sequence}`);
+      if (!held.has(session)) held.set(session, new Set());
+      held.get(session)!.add(sequence);
     }
-    const missing = this.acknowledged.filter(({ session, sequence }) => !held.has(`${session} ${sequence}`));
+    const missing = this.acknowledged.filter(({ session, sequence }) => !held.get(session)?.has(sequence));
     return missing.length === 0 ? null : { first: missing[0]!, count: missing.length };
   }
 }
