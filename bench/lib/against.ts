@@ -4,6 +4,7 @@
  *   npm run bench -- --against c4f7044 [row filters]
  */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Comparison, commandCosts, eventCosts, printComparisons, type Sweep } from './paired.js';
 import { type Variation, variationText } from './variation.js';
 
@@ -30,8 +31,9 @@ function command(name: string, args: readonly string[]): Comparison {
   };
 }
 
-const leaderCrash = 'scenarios/raft/leader-crash.yaml';
-const scenario = (file: string) => readFileSync(`scenarios/${file}`, 'utf8');
+// Both builds run the other commit's scenarios, because a later scenario may fail there, and a failure costs more.
+const leaderCrash = join(other, 'scenarios/raft/leader-crash.yaml');
+const scenario = (file: string) => readFileSync(join(other, 'scenarios', file), 'utf8');
 const idle: Variation = { clients: '{ count: 0 }', faults: '[]', runFor: '4s' };
 
 const rows: readonly Comparison[] = [
@@ -40,6 +42,9 @@ const rows: readonly Comparison[] = [
   seeds('raft/leader-crash.yaml', scenario('raft/leader-crash.yaml')),
   seeds('multi-paxos 5, 3 clients', variationText({ protocol: 'multi-paxos' })),
   seeds('two-phase-commit/commit.yaml', scenario('two-phase-commit/commit.yaml')),
+  seeds('primary-backup/primary-crash.yaml', scenario('primary-backup/primary-crash.yaml')),
+  seeds('paxos/lossy-network.yaml', scenario('paxos/lossy-network.yaml')),
+  seeds('heartbeat/lossy-network.yaml', scenario('heartbeat/lossy-network.yaml')),
   seeds('swim, 100 nodes', variationText({ ...idle, protocol: 'swim', nodes: 100 })),
   seeds('gossip, 100 nodes', variationText({ ...idle, protocol: '{ use: ./gossip.js }', nodes: 100 })),
   command('run of 200 seeds', ['run', leaderCrash, '--seeds', '1..200', '--quiet']),
