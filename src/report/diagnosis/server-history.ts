@@ -1,5 +1,6 @@
 import { changeOf } from '../counterexample/disk-changes.js';
 import { epochInWords, fateOf, type Words } from '../counterexample/narrate.js';
+import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { TimelineRow, Tone } from '../counterexample/timeline.js';
 import { moment } from '../quantities.js';
@@ -125,7 +126,7 @@ export class ServerHistory {
 
   private followEarlyResponse(step: Step): void {
     if (!(this.copies.isAtRisk || this.files.isAtRisk) || this.earlyResponse !== null) return;
-    const sent = step.rows.find(({ row }) => row.kind === 'send' && row.to === this.source);
+    const sent = step.rows.find(({ row }) => row.kind === 'send' && row.to === this.source && !isTransport(row));
     if (sent === undefined) return;
     const text = `sends ${messageTypeOf(sent.row)} to ${this.source} before it is durable`;
     this.earlyResponse = { ...this.rowOf(step, '→', 'warn', text), note: sent.note };
@@ -145,7 +146,7 @@ export class ServerHistory {
     if (trigger.kind !== 'deliver') return null;
     const sentUs = this.senders.sendOf(trigger)?.timeUs ?? step.timeUs;
     const late = step.timeUs - sentUs >= LATE_US ? `, sent at ${moment(sentUs)}` : '';
-    const fields = step.rows[0]!.note;
+    const fields = summaryOf(trigger) ?? step.rows[0]!.note;
     return `on ${messageTypeOf(trigger)} from ${trigger.from}${late}${fields === null ? '' : `: ${cutAtWord(fields, CONTENT)}`}`;
   }
 }

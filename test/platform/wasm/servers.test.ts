@@ -41,7 +41,7 @@ describe('a Go server', { timeout: 600_000 }, () => {
       env: { ...process.env, CGO_ENABLED: '0' },
     });
     const expected = execFileSync(native, ['calls'], { cwd: temporaryDirectory(), encoding: 'utf8' }).trimEnd();
-    expect(expected.split('\n')).toHaveLength(18);
+    expect(expected.split('\n')).toHaveLength(19);
     expect((await logOf(scenario(['calls']))).join('\n')).toBe(expected);
   });
 

@@ -9,6 +9,7 @@ import { type Address, type Pollable, type Sockets, TcpSocket, UdpSocket } from 
 /** Files have lower descriptors. */
 const FIRST_POLLABLE = 2000;
 const [STDIN, STDERR] = [0, 2];
+const [STATUS_TYPE_AT, STREAM_SOCKET] = [16, 6];
 
 // The constants of go-overlay/std/syscall.
 const DATAGRAM = 2;
@@ -142,6 +143,12 @@ export class ServerWasi extends Wasi {
 
   override fd_fdstat_get(fd: number, result: number): void {
     super.fd_fdstat_get(fd < FIRST_POLLABLE ? fd : STDIN, result);
+  }
+
+  /** The log is not a terminal, as under a service manager. A server would colour its lines for a terminal. */
+  override fd_filestat_get(fd: number, result: number): void {
+    super.fd_filestat_get(fd, result);
+    if (fd !== STDIN && fd <= STDERR) this.memory.bytes[result + STATUS_TYPE_AT] = STREAM_SOCKET;
   }
 
   // --- Sockets ---

@@ -27,6 +27,7 @@ func exerciseCalls() {
 	exerciseTCP()
 	exerciseUDP()
 	exerciseFiles()
+	fmt.Println("terminal", must(os.Stdout.Stat()).Mode()&os.ModeCharDevice != 0)
 }
 
 func exerciseTCP() {
