@@ -54,6 +54,7 @@ function counterexampleLines({
   counterexample,
   file,
   isKnown,
+  isShrunk,
   property,
   seed,
   message,
@@ -62,7 +63,10 @@ function counterexampleLines({
   if (counterexample !== null) return counterexample.split('\n');
   if (isKnown) return [];
   const summary = printable(`✖ ${property === 'lost-seed' ? `LOST  seed ${seed}` : property}: ${message}`);
-  return file === null ? [summary, '', ...text.trimEnd().split('\n')] : [summary, `Reproduce: ${commandFor(file)}`];
+  const scenario = ['', ...text.trimEnd().split('\n')];
+  if (file === null) return [summary, ...scenario];
+  // An artifact holds the scenario as it was before shrinking.
+  return [summary, `Reproduce: ${commandFor(file)}`, ...(isShrunk && isArtifact(file) ? scenario : [])];
 }
 
 function findingLines({ findings, failures }: HuntResult, columns: number): readonly string[] {
@@ -86,8 +90,12 @@ function withNotes(file: string, isKnown: boolean, bug: string | null): string {
   return notes.length === 0 ? file : `${file}  (${notes.join(', ')})`;
 }
 
+function isArtifact(file: string): boolean {
+  return file.endsWith('.json');
+}
+
 function commandFor(file: string): string {
-  return `splitbrain ${file.endsWith('.json') ? 'replay' : 'run'} ${quoted(file)}`;
+  return `splitbrain ${isArtifact(file) ? 'replay' : 'run'} ${quoted(file)}`;
 }
 
 function searchSuite(result: HuntResult): ReportSuite {

@@ -33,7 +33,8 @@ export function signatureOf(text: string): Signature {
     const [verb = ''] = Object.keys(entry);
     return when === undefined ? verb : `${verb} at ${Object.keys(mapOf(when))[0]}`;
   });
-  const options = Object.keys(protocol)
+  // All fields of a server belong to its setup.
+  const options = Object.keys(protocol.speaks === 'sockets' ? {} : protocol)
     .filter((name) => !NAMING.includes(name))
     .sort();
   const verbs = [...new Set(faults)].sort();

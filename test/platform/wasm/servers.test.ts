@@ -157,15 +157,12 @@ describe('a Go server', { timeout: 600_000 }, () => {
     expect([lines, readdirSync(directory), connections]).toEqual([['true true true true'], ['real.txt'], 1]);
   });
 
-  it('is hunted for lost writes from the first seed if it is alone, and keeps its setup when shrunk', async () => {
-    const protocol = { speaks: 'sockets', run: [server, 'set'], driver, env: { UNUSED: 'a' } };
-    const file = written({
-      'a.yaml': JSON.stringify({ scenario: 'a', protocol, nodes: 1, clients: { workload: 'g-set' } }),
-    });
-    const { findings } = await library.hunt(file, { pool, seeds: 1 });
-    expect(findings).toMatchObject([
-      { property: 'nothing-lost', isShrunk: true, text: expect.stringContaining('UNUSED') },
-    ]);
+  it('is hunted for lost writes from the first seed if it is alone, and keeps its setup when shrunk', () => {
+    const protocol = { run: [server, 'set'], driver, env: { UNUSED: 'a' } };
+    const directory = directoryWith({ 'a.yaml': textOf(protocol, { clients }) });
+    const { stdout } = splitbrain(['hunt', 'a.yaml', '--seeds', '1'], { directory });
+    expect(stdout).toMatch(/# Found by splitbrain hunt a.yaml, seed 1. It violates nothing-lost.*UNUSED/s);
+    expect(stdout).toMatch(/reproduces with crash[^·]*$/);
   });
 
   it('leaves an artifact that notices a changed driver', () => {
