@@ -97,6 +97,11 @@ describe.skipIf(missing !== null)('every lesson', () => {
     const next = page.getByRole('button', { name: 'Next', exact: true });
     while ((await page.locator('.exercise').count()) === 0) {
       await page.locator('.options button').first().click();
+      // A table may scroll, but its first row must be visible.
+      const clipped = `[...document.querySelectorAll('.facts tbody tr:first-child')].some((row) =>
+        row.getBoundingClientRect().bottom > row.closest('.facts').getBoundingClientRect().bottom + 1)`;
+      await next.waitFor();
+      expect(await page.evaluate(clipped)).toBe(false);
       await next.click();
       await ready();
     }
