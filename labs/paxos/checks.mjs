@@ -19,7 +19,9 @@ const proposals = {
   // Consecutive proposals share an instance, so that they compete. Some return to an earlier instance.
   draw: (f, _key, { unique, chance }) => {
     const instance = Math.floor((chance < 0.25 ? unique * chance * 4 : unique) / 6);
-    return { f, key: `instance-${instance}`, value: unique };
+    // Each instance gets a proposal of 0, a negative one and two equal ones, at varying positions.
+    const value = [0, -unique, instance + 0.5, instance + 0.5, unique, unique][(unique + instance) % 6];
+    return { f, key: `instance-${instance}`, value };
   },
 };
 

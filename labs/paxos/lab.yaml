@@ -8,4 +8,8 @@ stages:
   recovery: { recovery-outage: 10, recovery-restarts: 15 }
   log: { log-basic: 10, log-unreliable: 15, log-crashes: 15 }
 required: [decree-basic, recovery-outage, log-basic]
-explore: { decree-contention: 400000, recovery-restarts: 150000, log-crashes: 150000 }
+search:
+  decree-contention: { reorder: 600000, partition: 100000 }
+  decree-partitions: { reorder: 200000, partition: 100000 }
+  recovery-restarts: { reorder: 450000, partition: 50000 }
+  log-crashes: { reorder: 100000, partition: 1400000 }

@@ -8,3 +8,5 @@ stages:
   failover: { failover-backup: 5, failover-twice: 15, failover-restart: 10, failover-unreliable: 10 }
   fencing: { fencing-isolation: 15, fencing-suspicion: 10, fencing-churn: 15 }
 required: [detector-crash, failover-backup, fencing-isolation]
+search:
+  fencing-suspicion: { partition: 4500000 }

@@ -1,5 +1,6 @@
 // The checks of this lab. Grading uses the lab's own copy of this file.
 import { defineProtocol, majorityOf, ReplicatedMachine } from 'splitbrain';
+import { logSafety } from './log-safety.mjs';
 
 const source = 'Ongaro & Ousterhout 2014';
 
@@ -119,6 +120,7 @@ export function defineLab(node) {
       'state-machine-safety',
       oneVotePerTerm,
       electedByMajority,
+      logSafety,
       stableLeader,
       boundedStorage,
     ],
@@ -127,6 +129,7 @@ export function defineLab(node) {
       'one-vote-per-term',
       'elected-by-majority',
       'state-machine-safety',
+      'log-safety',
       'linearizable',
       'exactly-once',
       ...(snapshotAfter > 0 ? ['bounded-storage'] : []),

@@ -11,4 +11,9 @@ stages:
   persistence: { persistence-outage: 10, persistence-votes: 5, persistence-churn: 10 }
   snapshots: { snapshots-basic: 5, snapshots-install: 10, snapshots-churn: 5 }
 required: [election-isolation, replication-basic, persistence-outage, snapshots-basic]
-explore: { election-unreliable: 50000, replication-churn: 200000, persistence-churn: 100000, snapshots-churn: 100000 }
+search:
+  election-unreliable: { reorder: 50000, partition: 50000 }
+  replication-churn: { reorder: 60000, partition: 1000000 }
+  persistence-votes: { reorder: 80000, partition: 320000 }
+  persistence-churn: { reorder: 60000, partition: 500000 }
+  snapshots-churn: { partition: 750000 }

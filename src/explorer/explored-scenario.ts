@@ -44,8 +44,16 @@ export function takenOverScenario(scenario: Scenario): Scenario {
 }
 
 /** Adapts a scenario for a saved schedule, which either `explore` or the hands-on mode wrote. */
-export function scheduledScenario(scenario: Scenario, { takeover }: Schedule): Scenario {
-  return takeover === undefined ? exploredScenario(scenario, scenario.explore!) : takenOverScenario(scenario);
+export function scheduledScenario(scenario: Scenario, { takeover, steps }: Schedule): Scenario {
+  if (takeover !== undefined) return takenOverScenario(scenario);
+  return steps.some((step) => 'request' in step)
+    ? requestedScenario(scenario)
+    : exploredScenario(scenario, scenario.explore!);
+}
+
+/** Adapts a scenario for schedules with `request` steps, whose clients draw operations from the workload. */
+export function requestedScenario(scenario: Scenario): Scenario {
+  return { ...exploredScenario(scenario, scenario.explore!), clients: { ...scenario.clients, isOpen: false } };
 }
 
 function withSafetyOnly(scenario: Scenario): Scenario {

@@ -16,14 +16,14 @@ variants:
   slow-messages:
     network: { latency: { lognormal: { median: 3ms, p99: 2500ms } }, duplicate: 50% }
     expect.eventually: []
-    run.seeds: 1..30
+    run.seeds: 1..15
     nemesis:
       - { block: { from: primary, to: view1 }, gap: 100..600ms, for: 350..700ms }
       - { block: { from: { any: 1 }, to: { any: 1 } }, every: 500ms, for: 200..800ms }
   interrupted-views:
     network: { latency: { lognormal: { median: 3ms, p99: 800ms } }, duplicate: 30% }
     expect.eventually: []
-    run.seeds: 1..30
+    run.seeds: 1..15
     nemesis:
       - { when: { observe: primary }, chance: 40%, block: { from: sender, to: backup }, for: 200..700ms }
       - { when: { observe: primary, delay: 60ms }, chance: 50%, partition: [[sender], [view1]], for: 350..900ms }

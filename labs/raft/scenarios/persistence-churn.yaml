@@ -3,7 +3,7 @@ about: Random crashes and partitions on a lossy network.
 extends: ../base.yaml
 clients: { count: 3, rate: 10/s, keys: 2 }
 network: { loss: 2% }
-run: { for: 6s, settle: 3s, seeds: 1..8 }
+run: { for: 6s, settle: 3s, seeds: 1..5 }
 faults: [{ at: 3s, crash: majority, for: 200ms }]
 nemesis:
   - { crash: any, every: 700ms, for: 100..800ms }
@@ -12,7 +12,8 @@ nemesis:
 expect:
   eventually: [{ progress: true, within: 2s, after: settle }]
 explore:
-  crashes: 3
+  crashes: 8
+  tornWrites: true
   timers: 6
   retries: 6
   commands: [[{ write: 1 }, { write: 4 }], [{ write: 2 }, { read: x1 }], [{ write: 3 }, { write: 5 }]]

@@ -3,7 +3,8 @@ about: Leaders are cut off soon after their election, as in Figure 8 of the pape
 extends: ../base.yaml
 nodes: 3
 clients: { count: 3, rate: 10/s, keys: 2 }
-run: { for: 15s, settle: 3s, seeds: 1..15 }
+disk: { sync: 0 }
+run: { for: 15s, settle: 3s, seeds: 1..8 }
 nemesis:
   - { when: { observe: leader }, chance: 40%, isolate: sender, for: 300..700ms }
   - { when: { observe: apply, node: leader }, chance: 30%, isolate: sender, for: 300..700ms }
@@ -15,13 +16,13 @@ explore:
   retries: 6
   commands: [[{ write: 1 }, { write: 4 }], [{ write: 2 }, { read: x1 }], [{ write: 3 }, { write: 5 }]]
 variants:
-  three-servers: { disk.sync: 0 }
+  three-servers: {}
   # Some messages take seconds in this variant, also in the settle phase, so only safety is checked.
   five-servers:
     nodes: 5
     network: { latency: { lognormal: { median: 3ms, p99: 1500ms } }, duplicate: 30%, loss: 10% }
     expect.eventually: []
-    run.seeds: 1..25
+    run.seeds: 1..4
     nemesis:
       - { when: { observe: leader, delay: 20ms }, chance: 60%, partition: [[sender, any], [all]], for: 400..900ms }
       - { when: { observe: apply, node: leader }, chance: 50%, isolate: sender, for: 400..900ms, max: 1 }

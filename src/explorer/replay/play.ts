@@ -162,6 +162,11 @@ export class SchedulePlayer {
     this.steps += 1;
   }
 
+  /** Returns false if the step needs an event that is not pending. */
+  canTake(step: ScheduledStep): boolean {
+    return 'until' in step || isIntervention(step) || this.matching(step).length >= (step.nth ?? 1);
+  }
+
   /** Has the effect of `take(stepFor(event))` without a takeover and with accurate clocks, but needs no search. */
   takeEvent(event: SimulationEvent, again: boolean, random: SchedulePlayer['random']): void {
     if (!this.isRunning) return;
@@ -179,6 +184,22 @@ export class SchedulePlayer {
   /** The messages sent and the observations made since the last call. */
   takeEffects(): { readonly sent: readonly SimulationEvent[]; readonly observations: readonly Observation[] } {
     return { sent: this.queue.sent.splice(0), observations: this.observations.splice(0) };
+  }
+
+  /** Removes the messages in flight from the queue. `takeEvent` can still deliver them, with `again`. */
+  withdrawMessages(): void {
+    if (this.queue.sent.length === 0) return;
+    this.queue.events = this.queue.events.filter(({ kind, from, node }) => kind !== DELIVERY || from === node);
+  }
+
+  /** The events in the queue, in no particular order. Some of them are no longer live. */
+  get queued(): readonly SimulationEvent[] {
+    return this.queue.events;
+  }
+
+  /** Whether a property was violated or the protocol threw an exception. */
+  get hasFailed(): boolean {
+    return this.run.checks.violations.length > 0 || this.run.hasFailed;
   }
 
   get wasClockRead(): boolean {
@@ -351,7 +372,7 @@ export class SchedulePlayer {
   }
 
   /** The queue also holds cancelled timers, events of earlier incarnations, and the scenario's faults. */
-  private isLive(event: SimulationEvent): boolean {
+  isLive(event: SimulationEvent): boolean {
     const { kind, timer } = event;
     if (kind === FAULT || kind === START) return false;
     if (timer !== null) return timer.queued === event && timer.active;

@@ -51,11 +51,10 @@ export class ScheduledQueue implements EventQueue {
 
   pop(): SimulationEvent | undefined {
     const own = this.events.findIndex(isToItself);
-    const at = own >= 0 || this.wanted === null ? own : this.events.indexOf(this.wanted);
-    if (at < 0) return undefined;
+    const event = own >= 0 ? this.events[own]! : this.wanted;
+    if (event === null) return undefined;
     if (own < 0) this.wanted = null;
-    const event = this.events[at]!;
-    if (own >= 0 || !this.isKept) this.events.splice(at, 1);
+    if (own >= 0 || !this.isKept) this.events.splice(this.events.indexOf(event), 1);
     // Timers never fire early, so time advances to the deadline.
     if (event.timer !== null) {
       event.sequence = event.timer.sequence;

@@ -1,26 +1,24 @@
 import type { Reply } from '../../models/client.js';
-import type { ExplorePlan, Scenario } from '../../scenario/scenario.js';
-import { type SimulationEvent, SYNC } from '../../sim/events/event.js';
-import type { NodeId } from '../../sim/message.js';
-import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { SimulationEvent } from '../../sim/events/event.js';
+import { drawIndex, drawOne, drawSome, type RandomStream } from '../../sim/random/random.js';
 import { LOST_PATIENCE } from '../../workloads/command-client.js';
-import { SchedulePlayer } from '../replay/play.js';
-import type { Schedule, ScheduledStep } from '../replay/schedule.js';
+import { type Walk, WalkedRun } from './walked-run.js';
 
 /** The most steps in one walk. */
 const LENGTH = 250;
-/** How many values each node can draw at its first start before they stop being random. */
-const START_DRAWS = 6;
 const NOBODY = -1;
 
 /** The probabilities of one walk. They were tuned on the planted bugs of the labs. */
 interface Rates {
-  /** A broadcast is on time for at most one receiver. */
+  /** A broadcast is on time for no more receivers than a majority needs. */
   readonly narrow: number;
   /** A message between servers is not on time. */
   readonly late: number;
   /** Something else happens although a message is on time. */
   readonly disorder: number;
+  /** A response is duplicated, and the copy arrives before the responses of other servers. */
+  readonly echo: number;
   readonly crash: number;
   /** The timer that fires is the one that is due first. */
   readonly punctual: number;
@@ -35,16 +33,12 @@ interface Rates {
  * - When a server repeats a request, a duplicate of the response to its earlier request arrives.
  * - A server that has responded to a client is cut off, and the others must reach the same result without it.
  */
-export class RandomWalk {
-  length = 0;
-  private readonly player: SchedulePlayer;
+export class RandomWalk implements Walk {
+  readonly run: WalkedRun;
   private readonly random: RandomStream;
   private readonly servers: number;
   private readonly rates: Rates;
   private readonly left: { crashes: number; retries: number; duplicates: number; timers: number; responses: number };
-  private readonly startDraws: readonly (readonly number[])[];
-  /** Each step with the JSON text of its message, or null if the walk is not recorded. */
-  private readonly steps: (readonly [step: ScheduledStep, content: string | null])[] | null;
   private readonly onTime: SimulationEvent[] = [];
   private readonly late: SimulationEvent[] = [];
   /** The type of the request that each response between servers answers. */
@@ -55,18 +49,12 @@ export class RandomWalk {
   private cutOff = NOBODY;
   private lastActive = NOBODY;
 
-  /**
-   * @param scenario a scenario that has been adapted for exploration
-   * @param isRecorded whether to keep the steps, which is much slower. It does not change the walk.
-   */
-  constructor(scenario: Scenario, plan: ExplorePlan, random: RandomStream, isRecorded: boolean) {
-    const among = (...values: number[]) => values[drawIndex(random, values.length)]!;
+  constructor(scenario: Scenario, random: RandomStream, isRecorded: boolean) {
+    const among = (...values: number[]) => drawOne(random, values);
     this.random = random;
     this.servers = scenario.nodes.length;
-    this.steps = isRecorded ? [] : null;
-    this.startDraws = scenario.nodes.map(() => Array.from({ length: START_DRAWS }, random));
-    this.player = new SchedulePlayer(scenario, this.schedule(false), { steps: 2 * LENGTH, record: false });
-    const { crashes, retries, duplicates, otherTimers, commands } = plan;
+    this.run = new WalkedRun(scenario, random, isRecorded, 2 * LENGTH);
+    const { crashes, retries, duplicates, otherTimers, commands } = scenario.explore!;
     // The last response is rarely worth waiting for.
     const responses = Math.max(2, commands.flat().length - 1);
     this.left = { crashes, retries, duplicates, timers: otherTimers * this.servers, responses };
@@ -74,33 +62,22 @@ export class RandomWalk {
       narrow: among(1, 1, 0.5),
       late: among(0.3, 0.3, 0.1),
       disorder: among(0.2, 0.2, 0.05),
+      echo: among(0, 0, 0.5),
       crash: among(0.05, 0.2),
       punctual: among(0, 0, 0.8),
     };
   }
 
-  /** Returns true if the walk violated a property. */
-  run(): boolean {
-    const { player, left } = this;
-    const { checks } = player.run;
-    player.start();
+  fails(): boolean {
+    const { run, left } = this;
+    run.start();
     this.post(null);
-    while (this.length < LENGTH && checks.violations.length === 0 && !player.run.hasFailed) {
+    while (run.length < LENGTH && !run.hasFailed) {
       // The responses that are on their way must reach their clients.
       if (left.responses <= 0 && this.onTime.every(({ node }) => node < this.servers)) break;
       if (!this.next()) break;
     }
-    player.finish();
-    return checks.violations.length > 0;
-  }
-
-  /** @param byContent whether steps identify messages by their contents, which stay valid if other steps are removed */
-  schedule(byContent: boolean): Schedule {
-    const steps = (this.steps ?? []).map(([step, content]) => {
-      const { nth, ...rest } = step;
-      return byContent && content !== null ? { ...rest, message: JSON.parse(content) } : step;
-    });
-    return { clocks: 'true', steps, startDraws: this.startDraws };
+    return run.finish();
   }
 
   /** Returns false if nothing can happen any more. */
@@ -122,9 +99,9 @@ export class RandomWalk {
   /** Decides the fate of the messages that the latest step sent. */
   private post(cause: SimulationEvent | null): void {
     const { random, rates, servers } = this;
-    const { sent } = this.player.takeEffects();
+    const { sent } = this.run.takeEffects();
     const inner = sent.filter((event) => this.isBetweenServers(event));
-    const only = inner.length > 1 && random() < rates.narrow ? inner[drawIndex(random, inner.length)] : undefined;
+    const only = inner.length > 1 && random() < rates.narrow ? drawSome(random, inner, servers >> 1) : inner;
     for (const event of sent) {
       if (event.node >= servers && (event.message as Reply).result?.outcome === 'ok') {
         this.left.responses -= 1;
@@ -132,7 +109,7 @@ export class RandomWalk {
       }
       if (inner.length === 1 && event === inner[0] && cause?.from === event.node)
         this.requestOf.set(event, cause.type!.name);
-      const isDelayed = (only !== undefined && event !== only) || random() < rates.late;
+      const isDelayed = !only.includes(event) || random() < rates.late / (servers >> 1);
       if (!inner.includes(event) || this.cutOff !== NOBODY || !isDelayed) this.onTime.push(event);
       else if (inner.length === 1 || random() < 0.2) this.late.push(event);
     }
@@ -144,8 +121,8 @@ export class RandomWalk {
       const at = pool.findIndex(
         (old) => old.node === from && old.from === node && this.requestOf.get(old) === type!.name,
       );
-      if (at < 0 || this.isCut(pool[at]!) || this.random() > 0.7 || this.length >= LENGTH) continue;
-      this.take(pool.splice(at, 1)[0]!, false);
+      if (at < 0 || this.isCut(pool[at]!) || this.random() > 0.7 || this.run.length >= LENGTH) continue;
+      this.take(pool.splice(at, 1)[0]!);
       return;
     }
   }
@@ -163,9 +140,10 @@ export class RandomWalk {
     const again = this.left.duplicates > 0 && this.isBetweenServers(event) && this.random() < (isResponse ? 0.9 : 0.1);
     if (again) {
       this.left.duplicates -= 1;
-      (isResponse && this.random() < 0.9 ? this.duplicated : this.late).push(event);
+      if (isResponse && this.random() < this.rates.echo) this.onTime.unshift(event);
+      else (isResponse && this.random() < 0.9 ? this.duplicated : this.late).push(event);
     }
-    this.take(event, again);
+    this.take(event);
   }
 
   private deliverLate(to = NOBODY): boolean {
@@ -179,7 +157,7 @@ export class RandomWalk {
 
   private fireTimer(): boolean {
     const { left, random, servers, cutOff } = this;
-    const timers = this.player.pending().filter(({ timer, node }) => timer !== null && node !== cutOff);
+    const timers = this.run.timers().filter(({ node }) => node !== cutOff);
     // The timers of a client name the server to ask. Requests to different servers compete with each other.
     const asks = timers.filter(({ timer, node }) => node >= servers && timer!.about !== cutOff);
     const first = asks.filter(({ timer }) => timer!.name !== LOST_PATIENCE);
@@ -200,56 +178,26 @@ export class RandomWalk {
   private fire(timers: readonly SimulationEvent[]): true {
     const event = timers[drawIndex(this.random, timers.length)]!;
     if (event.node >= this.servers) this.asked.add(event.timer!.about);
-    this.take(event, false);
+    this.take(event);
     return true;
   }
 
-  /** A server restarts at once, because lost messages have the same effect as a longer absence. */
   private crash(node: number): void {
     if (this.left.crashes === 0) return;
     this.left.crashes -= 1;
-    const { name } = this.player.machine(node as NodeId);
-    for (const step of [{ crash: name }, { start: name }])
-      this.step(node, null, step, (source) => this.player.take(step, source));
-  }
-
-  private take(event: SimulationEvent, again: boolean): void {
-    const { player } = this;
-    const step = this.steps && { ...player.stepFor(event), ...(again && { again }) };
-    this.step(event.node, event.message === null ? null : event, step, (source) =>
-      player.takeEvent(event, again, source),
-    );
-  }
-
-  private step(
-    node: number,
-    delivered: SimulationEvent | null,
-    step: ScheduledStep | null,
-    act: (source: NonNullable<SchedulePlayer['random']>) => void,
-    cause = delivered,
-  ): void {
-    const { player, random } = this;
-    const draws: number[] = [];
-    const next = () => draws[draws.push(random()) - 1]!;
-    act({ next, share: next });
-    this.steps?.push([
-      draws.length === 0 ? step! : { ...step!, draws },
-      delivered && JSON.stringify(delivered.message),
-    ]);
-    this.length += 1;
+    this.run.restart(node);
     this.lastActive = node;
-    const isSyncing = player.machine(node as NodeId).disk.journal.inFlight > 0 && !player.run.hasFailed;
+    this.post(null);
+  }
+
+  private take(event: SimulationEvent): void {
+    const { run } = this;
+    const { node, message } = event;
+    run.take(event);
+    this.lastActive = node;
     // A sync completes at once, unless the server crashes first. The messages that waited for it have the same cause.
-    if (isSyncing && random() < this.rates.crash / 3) this.crash(node);
-    const sync = isSyncing && player.pending().find((event) => event.kind === SYNC && event.node === node);
-    if (!sync) this.post(cause);
-    else
-      this.step(
-        node,
-        null,
-        this.steps && player.stepFor(sync),
-        (source) => player.takeEvent(sync, false, source),
-        cause,
-      );
+    if (run.machine(node).disk.journal.isSyncing && this.random() < this.rates.crash / 3) this.crash(node);
+    run.sync(node);
+    this.post(message === null ? null : event);
   }
 }

@@ -10,7 +10,7 @@ import { OutputError } from '../files/write-all.js';
 import { playerPage } from '../load/player.js';
 import type { CommonOptions } from '../operations/options.js';
 import { GraderProcess, KilledError } from './grader-process.js';
-import { type Lab, stagesOf } from './lab.js';
+import { type Lab, labFiles, stagesOf } from './lab.js';
 import type { ScenarioOutcome } from './messages.js';
 import {
   build,
@@ -149,14 +149,15 @@ async function runSubmission(
 /** No failure affects another stage. */
 async function runStages(grader: GraderProcess, language: string, plan: GradingPlan): Promise<Outcomes | null> {
   const { lab, seeds } = plan;
+  const own = [...labFiles(lab, language).keys()].filter((file) => !lab.languages[language]!.submit.includes(file));
   const outcomes = new Map<string, ScenarioOutcome>();
   for (const [, worth] of stagesOf(lab, language)) {
     let blocker: string | null = null;
     for (const name of Object.keys(worth)) {
-      const steps = Object.hasOwn(lab.explore, name) ? lab.explore[name]! : 0;
+      const search = Object.hasOwn(lab.search, name) ? lab.search[name]! : {};
       const outcome: ScenarioOutcome | null =
         blocker === null
-          ? await grader.grade({ file: fileOf(name), seeds, steps })
+          ? await grader.grade({ file: fileOf(name), seeds, labFiles: own, search })
           : { reason: `Not run, because ${blocker} must pass first.`, isSkipped: true };
       if (outcome === null) return null;
       outcomes.set(name, outcome);

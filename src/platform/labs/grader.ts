@@ -21,10 +21,10 @@ process.on('message', async (request: GraderRequest) => {
 
 /** Sends the outcome of the first trial that fails, or a pass. */
 async function gradeScenario(submission: Submission, request: GraderRequest): Promise<void> {
-  const { file, seeds, steps } = request;
+  const { file, seeds, labFiles } = request;
   let trials: readonly Trial[];
   try {
-    trials = await submission.load(file);
+    trials = await submission.load(file, labFiles);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const problem = error instanceof InvalidScenarioError ? error.problems[0]! : error.message;
@@ -35,7 +35,8 @@ async function gradeScenario(submission: Submission, request: GraderRequest): Pr
   }
   resetResponseTimeout();
   for (const trial of trials) if (!(await runSeeds({ submission, trial, send }, seeds))) return;
-  if (steps > 0 && !(await searchSystematically({ submission, trial: trials[0]!, send }, request))) return;
+  for (const trial of trials)
+    if (!(await searchSystematically({ submission, trial, send }, request, trials.length))) return;
   await send({ kind: 'outcome', outcome: { reason: null } });
 }
 

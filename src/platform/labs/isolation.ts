@@ -1,58 +1,96 @@
 /**
- * Gives every incarnation of every node its own top-level variables, static fields and globals. The protocol file and
- * its imports are bundled into one function, which runs again whenever a node starts.
+ * Gives every incarnation of every node its own top-level variables, static fields and globals. The submission's files
+ * are bundled into one function, which runs again whenever a node starts. The lab's own files are trusted, and are
+ * loaded once, like the library.
  */
+import { existsSync } from 'node:fs';
 import module from 'node:module';
-import { basename, relative } from 'node:path';
+import { basename, relative, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import { UsageError } from '../../options/usage-error.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Host } from '../../sim/node.js';
 import { loadEsbuild } from '../hosts/async/tools.js';
+import { importUserFile } from '../load/custom-protocol.js';
+import { importsOf } from '../load/imports.js';
 
 /** The modules of Node through which a node cannot reach another node or an earlier incarnation. */
-const PURE_MODULES = ['assert', 'assert/strict', 'buffer', 'crypto', 'events', 'util'];
+const PURE_MODULES = ['assert', 'assert/strict', 'buffer', 'crypto', 'events', 'path', 'util'];
 
 /** A free name inside `with` is looked up on every use, so the common ones are passed as parameters. */
 const COMMON_GLOBALS = { Array, Boolean, JSON, Map, Math, Number, Object, Set, String, Infinity, undefined };
 
-type Library = Readonly<Record<string, unknown>>;
+type Exports = Readonly<Record<string, unknown>>;
 
-/** Evaluates a protocol file anew, and returns its node classes. */
-export type Evaluate = () => ProtocolDefinition['node'];
+/** The submission's modules that a protocol uses. */
+export interface CompiledSubmission {
+  readonly files: readonly string[];
+  /** Evaluates the files anew, and returns the exports of each. */
+  readonly evaluate: () => readonly Exports[];
+}
 
 /**
+ * @param labFiles the absolute paths of the lab's own files
  * @param library the exports of `splitbrain`
  * @throws UsageError with the file and line of a syntax error, a missing file or a forbidden import
  */
-export function compileProtocol(file: string, library: Library): Evaluate {
-  const body = `return function (module, require, ${Object.keys(COMMON_GLOBALS)}) { 'use strict';\n${bundle(file)}\n};`;
+export async function compileSubmission(
+  protocol: string,
+  labFiles: ReadonlySet<string>,
+  library: Exports,
+): Promise<CompiledSubmission> {
+  const reached = new Set([protocol]);
+  for (const file of reached) if (labFiles.has(file)) for (const imported of importsOf(file)) reached.add(imported);
+  const files = [...reached].filter((file) => !labFiles.has(file));
+  const labModules: Exports[] = [];
+  const code = await bundle(files, labModulesPlugin(labFiles, labModules));
+  const body = `return function (module, require, __lab, ${Object.keys(COMMON_GLOBALS)}) { 'use strict';\n${code}\n};`;
   const inScope = new Function('scope', `with (scope) { ${body} }`);
-  // The definition was validated when the file was loaded. Only its node classes are needed here.
+  // A definition was validated when its file was loaded. Only its node classes are needed here.
   const modules = { __esModule: true, ...library, defineProtocol: (source: unknown) => source };
-  const load = (name: string) => (name === 'splitbrain' ? modules : module.createRequire(file)(name));
-  return () => {
+  const load = (name: string) => (name === 'splitbrain' ? modules : module.createRequire(protocol)(name));
+  const evaluate = () => {
     const scope = Object.create(globalThis);
     for (const name of ['globalThis', 'global']) Object.defineProperty(scope, name, { value: scope });
-    const loaded = { exports: {} as { readonly default: ProtocolDefinition } };
-    inScope(scope)(loaded, load, ...Object.values(COMMON_GLOBALS));
-    return loaded.exports.default.node;
+    const loaded = { exports: {} as { readonly default: readonly Exports[] } };
+    inScope(scope)(loaded, load, labModules, ...Object.values(COMMON_GLOBALS));
+    return loaded.exports.default;
   };
+  return { files, evaluate };
 }
 
-function bundle(file: string): string {
-  const external = ['splitbrain', ...PURE_MODULES.flatMap((name) => [name, `node:${name}`])];
+/** Replaces each lab file that the submission imports with its exports, which are added to `loaded`. */
+function labModulesPlugin(labFiles: ReadonlySet<string>, loaded: Exports[]): Esbuild.Plugin {
+  const load = async ({ path }: Esbuild.OnLoadArgs) => {
+    if (!labFiles.has(path) || path.endsWith('.json')) return undefined;
+    const exports: Exports = await importUserFile(basename(path), path);
+    const source = `__lab[${loaded.push(exports) - 1}]`;
+    const lines = Object.keys(exports)
+      .map((name) => JSON.stringify(name))
+      .map((name, index) => `const e${index} = ${source}[${name}]; export { e${index} as ${name} };`);
+    return { contents: lines.join('\n') };
+  };
+  return { name: 'lab', setup: (build) => build.onLoad({ filter: /./ }, load) };
+}
+
+async function bundle(files: readonly string[], plugin: Esbuild.Plugin): Promise<string> {
+  const missing = files.find((file) => !existsSync(file));
+  if (missing !== undefined) throw new UsageError(`${basename(missing)} is missing, or is not a regular file.`);
+  const imports = files.map((file, index) => `import * as m${index} from ${JSON.stringify(file)};`);
+  const contents = `${imports.join('\n')}\nexport default [${files.map((_, index) => `m${index}`)}];`;
   try {
-    return loadEsbuild().buildSync({
-      entryPoints: [file],
+    const { outputFiles } = await loadEsbuild().build({
+      stdin: { contents, resolveDir: resolve() },
       bundle: true,
       write: false,
       format: 'cjs',
       platform: 'neutral',
-      external,
+      external: ['splitbrain', ...PURE_MODULES.flatMap((name) => [name, `node:${name}`])],
+      plugins: [plugin],
       tsconfigRaw: {},
       logLevel: 'silent',
-    }).outputFiles[0]!.text;
+    });
+    return outputFiles[0]!.text;
   } catch (error) {
     const first = (error as Esbuild.BuildFailure).errors?.[0];
     if (first?.location == null) throw error;
@@ -69,26 +107,44 @@ function describeBuildError(text: string, { file, line, column, lineText, length
 }
 
 /**
- * Returns a definition whose nodes each come from a new evaluation of the file.
+ * Returns a definition in which each node whose class the submission exports comes from a new evaluation.
  *
  * @param onStart is called with the host of each new node
  */
-export function isolated(
+export async function isolated(
   definition: ProtocolDefinition,
-  evaluate: Evaluate,
+  { files, evaluate }: CompiledSubmission,
   onStart: (host: Host) => void,
-): ProtocolDefinition {
-  // The original prototype tells the runner which handlers exist, but no instance uses it.
-  const wrap = (original: NodeClass, select: (classes: ReturnType<Evaluate>) => NodeClass) => {
+): Promise<ProtocolDefinition> {
+  const ordinary = await Promise.all(files.map((file) => importUserFile(basename(file), file)));
+  const wrap = (original: NodeClass) => {
+    const path = pathTo(original, ordinary, DEEPEST_EXPORT);
+    if (path === null) return original;
     function Isolated(host: Host) {
       onStart(host);
-      return new (select(evaluate()))(host);
+      const own = path!.reduce<unknown>((holder, key) => (holder as Exports)[key], evaluate());
+      return new (own as NodeClass)(host);
     }
+    // The original prototype tells the runner which handlers exist, but no instance uses it.
     Isolated.prototype = original.prototype;
     return Isolated as unknown as NodeClass;
   };
   const { node } = definition;
-  if (typeof node === 'function') return { ...definition, node: wrap(node, (own) => own as NodeClass) };
-  const roles = Object.entries(node).map(([role, each]) => [role, wrap(each, (own) => (own as typeof node)[role]!)]);
+  if (typeof node === 'function') return { ...definition, node: wrap(node) };
+  const roles = Object.entries(node).map(([role, each]) => [role, wrap(each)]);
   return { ...definition, node: Object.fromEntries(roles) };
+}
+
+/** The class of a role in an exported definition: the file, the export, `node` and the role. */
+const DEEPEST_EXPORT = 4;
+
+/** Returns the keys that lead from `holder` to a value, or null if it is not within `depth` keys. */
+function pathTo(wanted: unknown, holder: unknown, depth: number): readonly string[] | null {
+  if (holder === wanted) return [];
+  if (depth === 0 || typeof holder !== 'object' || holder === null) return null;
+  for (const [key, value] of Object.entries(holder)) {
+    const rest = pathTo(wanted, value, depth - 1);
+    if (rest !== null) return [key, ...rest];
+  }
+  return null;
 }

@@ -39,8 +39,11 @@ const manifest = v.strictObject({
   stages: someOf(someOf(points)),
   /** Scenarios that a submission must pass before the later scenarios of the same stage are run. */
   required: v.optional(v.array(name), []),
-  /** For each scenario whose orders of events are searched too, the number of steps in that search. */
-  explore: v.optional(v.record(name, points), {}),
+  /** For each scenario whose orders of events are searched too, the number of steps in each kind of search. */
+  search: v.optional(
+    v.record(name, v.strictObject({ reorder: v.optional(points), partition: v.optional(points) })),
+    {},
+  ),
 });
 
 /** A lab: a folder with a manifest, a handout, scenarios, and one skeleton per language in `languages/`. */
@@ -61,7 +64,7 @@ export function openLab(given: string): Lab {
   }
   const lab = { ...readManifest(directory), directory };
   const names = Object.values(lab.stages).flatMap(Object.keys);
-  const unknown = [...lab.required, ...Object.keys(lab.explore)].find((each) => !names.includes(each));
+  const unknown = [...lab.required, ...Object.keys(lab.search)].find((each) => !names.includes(each));
   if (unknown !== undefined) throw new UsageError(`${join(directory, MANIFEST)}: ${unknown} is in no stage.`);
   for (const language of Object.keys(lab.languages)) {
     const files = labFiles(lab, language);

@@ -1,13 +1,16 @@
 import type { Order } from '../../report/page/opening.js';
 import type { Artifact } from '../formats/artifact.js';
+import type { Lab } from './lab.js';
 
 /** Asks a grader process to grade one scenario. */
 export interface GraderRequest {
   /** The scenario file, relative to the workspace. */
   readonly file: string;
   readonly seeds: string | undefined;
-  /** The length of the search through orders of events, which follows if the seeds pass. */
-  readonly steps: number;
+  /** The files in the workspace that belong to the lab and not to the submission. */
+  readonly labFiles: readonly string[];
+  /** The lengths of the searches that follow if the seeds pass. */
+  readonly search: Lab['search'][string];
 }
 
 /** The command that shows a failure again, apart from the path of the scenario. */

@@ -7,7 +7,7 @@ import { parseChanges } from '../load/changes.js';
 import { readSources } from '../load/load.js';
 import { watchModuleState } from '../load/module-state.js';
 import { selectScenarios } from '../load/select.js';
-import { compileProtocol, type Evaluate, isolated } from './isolation.js';
+import { type CompiledSubmission, compileSubmission, isolated } from './isolation.js';
 import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
 
 /** One variant of a lab's scenario, loaded with a submission. */
@@ -25,7 +25,7 @@ export class Submission {
   readonly sharedObjects: SharedObjects;
   private readonly library: Readonly<Record<string, unknown>>;
   private readonly globals = new SubmissionGlobals();
-  private readonly compiled = new Map<string, Evaluate>();
+  private readonly compiled = new Map<string, CompiledSubmission>();
   private readonly watchers = new Map<string, () => readonly string[]>();
 
   static async open(): Promise<Submission> {
@@ -37,26 +37,31 @@ export class Submission {
     this.sharedObjects = new SharedObjects(library);
   }
 
-  /** @throws UsageError if the scenario or the code cannot be loaded */
-  async load(file: string): Promise<readonly Trial[]> {
+  /**
+   * @param labFiles the files that belong to the lab and not to the submission
+   * @throws UsageError if the scenario or the code cannot be loaded
+   */
+  async load(file: string, labFiles: readonly string[]): Promise<readonly Trial[]> {
     const { source } = readSources([file])[0]!;
     if (source instanceof UsageError) throw source;
     const path = customProtocolPath(source.text);
     const protocol = path === null ? null : resolve(dirname(file), path);
     // The bundler comes first, because Node does not give the position of a syntax error in an imported file.
-    if (protocol !== null && !this.compiled.has(protocol))
-      this.compiled.set(protocol, compileProtocol(protocol, this.library));
+    if (protocol !== null && !this.compiled.has(protocol)) {
+      const trusted = new Set(labFiles.map((each) => resolve(each)));
+      this.compiled.set(protocol, await compileSubmission(protocol, trusted, this.library));
+    }
     const { subjects } = await this.asOrdinary(() => selectScenarios(file, parseChanges({})));
-    return subjects.map((subject) => this.trialOf(subject, protocol));
+    return await Promise.all(subjects.map((subject) => this.trialOf(subject, protocol)));
   }
 
-  private trialOf(ordinary: Subject, file: string | null): Trial {
+  private async trialOf(ordinary: Subject, file: string | null): Promise<Trial> {
     const { scenario } = ordinary;
     // External and async programs already have their own memory.
     if (file === null || scenario.protocol.asyncPrograms !== undefined)
       return { graded: ordinary, ordinary, changedVariables: () => [] };
     if (!this.watchers.has(file)) this.watchers.set(file, watchModuleState(scenario));
-    const protocol = isolated(scenario.protocol, this.compiled.get(file)!, (host) =>
+    const protocol = await isolated(scenario.protocol, this.compiled.get(file)!, (host) =>
       this.sharedObjects.watchHost(host),
     );
     const graded: Subject = Object.create(ordinary, { scenario: { value: { ...scenario, protocol } } });

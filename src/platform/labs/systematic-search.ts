@@ -2,7 +2,7 @@ import { Exploration } from '../../explorer/exploration.js';
 import { scheduledScenario } from '../../explorer/explored-scenario.js';
 import { type PlayedRun, playSchedule, ScheduleMismatch } from '../../explorer/replay/play.js';
 import type { Schedule } from '../../explorer/replay/schedule.js';
-import { sampleSchedules } from '../../explorer/sampling.js';
+import { type Sampling, sampleSchedules } from '../../explorer/sampling.js';
 import { wordsOf } from '../../report/counterexample/counterexample.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { violationBlocks } from '../../report/failure.js';
@@ -16,36 +16,59 @@ import { randomStream } from '../../sim/random/random.js';
 import { artifactOf } from '../formats/artifact.js';
 import { pageOrder } from '../load/page-request.js';
 import type { GraderRequest } from './messages.js';
+import { withOwnFrames } from './own-frames.js';
 import { COLUMNS, type Grading, reasonOf } from './trial-seeds.js';
 
 /** A turn counts as at least this many states, because re-execution covers few states per turn, at a high cost. */
 const LEAST_PER_TURN = 500;
-/** The fraction of the steps that go to the exhaustive search, in which each new state is a step. */
-const EXHAUSTIVE_SHARE = 0.03;
+/** The fraction of the `reorder` steps that go to the exhaustive search, in which each new state is a step. */
+const EXHAUSTIVE_SHARE = 0.02;
 
 /**
- * Searches orders of events for a fixed number of steps: the shortest deviations exhaustively, and then long walks. If
+ * Searches orders of events for a fixed number of steps: the shortest deviations exhaustively, and then random walks. If
  * it finds a counterexample, sends the outcome and returns false. Only a run that the kernel repeats on isolated nodes
  * with accurate clocks costs points.
+ *
+ * @param variants the number of trials that share the steps
  */
-export async function searchSystematically(grading: Grading, { steps, seeds = '' }: GraderRequest): Promise<boolean> {
-  const { submission, trial, send } = grading;
+export async function searchSystematically(
+  grading: Grading,
+  request: GraderRequest,
+  variants: number,
+): Promise<boolean> {
+  const { submission, trial } = grading;
   const { ordinary, graded } = trial;
   // Programs cannot be saved and restored.
   if (graded === ordinary) return true;
-  const { scenario, source } = ordinary;
+  const { scenario } = ordinary;
+  const {
+    seeds: seed = '',
+    search: { reorder = 0, partition = 0 },
+  } = request;
   const fails = (schedule: Schedule) => schedule.clocks === 'true' && failureOf(graded.scenario, schedule) !== null;
   // Snapshots compare classes by identity, so the searches need the ordinary loading.
   const search = (turns: Interruptible<Schedule | null>) => submission.asOrdinary(() => finished(turns, grading));
-  let schedule = await search(explore(scenario, EXHAUSTIVE_SHARE * steps));
+  const walk = (kind: Sampling['walk'], steps: number) =>
+    search(sampleSchedules(scenario, { walk: kind, seed, steps: steps / variants }, fails));
+  let schedule = reorder === 0 ? null : await search(explore(scenario, (EXHAUSTIVE_SHARE * reorder) / variants));
   if (schedule === null || !fails(schedule) || !fails(withDistinctDraws(schedule, scenario)))
-    schedule = await search(sampleSchedules(scenario, { seed: seeds, steps: (1 - EXHAUSTIVE_SHARE) * steps }, fails));
+    schedule = (await walk('reorder', (1 - EXHAUSTIVE_SHARE) * reorder)) ?? (await walk('partition', partition));
   const confirmed = schedule && failureOf(graded.scenario, schedule);
   if (schedule === null || confirmed === null) return true;
-  const found = schedule;
+  await sendCounterexample(grading, schedule, confirmed);
+  return false;
+}
+
+async function sendCounterexample(
+  { submission, trial, send }: Grading,
+  schedule: Schedule,
+  confirmed: PlayedRun,
+): Promise<void> {
+  const { ordinary } = trial;
+  const { scenario, source } = ordinary;
   // Stack traces of the ordinary loading have the lines of the student's files.
-  const played = (await submission.asOrdinary(async () => failureOf(scenario, found))) ?? confirmed;
-  const violation = played.result.violations[0]!;
+  const played = (await submission.asOrdinary(async () => failureOf(scenario, schedule))) ?? confirmed;
+  const violation = withOwnFrames(played.result.violations[0]!);
   const trace = played.record?.trace ?? [];
   const words = wordsOf(trace, scenario.protocol.leaderRole, notationOf(scenario));
   const diagnosis = diagnose(trace, violation, [], words.leaderRole, words.notation);
@@ -55,7 +78,6 @@ export async function searchSystematically(grading: Grading, { steps, seeds = ''
   const order = { ...(await pageOrder(ordinary, choice, async () => played)), variant: scenario.variant };
   const artifact = { ...artifactOf(scenario, source, played.result, true), kind: 'schedule', schedule } as const;
   await send({ kind: 'outcome', outcome: { reason: reasonOf(violation), text, order, artifact } });
-  return false;
 }
 
 /** Returns null if the explorer cannot follow the design, for example because it sends timestamps. */

@@ -15,6 +15,7 @@ import { pageOrder } from '../load/page-request.js';
 import { runInThread } from '../pool/run-job.js';
 import { discardingStore } from '../sweeps/run-spool.js';
 import type { GraderMessage, Reproduction, ScenarioOutcome } from './messages.js';
+import { withOwnFrames } from './own-frames.js';
 import type { Submission, Trial } from './submission.js';
 
 export const COLUMNS = 100;
@@ -61,8 +62,8 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
 
 const ADVICE = 'Keep state in the fields of your class or on this.disk, and share it by sending messages.';
 
-export function reasonOf({ property, message }: RunViolation): string {
-  return `${displayName(property)}: ${message}`;
+export function reasonOf(violation: RunViolation): string {
+  return `${displayName(violation.property)}: ${withOwnFrames(violation).message}`;
 }
 
 function reproductionOf(command: 'run' | 'replay', { scenario: { variant } }: Subject, seed: number): Reproduction {
@@ -96,7 +97,7 @@ async function sendFeedback({ submission, trial, send }: Grading, result: Scenar
   const detail = await (isSame
     ? submission.asOrdinary(() => explain(trial.ordinary, result, runsPrograms !== true))
     : explain(trial.graded, result, false));
-  const blocks = violationBlocks(detail?.violation ?? violation, detail ?? null, plainPainter, COLUMNS);
+  const blocks = violationBlocks(withOwnFrames(detail?.violation ?? violation), detail ?? null, plainPainter, COLUMNS);
   const text = stack([...blocks, isSame ? [] : wrap(whyDifferent(shared), COLUMNS)]);
   await send({ kind: 'outcome', outcome: { ...outcome, text } });
 }

@@ -32,7 +32,8 @@ export async function forgetCommonJs(entry: string): Promise<void> {
   }
 }
 
-function importsOf(file: string): readonly string[] {
+/** Returns the absolute paths of the local files that a module imports directly. */
+export function importsOf(file: string): readonly string[] {
   try {
     const real = realpathSync(file);
     const required = (cache[real]?.children ?? []).map(({ filename }) => filename);

@@ -5,7 +5,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { hasUserClasses } from '../../protocols/kit/built-in.js';
 import { customProtocolPath } from '../../scenario/load.js';
 import { entryModule } from '../files/package-root.js';
-import { compileProtocol, isolated } from '../labs/isolation.js';
+import { compileSubmission, isolated } from '../labs/isolation.js';
 import { watchModuleState } from './module-state.js';
 
 const known = new WeakMap<Subject, Promise<Isolation | null>>();
@@ -20,8 +20,9 @@ async function isolate({ scenario, source, changes }: Subject): Promise<Isolatio
   const path = customProtocolPath(source.text, changes.overrides);
   if (path === null || !hasUserClasses(scenario.protocol)) return null;
   try {
-    const evaluate = compileProtocol(resolve(dirname(source.file), path), await import(entryModule('index.js').href));
-    const protocol = isolated(scenario.protocol, evaluate, () => {});
+    const library = await import(entryModule('index.js').href);
+    const compiled = await compileSubmission(resolve(dirname(source.file), path), new Set(), library);
+    const protocol = await isolated(scenario.protocol, compiled, () => {});
     return { scenario: { ...scenario, protocol }, changedVariables: watchModuleState(scenario) };
   } catch (error) {
     if (error instanceof UsageError) return null;

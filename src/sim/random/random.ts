@@ -18,6 +18,11 @@ export function drawIndex(random: RandomStream, bound: number): number {
   return Math.floor(random() * bound);
 }
 
+/** Returns one of the items, of which there must be at least one. */
+export function drawOne<T>(random: RandomStream, items: readonly T[]): T {
+  return items[drawIndex(random, items.length)]!;
+}
+
 /** Returns `count` distinct items in random order, or all items if there are fewer than `count`. */
 export function drawSome<T>(random: RandomStream, items: readonly T[], count: number): T[] {
   const pool = [...items];

@@ -56,6 +56,66 @@ describe('grade', () => {
     expect((await grade(folder, { lab, seeds: 1 })).submissions).toMatchObject([{ points: 7, maxPoints: 7 }]);
   });
 
+  it("lets a lab's own files use all of Node, and still isolates the submission", async () => {
+    const lab = teachersLab();
+    // Release 0.3.0 placed no limits on these files.
+    const preamble = `import { readFile } from 'node:fs/promises';
+      await readFile(new URL('./lab.yaml', import.meta.url));\n`;
+    for (const file of ['checks.mjs', 'languages/javascript/protocol.mjs'])
+      writeFileSync(join(lab, file), preamble + readFileSync(join(lab, file), 'utf8'));
+    writeFileSync(join(lab, 'limit.mjs'), `${preamble}export default 1;`);
+    const folder = solution('raft', [
+      ['export default', "import limit from './limit.mjs';\nlet starts = 0;\nexport default"],
+      ['onStart() {', 'onStart() { if (++starts !== limit) throw new Error("shared");'],
+    ]);
+    expect((await grade(folder, { lab, seeds: 1 })).submissions).toMatchObject([{ points: 7, error: null }]);
+  });
+
+  it("reports an exception with only the student's frames and file names", async () => {
+    const folder = solution('raft', [['this.votes = [this.id];', 'this.absent.push(1);']]);
+    const [submission] = (await grade(folder, { lab: teachersLab(), seeds: 1 })).submissions;
+    const { reason, text } = submission!.stages[0]!.scenarios[0]!;
+    for (const report of [reason!, text])
+      expect(report.match(/\bat \S+ \(.*/g)).toEqual([
+        expect.stringMatching(/^at Raft.onElectionTimeout \(raft\.mjs:\d+:\d+\)$/),
+      ]);
+  });
+
+  it('finds a bug that needs several view changes, and saves a short schedule that repeats it', async () => {
+    const { edits } = studentBugs['primary-backup']!.find(({ name }) => name === 'restores only a longer state')!;
+    const options = { stage: 'fencing', seeds: 1, outputDir: temporaryDirectory() };
+    const lab = sizedLab('primary-backup', 300_000);
+    const [submission] = (await grade(solution('primary-backup', edits), { ...options, lab })).submissions;
+    const { reason, reproduce } = submission!.stages[0]!.scenarios[1]!;
+    expect(reason).toMatch(/^append-only: /);
+    const file = /\S+explored\.json/.exec(reproduce!.here)![0];
+    expect(JSON.parse(readFileSync(file, 'utf8')).schedule.steps.length).toBeLessThan(120);
+    expect(splitbrain(['replay', file])).toMatchObject({
+      code: 1,
+      stderr: '',
+      stdout: expect.stringContaining('append-only'),
+    });
+  });
+
+  it.each([
+    ['starts with a dummy entry', 'onStart() { if (this.shifted.length === 0) this.shifted.append({ term: 0 });'],
+    ['is never stored', 'onStart() {'],
+  ])('does not apply log-safety to a log that %s', async (_, start) => {
+    const folder = solution('raft', [
+      [
+        "log = this.disk.log('log');",
+        `shifted = this.disk.log('log');
+        log = { entries: [], firstIndex: 1, get length() { return this.entries.length; },
+          at: (index) => this.log.entries[index - 1], slice: (first, last) => this.log.entries.slice(first - 1, last),
+          append: (entry) => { this.log.entries.push(entry); if (this.shifted.length > 0) this.shifted.append(entry); },
+          truncate: (length) => { this.log.entries.splice(length); this.shifted.truncate(length + 1); } };`,
+      ],
+      ['onStart() {', start],
+    ]);
+    const lab = teachersLab('{ a: { replication-partitions: 1 } }');
+    expect((await grade(folder, { lab, seeds: 1 })).submissions).toMatchObject([{ points: 1 }]);
+  });
+
   it('grades the other submissions if one exits, does not compile or is missing', async () => {
     const folders = [1, 2, 3, 4].map(() => solution('raft'));
     appendFileSync(join(folders[0]!, 'raft.mjs'), 'process.exit(0);');

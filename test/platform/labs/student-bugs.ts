@@ -56,17 +56,15 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
       "this.send(from, { type: 'RequestVoteReply'",
       "this.sendUnforced(from, { type: 'RequestVoteReply'",
     ]),
-    bug('snapshots', 'discards the entries after a snapshot', [
-      'if (this.termAt(snapshot.index) !== snapshot.term) ',
-      '',
+    bug('snapshots', 'discards the entries after a snapshot', ['if (this.log.at(index)?.term !== term) ', '']),
+    bug('snapshots', 'does not trim its log after a restart', ['this.trimLog(); //', '//']),
+    bug('replication', 'counts an acknowledgement from an earlier term', [
+      "'leader' || term !== this.term",
+      "'leader'",
     ]),
-    bug('snapshots', 'keeps conflicting entries after a snapshot', [
-      'if (this.termAt(snapshot.index) !== snapshot.term) ',
-      'if (false) ',
-    ]),
-    bug('snapshots', 'labels a snapshot with the current term', [
-      'term: this.termAt(machine.applied)',
-      'term: this.term',
+    bug('persistence', 'clears its vote before it stores a new term', [
+      'this.currentTerm.value = term;\n    this.votedFor.value = null;',
+      'this.votedFor.value = null;\nthis.currentTerm.value = term;',
     ]),
     bug('persistence', 'does not persist its vote', ["this.disk.cell('votedFor', null)", '{ value: null }']),
     bug('persistence', 'does not persist its term', ["this.disk.cell('currentTerm', 0)", '{ value: 0 }']),
@@ -84,6 +82,11 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
     bug('single-decree', 'adopts the last accepted value that it hears of', [
       ' && accepted.ballot > proposal.highest',
       '',
+    ]),
+    bug('single-decree', 'ignores an accepted value of 0', ['accepted !== null &&', 'accepted?.value &&']),
+    bug('single-decree', 'takes half of the servers for a majority', [
+      'Math.floor(this.nodes.length / 2) + 1',
+      'Math.ceil(this.nodes.length / 2)',
     ]),
     bug('single-decree', 'accepts despite a promise', ['if (!isAdmitted) return;', '']),
     bug('single-decree', 'shares ballots between proposers', [' + this.id;', ';']),
@@ -180,6 +183,26 @@ export const studentBugs: Readonly<Record<string, readonly StudentBug[]>> = {
       [
         'if (this.ready !== number) this.ready = number;\n    else if (index > this.machine.applied)',
         'if (this.ready !== this.view.number) this.ready = this.view.number;\n    else if (index > this.machine.applied && this.queue.length > 0)',
+      ],
+    ),
+    bug('fencing', 'restores only a longer state', [
+      'if (this.ready !== number) this.machine.restore',
+      'if (index > this.machine.applied) this.machine.restore',
+    ]),
+    bug('fencing', 'accepts commands from an earlier view as a backup', [
+      'isCurrent = this.isBackupIn(number)',
+      "isCurrent = this.role === 'backup'",
+    ]),
+    bug(
+      'fencing',
+      'skips the state transfer to a returning backup',
+      [
+        'this.queue = [];',
+        "this.queue = [];\nif (this.role === 'primary' && view.backup && this.synced === view.backup.name) this.ready = view.number;",
+      ],
+      [
+        'if (this.ready !== number) this.ready = number;',
+        'if (this.ready !== number) [this.ready, this.synced] = [number, this.view.backup.name];',
       ],
     ),
     bug('fencing', 'returns to an earlier view', [

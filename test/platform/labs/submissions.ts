@@ -22,11 +22,11 @@ export function skeleton(lab: string, language?: string): string {
 }
 
 /** A copy of a bundled lab in which, at the small size, the searches are short. */
-export function sizedLab(lab: string): string {
+export function sizedLab(lab: string, steps = 2000): string {
   const copy = join(mkdtempSync(join(folders, 'each-')), lab);
   cpSync(join(root, 'labs', lab), copy, { recursive: true });
   const manifest = readFileSync(join(copy, 'lab.yaml'), 'utf8');
-  writeFileSync(join(copy, 'lab.yaml'), sized(manifest.replace(/: \d{5,}/g, ': 2000'), manifest));
+  writeFileSync(join(copy, 'lab.yaml'), sized(manifest.replace(/: \d{5,}/g, `: ${steps}`), manifest));
   return copy;
 }
 

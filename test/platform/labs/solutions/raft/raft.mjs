@@ -25,6 +25,7 @@ export default class Raft extends Node {
   onStart() {
     const { index, state } = this.snapshot.value;
     if (index > 0) this.machine.restore(index, state);
+    this.trimLog(); // A crash may have come between storing the snapshot and trimming the log.
     this.enter('follower');
     this.resetElectionTimer();
   }
@@ -168,12 +169,18 @@ export default class Raft extends Node {
   onInstallSnapshot(from, { term, snapshot }) {
     if (!this.follow(from, term)) return;
     if (snapshot.index > this.machine.applied) {
-      if (this.termAt(snapshot.index) !== snapshot.term) this.log.truncate(this.log.firstIndex - 1);
       this.snapshot.value = snapshot;
-      this.log.compact(snapshot.index + 1);
+      this.trimLog();
       this.machine.restore(snapshot.index, snapshot.state);
     }
     this.reply(from, true, snapshot.index);
+  }
+
+  trimLog() {
+    const { index, term } = this.snapshot.value;
+    if (index < this.log.firstIndex) return;
+    if (this.log.at(index)?.term !== term) this.log.truncate(this.log.firstIndex - 1);
+    this.log.compact(index + 1);
   }
 
   status() {
