@@ -17,6 +17,7 @@ export class Health implements Listener, Hears<'diagnosis:round', { readonly rou
   private known: string;
   /** The latest round that any node has started. */
   private round = -1;
+  private crashedUs = -1;
   /** For each node, the first round after its last crash, restart or pause. */
   private readonly changed = new Map<NodeId, number>();
   /** The first round after the last failure or recovery of any node, and the number of such changes. */
@@ -55,6 +56,8 @@ export class Health implements Listener, Hears<'diagnosis:round', { readonly rou
 
   onDiagnosisRound(_node: NodeId, { round }: { readonly round: number }): void {
     this.round = Math.max(this.round, round);
+    // A node that has lied is not observed, so it may have begun this round unnoticed before it crashed.
+    if (this.crashedUs === this.world.now()) this.since = Math.max(this.since, round + 1);
   }
 
   onFaultEffect(): void {
@@ -70,6 +73,7 @@ export class Health implements Listener, Hears<'diagnosis:round', { readonly rou
   }
 
   onCrash(node: NodeId): void {
+    this.crashedUs = this.world.now();
     this.change(node);
   }
 
