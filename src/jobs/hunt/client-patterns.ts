@@ -87,7 +87,9 @@ export const persistentClients: ClientPattern = (context) => {
 /** Clients that read often and write rarely, so that a node that was cut off briefly has missed nothing. */
 export const rareWriters: ClientPattern = (context) => {
   const { draws, time } = context;
-  const workload = randomWorkload(context, preferringFirst(context));
+  const workload = randomWorkload(context, ({ mix, model }) =>
+    Object.keys(mix).some((name) => model.operations[name]?.readOnly) ? 100 : 1,
+  );
   return {
     ...common(context, workload, 0.1, 0.3),
     ...withMoreReads(context, workload, [10, 20]),

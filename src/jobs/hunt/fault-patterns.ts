@@ -47,6 +47,15 @@ export const outageAfterRequest: Pattern = (context) => {
   return [{ when, chance: percent(draws, 10, 50), ...outage(context, 'receiver'), max: 1 }];
 };
 
+/** Cuts off each leader right after its election or its first response. Its messages in flight are lost too. */
+export const shortestTerms: Pattern = ({ draws, time, leader }) => {
+  const cut = { isolate: 'sender', for: time.range(1, 2.2), max: 1 };
+  return [
+    { when: { observe: leader, delay: time.exactly(0.001) }, chance: percent(draws, 45, 65), ...cut },
+    { when: { send: 'Reply', from: leader, delay: '1us' }, chance: percent(draws, 70, 100), ...cut },
+  ];
+};
+
 /** Pauses the leader, or cuts it off from some or all nodes, so that it overlaps with its successor. */
 export const deposedLeader: Pattern = ({ draws, time, leader }) => {
   const target = leader ?? 'any';
@@ -78,6 +87,11 @@ export const laggingNode: Pattern = (context) => {
   const { draws, time } = context;
   return [{ ...outage(context, 'any'), every: time.random(1, 4), for: time.range(2, draws.between(3, 8)), max: 1 }];
 };
+
+/** Takes out one node after another, each for long enough to miss some writes. */
+export const briefOutages: Pattern = (context) => [
+  { ...outage(context, 'any'), every: context.time.random(0.7, 1.5), max: 1 },
+];
 
 /** Keeps a replica out for most of the run, so that timeouts and estimates grow. */
 export const longOutage: Pattern = (context) => {

@@ -64,16 +64,15 @@ export const lossByType: Pattern = (context) => {
     : [{ when: { send: draws.pick(types) }, chance: percent(draws, 45, 75), message: 'drop' }];
 };
 
-/** Delays many messages of some types until after a failover. */
-export const delayByType: Pattern = (context) => {
-  const { draws, time } = context;
-  return messageTypes(context)
-    .filter(() => draws.chance(0.3))
-    .map((send) => ({
-      when: { send },
-      chance: percent(draws, 20, 70),
-      message: { delay: time.range(0, draws.between(2, 6)) },
-    }));
+/** Delays the messages that a healthy cluster does not send, except votes, so that they are sent again and overtaken. */
+export const lateRecoveryMessages: Pattern = (context) => {
+  const { draws, time, profile } = context;
+  const all = messageTypes(context);
+  const rare = all.filter((type) => !profile.messages.frequent.includes(type));
+  const recovery = rare.filter((type) => !profile.messages.rare.includes(type) || profile.votes.length === 0);
+  const chosen = recovery.length > 0 ? recovery.filter(() => draws.chance(0.7)) : all.filter(() => draws.chance(0.4));
+  const delay = time.range(0, draws.between(2, 4));
+  return chosen.map((send) => ({ when: { send }, chance: percent(draws, 40, 70), message: { delay } }));
 };
 
 /** Loses so many messages that most rounds reach only some nodes, and have to be repeated. */

@@ -40,6 +40,14 @@ export const membershipChanges: Pattern = (context) => {
   });
 };
 
+/** Changes several members at the start, so that the majorities of the old and the new membership need not overlap. */
+export const earlyChanges: Pattern = (context) => {
+  const { draws, time, from } = context;
+  return randomChanges(context, draws.pick([2, 3, 4]), 1).map((change, index) => {
+    return { at: time.exactly(from + 0.5 + 0.3 * index), ...change };
+  });
+};
+
 /** Sends membership changes to a leader that has just lost its majority, so that a successor may never see them. */
 export const changesInMinority: Pattern = (context) => {
   const { draws, time, leader, replicas, from } = context;

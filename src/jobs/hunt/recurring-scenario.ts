@@ -34,19 +34,8 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const reliesOnProbe =
     checksLiveness && protocol.progressDespite === undefined && (strategy.liveness !== 'healed' || draws.chance(0.5));
   // Randomly chosen options would override the options of a preset.
-  const keepsOptions =
-    reliesOnProbe ||
-    base.scenario.preset !== undefined ||
-    (strategy.prefersDefaultOptions === true && draws.chance(0.6));
-  const options = keepsOptions
-    ? {}
-    : effective(
-        {
-          ...withoutBottlenecks(randomOptions(draws, protocol, checksLiveness, false), protocol, checksLiveness),
-          ...smallestLimits(draws, protocol, checksLiveness),
-        },
-        base,
-      );
+  const keepsOptions = reliesOnProbe || base.scenario.preset !== undefined;
+  const options = keepsOptions ? {} : effective(chosenOptions(draws, plan), base);
   const from = profile.startupUs / profile.timeoutUs;
   const length = runLength(draws, plan);
   const lastFixedUs = Math.max(
@@ -100,27 +89,40 @@ function runLength(draws: Draws, { protocol, strategy: { liveness, length } }: R
   return liveness !== 'none' || decidesOnce(protocol) ? draws.logBetween(3, 12) : draws.logBetween(10, 24);
 }
 
+function chosenOptions(draws: Draws, { protocol, strategy: { liveness, varies } }: RecurringPlan): Document {
+  const checksLiveness = liveness !== 'none';
+  const random = randomOptions(draws, protocol, checksLiveness, false);
+  if (varies === undefined || draws.chance(0.2))
+    return checksLiveness
+      ? withoutBottlenecks(random, protocol)
+      : { ...random, ...smallestLimits(draws, protocol, 0.4) };
+  if (varies === 'limits') return withoutBottlenecks(smallestLimits(draws, protocol, 0.8), protocol);
+  return Object.fromEntries(
+    Object.entries(random).filter(([name]) => ['flag', 'choice'].includes(protocol.options[name]!.kind)),
+  );
+}
+
 /**
  * Omits options with which a correct protocol may miss a liveness bound: a tiny fraction of its usual chunk size, for
  * example, or a lower probability of success.
  */
-function withoutBottlenecks(chosen: Document, { options }: ProtocolDefinition, checksLiveness: boolean): Document {
+function withoutBottlenecks(chosen: Document, { options }: ProtocolDefinition): Document {
   const slows = (field: Field, value: unknown) =>
     field.kind === 'share' || (field.kind === 'count' && (value as number) < (field.default ?? 0) / 64);
-  return Object.fromEntries(
-    Object.entries(chosen).filter(([name, value]) => !checksLiveness || !slows(options[name]!, value)),
-  );
+  return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => !slows(options[name]!, value)));
 }
 
-/** Sets some counts to their minimum. A batch size of one, for example, splits one step of a protocol into many. */
-function smallestLimits(
-  draws: Draws,
-  { options, runsPrograms }: ProtocolDefinition,
-  checksLiveness: boolean,
-): Document {
-  if (runsPrograms || checksLiveness) return {};
+/**
+ * Sets some counts to their minimum. A batch size of one, for example, splits one step of a protocol into many.
+ *
+ * @param probability applies to each count, and is a little lower for one that turns a feature on
+ */
+function smallestLimits(draws: Draws, { options, runsPrograms }: ProtocolDefinition, probability: number): Document {
+  if (runsPrograms) return {};
   const limits = Object.entries(options).flatMap(([name, field]) => {
-    return field.kind === 'count' && (field.default ?? 8) >= 8 && draws.chance(field.default === null ? 0.25 : 0.4)
+    return field.kind === 'count' &&
+      (field.default ?? 8) >= 8 &&
+      draws.chance(probability * (field.default === null ? 0.625 : 1))
       ? [[name, Math.max(1, field.atLeast ?? 1)]]
       : [];
   });

@@ -31,10 +31,14 @@ const ROTATION = [
   [strategies.splits, null, strategies.earlySuccessor, strategies.reconfiguration],
   [strategies.staleMessages, null, strategies.unsyncedPromises, strategies.catchUp],
   [strategies.secondFailure, null, strategies.cascade, strategies.unsyncedFailover],
-  [strategies.handover, null, strategies.restarts, strategies.degraded],
-  [strategies.staleLeader, null, strategies.recovery, strategies.reordering],
+  [strategies.shortTerms, null, strategies.restarts, strategies.degraded],
+  [strategies.staleLeader, null, strategies.recovery, strategies.changedMembers],
   [strategies.catchUp, null, strategies.rivals, strategies.tornWrites],
+  [strategies.shortTerms, null, strategies.staleMessages, strategies.earlySuccessor],
 ].flat();
+/** These kinds take the turns of those that a protocol does not support. */
+const SUBSTITUTES = [strategies.tornWrites, strategies.staleMessages, strategies.unsyncedFailover, strategies.lossy];
+const SUBSTITUTES_WITHOUT_CLIENTS = [strategies.staleVotes, null, null];
 /** Programs declare no messages or files for one-off faults to aim at, so these kinds take most of those turns. */
 const FOR_PROGRAMS = [
   strategies.lateMessages,
@@ -49,6 +53,7 @@ const FOR_PROGRAMS = [
   strategies.handover,
   strategies.lateMessages,
   null,
+  strategies.lateMessages,
 ];
 /** Most kinds set replicas against each other. A single server is instead tested for durability, recovery and load. */
 const FOR_ONE_SERVER = [
@@ -115,7 +120,7 @@ export class ScenarioGenerator {
     // A server takes about as long to restart as to start, and may need an election afterwards.
     const slowestUs = runsPrograms ? profile.timeoutUs + profile.startupUs / 2 : profile.timeoutUs;
     const isSlow = Math.max(slowestUs, profile.startupUs / 2) > ONE_OFF_TIMEOUT_US;
-    const strategy = strategyOf(turn, this.base.scenario.protocol);
+    const strategy = strategyOf(draws, turn, this.base.scenario.protocol, profile);
     return (
       (strategy && this.recurring(draws, this.adapted(strategy, draws), profile)) ??
       (isSlow ? this.recurring(draws, draws.pick([strategies.churn, strategies.restarts]), profile) : null) ??
@@ -142,11 +147,6 @@ export class ScenarioGenerator {
   private recurring(draws: Draws, strategy: strategies.Strategy, profile: Profile): GeneratedScenario | null {
     const { base } = this;
     const { protocol } = base.scenario;
-    const supports = {
-      clients: protocol.workloads.length > 0,
-      operator: protocol.cooperates.some((verb) => protocol.survives.includes(verb)),
-    };
-    if (strategy.needs !== undefined && !supports[strategy.needs]) return null;
     const varied = without(protocol, protocol.notFuzzed);
     for (let attempt = 0; attempt < MOST_ATTEMPTS.recurring; attempt += 1) {
       const plan = { base, protocol: withFewerOptions(draws, varied, attempt), profile, strategy };
@@ -258,10 +258,25 @@ export class ScenarioGenerator {
 }
 
 /** Returns the kind of scenario for a turn of the rotation, or null for one-off faults. */
-function strategyOf(turn: number, protocol: ProtocolDefinition): strategies.Strategy | null {
-  const strategy = ROTATION[turn] ?? null;
-  if (strategy !== null)
-    return strategy.disturbsNetwork && !survives(protocol, 'network') ? strategies.cascade : strategy;
+function strategyOf(
+  draws: Draws,
+  turn: number,
+  protocol: ProtocolDefinition,
+  profile: Profile,
+): strategies.Strategy | null {
+  const clients = protocol.workloads.length > 0;
+  const supports = {
+    clients,
+    leader: clients && profile.hasLeader,
+    operator: protocol.cooperates.some((verb) => protocol.survives.includes(verb)),
+  };
+  const planned = ROTATION[turn] ?? insteadOfOneOff(turn, protocol);
+  const isSupported = planned?.needs === undefined || supports[planned.needs];
+  const strategy = isSupported ? planned : draws.pick(clients ? SUBSTITUTES : SUBSTITUTES_WITHOUT_CLIENTS);
+  return strategy?.disturbsNetwork && !survives(protocol, 'network') ? strategies.cascade : strategy;
+}
+
+function insteadOfOneOff(turn: number, protocol: ProtocolDefinition): strategies.Strategy | null {
   if (protocol.runsPrograms) return FOR_PROGRAMS[Math.floor(turn / 4)] ?? null;
   // A lie is outvoted unless honest messages are lost, so Byzantine protocols get half of these turns for that.
   return isAsynchronousByzantine(protocol) && turn % 8 < 4 ? strategies.lossy : null;

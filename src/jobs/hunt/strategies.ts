@@ -27,16 +27,19 @@ export interface Strategy {
   /** Set if the strategy needs many operations to complete, which slow links and disks would prevent. */
   readonly prefersFastHardware?: true;
   readonly hasSlowDisks?: true;
-  /** Set if the faults need a protocol that works as usual. Extreme options often repair or hide their effects. */
-  readonly prefersDefaultOptions?: true;
+  /**
+   * The options that most scenarios vary, if not all: only flags and choices, or only counts, which are then set to their
+   * minimum. Both keep the timeouts at which the faults are aimed.
+   */
+  readonly varies?: 'modes' | 'limits';
   /** Set if the strategy is pointless for a protocol that needs a reliable network. */
   readonly disturbsNetwork?: true;
   /** Set if the persistent faults hit other replicas, so that clients depend on the last one. */
   readonly dependsOnLastReplica?: true;
   /** Set if the persistent faults begin this many timeouts before the end of the fault phase, at the earliest. */
   readonly failsInLast?: number;
-  /** What a protocol must support. If it does not, the scenario has one-off faults instead. */
-  readonly needs?: 'clients' | 'operator';
+  /** What a protocol must support. If it does not, another kind of scenario takes the turn. */
+  readonly needs?: 'clients' | 'leader' | 'operator';
   /**
    * When progress is required: never, once the faults have healed, while some faults persist, or throughout a run that
    * has only faults that the protocol should mask.
@@ -271,6 +274,22 @@ export const reconfiguration: Strategy = {
   liveness: 'none',
 };
 
+/** Exposes a node that returns to an earlier membership when it restarts. */
+export const changedMembers: Strategy = {
+  name: 'changed-members',
+  prefersFastHardware: true,
+  varies: 'modes',
+  needs: 'operator',
+  faults: [
+    [operator.earlyChanges, 1],
+    [network.partitions, 1],
+    [patterns.quickRestarts, 1],
+  ],
+  clients: [[steadyClients, 1]],
+  sizes: [3, 5],
+  liveness: 'none',
+};
+
 const beforeRecovery: Strategy['faults'] = [
   [patterns.leaderChurn, 0.5],
   [patterns.shortLeadership, 0.2],
@@ -351,7 +370,7 @@ export const operations: Strategy = {
 /** Makes most rounds incomplete, so that nodes hold votes and entries of many attempts. */
 export const lossy: Strategy = {
   name: 'lossy',
-  prefersDefaultOptions: true,
+  varies: 'modes',
   prefersFastHardware: true,
   disturbsNetwork: true,
   faults: [
@@ -361,6 +380,7 @@ export const lossy: Strategy = {
     [network.lossByType, 0.5],
     [patterns.leaderChurn, 0.7],
     [patterns.leaderChurn, 0.3],
+    [patterns.quickRestarts, 0.5],
   ],
   clients: [[steadyClients, 1]],
   sizes: [3, 5, 5],
@@ -370,7 +390,7 @@ export const lossy: Strategy = {
 /** Interrupts a step that involves several nodes, and then the recovery from that interruption. */
 export const cascade: Strategy = {
   name: 'cascade',
-  prefersDefaultOptions: true,
+  varies: 'modes',
   prefersFastHardware: true,
   faults: [
     [patterns.interruptedBroadcasts, 1],
@@ -412,9 +432,10 @@ export const tornWrites: Strategy = {
 /** Exposes a leader that still serves reads in the first moments of its successor. */
 export const earlySuccessor: Strategy = {
   name: 'early-successor',
+  varies: 'modes',
   disturbsNetwork: true,
   prefersFastHardware: true,
-  needs: 'clients',
+  needs: 'leader',
   faults: [[network.gradualIsolation, 1]],
   clients: [[rareWriters, 1]],
   sizes: [3],
@@ -432,18 +453,23 @@ export const secondFailure: Strategy = {
   liveness: 'persistent',
 };
 
-/** Delivers messages after one or more failovers, possibly to a node that has the same role again. */
+/** Delivers the messages of a catch-up or a handover after a later one has finished. */
 export const staleMessages: Strategy = {
   name: 'stale-messages',
   disturbsNetwork: true,
+  prefersFastHardware: true,
+  varies: 'limits',
   faults: [
-    [network.delayByType, 1],
-    [patterns.leaderChurn, 1],
-    [patterns.leaderChurn, 0.5],
+    [network.lateRecoveryMessages, 1],
+    [patterns.briefOutages, 1],
+    [patterns.leaderChurn, 0.8],
     [patterns.byzantineNodes, 0.8],
   ],
-  clients: [[scatteredClients, 1]],
-  sizes: [3, 5],
+  clients: [
+    [steadyClients, 2],
+    [scatteredClients, 1],
+  ],
+  sizes: [3, 3, 5],
   liveness: 'none',
 };
 
@@ -460,5 +486,22 @@ export const staleVotes: Strategy = {
   ],
   clients: [[slowClients, 1]],
   sizes: [3],
+  liveness: 'none',
+};
+
+/** Exposes entries of earlier terms that count as committed: no leader gets further than its first response. */
+export const shortTerms: Strategy = {
+  name: 'short-terms',
+  disturbsNetwork: true,
+  prefersFastHardware: true,
+  varies: 'limits',
+  needs: 'leader',
+  faults: [
+    [patterns.shortestTerms, 1],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[steadyClients, 1]],
+  sizes: [3],
+  length: [20, 30],
   liveness: 'none',
 };
