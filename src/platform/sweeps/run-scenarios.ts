@@ -176,17 +176,20 @@ class SweepRun {
     // The seeds of a generated scenario stay in one batch, because the outcome of one seed may cause the others to be
     // skipped.
     const unit = this.plan.hunt === undefined ? 1 : SEEDS_PER_SCENARIO;
+    // A batch reports its failures only when it ends, so a hunt begins with small ones.
+    let largest = this.plan.hunt === undefined ? MAX_BATCH : unit;
     let lostInARow = 0;
     for (;;) {
       while (!this.isOver && window.length < ahead && this.queue.left > 0) {
         // Batches shrink towards the end, so that all workers finish at about the same time.
-        const size = Math.min(MAX_BATCH, Math.ceil(this.queue.left / ahead / unit) * unit);
+        const size = Math.min(largest, Math.ceil(this.queue.left / ahead / unit) * unit);
         window.push(start(this.queue.take(size)!));
       }
       const head = window.shift();
       if (head === undefined) return;
       const { job } = head;
       const { ends, cutOff } = await head.result;
+      largest = Math.min(MAX_BATCH, largest + unit);
       for (const end of ends) {
         if ('lost' in end) this.collector.lose(job, [end.seed], end.lost);
         else this.take(job, end);
