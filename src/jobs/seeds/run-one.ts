@@ -36,8 +36,7 @@ export function* runOne(
   const { result: ran, record: recorded } = yield* runSeedInterruptibly(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);
-  // A run in real time is not expected to repeat, so it is compared only on request.
-  const isCompared = isAsked || (isSample && !scenario.protocol.keepsRealTime?.(scenario.options));
+  const isCompared = isAsked || (isSample && needsSpotCheck(scenario));
   if (isCompared) yield 'events';
   const parted = isCompared ? yield* findDivergenceInTurns(scenario, seed, isAsked) : null;
   if (parted === null) return { result, record: recorded, divergence: null, doubt: null };
@@ -49,12 +48,19 @@ export function* runOne(
 const MAY_PASS_ALONE = 'Seeds may fail here that pass when they are run alone.';
 
 /**
- * External programs may depend on the wall clock, threads or hash order. Running the first seed twice detects most of
- * this nondeterminism. Confined programs have no such sources.
+ * A run in real time is not expected to repeat. Confined programs always repeat, and comparing two runs in lockstep would
+ * double their memory. Both are compared only on request.
  */
-function isFirstOfPrograms({ protocol, options, run }: Scenario, seed: number): boolean {
-  if (protocol.confinesPrograms?.()) return false;
-  return protocol.runsPrograms === true && !protocol.keepsRealTime?.(options) && run.seeds[0]?.first === seed;
+function needsSpotCheck({ protocol, options }: Scenario): boolean {
+  return !protocol.keepsRealTime?.(options) && !protocol.confinesPrograms?.();
+}
+
+/**
+ * External programs may depend on the wall clock, threads or hash order. Running the first seed twice detects most of
+ * this nondeterminism.
+ */
+function isFirstOfPrograms(scenario: Scenario, seed: number): boolean {
+  return scenario.protocol.runsPrograms === true && needsSpotCheck(scenario) && scenario.run.seeds[0]?.first === seed;
 }
 
 function describe({ event, timeUs, first, second }: Divergence, scenario: Scenario, seed: number): string {

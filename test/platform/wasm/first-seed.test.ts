@@ -37,7 +37,7 @@ it.each([
     const { scenarios, problems } = await load('./probe', fields);
     expect(problems).toEqual([]);
     vi.mocked(findDivergenceInTurns).mockClear();
-    withoutPause(runOne(scenarios[0]!, 1, { strict: false, checkDeterminism }));
+    withoutPause(runOne(scenarios[0]!, 1, { strict: false, checkDeterminism }, true));
     expect(findDivergenceInTurns).toHaveBeenCalledTimes(count);
   },
   600_000,
