@@ -89,7 +89,7 @@ describe.skipIf(missing !== null)('an answer', () => {
 describe.skipIf(missing !== null)('every lesson', () => {
   const directory = join(root, 'lessons');
   const names = readdirSync(directory).filter((name) => !name.includes('break-it'));
-  it.each(sized(names.slice(0, 1), names))('%s can be completed', async (name) => {
+  it.each(sized(['003-commit-basics.md'], names))('%s can be completed', async (name) => {
     const file = join(temporaryDirectory(), 'lesson.html');
     splitbrain(['learn', name, '--html', '-o', file]);
     const { page, troubles, ready } = await visit(file);

@@ -22,7 +22,9 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   restart: observations,
   pause: [...observations, ...schedules],
   // Replacing a state machine with a snapshot.
-  restore: [...observations, 'src/workloads/applied-commands.ts'],
+  restore: [...observations, 'src/workloads/applied-commands.ts', 'src/explorer/search/'],
+  // A kind of search in a lab.
+  partition: ['src/platform/labs/'],
   // A copy of a disk.
   backup: ['src/sim/'],
   // A message to a worker, or the outcome of a job.
