@@ -47,6 +47,7 @@ const together = {
     // Code shared by the protocols. Each protocol has a separate chunk, which is loaded when a scenario uses that
     // protocol.
     ...[
+      'protocols/kit/built-in',
       'protocols/kit/define',
       'protocols/kit/quorum',
       'protocols/kit/state-machine',

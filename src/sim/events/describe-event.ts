@@ -4,6 +4,7 @@ import {
   DELIVERY,
   DISCONNECT,
   EXIT,
+  FAULT,
   RESET,
   SHUTDOWN,
   type SimulationEvent,
@@ -40,10 +41,12 @@ export function describeEvent(event: SimulationEvent, world: World): string {
   }
 }
 
-/** Describes what a simulation is doing. Nodes first start before any event. */
+/** Describes what a simulation is doing. Nodes first start before any event, and restart when a fault ends. */
 export function describeCurrentEvent(
   world: World & { readonly current: SimulationEvent | null; readonly active: { readonly id: NodeId } | null },
 ): string {
-  if (world.current !== null) return describeEvent(world.current, world);
-  return `${world.active === null ? 'the run' : world.nameOf(world.active.id)} starts`;
+  const { current, active } = world;
+  if (current === null) return `${active === null ? 'the run' : world.nameOf(active.id)} starts`;
+  const isRestart = current.kind === FAULT && active !== null && world.isUp(active.id);
+  return isRestart ? `${world.nameOf(active.id)} restarts` : describeEvent(current, world);
 }
