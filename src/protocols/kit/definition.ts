@@ -65,10 +65,10 @@ interface SurroundingsLiveness {
 }
 
 /**
- * A fault that never heals: as many nodes as the protocol tolerates are down, the link between two nodes is cut, or a
- * node can send messages but receives none.
+ * A fault that never heals: as many nodes as the protocol tolerates are down, the link between two nodes is cut, a
+ * node can send messages but receives none, or a few message delays add up to more than the protocol's timeout.
  */
-export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut';
+export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut' | 'slow-network';
 
 /** How a Go package is built: for one of the two wire protocols, or for Maelstrom's without changes to Go's runtime. */
 export type GoBuild = 'maelstrom' | 'sockets' | 'unmodified';

@@ -85,6 +85,7 @@ export const pbft = defineBuiltInProtocol<PbftMessage | Request, 'Patience' | 'P
   liveness: [progress],
   lies: pbftLies,
   tolerates: liarsAmong,
+  progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut', 'slow-network'],
   replyQuorum: (servers) => liarsAmong(servers) + 1,
   survives: [...crashRecovery, 'byzantine'],
   picture: pbftPicture,
