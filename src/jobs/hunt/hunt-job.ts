@@ -1,14 +1,12 @@
 import type { Interruptible } from '../../runner/turns.js';
 import type { Job } from '../job.js';
+import { SEARCH_BUDGET } from '../search-budget.js';
 import { runOne, type SeedOptions, type SeedOutcome } from '../seeds/run-one.js';
 import type { SeedsInput } from '../seeds/seeds-job.js';
 import type { Subject } from '../subject.js';
 import { BaseScenario } from './base-scenario.js';
 import { type GeneratedScenario, type GeneratorSettings, ScenarioGenerator } from './scenario-generator.js';
 import { isVacuous } from './tally.js';
-
-/** A tenth of the usual budget. A history that needs more would take as long as hundreds of other seeds. */
-const SEARCH_BUDGET = 2_000_000;
 
 const latest = new WeakMap<Subject, { readonly key: string; readonly generator: ScenarioGenerator }>();
 

@@ -4,6 +4,7 @@ import { type Interruptible, withoutPause } from '../../runner/turns.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isEqual } from '../../sim/plain-data.js';
+import { SEARCH_BUDGET } from '../search-budget.js';
 import { type Decisive, decisiveFault } from './decisive.js';
 import { earlierFaults } from './earlier-faults.js';
 import { removeFaults } from './fewer-faults.js';
@@ -66,10 +67,14 @@ export class ShrinkSearch {
   /** Performs the same search as `run`, but yields control after each slice of work. */
   *steps(): Interruptible<void> {
     const { scenario, seed, strict, document } = this.plan;
-    const original = yield* runSeedInterruptibly(scenario, seed, { strict, record: true });
+    const quick = yield* runSeedInterruptibly(scenario, seed, { strict, record: true, searchBudget: SEARCH_BUDGET });
+    // Candidates get the small budget unless this failure needs more.
+    const isQuick = quick.result.inconclusive.length === 0;
+    if (!isQuick) yield 'events';
+    const original = isQuick ? quick : yield* runSeedInterruptibly(scenario, seed, { strict, record: true });
     const violation = original.result.violations.find(({ expected }) => !expected);
     if (violation === undefined) return;
-    const trial = new Trial({ ...this.plan, wanted: violation });
+    const trial = new Trial({ ...this.plan, wanted: violation, searchBudget: isQuick ? SEARCH_BUDGET : undefined });
     this.trial = trial;
     // This scenario is the result if nothing smaller is found in time, so it must specify its seed.
     this.before = { document: withSeed(document, seed), seed, result: original.result, violation };

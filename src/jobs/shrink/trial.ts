@@ -26,6 +26,8 @@ export interface TrialPlan {
   readonly strict: boolean;
   /** The number of runs after which the search ends. Default: no limit. */
   readonly maxRuns?: number;
+  /** The linearizability checker's budget, if not the usual one. */
+  readonly searchBudget?: number | undefined;
 }
 
 /** Tests whether candidate scenarios still fail in the same way. */
@@ -44,7 +46,7 @@ export class Trial {
 
   /** Returns the first seed that reproduces the violation, or null if none does or the document is invalid. */
   *attempt(document: Document, seeds: readonly number[]): Interruptible<Failing | null> {
-    const { file, registry } = this.plan;
+    const { file, registry, strict, searchBudget } = this.plan;
     const text = JSON.stringify(document);
     let scenario: Scenario | null = null;
     for (const seed of seeds) {
@@ -55,7 +57,7 @@ export class Trial {
       this.runs += 1;
       // Notify the watchdog that handlers run next. The previous run ended in the checking phase.
       yield 'events';
-      const { result } = yield* runSeedInterruptibly(scenario, seed, { strict: this.plan.strict });
+      const { result } = yield* runSeedInterruptibly(scenario, seed, { strict, searchBudget });
       const violation = result.violations.find((each) => this.isWanted(each));
       if (violation !== undefined) return { document, seed, result, violation };
       this.passed.add(key);

@@ -14,6 +14,8 @@ import { restrict } from './restrict.js';
  */
 const TRIAL_BUDGET = 1_000_000;
 const STEPS_OF_ENTRY = 20;
+/** The smaller budget for listing every possible state. Shrinking pays it in each failing run, and a message can do with one state. */
+const LISTING_BUDGET = 50_000;
 
 /**
  * Finds the earliest response that cannot be linearized. A search with lookahead can fail before that response, and an
@@ -61,9 +63,9 @@ function locateBehind({ history, transitions, blocked }: FailedSearch): Blocked 
 }
 
 /** Returns the states that the object could be in just before the earliest response that cannot be linearized. */
-function statesAt(entry: number, history: ObjectHistory, transitions: Transitions) {
+function statesAt(entry: number, history: ObjectHistory, transitions: Transitions, budget = TRIAL_BUDGET) {
   const search = new Frontier(prefix(history, transitions, entry + 1, ~history.entries[entry]!), transitions, false);
-  return search.run(TRIAL_BUDGET) === 'not-linearizable' ? search.blocked() : null;
+  return search.runOnce(budget) === 'not-linearizable' ? search.blocked() : null;
 }
 
 /**
@@ -73,7 +75,8 @@ function statesAt(entry: number, history: ObjectHistory, transitions: Transition
 export function unmergeStates({ history, transitions, blocked }: FailedSearch): FailedSearch {
   const apart = transitions.apart();
   if (apart === transitions) return { history, transitions, blocked };
-  const { states, mayBeMore } = statesAt(blocked.entry, history, apart) ?? {
+  const budget = LISTING_BUDGET + STEPS_OF_ENTRY * blocked.entry;
+  const { states, mayBeMore } = statesAt(blocked.entry, history, apart, budget) ?? {
     states: statesAfterOne(before(history, transitions, blocked.entry), transitions, apart),
     mayBeMore: true,
   };

@@ -13,6 +13,8 @@ import type { OpenOperations } from './open-operations.js';
  */
 export class Expansion {
   steps = 0;
+  /** Beyond this many steps, an expansion is abandoned halfway, after which the search cannot continue. */
+  limit = Number.POSITIVE_INFINITY;
   /** The configurations reached so far. The configurations before `cursor` have already been expanded. */
   readonly reached: Configurations;
   private cursor = 0;
@@ -155,7 +157,7 @@ export class Expansion {
   /** Applies crashed operations if they enable another operation or change its effect. */
   private takeCrashed(at: number, paths: CrashedPaths): void {
     for (const [target, ends] of paths.targets(this.reached.words, at)) {
-      if (paths.overflowed) break;
+      if (paths.overflowed || this.steps + this.reached.comparisons / 4 > this.limit + 1) break;
       if (this.explainsRead(at, target)) this.takePaths(at, ends, -1, target);
       else this.takeLiveAfter(at, target, ends);
     }
