@@ -99,14 +99,18 @@ export const longOutage: Pattern = (context) => {
   const start = from + draws.between(0.5, 2);
   const length = until - start - draws.between(1, 2);
   if (length <= 1) return [];
-  const fault = draws.pick(['crash', 'isolate', 'pause']);
-  const node = draws.pick(replicas);
+  const whole = { at: time.exactly(start), for: time.exactly(length) };
   // The buffers of a paused process overflow, so it receives only the first messages that were sent to it.
-  const overflow = { at: time.exactly(start + 0.3), isolate: node, for: time.exactly(length - 0.3) };
-  return [
-    { at: time.exactly(start), [fault]: node, for: time.exactly(length) },
-    ...(fault === 'pause' ? [overflow] : []),
-  ];
+  const overflow = { at: time.exactly(start + 0.3), for: time.exactly(length - 0.3) };
+  const faultsAt = draws.pick<(node: string) => readonly Document[]>([
+    (node) => [{ crash: node, ...whole }],
+    (node) => [{ isolate: node, ...whole }],
+    (node) => [
+      { pause: node, ...whole },
+      { isolate: node, ...overflow },
+    ],
+  ]);
+  return faultsAt(draws.pick(replicas));
 };
 
 /**

@@ -267,7 +267,7 @@ function strategyOf(
   const clients = protocol.workloads.length > 0;
   const supports = {
     clients,
-    leader: clients && profile.hasLeader,
+    leadership: clients && profile.hasLeader,
     operator: protocol.cooperates.some((verb) => protocol.survives.includes(verb)),
   };
   const planned = ROTATION[turn] ?? insteadOfOneOff(turn, protocol);

@@ -39,7 +39,7 @@ export interface Strategy {
   /** Set if the persistent faults begin this many timeouts before the end of the fault phase, at the earliest. */
   readonly failsInLast?: number;
   /** What a protocol must support. If it does not, another kind of scenario takes the turn. */
-  readonly needs?: 'clients' | 'leader' | 'operator';
+  readonly needs?: 'clients' | 'leadership' | 'operator';
   /**
    * When progress is required: never, once the faults have healed, while some faults persist, or throughout a run that
    * has only faults that the protocol should mask.
@@ -435,7 +435,7 @@ export const earlySuccessor: Strategy = {
   varies: 'modes',
   disturbsNetwork: true,
   prefersFastHardware: true,
-  needs: 'leader',
+  needs: 'leadership',
   faults: [[network.gradualIsolation, 1]],
   clients: [[rareWriters, 1]],
   sizes: [3],
@@ -495,7 +495,7 @@ export const shortTerms: Strategy = {
   disturbsNetwork: true,
   prefersFastHardware: true,
   varies: 'limits',
-  needs: 'leader',
+  needs: 'leadership',
   faults: [
     [patterns.shortestTerms, 1],
     [patterns.byzantineNodes, 0.8],
