@@ -1,4 +1,5 @@
 import type { FaultDefinition } from '../../faults/definition.js';
+import { crash } from '../../faults/verbs/crash.js';
 import { equalJson } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
@@ -61,7 +62,7 @@ export class BaseScenario {
   get isOneDurableProgram(): boolean {
     const { nodes, protocol } = this.scenario;
     const isAlone = this.fixed.nodes !== undefined && nodes.length === 1;
-    return isAlone && protocol.runsPrograms === true && protocol.survives.includes('crash');
+    return isAlone && protocol.runsPrograms === true && protocol.survives.includes(crash.verb);
   }
 
   /** Whether the user has set a field of a section, such as `timeout` of `clients`. */
