@@ -169,6 +169,7 @@ function clientPlans(
     role: 'client',
     plays: regionsOf(scenario, name),
     sendsTimestamps: isDated,
+    isNeverDuplicated: protocol.goBuild === 'sockets',
     node: clients.commands !== undefined ? CommandClient : generated,
     options: {
       ...{ plan: clients, workload, choices, answers, isDated, index, gap, schedule },

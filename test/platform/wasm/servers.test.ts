@@ -87,6 +87,18 @@ describe('a Go server', { timeout: 600_000 }, () => {
     expect(await hashesOf({ jobs: 2, seeds: '3..4' })).toEqual(hashes.slice(2));
   });
 
+  it.each([
+    { network: { duplicate: '90%' } },
+    { nemesis: [{ when: { deliver: 'Request' }, chance: '90%', message: 'duplicate' }] },
+  ])('gets each request of a client once with %j', async (fields) => {
+    const { trace } = await library.replay(scenario(['set'], { clients, ...fields }, { driver }), { pool, seed: 1 });
+    const requests = trace
+      .filter(({ kind, message }) => kind === 'deliver' && (message as { type: string }).type === 'Request')
+      .map(({ message }) => JSON.stringify(message));
+    expect(requests.length).toBeGreaterThan(5);
+    expect(requests).toEqual([...new Set(requests)]);
+  });
+
   it('runs its other goroutines during a sync', async () => {
     expect(await logOf(scenario(['sync'], { disk: { sync: '10500us' } }))).toEqual([
       '10',
