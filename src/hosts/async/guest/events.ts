@@ -142,7 +142,7 @@ export class AbortSignal extends EventTarget {
   static timeout(ms: number): AbortSignal {
     const signal = new AbortSignal();
     const expire = () => abort(signal, timeoutError('The operation was aborted due to timeout'));
-    timers.setTimeout(expire, ms);
+    timers.setTimeout(expire, ms).unref();
     return signal;
   }
 

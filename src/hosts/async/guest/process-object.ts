@@ -56,6 +56,8 @@ function outputStream(fd: number): object {
   };
   Object.assign(stream, { fd, isTTY: false, writable: true, _isStdio: true, write, end, cork() {}, uncork() {} });
   Object.assign(stream, { destroyed: false, writableEnded: false, writableNeedDrain: false, writableLength: 0 });
+  Object.assign(stream, { closed: false, errored: null, writableFinished: false, writableCorked: 0 });
+  Object.assign(stream, { writableHighWaterMark: 16_384, writableObjectMode: false });
   return complete(stream, fd === 1 ? 'process.stdout' : 'process.stderr', nodeGlobals.parts['process.stdout']);
 }
 
@@ -63,23 +65,22 @@ function outputStream(fd: number): object {
 export function createProcessObject({ env, script, onExit }: ProcessSettings): {
   readonly process: ProcessObject;
   shutDown(): void;
+  isStopping(): boolean;
+  exit(): never;
 } {
   const process: ProcessObject = createEmitter();
   let isStopping = false;
   let isExiting = false;
   let mask = 0o022;
-  const exitOnItsOwn = (code: unknown) => {
+  const exit = (code?: unknown): never => {
     process.exitCode = code ?? process.exitCode;
     if (!isExiting) {
       isExiting = true;
       process.emit('exit', Number(process.exitCode ?? 0));
     }
-    if (Number(process.exitCode ?? 0) !== 0) fatal(`the program called process.exit(${process.exitCode})`);
-    current.port.quit();
-  };
-  const exit = (code?: unknown): never => {
     if (isStopping) current.port.exit();
-    else exitOnItsOwn(code);
+    else if (Number(process.exitCode ?? 0) !== 0) fatal(`the program called process.exit(${process.exitCode})`);
+    else current.port.quit();
     onExit();
     current.fatal ??= { error: EXITED };
     throw EXITED;
@@ -104,6 +105,8 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     features: {},
     config: { variables: {} },
     domain: null,
+    debugPort: 9229,
+    sourceMapsEnabled: false,
     noDeprecation: undefined,
     stdout: outputStream(1),
     stderr: outputStream(2),
@@ -139,7 +142,12 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     process: complete(process, 'process', nodeGlobals.parts.process),
     shutDown() {
       isStopping = true;
-      if (!process.emit('SIGTERM', 'SIGTERM')) exit();
+      if (process.emit('SIGTERM', 'SIGTERM')) return;
+      // A process that a signal ends does not emit `exit`.
+      isExiting = true;
+      exit();
     },
+    isStopping: () => isStopping,
+    exit,
   };
 }

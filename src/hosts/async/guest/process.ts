@@ -22,13 +22,17 @@ import { startTimer, stopTimer, timers } from './timers.js';
 
 const EXIT_EVENTS = ['beforeExit', 'exit'];
 
-function createStack(port: Port): NetStack {
+function createStack({ port, unreferenced }: ProcessState): NetStack {
   return new NetStack({
     id: port.id,
     names: [...port.names],
     random: () => port.random(),
     send: (to, segment) => port.send(to, segment as never),
-    startTimer: (delayUs, callback) => startTimer('Retransmit', delayUs, callback),
+    startTimer(delayUs, callback) {
+      // These timers belong to the operating system.
+      unreferenced.add(callback);
+      return startTimer('Retransmit', delayUs, callback);
+    },
     stopTimer: (id) => stopTimer('Retransmit', id),
   });
 }
@@ -47,9 +51,9 @@ export function createProcess(
   global: Record<PropertyKey, unknown>,
 ): Omit<GuestProcess, 'stop'> {
   const state = new ProcessState(port);
-  const net = createStack(port);
+  const net = createStack(state);
   const endpoint = createNode(port, (handler) => serveHttp(net, handler as never));
-  const { process, shutDown } = createProcessObject({
+  const { process, shutDown, isStopping, exit } = createProcessObject({
     env: port.env,
     script: program.script,
     onExit: () => net.orphans(),
@@ -61,6 +65,8 @@ export function createProcess(
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
     ...{ missing, complete, refuseOptions, refuseChanges, unsupported, giveUp, attributeToGap },
     ...{ hasMainFunction: false, main: null, mainIn },
+    handles: state.handles,
+    unreferenced: state.unreferenced,
     require: createRequire(port, program),
     afterSync(isDone, callback) {
       if (isDone()) timers.setImmediate(callback);
@@ -131,6 +137,20 @@ export function createProcess(
 
   const isIdle = () => state.timers.size + syncs.size === 0 && !endpoint.expectsEvents() && !net.expectsEvents();
 
+  /** Whether Node's event loop would continue. */
+  function isKeptAlive(): boolean {
+    if (syncs.size > 0 || endpoint.expectsEvents() || net.servers.has('http')) return true;
+    return [...state.handles, ...state.timers.values()].some((each) => !state.unreferenced.has(each));
+  }
+
+  /** Ends a process whose listener for SIGTERM has closed everything. Returns false if there is nothing to do. */
+  function finishShutdown(): boolean {
+    if (state.fatal !== null || state.unhandled.size > 0 || isKeptAlive()) return false;
+    const isAnnounced = exitEvents.shift() !== 'beforeExit';
+    state.ticks.push(isAnnounced ? exit : () => process.emit('beforeExit', Number(process.exitCode ?? 0)));
+    return true;
+  }
+
   /** Emits the events with which Node ends a script that has nothing left to do. Returns false if there are none. */
   function announceExit(): boolean {
     const isListening = process.listenerCount('beforeExit') + process.listenerCount('exit') > 0;
@@ -175,7 +195,7 @@ export function createProcess(
       do {
         state.ticks.drain(state);
         state.jobs.drain(state);
-      } while (state.ticks.length > 0 || reportRejections() || announceExit());
+      } while (state.ticks.length > 0 || reportRejections() || (isStopping() ? finishShutdown() : announceExit()));
       return outcome();
     } finally {
       switchTo(previous);

@@ -61,6 +61,10 @@ export class ProcessState {
   /** The `await` expressions through which each error has propagated, innermost first. Stack traces lack them. */
   readonly awaitSites = new WeakMap<object, readonly AwaitSite[]>();
   readonly timers = new Map<number, () => void>();
+  /** The sockets and servers that are open. */
+  readonly handles = new Set<object>();
+  /** The handles and timer callbacks that do not keep the process alive. */
+  readonly unreferenced = new WeakSet<object>();
   /** The members of later Node versions that the program has read, and their full names. */
   readonly newerMembers = new Map<string, string>();
   /** The errors that Node would not have raised, and the feature whose absence caused each. */

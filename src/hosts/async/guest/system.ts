@@ -7,6 +7,7 @@ import type { listenersOf } from './events.js';
 import type { HttpParser } from './http/parser.js';
 import type { complete, missing, refuseChanges, refuseOptions } from './missing.js';
 import type { VirtualPromise } from './promise.js';
+import type { ProcessState } from './state.js';
 
 /**
  * The runtime's interface for the simulated modules that are bundled with the program. Those modules access this
@@ -15,6 +16,8 @@ import type { VirtualPromise } from './promise.js';
 export interface System {
   readonly port: Port;
   readonly net: NetStack;
+  readonly handles: ProcessState['handles'];
+  readonly unreferenced: ProcessState['unreferenced'];
   readonly buffer: object;
   readonly webStreams: object;
   readonly HttpParser: typeof HttpParser;

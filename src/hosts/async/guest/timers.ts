@@ -35,7 +35,6 @@ class Timeout {
   readonly #delayUs: number;
   readonly #fire: () => void;
   #isClosed = false;
-  #hasRef = true;
 
   constructor(callback: Callback, args: unknown[], delayUs: number, repeats: boolean) {
     if (typeof callback !== 'function')
@@ -61,19 +60,18 @@ class Timeout {
     return this;
   }
 
-  // `ref` and `unref` have no effect, because a node keeps running until it crashes.
   ref(): this {
-    this.#hasRef = true;
+    current.unreferenced.delete(this.#fire);
     return this;
   }
 
   unref(): this {
-    this.#hasRef = false;
+    current.unreferenced.add(this.#fire);
     return this;
   }
 
   hasRef(): boolean {
-    return this.#hasRef;
+    return !current.unreferenced.has(this.#fire);
   }
 
   [Symbol.toPrimitive](): number {

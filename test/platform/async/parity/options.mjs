@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import net from 'node:net';
 import url from 'node:url';
-import { host, withHttp } from './support.mjs';
+import { closedPort, host, withHttp, withTcp } from './support.mjs';
 
 const echoHeaders = (req, res) => res.end(JSON.stringify(req.headers));
 const sentWith = (init) =>
@@ -15,7 +15,31 @@ const sentWith = (init) =>
     return [headers.pragma, headers['cache-control'], headers['sec-fetch-mode']];
   });
 
+const pick = (owner, names) => Object.fromEntries(names.split(' ').map((name) => [name, String(owner[name])]));
+const OF_SERVER = 'allowHalfOpen pauseOnConnect noDelay keepAlive keepAliveInitialDelay';
+const causeOf = (port) =>
+  fetch(`http://${host}:${port}`).catch(({ cause }) =>
+    JSON.stringify(pick(cause, 'name message code syscall address')).replace(`:${port}`, ''),
+  );
+
 export default {
+  'the settings of a TCP server': () =>
+    [{}, { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: 2500 }].map((options) =>
+      pick(net.createServer(options), OF_SERVER),
+    ),
+  'the settings of an HTTP server': () =>
+    [{}, { maxHeaderSize: 99, requireHostHeader: false, connectionsCheckingInterval: 5 }].map((options) =>
+      pick(http.createServer(options), `${OF_SERVER} maxHeaderSize requireHostHeader connectionsCheckingInterval`),
+    ),
+  'a setting that is assigned to a server': () =>
+    withTcp(undefined, async (port, server) => {
+      server.allowHalfOpen = true;
+      const client = net.connect(port, host);
+      const [socket] = await once(server, 'connection');
+      return [client.destroy().server, socket.destroy().allowHalfOpen];
+    }),
+  'the cause of a refused fetch': async () => causeOf(await closedPort()),
+  'the cause of a fetch that gets no response': () => withHttp((req) => req.socket.end(), causeOf),
   'the order of the fields of url.parse': () => Object.keys(url.parse('http://a/b')),
   defaultPort: () =>
     withHttp(

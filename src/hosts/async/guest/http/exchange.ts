@@ -1,5 +1,6 @@
 import { ReadableStream, type ReadableStreamDefaultController } from 'web-streams-polyfill';
 import { HttpLabeller } from '../../../../os/net/http-labels.js';
+import { addressOf, LOOPBACK_ADDRESS } from '../../../../os/net/names.js';
 import type { NetStack } from '../../../../os/net/stack.js';
 import type { Connection } from '../../../../os/net/tcp.js';
 import { Buffer } from '../buffer.js';
@@ -21,9 +22,15 @@ const DEFAULT_HEADERS = { accept: '*/*', 'accept-language': '*', 'sec-fetch-mode
 export type Outgoing = Omit<SentRequest, 'body'> & { readonly body: Content | ByteStream };
 export type Incoming = Omit<SentResponse, 'body'> & { readonly body: Content | ByteStream };
 
-function networkError(code: string, detail: string, message = 'fetch failed'): TypeError {
-  return new TypeError(message, { cause: Object.assign(new Error(`${code} ${detail}`), { code }) });
-}
+/** The name and message of each error that Node's HTTP client raises itself. */
+const CLIENT_ERRORS: Readonly<Record<string, readonly [name: string, message: string]>> = {
+  UND_ERR_SOCKET: ['SocketError', 'other side closed'],
+  UND_ERR_CONNECT_TIMEOUT: ['ConnectTimeoutError', 'Connect Timeout Error'],
+  UND_ERR_HEADERS_TIMEOUT: ['HeadersTimeoutError', 'Headers Timeout Error'],
+  UND_ERR_BODY_TIMEOUT: ['BodyTimeoutError', 'Body Timeout Error'],
+};
+
+const errorWith = (message: string, fields: object) => Object.assign(new Error(message), fields);
 
 /**
  * One request of `fetch`, on a connection of its own. A node with a `node.http` handler receives the request as a single
@@ -36,6 +43,7 @@ export class Exchange {
   readonly #resolve: (response: Incoming) => void;
   readonly #reject: (reason: unknown) => void;
   #connection!: Connection;
+  #target!: { readonly address: string; readonly port: number };
   #timer = 0;
   #isDone = false;
   #hasResponse = false;
@@ -64,10 +72,16 @@ export class Exchange {
   start(net: NetStack): void {
     const { hostname, port, protocol } = this.#url;
     const peer = net.resolve(hostname);
-    if (peer === null) throw networkError('ENOTFOUND', `${hostname}: no node has this name`);
+    if (peer === null) {
+      const fields = { code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname };
+      const cause = errorWith(`getaddrinfo ENOTFOUND ${hostname}: no node has this name`, fields);
+      throw new TypeError('fetch failed', { cause });
+    }
+    const address = peer === net.environment.id ? LOOPBACK_ADDRESS : addressOf(peer);
+    this.#target = { address, port: Number(port || (protocol === 'https:' ? 443 : 80)) };
     this.#failAfter(CONNECT_TIMEOUT_US, 'UND_ERR_CONNECT_TIMEOUT');
     this.#signal.addEventListener('abort', this.#onAbort);
-    this.#connection = net.connectHttp(peer, Number(port || (protocol === 'https:' ? 443 : 80)), {
+    this.#connection = net.connectHttp(peer, this.#target.port, {
       onOpen: () => {
         this.#failAfter(RESPONSE_TIMEOUT_US, 'UND_ERR_HEADERS_TIMEOUT');
         const sent = this.#connection.remotePort === 'http' ? this.#sendWhole() : this.#sendBytes();
@@ -130,7 +144,7 @@ export class Exchange {
     if (connection.unreadBytes > 0) this.#parser.push(connection.read());
     if (connection.isAtEnd) this.#parser.finish();
     if (this.#isDone) return;
-    if (connection.isAtEnd) this.#failWith('UND_ERR_SOCKET', 'other side closed');
+    if (connection.isAtEnd) this.#failWith('UND_ERR_SOCKET');
     else if (this.#hasResponse) this.#failAfter(RESPONSE_TIMEOUT_US, 'UND_ERR_BODY_TIMEOUT');
   }
 
@@ -175,8 +189,18 @@ export class Exchange {
     this.#timer = startTimer('Call', delayUs, () => this.#failWith(code));
   }
 
-  #failWith(code: string, detail = this.#url.hostname): void {
-    this.#fail(networkError(code, detail, this.#hasResponse ? 'terminated' : 'fetch failed'));
+  #failWith(code: string): void {
+    this.#fail(new TypeError(this.#hasResponse ? 'terminated' : 'fetch failed', { cause: this.#causeOf(code) }));
+  }
+
+  #causeOf(code: string): Error {
+    const { address, port } = this.#target;
+    const [name, message] = CLIENT_ERRORS[code] ?? [];
+    if (message !== undefined) return errorWith(message, { name, code });
+    if (code.startsWith('HPE_'))
+      return errorWith('Response does not match the HTTP/1.1 protocol', { name: 'HTTPParserError', code });
+    if (code !== 'ECONNREFUSED') return errorWith(`read ${code}`, { code, syscall: 'read' });
+    return errorWith(`connect ${code} ${address}:${port}`, { code, syscall: 'connect', address, port });
   }
 
   readonly #onAbort = (): void => this.#fail(this.#signal.reason);

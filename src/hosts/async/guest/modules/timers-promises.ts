@@ -2,7 +2,10 @@ import { abortError } from './errors.js';
 
 interface Options {
   readonly signal?: AbortSignal;
+  readonly ref?: boolean;
 }
+
+const withRef = (timer: { unref(): unknown }, options?: Options) => (options?.ref === false ? timer.unref() : timer);
 
 function wait<Value>(start: (done: () => void) => unknown, value: Value, { signal }: Options = {}): Promise<Value> {
   return new Promise((resolve, reject) => {
@@ -19,8 +22,10 @@ function wait<Value>(start: (done: () => void) => unknown, value: Value, { signa
   });
 }
 
-const sleep = (ms?: number, value?: unknown, options?: Options) => wait((done) => setTimeout(done, ms), value, options);
-const immediate = (value?: unknown, options?: Options) => wait((done) => setImmediate(done), value, options);
+const sleep = (ms?: number, value?: unknown, options?: Options) =>
+  wait((done) => withRef(setTimeout(done, ms), options), value, options);
+const immediate = (value?: unknown, options?: Options) =>
+  wait((done) => withRef(setImmediate(done), options), value, options);
 
 async function* interval(ms?: number, value?: unknown, options?: Options): AsyncGenerator<unknown> {
   let due = 0;
@@ -29,6 +34,7 @@ async function* interval(ms?: number, value?: unknown, options?: Options): Async
     due += 1;
     wake();
   }, ms);
+  withRef(timer, options);
   const untilDue = (done: () => void) => {
     wake = done;
   };

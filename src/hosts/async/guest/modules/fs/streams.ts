@@ -94,6 +94,7 @@ Object.assign(Object.setPrototypeOf(ReadStream.prototype, Readable.prototype), s
 export function WriteStream(this: WriteStream, path: Path, options?: Options | string): void {
   this.bytesWritten = 0;
   Writable.call(this, initialise(this, path, options, 'w'));
+  Object.assign(this, { flush: this._options.flush ?? false });
 }
 
 Object.assign(Object.setPrototypeOf(WriteStream.prototype, Writable.prototype), shared, {

@@ -150,10 +150,12 @@ export class Agent extends EventEmitter {
     const [, seconds] = /^timeout=(\d+)/.exec(String(res?.headers['keep-alive'])) ?? [];
     const serverMs = seconds === undefined ? Number.POSITIVE_INFINITY : Number(seconds) * 1000 - 1000;
     socket.setKeepAlive(true, this.keepAliveMsecs).setTimeout(Math.min(this.options.timeout ?? 0, serverMs));
+    socket.unref();
     return serverMs > 0;
   }
 
-  reuseSocket(_socket: Socket, req: ClientRequest): void {
+  reuseSocket(socket: Socket, req: ClientRequest): void {
+    socket.ref();
     req.reusedSocket = true;
   }
 

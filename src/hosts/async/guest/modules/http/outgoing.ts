@@ -57,6 +57,7 @@ export class OutgoingMessage extends Stream {
   shouldKeepAlive = true;
   useChunkedEncodingByDefault = true;
   sendDate = false;
+  maxRequestsOnConnectionReached = false;
   _header: string | null = null;
   _headerSent = false;
   _hasBody = true;

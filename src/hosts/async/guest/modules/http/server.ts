@@ -73,6 +73,7 @@ interface ServerOptions {
   readonly requestTimeout?: number;
   readonly maxHeaderSize?: number;
   readonly requireHostHeader?: boolean;
+  readonly connectionsCheckingInterval?: number;
 }
 
 export class Server extends TcpServer {
@@ -80,6 +81,9 @@ export class Server extends TcpServer {
   keepAliveTimeout: number;
   headersTimeout: number;
   requestTimeout: number;
+  connectionsCheckingInterval: number;
+  maxHeaderSize: number | undefined;
+  requireHostHeader: boolean;
   maxRequestsPerSocket = 0;
   readonly _options: ServerOptions;
   readonly _served = new Set<ServedConnection>();
@@ -87,12 +91,15 @@ export class Server extends TcpServer {
   constructor(...args: unknown[]) {
     const listener = popCallback(args);
     const options = (args[0] ?? {}) as ServerOptions;
-    super({ ...options, allowHalfOpen: true });
+    super({ noDelay: true, ...options, allowHalfOpen: true });
     system.refuseOptions('http.createServer', options);
     this._options = options;
     this.keepAliveTimeout = options.keepAliveTimeout ?? 5000;
     this.requestTimeout = options.requestTimeout ?? 300_000;
     this.headersTimeout = options.headersTimeout ?? Math.min(60_000, this.requestTimeout);
+    this.connectionsCheckingInterval = options.connectionsCheckingInterval ?? 30_000;
+    this.maxHeaderSize = options.maxHeaderSize;
+    this.requireHostHeader = options.requireHostHeader ?? true;
     if (listener) this.on('request', listener);
     this.on('connection', (socket) => this._served.add(new ServedConnection(this, socket)));
   }
@@ -116,7 +123,13 @@ export class Server extends TcpServer {
   }
 }
 
-system.refuseChanges(Server.prototype, 'server', { maxHeadersCount: null, httpAllowHalfOpen: false });
+system.refuseChanges(Server.prototype, 'server', {
+  maxHeadersCount: null,
+  httpAllowHalfOpen: false,
+  insecureHTTPParser: undefined,
+  joinDuplicateHeaders: undefined,
+  rejectNonStandardBodyWrites: false,
+});
 
 /** Reads the requests of one connection, and sends their responses in order. */
 class ServedConnection {
@@ -145,7 +158,7 @@ class ServedConnection {
       onUpgrade: (rest) => this.#onUpgrade(rest),
       onError: (code) => this.#refuse(codedError(code, 'Parse Error'), code === 'HPE_HEADER_OVERFLOW' ? 431 : 400),
     });
-    parser.maxHeadBytes = server._options.maxHeaderSize ?? httpModule().maxHeaderSize;
+    parser.maxHeadBytes = server.maxHeaderSize ?? httpModule().maxHeaderSize;
     this.#detach = listenTo(socket, {
       data: (data: Buffer) => {
         if (this.#deadline === undefined) this.#expireAfter(server.headersTimeout);
@@ -168,7 +181,7 @@ class ServedConnection {
   #expireAfter(ms: number): void {
     clearTimeout(this.#deadline);
     const expire = () => this.#refuse(codedError('ERR_HTTP_REQUEST_TIMEOUT', 'Request timeout'), 408);
-    this.#deadline = ms > 0 ? setTimeout(expire, ms) : undefined;
+    this.#deadline = ms > 0 ? setTimeout(expire, ms).unref() : undefined;
   }
 
   #refuse(error: Error, status: number): void {
@@ -192,10 +205,11 @@ class ServedConnection {
     if (req.upgrade) return 'upgrade';
     const res = new Response(req);
     res.shouldKeepAlive = !wantsClose(req) && ++this.#requests !== server.maxRequestsPerSocket;
+    res.maxRequestsOnConnectionReached = this.#requests === server.maxRequestsPerSocket && this.#requests > 0;
     res._keepAliveTimeout = server.keepAliveTimeout;
     if (this.#responses.push(res) === 1) res.assignSocket(socket);
     res.on('finish', () => this.#onFinish(req, res));
-    if (version === '1.1' && req.headers.host === undefined && server._options.requireHostHeader !== false)
+    if (version === '1.1' && req.headers.host === undefined && server.requireHostHeader)
       res.writeHead(400, ['Connection', 'close']).end();
     else this.#dispatch(req, res);
     return undefined;

@@ -53,6 +53,7 @@ class Socket extends EventEmitter {
     const host = typeof args[1] === 'string' ? args[1] : (args[0] as BindOptions | undefined)?.address;
     this.#address = boundAddress(host) ?? this.#address;
     this.#port = port;
+    system.handles.add(this);
     net.udp.sockets.set(port, (data, peer, from) => {
       if (this.#address === LOOPBACK_ADDRESS && peer !== net.environment.id) return;
       const address = shownAddress(peer);
@@ -60,7 +61,11 @@ class Socket extends EventEmitter {
       if (remote !== null && (remote.port !== from || net.resolve(remote.address) !== net.resolve(address))) return;
       this.emit('message', Buffer.from(data), { address, family: 'IPv4', port: from, size: data.length });
     });
-    process.nextTick(() => this.emit('listening'));
+    process.nextTick(() => {
+      // A program that receives `node` sees names instead of addresses, so the family does not matter to it.
+      if (this.type === 'udp6' && !system.hasMainFunction) system.unsupported('A udp6 socket');
+      this.emit('listening');
+    });
     return this;
   }
 
@@ -113,6 +118,7 @@ class Socket extends EventEmitter {
   close(callback?: Callback): this {
     this.#requireOpen();
     this.#isClosed = true;
+    system.handles.delete(this);
     if (this.#port !== null) net.udp.sockets.delete(this.#port);
     if (callback) this.once('close', callback);
     process.nextTick(() => this.emit('close'));
@@ -128,10 +134,12 @@ class Socket extends EventEmitter {
   setTTL(): void {}
 
   ref(): this {
+    system.unreferenced.delete(this);
     return this;
   }
 
   unref(): this {
+    system.unreferenced.add(this);
     return this;
   }
 }

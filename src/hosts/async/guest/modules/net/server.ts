@@ -1,16 +1,23 @@
 import { EventEmitter } from 'node:events';
+import type { ServerOpts } from 'node:net';
 import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
 import type { Connection } from '../../../../../os/net/tcp.js';
 import { type Callback, codedError, describeCode, destroyOnAbort, systemError } from '../errors.js';
 import { popCallback, system } from '../support.js';
 import { ANY_ADDRESS, boundAddress } from './address.js';
-import { notFound, type Options, parseAddress, Socket } from './socket.js';
+import { notFound, parseAddress, Socket } from './socket.js';
 
 const { net, bindContext } = system;
 
 export class Server extends EventEmitter {
   maxConnections: number | undefined;
-  readonly #options: Options;
+  allowHalfOpen: boolean;
+  pauseOnConnect: boolean;
+  noDelay: boolean;
+  keepAlive: boolean;
+  /** In seconds, unlike the option. */
+  keepAliveInitialDelay: number;
+  highWaterMark: number;
   #bound: { readonly address: string; readonly family: string; readonly port: number } | null = null;
   #connections = 0;
   #isClosing = false;
@@ -18,8 +25,14 @@ export class Server extends EventEmitter {
   constructor(...args: unknown[]) {
     super();
     const listener = popCallback(args);
-    this.#options = (args[0] ?? {}) as Options;
-    system.refuseOptions('net.createServer', this.#options);
+    const options = (args[0] ?? {}) as ServerOpts;
+    system.refuseOptions('net.createServer', options);
+    this.allowHalfOpen = options.allowHalfOpen || false;
+    this.pauseOnConnect = Boolean(options.pauseOnConnect);
+    this.noDelay = Boolean(options.noDelay);
+    this.keepAlive = Boolean(options.keepAlive);
+    this.keepAliveInitialDelay = Math.trunc((options.keepAliveInitialDelay ?? 0) / 1000);
+    this.highWaterMark = options.highWaterMark ?? 16_384;
     if (listener) this.on('connection', listener);
   }
 
@@ -41,6 +54,7 @@ export class Server extends EventEmitter {
       return this;
     }
     this.#bound = { address: address!, family: 'IPv4', port };
+    system.handles.add(this);
     if (address === LOOPBACK_ADDRESS) net.loopbackOnly.add(port);
     net.servers.set(
       port,
@@ -58,7 +72,10 @@ export class Server extends EventEmitter {
       return;
     }
     this.#connections += 1;
-    const socket = Socket.accepted(connection, this.#options).once('close', () => {
+    const { allowHalfOpen, pauseOnConnect, keepAlive, highWaterMark } = this;
+    const keepAliveInitialDelay = this.keepAliveInitialDelay * 1000;
+    const options = { allowHalfOpen, pauseOnConnect, keepAlive, keepAliveInitialDelay, highWaterMark };
+    const socket = Socket.accepted(connection, options).once('close', () => {
       this.#connections -= 1;
       this.#closeIfIdle();
     });
@@ -70,6 +87,7 @@ export class Server extends EventEmitter {
     if (callback) this.once('close', () => callback(error));
     if (this.#bound !== null) for (const ports of [net.servers, net.loopbackOnly]) ports.delete(this.#bound.port);
     this.#bound = null;
+    system.handles.delete(this);
     this.#isClosing = true;
     this.#closeIfIdle();
     return this;
@@ -91,10 +109,12 @@ export class Server extends EventEmitter {
   }
 
   ref(): this {
+    system.unreferenced.delete(this);
     return this;
   }
 
   unref(): this {
+    system.unreferenced.add(this);
     return this;
   }
 }

@@ -44,6 +44,7 @@ export function parseAddress(given: readonly unknown[]): readonly [Options, Call
 
 export class Socket extends Duplex {
   connecting = false;
+  server: object | null = null;
   remoteAddress: string | undefined;
   remotePort: number | undefined;
   remoteFamily: string | undefined;
@@ -123,6 +124,7 @@ export class Socket extends Duplex {
     const { id } = net.environment;
     const addressFor = (node: number) => (connection.peer === id ? LOOPBACK_ADDRESS : addressOf(node));
     this.#connection = connection;
+    system.handles.add(this);
     Object.assign(this, { remoteAddress: addressFor(connection.peer), remotePort, remoteFamily: 'IPv4' });
     Object.assign(this, { localAddress: addressFor(id), localPort: connection.localPort, localFamily: 'IPv4' });
     connection.labeller = labelling.create?.() ?? null;
@@ -227,6 +229,7 @@ export class Socket extends Duplex {
     this.connecting = false;
     this.#hadError = Boolean(error);
     this.#connection?.close();
+    system.handles.delete(this);
     clearTimeout(this.#idle);
     done(error);
   }
@@ -247,7 +250,7 @@ export class Socket extends Duplex {
   setTimeout(ms: number, listener?: () => void): this {
     clearTimeout(this.#idle);
     this.timeout = ms;
-    this.#idle = ms > 0 && !this.destroyed ? setTimeout(() => this.emit('timeout'), ms) : undefined;
+    this.#idle = ms > 0 && !this.destroyed ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
     if (listener === undefined) return this;
     return ms > 0 ? this.once('timeout', listener) : this.off('timeout', listener);
   }
@@ -274,10 +277,12 @@ export class Socket extends Duplex {
   }
 
   ref(): this {
+    system.unreferenced.delete(this);
     return this;
   }
 
   unref(): this {
+    system.unreferenced.add(this);
     return this;
   }
 }
