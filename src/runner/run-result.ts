@@ -9,6 +9,8 @@ export type Counts = Readonly<Record<string, number>>;
 
 /** The key in `RunResult.examined` for the main functions of async programs. */
 export const MAIN_FUNCTIONS = 'main functions';
+/** Precedes a role in the list of idle checks if the role's script did not reach its end. */
+export const SCRIPT_OF = 'the script of ';
 
 /** The result of one seed as plain data. Nodes are identified by name, and virtual times are in whole microseconds. */
 export interface RunResult {

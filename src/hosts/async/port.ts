@@ -79,6 +79,8 @@ export interface Port {
   durableWrites(): number;
   becomes(role: string, epoch: number): void;
   observe(observation: object): void;
+  /** Reports that the program's modules have been evaluated to their end, including any top-level `await`. */
+  finishesLoading(): void;
   /** Reports that the main function has returned, which is the evidence that its assertions ran. */
   finishesMain(): void;
   /** Completes a graceful stop. */

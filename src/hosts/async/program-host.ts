@@ -142,9 +142,11 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
       durableWrites: () => store.durableLength,
       becomes: (role, epoch) => host.becomes(role, epoch),
       observe: (observation) => observe(encode(observation) as Observation),
+      finishesLoading: () => host.finishesLoading?.(),
       finishesMain: () => host.finishesMain?.(),
       exit: () => host.exit?.(),
       quit() {
+        host.finishesLoading?.();
         host.finishesMain?.();
         host.quit?.();
         // `process.exit` unwinds the stack with an exception, which runs the program's `catch` and `finally` blocks.

@@ -2,7 +2,7 @@ import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Simulation } from '../../sim/simulation.js';
 import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult, SCRIPT_OF } from '../run-result.js';
 import type { Observers } from './observers.js';
 import { entering } from './running-property.js';
 
@@ -28,7 +28,12 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push({ property: property.name, why: property.whyIdle });
   }
-  if (scenario.protocol.asyncPrograms !== undefined) examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
+  if (scenario.protocol.asyncPrograms !== undefined) {
+    examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
+    const waiting = simulation.servers.filter((node) => !simulation.loadedPrograms.has(node));
+    for (const role of new Set(waiting.map((node) => scenario.nodes[node]!.role ?? 'node')))
+      idle.push({ property: SCRIPT_OF + role, why: 'it did not get past a top-level await' });
+  }
   const [first] = episodes.episodes;
   if (first !== undefined && decision.atUs < first.startUs)
     idle.push({ property: DECISION_TIME, why: 'every fault started after the decision' });

@@ -1,5 +1,5 @@
 import type { Model } from '../../models/model.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult, SCRIPT_OF } from '../run-result.js';
 import { entryOf, SeedTally } from './tally.js';
 
 /** If a type of operation fails this many times and never succeeds, chance is an unlikely explanation. */
@@ -43,6 +43,13 @@ export class ExaminedTotals {
   /** For each role of an async program, the number of nodes whose main function finished. */
   get mainFunctions(): Counts | undefined {
     return this.of(MAIN_FUNCTIONS);
+  }
+
+  /** The roles whose script did not reach its end, with the seeds in which it did not. */
+  get unfinishedScripts(): readonly { role: string; tally: SeedTally; isEverySeed: boolean }[] {
+    return [...this.idle]
+      .filter(([name]) => name.startsWith(SCRIPT_OF))
+      .map(([name, tally]) => ({ role: name.slice(SCRIPT_OF.length), tally, isEverySeed: tally.seeds === this.runs }));
   }
 
   /** The callbacks, as `PROPERTY.CALLBACK`, that missed their events in every run, with the reason. */

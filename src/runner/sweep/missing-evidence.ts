@@ -64,12 +64,21 @@ function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[
   const mains = examined.mainFunctions ?? {};
   if (!hasVerdict && total(mains) === 0 && scenario.expect.isUnchecked !== true)
     return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`]];
-  const waiting = scenario.expect.isUnchecked ? [] : Object.keys(mains).filter((role) => mains[role] === 0);
+  if (scenario.expect.isUnchecked) return [];
   // A server that other checks examine may run forever on purpose.
-  return waiting.map((role) => {
-    const message = `the main function of ${role} did not finish in any seed`;
-    return hasVerdict ? ['note', message] : ['warning', `${message}. ${WITHOUT_CHECKS}`];
-  });
+  const gap = (severity: Diagnostic['severity'], message: string): Gap =>
+    hasVerdict ? ['note', message] : [severity, `${message}. ${WITHOUT_CHECKS}`];
+  const scripts = examined.unfinishedScripts;
+  const waiting = Object.keys(mains).filter((role) => mains[role] === 0 && !scripts.some((each) => each.role === role));
+  return [
+    ...waiting.map((role) => gap('warning', `the main function of ${role} did not finish in any seed`)),
+    // A server's script ends as soon as it listens, so it is no evidence for a client that never reached its assertions.
+    ...scripts.map(({ role, tally: { seeds, lowest }, isEverySeed }) => {
+      const where = isEverySeed ? 'any seed' : `seed ${lowest}${seeds > 1 ? ` and ${seeds - 1} more` : ''}`;
+      const message = `the script of ${role} did not reach its end in ${where}, so its remaining assertions did not run`;
+      return gap(isEverySeed ? 'inconclusive' : 'warning', message);
+    }),
+  ];
 }
 
 function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly Gap[] {

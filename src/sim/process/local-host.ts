@@ -181,6 +181,10 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.warning ??= message;
   }
 
+  finishesLoading(): void {
+    this.simulation.loadedPrograms.add(this.machine.id);
+  }
+
   finishesMain(): void {
     this.simulation.finishedMains.add(this.machine.id);
   }

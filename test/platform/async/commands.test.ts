@@ -122,3 +122,25 @@ it.skipIf(missing !== null)("shows a program that reads the project's files in a
   await page.getByText('Error: from the project').first().waitFor();
   expect(troubles).toEqual([]);
 });
+
+it.each([
+  ['reaches its end', 'true', '', 0, /PASS(?!.*its end)/s],
+  ['never reaches its end', 'false', '', 3, /script of client did not reach its end in any seed/],
+  ['hangs in some seeds', 'Math.random() < 0.5', '', 0, /warning.*script of client did not reach its end in seed \d/s],
+  ['runs forever on purpose', 'false', 'expect: { always: [] }', 0, /PASS(?!.*its end)/s],
+])('judges a client script that %s', (_, responds, expectations, exitCode, output) => {
+  const directory = project({
+    'server.mjs': `import net from 'node:net';
+      net.createServer((socket) => { if (${responds}) socket.end('hello'); }).listen(7);`,
+    'client.mjs': `import { once } from 'node:events';
+      import net from 'node:net';
+      await once(net.connect(7, 'server'), 'data');`,
+    'test.yaml': `scenario: test
+protocol: { main: { server: ./server.mjs, client: ./client.mjs } }
+run: { for: 1s, settle: 0s, seeds: 1..8 }
+${expectations}`,
+  });
+  const { code, stdout, stderr } = splitbrain(['run', 'test.yaml', '--jobs', '1'], { directory });
+  expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(output);
+  expect(code).toBe(exitCode);
+});

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
 import type { ProgramInfo } from '../../../hosts/async/port.js';
 import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
+import { version } from '../../../version.js';
 import { CustomProtocolError } from '../../load/custom-protocol.js';
 import { readCached, stampOf, writeCached } from './cache.js';
 import { instrument, programStart } from './instrument.js';
@@ -53,7 +54,7 @@ export async function bundleProgram(file: string, replace: AsyncPrograms['replac
   }
   // The bundler resolves symbolic links, and names its inputs relative to the working directory.
   const directory = realpathSync(given);
-  const key = JSON.stringify([file, replace, directory, runtimeDirectory()]);
+  const key = JSON.stringify([version, entryCode(file), replace, directory, runtimeDirectory()]);
   const cached: (Built & { readonly stamp: string }) | null = JSON.parse(String(readCached(key)));
   if (cached !== null && cached.stamp === stampOf(cached.files)) return cached.bundle;
   try {
@@ -146,6 +147,7 @@ function entryCode(entry: string): string {
   return `import * as program from ${JSON.stringify(entry)};
     const main = __system.main ?? __system.mainIn(program);
     __system.hasMainFunction = main !== null;
+    __system.port.finishesLoading();
     if (main !== null) await main(__node);`;
 }
 
