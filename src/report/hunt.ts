@@ -43,10 +43,10 @@ function headline(result: HuntResult, painter: Painter): string {
   return `${glyphOf(verdict, painter)} ${word}  ${name}  ${scopeOf(result)}${kept}`;
 }
 
-function scopeOf({ seeds, generatedScenarios }: HuntResult): string {
+function scopeOf({ seeds, generatedScenarios, stopped }: HuntResult & { readonly stopped?: string | null }): string {
   if (seeds.run + seeds.lost === 0) return 'stopped before the first seed had run';
   const earlier = seeds.earlier === 0 ? '' : `, after ${plural(seeds.earlier, 'seed')} of earlier hunts`;
-  return `${plural(seeds.run, 'seed')} in ${plural(generatedScenarios, 'generated scenario')}${earlier}`;
+  return `${plural(seeds.run, 'seed')} in ${plural(generatedScenarios, 'generated scenario')}${earlier}${stopped === 'interrupt' ? ', then interrupted' : ''}`;
 }
 
 /** Formats a counterexample. A counterexample that was not saved is printed in full so that it is not lost. */

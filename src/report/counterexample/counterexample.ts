@@ -4,7 +4,7 @@ import { figure } from '../quantities.js';
 import { printable } from '../terminal/text.js';
 import { DiskWatch } from './disk-watch.js';
 import { hasField } from './message-fields.js';
-import { narrate, operationInWords, type Sentence, type Words } from './narrate.js';
+import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';
 import type { Notation } from './notation.js';
 import { HttpArrivals, summaryOf } from './segments.js';
 import { valueInWords } from './states.js';
@@ -148,7 +148,7 @@ class TraceDescriber {
     const starts = before === undefined && row.timeUs === (this.startedUs.get(row.node) ?? 0);
     if (before === role || starts) return { weight: 'detail' };
     const trigger = this.context.triggerOf(row);
-    const why = trigger?.kind === 'timeout' ? `${valueInWords(trigger.timer)} timer expired` : null;
+    const why = trigger?.kind === 'timeout' ? `${timerInWords(valueInWords(trigger.timer))} expired` : null;
     if (before === this.words.leaderRole) return { text: `steps down: ${text}`, tone: 'warn', note: why };
     return { tone, note: why };
   }

@@ -57,7 +57,10 @@ export function clientContentOf(message: unknown): string | null {
   if (clientTypeOf(message) === null || clientBodyOf(message as Fields) !== null) return null;
   const { operation, result } = message as Fields;
   const content = operation ?? result;
-  return isRecord(content) ? fieldsInWords(content) : null;
+  if (!isRecord(content)) return null;
+  // A redirect's hint is a node ID, and the client's next request shows it as a name.
+  const { hint: _, ...fields } = content;
+  return fieldsInWords(fields);
 }
 
 /** Returns the fields of a message, with one entry per field of a nested object, such as `ballot.round`. */

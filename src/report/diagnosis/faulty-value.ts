@@ -1,4 +1,5 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
+import { changeOf } from '../counterexample/disk-changes.js';
 import { operationInWords } from '../counterexample/narrate.js';
 import { valueInWords } from '../counterexample/states.js';
 import { moment } from '../quantities.js';
@@ -54,10 +55,18 @@ export function faultyValueOf(steps: readonly Step[], violation: RunViolation): 
 function replacedEntry(steps: readonly Step[], index: number): FaultyValue | null {
   const rows = steps.flatMap((step) => step.rows.map(({ row }) => row));
   const first = rows.find((row) => row.kind === 'apply' && row.index === index);
-  if (typeof first?.command !== 'string' || first.command === 'null') return null;
-  const value = parsed(first.command);
+  if (typeof first?.command !== 'string') return null;
+  const value = parsed(first.command) ?? storedEntry(rows.slice(0, rows.indexOf(first)), first);
+  if (value === undefined) return null;
   const summary = `${first.node} applied ${valueInWords(value)} at index ${index} at ${moment(first.timeUs)}.`;
   return { key: '', value, summary, sinceUs: 0, visibleUs: first.timeUs, acknowledged: null, misread: null };
+}
+
+/** All no-ops look alike, so one is identified by the entry that the node last stored under its index. */
+function storedEntry(rows: readonly TraceRow[], { node, index }: TraceRow): unknown {
+  const changes = rows.filter((row) => row.node === node).map(changeOf);
+  const entry = changes.findLast((change) => change?.variable.match(/\d+/g)?.map(Number).at(-1) === index)?.value;
+  return typeof entry === 'object' && entry !== null ? entry : undefined;
 }
 
 /** Programs report commands as JSON, but a class may report any text. */

@@ -36,7 +36,7 @@ function contains(data: unknown, value: unknown): boolean {
 function containsObject(data: unknown, wanted: object): boolean {
   const isSame = (a: unknown, b: unknown): boolean =>
     isObject(a) && isObject(b)
-      ? fieldsOf(b).every(([field, part]) => isSame(a[field as keyof object], part))
+      ? fieldsOf(b).every(([field, part]) => field in a && isSame(a[field as keyof object], part))
       : inFull(a) === inFull(b);
   return isObject(data) && (isSame(data, wanted) || fieldsOf(data).some(([, part]) => containsObject(part, wanted)));
 }

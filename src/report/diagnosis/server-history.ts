@@ -1,5 +1,5 @@
 import { changeOf } from '../counterexample/disk-changes.js';
-import { epochInWords, fateOf, type Words } from '../counterexample/narrate.js';
+import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
 import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { TimelineRow, Tone } from '../counterexample/timeline.js';
@@ -63,8 +63,10 @@ export class ServerHistory {
     const before = copies.holders;
     const isWritten = step.timeUs >= this.value.sinceUs;
     const events: FileEvent[] = [];
+    const removed = new Set<string>();
     for (const { row } of step.rows) {
       copies.follow(row, isWritten);
+      for (const variable of before.keys()) if (!copies.holders.has(variable)) removed.add(variable);
       events.push(...this.files.follow(row, isWritten));
       if (row.kind === 'role')
         this.role = `${row.role}${Number(row.epoch) > 0 ? ` in ${epochInWords(row.epoch, this.words)}` : ''}`;
@@ -78,8 +80,12 @@ export class ServerHistory {
         text: `stores ${variable} = ${valueInWords(this.words.notation?.value(value) ?? value)}`,
       });
     }
-    for (const variable of before.keys()) {
-      if (!copies.holders.has(variable)) events.push({ effect: 'loses', text: copies.removals.get(variable)! });
+    for (const variable of removed) {
+      // A crash between the two writes loses a value that was already durable.
+      const text = copies.holders.has(variable)
+        ? `deletes ${variable} and writes it again`
+        : copies.removals.get(variable)!;
+      events.push({ effect: 'loses', text });
     }
     for (const { effect, text } of events) {
       if (effect === 'stores') this.stores(step, text);
@@ -141,7 +147,7 @@ export class ServerHistory {
 
   private causeOf(step: Step): string | null {
     const trigger = triggerOf(step);
-    if (trigger.kind === 'timeout') return `on its ${trigger.timer} timer`;
+    if (trigger.kind === 'timeout') return `on its ${timerInWords(String(trigger.timer))}`;
     if (trigger.kind === 'durable') return 'after a disk sync';
     if (trigger.kind !== 'deliver') return null;
     const sentUs = this.senders.sendOf(trigger)?.timeUs ?? step.timeUs;

@@ -29,3 +29,21 @@ it('fails if they differ, and shows the disk writes by key', () => {
   expect(stdout).toContain('stores log/1 = {term 1 command {key x value n1}}');
   expect(stdout).not.toContain('store entry');
 });
+
+it('follows a no-op that was replaced, and shows an entry that is deleted and written again', () => {
+  const directory = project({
+    'main.ts': program(`const entry = node.name === 'n1' ? { term: 2, command: null } : { term: 1, command: 'other' };
+      await node.disk.set('log/1', entry);
+      if (node.name !== 'n1') await sleep(50);
+      node.applied(1, entry.command);
+      node.disk.delete('log/1');
+      await node.disk.set('log/1', entry);`),
+    'test.yaml': `scenario: test
+protocol: { main: ./main.ts }
+run: { for: 1s, settle: 0s, seed: 1 }
+expect: { always: [state-machine-safety] }`,
+  });
+  const { stdout } = splitbrain(['run', 'test.yaml', '--jobs', '1'], { directory });
+  expect(stdout).toContain('stores log/1 = {term 2 command none}');
+  expect(stdout).toContain('deletes log/1 and writes it again');
+});

@@ -119,6 +119,14 @@ describe('a value', () => {
     expect(holds(data, { key: 'x', value: 3 }, name)).toBe(expected);
   });
 
+  it('that is a no-op is not in every object of its term', () => {
+    const noOp = { key: '', value: { term: 4, command: null } };
+    expect([{ term: 4, votedFor: 'n1' }, { entries: [noOp.value] }].map((data) => holds(data, noOp))).toEqual([
+      false,
+      true,
+    ]);
+  });
+
   it('occurs in a string of appends as often as in the list of them', () => {
     const token = fc.nat(30).map((number) => `${number};`);
     fc.assert(
