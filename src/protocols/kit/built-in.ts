@@ -21,7 +21,7 @@ export function defineBuiltInProtocol<Received extends Message, TimerName extend
 
 /** Returns true if a user's class, such as a subclass of a built-in node, can run in the simulator's own memory. */
 export function hasUserClasses(protocol: ProtocolDefinition): boolean {
-  // The hosts of programs serialise everything that a program sends or stores.
+  // Programs share no objects with the simulator, because their hosts serialise everything that they send or store.
   if (protocol.runsPrograms === true || protocol.asyncPrograms !== undefined) return false;
   return nodeClassesOf(protocol).some((code) => !Object.hasOwn(code, BUILT_IN));
 }

@@ -36,7 +36,8 @@ export function defineProtocol<Received extends Message, TimerName extends strin
     marks: {},
     disk: [],
     survives: crashRecovery,
-    // A named nemesis injects only declared faults, so that stored seeds keep their runs.
+    // If the definition omits `survives`, a named nemesis such as `default` does not inject the default fault types.
+    // Injecting them would change the runs that stored seeds produce.
     ...(source.survives === undefined && { nemesisFaults: [] }),
     cooperates: [],
     bugs: [],

@@ -166,8 +166,9 @@ export interface ProtocolDefinition {
    */
   readonly promises?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /**
-   * The names of the safety properties that depend on reports that nodes need not make. `always: all` checks them, but
-   * does not make a sweep without such reports inconclusive. A scenario that names one of them requires the reports.
+   * The names of the safety properties that can be checked only if nodes make optional reports. With `always: all`,
+   * these properties are checked, but a sweep without the reports is not inconclusive. If a scenario names one of these
+   * properties explicitly, the reports are required.
    */
   readonly checkedIfReported?: readonly string[];
   /**
@@ -199,15 +200,18 @@ export interface ProtocolDefinition {
    */
   readonly tolerates?: (nodes: number, options: Readonly<Record<string, unknown>>) => number;
   /**
-   * Returns the faults that do not stop progress even if they never heal. If this function is omitted, `hunt` requires
-   * progress during the faults that a trial run with the default options has overcome.
+   * Returns the faults that do not stop progress even if they never heal. If this function is omitted, `hunt` makes
+   * trial runs with the default options, and requires progress only during the faults from which those runs recovered.
    */
   readonly progressDespite?: (options: Readonly<Record<string, unknown>>) => readonly PersistentFault[];
   /** The fault types that need support from the protocol, such as `reconfigure`. */
   readonly cooperates: readonly string[];
   /** The changes that the `reconfigure` fault may request. Default: all. */
   readonly membershipChanges?: readonly string[];
-  /** How many of the remaining replicas must hold the log for `redundancy-time` to end. Default: all. */
+  /**
+   * Returns the number of remaining replicas that must hold the log before the `redundancy-time` measurement ends.
+   * Default: all.
+   */
   readonly copies?: (options: Readonly<Record<string, unknown>>, replicas: number) => number;
   readonly bugs: readonly BugDefinition[];
   /**
@@ -254,14 +258,18 @@ export interface ProtocolDefinition {
   /** Returns true if every program gets its clock, randomness and scheduling from the simulator, as WebAssembly does. */
   readonly confinesPrograms?: () => boolean;
   /**
-   * Returns a function that gives the body in which a program receives a client's request, or sent a reply. The
-   * function returns undefined for other messages. Traces and counterexamples show these bodies.
+   * Returns a function that converts a client's request to the message body that a program receives, and a reply to the
+   * body that the program sent. That function returns undefined for other messages. Traces and counterexamples show
+   * these bodies.
    */
   readonly clientBodies?: (
     options: Readonly<Record<string, unknown>>,
     model: Model | null,
   ) => (message: Message) => object | undefined;
-  /** True if nodes block in their disk syncs, instead of leaving it to the kernel to hold back their messages. */
+  /**
+   * True if nodes block until their disk syncs complete. Otherwise, the kernel holds back a node's messages until the
+   * sync completes.
+   */
   readonly blocksInSyncs?: boolean;
   /** Set by `defineAsync`. Async programs may use any message type, and do not report suspected failures. */
   readonly asyncPrograms?: AsyncPrograms;

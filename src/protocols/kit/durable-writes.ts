@@ -7,7 +7,7 @@ const NONE = { durable: [], lost: [] } as const;
 export class DurableWrites {
   private readonly pending = new Map<string | null, PicturedEvent[]>();
 
-  /** Returns the earlier writes whose fate this event decides. */
+  /** Returns the earlier writes that become durable or are lost because of this event. */
   onEvent(event: PicturedEvent): Readonly<Record<'durable' | 'lost', readonly PicturedEvent[]>> {
     const { kind, node } = event;
     if (kind !== 'durable' && kind !== 'crash' && !WRITES.has(kind)) return NONE;

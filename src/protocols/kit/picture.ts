@@ -29,7 +29,7 @@ export interface PictureDefinition<State = Status> {
   message?(message: PicturedMessage, context: PictureContext): MessageLabel;
   /** The disk log to draw, or null for none. Default: `replicatedLog`, with blank entries. */
   readonly log?: LogPicture<State> | null;
-  /** Creates the painter of the facts that involve several nodes. It is called once per run. */
+  /** Creates the painter that describes the cluster as a whole. This function is called once per run. */
   cluster?(context: PictureContext): ClusterPainter<State>;
 }
 
@@ -41,7 +41,7 @@ export interface PictureContext {
   readonly options: Readonly<Record<string, unknown>>;
 }
 
-/** The current state of a server, as a picture sees it. */
+/** The server state that is passed to a picture's functions. */
 export interface PicturedNode<State = Status> {
   readonly name: string;
   readonly state: 'up' | 'down' | 'paused';

@@ -54,10 +54,11 @@ export const patroni = definePreset({
       backups: isSynchronous ? synchronous_node_count : ALL_STANDBYS,
       acks: synchronous_node_count,
       minInSync: synchronous_mode_strict ? 2 : 1,
-      // In asynchronous mode any standby may take part in the leader race.
+      // In asynchronous mode, Patroni may promote any standby, even one that is out of date.
       uncleanElection: !isQuorum && !isSynchronous,
       spareRole: isSynchronous,
-      // Each loop chooses the synchronous standbys among those in pg_stat_replication.
+      // In each iteration of its main loop, Patroni chooses the synchronous standbys among the connected standbys,
+      // which pg_stat_replication lists.
       dropDisconnected: isSynchronous || isQuorum,
       pingInterval: `${loop_wait}s`,
       deadAfter: `${ttl}s`,

@@ -18,7 +18,7 @@ export interface Preset<Settings extends Fields = Fields> {
   adjusted?(settings: ValuesOf<Settings>): Partial<ValuesOf<Settings>>;
   /** Options of the protocol, written as in a scenario file. */
   options(settings: ValuesOf<Settings>): Readonly<Record<string, string | number | boolean>>;
-  /** Why the product does not accept these settings, or null if it does. */
+  /** Returns the reason why the product rejects these settings, or null if it accepts them. */
   whyInvalid?(settings: ValuesOf<Settings>): string | null;
 }
 

@@ -23,7 +23,7 @@ export function quorumOf(replicas: number): number {
   return Math.floor((replicas + liarsAmong(replicas)) / 2) + 1;
 }
 
-/** Every replica hashes each request several times, and requests never change. */
+/** Caches digests, because every replica hashes each request several times and requests never change. */
 const digests = new WeakMap<Order, Digest>();
 
 export function digestOf(order: Order | null): Digest {

@@ -59,7 +59,8 @@ function lie(message: Sent, _to: NodeId, { id, random, sign }: Liar): Sent {
 
 /** Impersonates the primary, replaces prepared requests with no-ops, and forges the signatures of other replicas. */
 function forge(message: Sent, _to: NodeId, liar: Liar): Sent {
-  // View changes are large, and are broadcast and retransmitted unchanged.
+  // The forgeries of ViewChange and NewView messages are cached, because these messages are large and are broadcast and
+  // retransmitted unchanged.
   const signed = message.type === 'ViewChange' ? message.change : message.type === 'NewView' ? message.opening : null;
   if (signed === null) return forgeAnew(message, liar);
   if (forgeries.get(signed)?.liar !== liar) forgeries.set(signed, { liar, forged: forgeAnew(message, liar) });

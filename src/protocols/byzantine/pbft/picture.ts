@@ -4,7 +4,7 @@ import type { Order } from './messages.js';
 
 type State = { readonly view: number; readonly isEntered: boolean; readonly executed: number };
 
-/** Views are numbered from 0, which would be grey. */
+/** Adds 1 to the view number, because views are numbered from 0 and the player draws colour 0 in grey. */
 const colourOfView = (view: number) => view + 1;
 
 export const pbftPicture: PictureDefinition<State> = {

@@ -408,7 +408,7 @@ export abstract class Coordinator<Options extends CommitOptions>
     if (record === 'commit') this.observeCommitted(index, opening);
     const result: Result | null =
       record === 'commit' ? { outcome: 'ok', value } : record === 'abort' ? { outcome: 'fail' } : null;
-    // An older command in the session may have finished after the newest one.
+    // Keep the session's newest command, even if an older command finished after it.
     if ((this.sessions.get(session)?.sequence ?? 0) > sequence) return;
     this.sessions.set(session, { sequence, client: null, result });
   }

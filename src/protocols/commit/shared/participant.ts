@@ -64,12 +64,13 @@ export abstract class Participant<Options extends CommitOptions>
   // === Locking and execution =========================================================================================
 
   onExecute(from: NodeId, order: Execute): void {
-    // The network may duplicate an Execute message, and the copy may arrive after the transaction has finished.
+    // Ignore a duplicate Execute message. The duplicate may arrive even after the transaction has finished.
     if (this.works.has(order.transaction) || this.outcomes.has(order.transaction)) return;
     const work = workOf(from, order);
     if (order.incarnation !== this.incarnation.value) {
-      // This participant may have aborted the subtransaction and reported the abort before it restarted. Under the
-      // presumed-abort rule, such an abort leaves no log record.
+      // Refuse a subtransaction that was sent to an earlier incarnation. This participant may have aborted the
+      // subtransaction and reported the abort before it restarted. Under the presumed-abort rule, that abort left no
+      // log record.
       this.mark('order-outdated');
       this.answer(work, false);
       return;

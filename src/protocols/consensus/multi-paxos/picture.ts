@@ -26,7 +26,7 @@ const TABLE_ROWS = 5;
 class SlotPainter implements ClusterPainter<State> {
   private readonly context: PictureContext;
   private readonly votes = new VoteCount();
-  /** Every slot up to this one is chosen. */
+  /** The highest slot up to which every slot has a chosen value. */
   private chosen = 0;
   private picture: ClusterPicture | null = null;
 

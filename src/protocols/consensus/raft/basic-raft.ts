@@ -385,7 +385,10 @@ export class BasicRaft
     return prevLogIndex <= this.log.length && this.termAt(prevLogIndex) === prevLogTerm;
   }
 
-  /** Lets the leader skip all conflicting entries of a term in one step (end of §5.3). */
+  /**
+   * Returns the index from which the leader should retry after a rejection. The index lets the leader skip all
+   * conflicting entries of a term in one step (end of §5.3).
+   */
   private firstIndexToTry(prevLogIndex: number): number {
     if (prevLogIndex > this.log.length) return this.log.length + 1;
     const conflictingTerm = this.termAt(prevLogIndex);

@@ -114,7 +114,8 @@ export const raft = defineBuiltInProtocol<RaftMessage | Reconfigure | Request, R
   liveness: [progress],
   warnings: warningsFor,
   survives: [...crashRecovery, 'reconfigure'],
-  // Without both extensions, a partly connected server can hold on to leadership or keep disrupting it.
+  // Unless both PreVote and CheckQuorum are enabled, a partly connected server can hold on to leadership or keep
+  // disrupting the leader.
   progressDespite: ({ preVote, checkQuorum }) =>
     preVote && checkQuorum ? ['minority-down', 'link-cut', 'one-way-cut'] : ['minority-down'],
   cooperates: ['reconfigure'],

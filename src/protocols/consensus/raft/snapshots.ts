@@ -66,7 +66,9 @@ export class Snapshots extends Feature {
   }
 
   /**
-   * A new snapshot would restart any transfer in progress, so under a high write rate the transfer would never finish.
+   * Returns true if this leader is sending its snapshot to a reachable recipient. The leader takes no new snapshot in
+   * the meantime, because a new snapshot would restart the transfer. Under a high write rate, the transfer would then
+   * never finish.
    */
   private isBeingSentTo(recipient: NodeId): boolean {
     return this.raft.role === 'leader' && this.isNeededBy(recipient) && this.raft.checkQuorum.isInTouch(recipient);

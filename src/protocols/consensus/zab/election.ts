@@ -90,7 +90,8 @@ export abstract class Election extends Node<ZabMessage | Reply, ZabOptions> impl
       else if (state === 'looking') this.send(from, this.notification());
     } else if (state !== 'looking') {
       this.settled.set(from, notification);
-      // The followers may finish the election before their chosen leader does.
+      // A follower may finish the election before the leader that it chose, so its notification still counts as a vote
+      // for this server.
       if (vote.leader === this.id && round === this.round) this.countVote(from, round, vote);
       else this.joinLeader(from, notification);
     } else if (round < this.round) {

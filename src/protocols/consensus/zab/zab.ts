@@ -160,7 +160,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
     if (this.epoch === 0) {
       this.proposeEpoch();
     } else if (acceptedEpoch > this.epoch) {
-      // That follower can only follow a leader with a later epoch than this one.
+      // The follower has accepted a later epoch and can never follow this leader's epoch, so start a new election.
       this.mark('later-epoch-accepted');
       this.look();
     } else {
@@ -462,7 +462,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
     }
     for (const [node, follower] of this.followers) {
       if (follower.acked < this.history.length) follower.silentTicks += 1;
-      // The first tick may come right after a proposal.
+      // Retransmit only from the second tick on, because the first tick may come right after a proposal was sent.
       if (follower.silentTicks > 1) this.sendProposals(node, follower.acked);
     }
     this.ping();

@@ -56,7 +56,8 @@ export class Health implements Listener, Hears<'diagnosis:round', { readonly rou
 
   onDiagnosisRound(_node: NodeId, { round }: { readonly round: number }): void {
     this.round = Math.max(this.round, round);
-    // A node that has lied is not observed, so it may have begun this round unnoticed before it crashed.
+    // The events of a node that has lied are not observed. If such a node crashed at this instant, it may already have
+    // begun this round, so the crash counts as a change during the round.
     if (this.crashedUs === this.world.now()) this.since = Math.max(this.since, round + 1);
   }
 
@@ -85,7 +86,10 @@ export class Health implements Listener, Hears<'diagnosis:round', { readonly rou
     this.change(node);
   }
 
-  /** A resumed node may still be finishing an old round, and so miss the start of the next one. */
+  /**
+   * Allows one extra round after a pause, because the resumed node may still be finishing an old round and so miss the
+   * start of the next round.
+   */
   onResume(node: NodeId): void {
     this.change(node, this.round + 2);
     this.soundSince = this.since;

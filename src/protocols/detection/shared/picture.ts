@@ -9,9 +9,9 @@ import type {
 } from '../../kit/picture.js';
 import { counted, listed } from '../../kit/picture-labels.js';
 
-/** Larger clusters list only the nodes that are faulty or suspected. */
+/** If a cluster has more nodes than this, the table lists only the nodes that are faulty or suspected. */
 const TABLE_ROWS = 10;
-/** More arrows than this would hide each other. */
+/** If there are more arrows than this, none is drawn, because they would hide each other. */
 const MOST_ARROWS = 40;
 
 /** What the correct nodes believe about one node. */

@@ -86,7 +86,7 @@ export abstract class SwimMembership extends SwimDissemination implements Timeou
    */
   protected hearOfMyself({ state, incarnation }: Update): void {
     if (state === 'alive') {
-      // The update may date from before this node restarted.
+      // Adopt a higher incarnation number, which this node may have issued before it restarted.
       this.incarnation = Math.max(this.incarnation, incarnation);
       return;
     }

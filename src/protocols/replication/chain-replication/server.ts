@@ -171,7 +171,10 @@ export class ChainServer
     this.catchUp();
   }
 
-  /** A server that was declared dead may have updates that no other server received. */
+  /**
+   * Discards the updates after `length`. A server that was declared dead may have updates that no other server
+   * received.
+   */
   private truncateTo(length: number): void {
     if (this.history.length <= length) return;
     this.mark('history-truncated');

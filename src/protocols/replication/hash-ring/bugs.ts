@@ -136,7 +136,7 @@ export const hashRingBugs: readonly BugDefinition[] = [
   {
     name: 'drops-too-early',
     about: 'A former replica deletes a range while the new replicas are still fetching it.',
-    source: `${dynamo}, section 4.9: a transfer is confirmed`,
+    source: `${dynamo}, section 4.9: the receiving node confirms the transfer of a key range`,
     caughtBy: 'orderly-hand-over',
     shownBy: 'everything-moves',
     node: replicaOnly(DropsTooEarly),

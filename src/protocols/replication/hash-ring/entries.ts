@@ -41,8 +41,9 @@ export function carryOut(
     objects: new Map(before === undefined ? [] : [[key, before.value]]),
     sessions: new Map(before?.sessions),
   };
-  // A response must not rest on a version from an earlier epoch. An unacknowledged write of an epoch in between may
-  // survive on one replica, and would replace that version at the next handover.
+  // Give the entry a version of the current epoch even if its value does not change, because a response must not depend
+  // on a version from an earlier epoch. An unacknowledged write from an intermediate epoch may survive on one replica,
+  // and would replace the earlier version at the next handover.
   const unchanged = before === undefined || before.epoch >= epoch ? before : { ...before, epoch, number: 1 };
   if (model.operations[f]?.readOnly === true)
     return { entry: unchanged, result: readOnlyResult(model, state, request) };

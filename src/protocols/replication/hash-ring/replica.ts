@@ -316,7 +316,8 @@ export class Replica
   }
 
   onForward(_from: NodeId, { number, ...asked }: Forward): void {
-    // Two nodes with different layouts would otherwise forward the request back and forth.
+    // Queue the request if the sender has a newer layout. Otherwise, two nodes with different layouts would forward the
+    // request back and forth.
     if (this.layout.value.number < number) this.keepWaiting(asked);
     else this.take(asked);
   }
@@ -354,7 +355,8 @@ export class Replica
       this.keepWaiting({ client, request });
       return;
     }
-    // Lagging replicas need only the latest version of the key.
+    // Stop retransmitting earlier versions of this key that have reached a quorum, because lagging replicas need only
+    // the latest version.
     for (const [number, { operation, missing }] of this.rounds) {
       if (missing <= 0 && operation?.request.operation.key === key) this.rounds.delete(number);
     }

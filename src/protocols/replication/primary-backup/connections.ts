@@ -29,7 +29,10 @@ export class Connections {
     return backups.filter((backup) => this.closed.has(backup));
   }
 
-  /** Like Redis's `min-replicas-to-write`, this needs no view service, so it also stops an isolated primary. */
+  /**
+   * True if fewer than `minReplicas` replicas have sent an acknowledgement within `replicaTimeout`. Like Redis's
+   * `min-replicas-to-write`, this check needs no view service, so it also stops an isolated primary.
+   */
   get areTooFew(): boolean {
     const { minReplicas, replicaTimeout } = this.options;
     if (minReplicas === 0) return false;

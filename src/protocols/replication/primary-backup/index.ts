@@ -126,7 +126,7 @@ export const primaryBackup = defineBuiltInProtocol<
     const timed = ['demoteAfter', 'minReplicas', 'voting', 'witnesses'].find((name) => options[name]);
     return timed === undefined ? serviceNeedsTime(options) : `'${timed}' relies on a deadline`;
   },
-  // Stored hunt seeds must keep generating the same scenarios.
+  // `hunt` leaves out these names so that stored seeds keep generating the same scenarios.
   notFuzzed: [
     ...['minReplicas', 'replicaTimeout', 'maxLag', 'voting', 'witnesses', 'spareRole', 'dropDisconnected'],
     ...['spare', 'witness', 'Beacon', 'PrimaryLost', 'Reconfigure', 'too-few-votes', 'too-far-behind'],

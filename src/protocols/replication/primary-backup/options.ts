@@ -152,8 +152,7 @@ export const primaryBackupOptions = {
     kind: 'duration',
     default: null,
     positive: true,
-    about:
-      'how long the primary keeps serving without a response from the view service before it demotes itself, measured from when it sent the last acknowledged ping',
+    about: 'the primary demotes itself this long after it sent the last ping that the view service acknowledged',
   },
   watch: {
     kind: 'flag',

@@ -28,7 +28,7 @@ export class Switchover {
     if (!this.isUnderWay) this.current = { to, untilUs: this.host.now() + deadAfter, isReady: false };
   }
 
-  /** Returns true once, when the successor has caught up. */
+  /** Returns true on the first call after the successor has caught up, and false on all other calls. */
   becomesReady(hasWholeLog: (replica: NodeId) => boolean): boolean {
     if (!this.isUnderWay || this.current!.isReady) return false;
     this.current!.isReady = hasWholeLog(this.current!.to);

@@ -193,7 +193,8 @@ export class ViewService
     const first = this.replicas[0]!;
     const { backups } = this.view.value;
     if (!this.options.failback || primary === first || !backups.includes(first)) return false;
-    // A replica that cannot receive messages from this service would stall the failback.
+    // Require every replica to be ready, because a replica that cannot receive messages from this service would stall
+    // the failback.
     return (
       this.now() >= this.handoverAgainAt &&
       [primary, ...backups].every((replica) => this.isReady(replica, this.view.value.number))
@@ -244,7 +245,8 @@ export class ViewService
     if (this.isHandover() && candidates.length <= backups.length && this.now() < this.handoverUntil) return;
     let best = candidates.find((replica) => replica === successor) ?? candidates[0]!;
     for (const candidate of candidates) if (this.isAhead(candidate, best)) best = candidate;
-    // If the old primary has reported, no replica has more entries to offer.
+    // `maxLag` applies only if the old primary has not reported. If it has reported, no other replica can have more
+    // entries than the best candidate.
     if (!hasOld && primaryLength - this.reports.get(best)!.position.length > (this.options.maxLag ?? primaryLength)) {
       this.mark('too-far-behind');
       return;

@@ -13,7 +13,10 @@ function isVoting(host: Host): boolean {
   return optionsOf(host).voting || optionsOf(host).witnesses > 0;
 }
 
-/** The witnesses are the last replicas. The first replica is never one, because it is the first primary. */
+/**
+ * Returns true if the replica is a witness. The witnesses come last in the list of replicas. The first replica is never
+ * a witness, because it is the initial primary.
+ */
 export function isWitness(host: Host, replica: NodeId): boolean {
   const replicas = host.nodesOf('replica');
   return replicas.indexOf(replica) >= Math.max(1, replicas.length - optionsOf(host).witnesses);

@@ -47,8 +47,8 @@ export interface Hint {
 
 /**
  * Implements one leaderless replicated register per key (Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997). Any
- * node can coordinate an operation. The coordinator queries a read quorum, and then stores the value being written or
- * read on a write quorum.
+ * node can coordinate an operation. The coordinator first queries a read quorum. It then stores a value on a write
+ * quorum: the new value for a write, or the latest value that it found for a read.
  */
 export class Replica
   extends Node<QuorumMessage | Reply, QuorumOptions>

@@ -209,7 +209,8 @@ export abstract class Process
   }
 
   protected take(from: NodeId, message: ChannelMessage): void {
-    // The marker itself is not part of the recorded state.
+    // Begin the checkpoint before counting the marker as received, so that the marker is not part of the recorded
+    // state.
     if (message.type === 'Marker' && message.checkpoint > this.latest) this.begin(message.checkpoint);
     this.channels.taken(from);
     const { recording } = this;

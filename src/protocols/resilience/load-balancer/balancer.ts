@@ -84,7 +84,8 @@ export class Balancer
 
   onDone(server: NodeId, { id, served, value }: Done): void {
     const asked = this.take(this.backends.get(server)!.open, id, served);
-    // The connection was lost, and the client has already been notified.
+    // Ignore the response if the request is no longer pending. In that case, the connection was lost and the client has
+    // already been notified.
     if (asked === undefined) return;
     if (served) this.answer(asked, { outcome: 'ok', value });
     else this.refuse(asked);

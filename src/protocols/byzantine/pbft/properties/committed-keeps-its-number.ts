@@ -40,7 +40,8 @@ class CommittedKeepsItsNumber implements Listener {
     const first = this.first.get(key as number);
     if (name !== 'prepared' || value === undefined || first === undefined) return;
     const { view, digest } = (value as Certificate).proposal.statement.content;
-    // A request prepared in an earlier view may have been replaced before it committed.
+    // Only a different request in a later view is a violation. A request that was prepared in an earlier view may have
+    // been replaced before it committed.
     if (digest === first.digest || view <= first.view) return;
     const { world } = this.context;
     const atUs = world.now();

@@ -4,7 +4,10 @@ import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { CommittedPrefix } from './committed-prefix.js';
 
-/** Entries are applied and acknowledged only after they commit, so it is enough to check commits. */
+/**
+ * Checks that entries are durable on a quorum when a server commits them. Checking commits is enough, because entries
+ * are applied and acknowledged only after they commit.
+ */
 class CommittedIsDurable implements Listener {
   private readonly context: PropertyContext;
   private readonly committed: CommittedPrefix;
@@ -16,8 +19,8 @@ class CommittedIsDurable implements Listener {
 
   onCommit(node: NodeId, { index, epoch }: Observations['commit']): void {
     if (index <= this.committed.length) return;
-    // With zero disk latency, listeners are notified of a write only after the handler returns. By then, the handler
-    // may already have committed the entry.
+    // Check the node's disk again. With zero disk latency, listeners are notified of a write only after the handler
+    // returns, and the handler may already have committed the entry.
     this.committed.onDurable(node);
     if (index <= this.committed.length) return;
     const { world } = this.context;

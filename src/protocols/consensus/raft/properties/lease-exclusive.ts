@@ -10,7 +10,10 @@ interface Leadership {
   readonly sinceUs: Microseconds;
 }
 
-/** The property is checked at each election as well as on reads, because a new leader can accept writes immediately. */
+/**
+ * Checks for an older lease at each election as well as on each lease read, because a new leader can accept writes
+ * immediately.
+ */
 class LeaseExclusive implements Listener {
   private readonly context: PropertyContext;
   private latest: Leadership | null = null;

@@ -22,7 +22,7 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
   valueChosen(vote: CastVote, first: CastVote): void {
     if (isSameValue(vote.value, first.value)) return;
     const { world } = this.context;
-    // The proposer of the later ballot should have learned of the other value in phase 1.
+    // The evidence includes the proposer of the later ballot, which should have learned of the other value in phase 1.
     const later = compareBallots(vote.ballot, first.ballot) > 0 ? vote.ballot : first.ballot;
     this.context.violate(
       [first.acceptor, vote.acceptor],

@@ -17,7 +17,7 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
 
   onPaxosLearn(node: NodeId, { slot, value }: Learns): void {
     if (this.isChosen(slot, value)) return;
-    // The learner's own vote may have completed the quorum.
+    // Count the learner's own vote and check again, because that vote may have completed the quorum.
     this.votes.castInstantly(node);
     if (!this.isChosen(slot, value)) this.report(node, slot, value);
   }

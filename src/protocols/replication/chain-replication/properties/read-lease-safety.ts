@@ -37,7 +37,7 @@ class ReadLeaseSafety implements Listener {
     const servers = this.pings.get(master) ?? new Map<NodeId, LastPing>();
     this.pings.set(master, servers);
     const before = servers.get(server);
-    // Masters ignore duplicated and reordered pings.
+    // Skip duplicated and reordered pings, as the masters do.
     if (before !== undefined && sentUs <= before.sentUs) return;
     servers.set(server, { sentUs, atUs, promisedUs: before?.promisedUs ?? Number.NEGATIVE_INFINITY });
   }

@@ -36,7 +36,10 @@ export function merged<Content>(type: ObjectType<Content>, one: Held<Content>, o
   return { vector: joined(one.vector, other.vector), done, content: type.merge(one, other) };
 }
 
-/** Returns true if readers see the same value. Equal contents are the usual case, and are much cheaper to compare. */
+/**
+ * Returns true if readers see the same value in both contents. The contents are compared first, because they are
+ * usually equal and are much cheaper to compare than their values.
+ */
 export function haveSameValue<Content>(type: ObjectType<Content>, one: Content, other: Content): boolean {
   return equalJson(one as Json, other as Json) || equalJson(type.value(one), type.value(other));
 }

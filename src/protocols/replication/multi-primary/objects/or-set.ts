@@ -75,7 +75,7 @@ function unionByTag<Tagged extends { readonly tag: string }>(
   return union.concat(left.slice(at));
 }
 
-/** A list is already sorted unless it was updated after its last merge. */
+/** Returns the list sorted by tag. Sorting is needed only if the list was updated after its last merge. */
 function sortedByTag<Tagged extends { readonly tag: string }>(list: readonly Tagged[]): readonly Tagged[] {
   return list.every(({ tag }, index) => index === 0 || list[index - 1]!.tag < tag) ? list : list.toSorted(byTag);
 }

@@ -17,8 +17,9 @@ const ALWAYS_CHECKED = 500;
 const THEN_EVERY = 20;
 
 /**
- * Checks the merges of a run. The previous merge result serves as the third operand. Each result is compared with the
- * merge in the opposite order. The other laws take six more merges, so a long run checks them only on a sample.
+ * Checks that the merges of a run are commutative, idempotent and associative. Commutativity is checked on every merge.
+ * The other two laws take six more merges to check, so a long run checks them only on a sample. The key's previous
+ * merge result serves as the third operand for associativity.
  */
 class MergeLaws implements Hears<'merges:versions', Merge> {
   private readonly context: PropertyContext;

@@ -39,7 +39,8 @@ class WritesFollowReads implements Pick<Listener, 'onInvoke' | 'onOk'>, Hears<'t
     if (this.times.size === REMEMBERED) this.times.delete(this.times.keys().next().value!);
     this.times.set(name, Math.min(time, this.times.get(name) ?? time));
     const known = this.known.get(`${session} ${key}`);
-    // An operation that the client abandoned may be applied late with its old timestamp.
+    // Check only the session's pending operation, because an operation that the client abandoned may be applied late
+    // with its old timestamp.
     if (known === undefined || time > known || this.open.get(session)?.sequence !== sequence) return;
     const { world } = this.context;
     const now = { node, atUs: world.now() };
@@ -53,7 +54,7 @@ class WritesFollowReads implements Pick<Listener, 'onInvoke' | 'onOk'>, Hears<'t
 
   onOk(_client: NodeId, { process, value }: Observations['ok']): void {
     const { f, key, value: asked } = this.open.get(process)!;
-    // Even after an operation has completed, a node that received an earlier attempt may apply it again.
+    // Stop checking the completed operation, because a node that received an earlier attempt may still apply it again.
     this.open.delete(process);
     const time = this.times.get(nameOf(key, f === 'read' ? value : asked));
     if (time === undefined) return;

@@ -36,7 +36,8 @@ class HeldByQuorum implements Listener {
     if (type !== 'Reply') return;
     const { session, sequence, result } = message as Reply;
     const operation = this.open.get(session);
-    // The client ignores replies to operations that it has abandoned.
+    // Check only successful replies to the pending operation. The client ignores replies to operations that it has
+    // abandoned.
     if (operation?.sequence !== sequence || result.outcome !== 'ok') return;
     const { f, key } = operation;
     const { world } = this.context;

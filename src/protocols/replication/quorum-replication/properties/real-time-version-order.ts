@@ -59,7 +59,7 @@ class RealTimeVersionOrder implements Listener {
     if (known === null) return;
     const version =
       f === 'read' ? this.written.get(nameOf(key, value)) : versionOf(this.context.world, process, sequence);
-    // The version of a very old value may have been evicted.
+    // Skip the check if the version is unknown, which happens if a very old value has been evicted from `written`.
     if (version || value === null) this.checkVersion(client, asked, version ?? null);
   }
 

@@ -62,7 +62,10 @@ class MoneyConserved implements Listener {
     );
   }
 
-  /** `Books` has already counted this payment. */
+  /**
+   * Compares the received amount with the amount that was paid. `Books` has already counted this payment, so it is the
+   * last payment in that count.
+   */
   onMoneyReceived(node: NodeId, { from, amount }: { readonly from: NodeId; readonly amount: number }): void {
     const count = this.books.received[node]![from]!;
     this.receivedAmounts[node]![from]![count - 1] = amount;
