@@ -79,7 +79,7 @@ class NothingLost implements Listener {
   private checkRead(read: Read): void {
     const isSum = typeof this.context.model?.initial === 'number';
     if (isSum && typeof read.value === 'number') this.checkSum(read, read.value);
-    // Go encodes an empty list as null, which Maelstrom accepts.
+    // Treat null as an empty list, as Maelstrom does, because Go encodes an empty list as null.
     else if (!isSum && (read.value === null || isArray(read.value))) this.checkMembers(read, read.value ?? []);
     else this.report(read, `returned ${JSON.stringify(read.value)}, which is not a ${isSum ? 'number' : 'list'}`, []);
   }
@@ -128,7 +128,10 @@ class NothingLost implements Listener {
   /** A read may omit a write that had not been acknowledged yet, so it does not show whether that write was lost. */
   private tooEarly({ node }: Read): void {
     const { world, inconclusive } = this.context;
-    inconclusive(`${world.nameOf(node)} was last read before a write was acknowledged; increase run.settle`);
+    inconclusive(
+      `the final read of ${world.nameOf(node)} happened while a write was still unacknowledged, ` +
+        'so it cannot show whether that write was lost; increase run.settle',
+    );
   }
 
   private report(read: Read, what: string, lost: readonly Write[]): void {

@@ -82,7 +82,7 @@ class NothingSkipped implements Listener {
   }
 
   private polled(from: Offsets, beganUs: Microseconds, given: Json, moment: Moment): void {
-    // Go encodes an empty list as null, which Maelstrom accepts.
+    // Treat null as an empty list, as Maelstrom does, because Go encodes an empty list as null.
     const logs = isRecord(given)
       ? Object.fromEntries(Object.entries(given).map(([key, log]) => [key, log ?? []]))
       : given;
@@ -105,7 +105,10 @@ class NothingSkipped implements Listener {
     }
   }
 
-  /** A consumer resumes at the listed offset, so any offset up to the first unprocessed one is safe. */
+  /**
+   * Checks the committed offsets that a server listed. A consumer resumes at the listed offset, so the offset may be at
+   * most one higher than the highest offset that any client has tried to commit.
+   */
   private listed(offsets: Json, moment: Moment): void {
     for (const [key, offset] of Object.entries(isRecord(offsets) ? offsets : {})) {
       const most = this.committed.get(key) ?? -1;

@@ -4,7 +4,7 @@ import { type FieldName, FieldNames, type Fields } from './fields.js';
 import { HistoryProblem } from './problem.js';
 
 const DELIMITERS = [',', ';', '\t', '|'];
-/** A title or comments may precede the header. */
+/** The header must be within this many lines of the start of the file. A title or comments may precede the header. */
 export const HEADER_WITHIN_LINES = 10;
 /** A CSV row that is longer than this limit is assumed to contain an unclosed quote. */
 const LONGEST_ROW = 2 ** 24;

@@ -22,7 +22,10 @@ const outcomes: Readonly<Record<string, ParsedCall['outcome']>> = {
  */
 const FIRST_NAMED = 1_000_000;
 
-/** Porcupine's users record a timeout as a return at the largest 64-bit integer. */
+/**
+ * A return time of this size means that the operation never completed. Porcupine's users record a timeout as a return
+ * at the largest 64-bit integer.
+ */
 const NEVER = 2 ** 63;
 
 /** Parses each record into an event, or into a complete operation if it has both start and end times. */
@@ -117,7 +120,7 @@ export class EventParser {
    */
   private guessProcess({ type, f, value }: Fields): number {
     if (this.hasNumbered || this.numbers.size > 0)
-      throw new Error(`an event without a process, expected one like ${example}`);
+      throw new Error(`this event has no process; expected an event such as ${example}`);
     const { nameless } = this;
     const asked = JSON.stringify(value ?? null);
     if (type === 'invoke') {
@@ -143,7 +146,10 @@ export class EventParser {
     return this.isClient(process, type) ? this.numberOfName(process) : null;
   }
 
-  /** A nemesis never invokes an operation, and logs only `info` events. */
+  /**
+   * Returns true if an event comes from a client. A nemesis is recognised by its name, or by the fact that it logs
+   * `info` events without having invoked an operation.
+   */
   private isClient(name: string, type: string): boolean {
     if (/^:?nemesis/.test(name)) return false;
     if (type === 'invoke') this.calling.add(name);

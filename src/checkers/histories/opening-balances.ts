@@ -36,7 +36,7 @@ export function possibleOpenings(history: History): readonly Balances[] {
     if (best === null || read.overlapping.length < best.overlapping.length) best = read;
     if (best.overlapping.length === 0) break;
   }
-  // Whether a transfer failed is known only after the whole history is read.
+  // Leave out the failed transfers only now, because their outcomes are known only after the whole history is read.
   const uncertain = best?.overlapping.filter(({ isRefused }) => !isRefused) ?? [];
   if (best === null || uncertain.length > MOST_OVERLAPPING) return [];
   const openings = new Map<string, Balances>();

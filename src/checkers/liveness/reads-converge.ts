@@ -9,7 +9,10 @@ import { seconds } from '../wording.js';
 import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
 import type { LivenessProperty } from './property.js';
 
-/** Fewer refusals in a row may be caused by conflicts between the reads themselves. */
+/**
+ * The minimum number of consecutive refused reads that counts as a violation. Fewer refusals may be caused by conflicts
+ * between the reads themselves.
+ */
 const REFUSALS = 5;
 const LONGEST_VALUE = 80;
 const SHOWN_UPDATES = 6;
@@ -66,7 +69,8 @@ class ReadsConverge implements LivenessMonitor {
       this.latestAsked.set(from, to);
       this.askedUs.set(to, this.world.now());
     } else if (clients.includes(to)) {
-      // Another server may respond for the one that received the request.
+      // Credit the response to both its sender and the server that the client last asked, because one server may
+      // respond on behalf of another.
       for (const server of [from, this.latestAsked.get(to) ?? from]) this.respondedUs.set(server, this.world.now());
     }
   }
@@ -89,7 +93,8 @@ class ReadsConverge implements LivenessMonitor {
   onFail(_client: NodeId, { process, refused }: Observations['fail']): void {
     const call = this.close(process, 'failed');
     if (refused && this.isRead(call)) this.waitingSinceUs = null;
-    // Some models refuse a read themselves, for example of a key that does not exist.
+    // Record a refused read only if the model would accept it in the initial state. Some models refuse reads
+    // themselves, for example a read of a key that does not exist.
     if (refused && this.isRead(call) && this.model.apply(this.model.initial, call).ok) this.addRead(call, undefined);
   }
 
@@ -115,7 +120,8 @@ class ReadsConverge implements LivenessMonitor {
       const differing = reads.findLastIndex(({ value }) => value !== undefined && !equalJson(value, last.value!));
       settledUs = Math.max(settledUs ?? fromUs, reads[differing + 1]?.endedUs ?? toUs);
     }
-    // The reads show nothing about a server that was asked and never responded.
+    // The property cannot pass if a running server received a request and never responded, because the reads show
+    // nothing about that server's state.
     const isSilent = ([server, askedUs]: readonly [NodeId, Microseconds]) =>
       askedUs >= fromUs && this.world.isUp(server) && (this.respondedUs.get(server) ?? -1) < fromUs;
     if (settledUs === null || [...this.askedUs].some(isSilent)) return { kind: 'idle' };
@@ -128,7 +134,10 @@ class ReadsConverge implements LivenessMonitor {
     return late(reads, `all ${reads.length} reads${of(key)} since ${since} were refused, although no client writes.`);
   }
 
-  /** A single change is legal, because an update with an unknown outcome may take effect at any time. */
+  /**
+   * Returns a violation if successive reads of a key return to an earlier value. A change to a new value is legal,
+   * because an update with an unknown outcome may take effect at any time.
+   */
   private alternation(key: string, reads: readonly Read[]): Late | null {
     const changes: Read[] = [];
     for (const read of reads) {

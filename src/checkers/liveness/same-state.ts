@@ -15,7 +15,7 @@ export function isSameState(left: unknown, right: unknown): boolean {
   if (left.constructor !== Object || right.constructor !== Object) {
     if ((left.constructor?.name ?? 'Object') !== (right.constructor?.name ?? 'Object')) return false;
     if (left instanceof Map || left instanceof Set) return isSameCollection([...left], [...(right as typeof left)]);
-    // The value of a date is a number.
+    // Compare dates, and other objects whose `valueOf` returns a number, by that number.
     if (typeof left.valueOf?.() === 'number') return left.valueOf() === right.valueOf();
     if (Symbol.iterator in left) return isSameList([...(left as Iterable<unknown>)], [...(right as Iterable<unknown>)]);
     if (left.constructor !== undefined && Object.keys(left).length + Object.keys(right).length === 0)
@@ -48,7 +48,7 @@ export function undefinedField(states: readonly unknown[]): string | null {
 
 function isSameList(left: readonly unknown[], right: readonly unknown[]): boolean {
   if (left.length !== right.length) return false;
-  // Logs and queues usually differ at the end.
+  // Compare from the end, where logs and queues usually differ.
   for (let index = left.length - 1; index >= 0; index -= 1) if (!isSameState(left[index], right[index])) return false;
   return true;
 }

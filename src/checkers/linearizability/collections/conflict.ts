@@ -4,7 +4,10 @@ import type { Kind } from '../kinds.js';
 import type { ObjectHistory } from '../object-history.js';
 import { ValueNumbers } from '../value-numbers.js';
 
-/** Lists shorter than this are easy to compare by eye. */
+/**
+ * The checker looks for a single faulty value only in lists of at least this length, because shorter lists are easy to
+ * compare by eye.
+ */
 const LONG_LIST = 20;
 
 /** For queues with fewer operations than this, the conflict is found by shrinking the history instead. */

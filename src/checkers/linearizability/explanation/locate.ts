@@ -14,7 +14,10 @@ import { restrict } from './restrict.js';
  */
 const TRIAL_BUDGET = 1_000_000;
 const STEPS_OF_ENTRY = 20;
-/** The smaller budget for listing every possible state. Shrinking pays it in each failing run, and a message can do with one state. */
+/**
+ * The step budget for listing every possible state. This budget is small because shrinking a scenario spends it in
+ * every failing run, and a violation message needs only one state.
+ */
 const LISTING_BUDGET = 50_000;
 
 /**

@@ -69,7 +69,10 @@ export class Frontier implements Search {
     return this.expansion.reached.bytes + this.frontier.byteLength + this.history.operations * 4 + recorded;
   }
 
-  /** Like `run`, for a search that is never resumed. It also stops within one expansion, which can take millions of steps. */
+  /**
+   * Like `run`, for a search that is never resumed. Unlike `run`, this method can stop in the middle of an expansion,
+   * because a single expansion can take millions of steps.
+   */
   runOnce(steps: number): SearchVerdict {
     this.expansion.limit = steps;
     return this.run(steps);

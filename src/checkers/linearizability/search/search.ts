@@ -26,8 +26,8 @@ export interface Blocked {
   /** True if other states may be possible. */
   readonly mayBeMore: boolean;
   /**
-   * True if all earlier responses can be linearized. That guarantee does not hold if lookahead made the search fail
-   * early.
+   * True if all earlier responses can be linearized. False if lookahead made the search fail early, in which case an
+   * earlier response may also violate linearizability.
    */
   readonly isEarliest: boolean;
 }

@@ -33,7 +33,10 @@ export class Visited {
     return this.cells.byteLength + this.counts.byteLength;
   }
 
-  /** Returns the cost of the comparisons since the last call, in search steps. A chain can grow as long as the search. */
+  /**
+   * Returns the cost of the comparisons since the last call, in search steps. Comparisons count towards the budget
+   * because a chain of counter records can keep growing throughout the search.
+   */
   takeSteps(): number {
     const steps = this.comparisons >> 3;
     this.comparisons &= 7;
