@@ -1,6 +1,6 @@
 import type { Microseconds } from '../sim/message.js';
 
-/** A few late responses are normal while a cluster starts. */
+/** The number of late responses that triggers the warning. A few late responses are normal while a cluster starts. */
 const MANY = 10;
 const ADVICE = "Set 'clients.timeout' above the round-trip time";
 

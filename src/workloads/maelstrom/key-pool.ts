@@ -38,7 +38,10 @@ export class KeyPool {
     }
   }
 
-  /** Flips a coin at each slot, from the last to the first and around again. */
+  /**
+   * Picks a slot at random. Starting from the last slot, each slot is chosen with probability 1/2. After the first
+   * slot, the scan wraps around to the last.
+   */
   private drawSlot(random: RandomStream) {
     let skipped = 0;
     while (random() < 0.5) skipped += 1;
