@@ -7,12 +7,13 @@
 const LONG_DIGITS = /\d{16}/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const LONG_INTEGER = /^-?[1-9]\d{15,}$/;
-/** Quotes inside a string are escaped, so this pattern cannot match the contents of one. */
+/** Matches a wrapped integer. The pattern cannot match inside a JSON string, because quotes are escaped there. */
 const WRAPPED = /\{"\$integer":"(-?\d+)"\}/g;
 
 /** Like `JSON.parse`, but wraps each integer that would not be serialized with the same digits. */
 export function parseExact(text: string): unknown {
-  // Parsing first keeps the pattern from scanning malformed text, which could take quadratic time.
+  // Parse the text first, so that malformed text is rejected before `STRING_OR_NUMBER` scans it. Scanning malformed
+  // text could take quadratic time.
   const rounded: unknown = JSON.parse(text);
   if (!LONG_DIGITS.test(text)) return rounded;
   const wrap = (token: string) =>

@@ -52,7 +52,7 @@ function sortedMembers(values: readonly Json[]): readonly Json[] {
   return sorted.filter((value, i) => i === 0 || compareJson(sorted[i - 1]!, value) !== 0);
 }
 
-/** Both arguments must be sorted. */
+/** Returns true if `returned` is a list that contains all of `members`. Both lists must be sorted. */
 function isSubset(members: readonly Json[], returned: Json): boolean {
   if (!isArray(returned) || members.length > returned.length) return false;
   let at = 0;
