@@ -48,7 +48,8 @@ export interface Subject extends SubjectOrigin {
 
 export function subjectOf(scenario: Scenario, { source, changes, index }: SubjectOrigin, isUserCode: boolean): Subject {
   const { protocol, variant } = scenario;
-  // Derived scenarios start the same programs, which have already been checked.
+  // Skip the checks of programs and files. Derived scenarios start the same programs as this scenario, which has
+  // already passed those checks.
   const servers = { define: () => protocol, problemWithProgram: () => null, problemWithFile: () => null };
   const programs = protocol.runsPrograms ? { protocol, servers, problemWith: () => null } : undefined;
   const registry = registryWith([protocol], protocol, undefined, programs);

@@ -40,7 +40,8 @@ export function compareMetric(series: Series, { tests, tolerance, replayOf }: Me
   const change = { estimate: relative(difference.estimate), low: relative(low), high: relative(high) };
   const pValue = Math.min(1, pValueOf(difference) * Math.max(1, tests));
   const worsening = moreIsBetter ? -change.estimate : change.estimate;
-  // A success rate is judged by its error rate, because 100% and 91% differ by only a tenth.
+  // For a success rate, the tolerance applies to the error rate. Otherwise, a drop from 100% to 91% would be within a
+  // tolerance of 10%.
   const allowed = unit === 'share' && moreIsBetter ? (tolerance * (1 - base)) / base : tolerance;
   // The small margin prevents rounding errors from pushing a change that equals the tolerance over the limit.
   const isTolerated = base !== 0 && worsening <= allowed + 1e-12;

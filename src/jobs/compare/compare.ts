@@ -101,7 +101,8 @@ function uncheckedOf(before: ReportedScenario, after: ReportedScenario): readonl
   const remaining = [...after.expectations];
   const decided = before.expectations.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
   const unchecked = decided.filter(({ kind, name, examined }) => {
-    // Earlier versions also passed a safety property that had examined nothing.
+    // Reports without `examined` come from earlier versions, which passed a safety property even if it had examined
+    // nothing. For such a property, `not-judged` in the new report does not count as a lost check.
     const mayBeIdle = kind === 'always' && examined === undefined;
     const index = remaining.findIndex((each) => {
       return each.kind === kind && each.name === name && (each.verdict !== 'not-judged' || mayBeIdle);

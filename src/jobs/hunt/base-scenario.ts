@@ -53,7 +53,10 @@ export class BaseScenario {
     return { ...document, run: { ...(document.run as Document), seeds: '1..1' } };
   }
 
-  /** Copies of a protocol that is defined for one server would be independent systems, so it keeps that size. */
+  /**
+   * Returns `{ nodes: 1 }` if the protocol is defined for one server, and no fields otherwise. Several servers of such
+   * a protocol would be independent systems.
+   */
   get singleServer(): Document {
     return this.scenario.protocol.nodes === 1 ? { nodes: 1 } : {};
   }

@@ -145,7 +145,8 @@ function withMoreReads(
 
 function randomWorkload({ base, draws }: ClientContext, weightOf: (workload: WorkloadDefinition) => number) {
   const { protocol, clients } = base.scenario;
-  // A program serves only one of the workloads that programs in general may serve, and a mix belongs to one workload.
+  // Keep the scenario's workload if the user has set it, or has set a mix, which belongs to one workload. Also keep it
+  // for an external program, which may not implement the other workloads in `protocol.workloads`.
   if (protocol.runsPrograms || base.sets('clients', 'workload') || base.sets('clients', 'mix'))
     return clients.workload!;
   const workloads = protocol.workloads.map((name) => findWorkload(base.registry, name)!);

@@ -119,7 +119,10 @@ export const longOutage: Pattern = (context) => {
  */
 export const interruptedCatchUp: Pattern = (context) => catchUp(context, context.draws.pick(context.replicas), 0.5);
 
-/** Lets the last replica lose messages while it catches up. The strategy then stops another one. */
+/**
+ * Makes the last replica lag, and drops messages while it catches up. The `neededReplica` strategy then disables
+ * another replica, so that clients depend on the last one.
+ */
 export const lossyCatchUp: Pattern = (context) => catchUp(context, context.replicas.at(-1)!, 1);
 
 function catchUp(context: PatternContext, node: string, lossProbability: number): readonly Document[] {
@@ -211,7 +214,10 @@ export const faultAtStep: Pattern = (context) => {
   return [{ when: { ...when, ...delay }, chance, ...fault }];
 };
 
-/** Crashes a node between the messages of one step, and keeps it down until the others have dealt with that. */
+/**
+ * Crashes a node after it has sent only some of the messages of one step, and keeps it down for long enough that the
+ * other nodes react to the crash.
+ */
 export const interruptedBroadcasts: Pattern = (context) => {
   const { draws, time, profile } = context;
   const type = randomName(draws, profile.messages, draws.chance(0.3) ? declaredMessages(context) : []);

@@ -14,7 +14,8 @@ export interface Hardware {
 /** Chooses latencies in proportion to the protocol's timeout. The slower they are, the more steps overlap. */
 export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDefinition): Hardware {
   const isUnreliable = survives(protocol, 'network');
-  // On a fast network, a single decision is made before most faults begin.
+  // Prefer a slow network for a protocol that makes only one decision. On a fast network, the protocol would decide
+  // before most faults begin.
   const prefersSlow = isUnreliable && decidesOnce(protocol);
   // A protocol that does not tolerate link faults needs a latency well below its timeout.
   const [latency, meanLatency] = draws.weighted<readonly [unknown, number]>([

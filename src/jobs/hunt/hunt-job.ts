@@ -52,7 +52,8 @@ export function* runGenerated(
   isSample = false,
 ): Interruptible<SeedOutcome> {
   const { screening } = generated;
-  // A hunt reports no metrics, but the artifact of a failure does.
+  // A hunt reports no metrics, so the first run skips them. A failing seed runs again with metrics, because its
+  // artifact includes them.
   const limited = { ...options, searchBudget: SEARCH_BUDGET };
   const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...limited, withoutMetrics: true }, isSample);
   const { verdict } = outcome.result;

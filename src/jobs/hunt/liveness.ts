@@ -16,7 +16,10 @@ import { inUs } from './random-options.js';
 
 /** The time that a cluster gets to recover, in timeouts. */
 export const RECOVERY = 8;
-/** The same in start-up times, because a cluster may have to start again when its faults end. */
+/**
+ * The minimum recovery time, as a multiple of the cluster's startup time. A cluster may have to start again when its
+ * faults end.
+ */
 const STARTUPS = 3;
 /**
  * A correct protocol is sometimes slow to recover, for example after repeated split votes. A stall is therefore
@@ -78,7 +81,7 @@ function propertiesOf(scenario: Scenario, base: BaseScenario, converges: boolean
       if (needsClients && (clients.count === 0 || clients.untilUs != null)) return false;
       // A node that is up but cut off does not catch up.
       if (isPartlyCut) return name === progress.name;
-      // A protocol's own properties may not allow for nodes that never return.
+      // If some faults never heal, skip the protocol's own properties, which may assume that every node returns.
       return persistent.length === 0 || protocol.monitors?.[name] === undefined;
     });
 }

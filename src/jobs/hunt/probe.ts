@@ -15,9 +15,15 @@ import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 /** Limits for one wait. They bound the cost of probing a protocol that never reacts. */
 const LONGEST_WAIT_US = 120_000_000;
 const MOST_EVENTS = { programs: 20_000, other: 200_000 } as const;
-/** Shorter reactions are not caused by a timeout. */
+/**
+ * If the protocol reacts faster than this, no timeout caused the reaction, so the probe estimates the timeout from the
+ * protocol's timers instead.
+ */
 const SHORTEST_TIMEOUT_US = 10_000;
-/** Without a leader, a shorter outage may be caused by the clients' own timeout. */
+/**
+ * The probe ignores shorter outages when it estimates the protocol's reaction time, because the clients' own timeout
+ * may cause them.
+ */
 const SHORTEST_OUTAGE_US = 400_000;
 /** The number of timeouts after which a cluster counts as stalled. */
 const STALL_TIMEOUTS = 8;
@@ -75,11 +81,17 @@ class Probe {
   private recent: { readonly from: NodeId; readonly to: NodeId; readonly type: string }[] = [];
   private readonly appenders = new Set<NodeId>();
   private readonly responders = new Set<NodeId>();
-  /** For each message type, the elections whose winner only received it, less those whose winner sent it. */
+  /**
+   * A score for how likely each message type is to be a vote. An election adds 1 if its winner only received the type,
+   * and subtracts 1 if its winner sent the type.
+   */
   private readonly votes = new Map<string, number>();
   /** The longest delay of each timer. */
   private readonly timerDelays = new Map<string, Microseconds>();
-  /** The type of the message that is being delivered, and of the one that last completed an election. */
+  /**
+   * `delivered` is the type of the message that is being delivered. `deciding` is the type of the message that
+   * completed the latest election.
+   */
   private delivered: string | null = null;
   private deciding: string | null = null;
   private readonly firedTimers = new Set<string>();
@@ -136,7 +148,8 @@ class Probe {
           ? this.allClientsProgress
           : this.reactions[isElected ? 'leaderUs' : 'suspicionUs'] !== undefined;
       const isWatched = this.hasClients || isElected || isDetector;
-      // A fixed leader would keep the wait going until its limit.
+      // Use a shorter limit if there is no reaction to wait for. For example, no node replaces a leader whose role is
+      // fixed, so the wait would always reach its limit.
       const limitUs =
         !isWatched || (this.hasLeader && !isElected)
           ? STALL_TIMEOUTS * Math.max(startupUs, this.typicalTimerUs())
@@ -263,7 +276,7 @@ class Probe {
 
   private noteVotes(leader: NodeId): void {
     const sent = new Set(this.recent.filter(({ from }) => from === leader).map(({ type }) => type));
-    // In a single election, a rival's request can look like a vote.
+    // Scores accumulate over all elections, because in a single election a rival's request can look like a vote.
     for (const type of new Set(
       this.recent.filter(({ to, from }) => to === leader || from === leader).map(({ type }) => type),
     ))

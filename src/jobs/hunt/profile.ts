@@ -13,7 +13,10 @@ export interface Profile {
   readonly hasLeader: boolean;
   /** The types of the messages between servers. */
   readonly messages: Occurrences;
-  /** The rare message types that a node received, but did not send, before it became leader. The deciding one is last. */
+  /**
+   * The message types that are probably votes: rare types that a node received, but did not send, before it became
+   * leader. The type that completed the election comes last.
+   */
   readonly votes: readonly string[];
   /** The names of the cells, logs and maps that servers wrote. */
   readonly writes: Occurrences;

@@ -147,8 +147,9 @@ function randomNodes(draws: Draws, { protocol, strategy }: RecurringPlan): unkno
 }
 
 /**
- * Gives each server its own client, if every server is known to serve requests. Otherwise clients would move on to the
- * healthy servers, and hide one that never recovers. Only the clients of programs stay, because they do not retry.
+ * Gives each server its own client, if every server is known to serve requests. Otherwise, clients would move on to the
+ * healthy servers and hide a server that never recovers. This applies only to programs, whose clients do not retry and
+ * therefore stay with one server.
  */
 function spreadClients(
   document: Document,

@@ -36,10 +36,13 @@ const ROTATION = [
   [strategies.catchUp, null, strategies.rivals, strategies.tornWrites],
   [strategies.shortTerms, null, strategies.staleMessages, strategies.earlySuccessor],
 ].flat();
-/** These kinds take the turns of those that a protocol does not support. */
+/** The kinds of scenario that run instead when the rotation reaches a kind that the protocol does not support. */
 const SUBSTITUTES = [strategies.tornWrites, strategies.staleMessages, strategies.unsyncedFailover, strategies.lossy];
 const SUBSTITUTES_WITHOUT_CLIENTS = [strategies.staleVotes, null, null];
-/** Programs declare no messages or files for one-off faults to aim at, so these kinds take most of those turns. */
+/**
+ * For external programs, these kinds of scenario replace most of the one-off scenarios in the rotation. Programs
+ * declare no messages or files that one-off faults could target.
+ */
 const FOR_PROGRAMS = [
   strategies.lateMessages,
   null,
@@ -55,7 +58,10 @@ const FOR_PROGRAMS = [
   null,
   strategies.lateMessages,
 ];
-/** Most kinds set replicas against each other. A single server is instead tested for durability, recovery and load. */
+/**
+ * The rotation for a single server, which tests durability, recovery and load. Most other kinds of scenario need
+ * several replicas.
+ */
 const FOR_ONE_SERVER = [
   [strategies.unsyncedWrites, strategies.restarts, strategies.unsyncedWrites, strategies.recovery],
   [strategies.unsyncedWrites, strategies.restarts, strategies.unsyncedWrites, strategies.reordering],
@@ -68,7 +74,10 @@ const LONG_SETTLE = 20;
 const OTHER_PROMISES = 0.3;
 /** The probability of accepting options that only give up guarantees, in a scenario with recurring faults. */
 const WEAKER_PROMISES = 0.2;
-/** The probability that any other scenario without permanent faults ends with reads from every server. */
+/**
+ * The probability that a scenario without permanent faults ends with reads from every server, even though no property
+ * needs those reads.
+ */
 const FINAL_READS = 0.25;
 /** The generator gives up on a kind of scenario after this many consecutive rejections. */
 const MOST_ATTEMPTS = { oneOff: 500, recurring: 50 } as const;
@@ -199,7 +208,8 @@ export class ScenarioGenerator {
     for (let attempt = 0; attempt < MOST_ATTEMPTS.oneOff; attempt += 1) {
       const varied = profile === null ? protocol : withFewerOptions(draws, protocol, attempt);
       const document = oneOffScenario(draws, base, varied);
-      // The released sequence of scenarios includes options without an effect, and recognizes them by this text.
+      // Accept warnings about options that have no effect. The released sequence of scenarios includes such options, so
+      // rejecting them would change the sequence.
       const scenario = this.validated(document, 'has no effect');
       if (scenario === null || !this.promisesEnough(scenario, draws) || this.checksTooMuch(scenario)) continue;
       if (profile !== null && isHardToCheck(scenario, base)) continue;
@@ -278,7 +288,8 @@ function strategyOf(
 
 function insteadOfOneOff(turn: number, protocol: ProtocolDefinition): strategies.Strategy | null {
   if (protocol.runsPrograms) return FOR_PROGRAMS[Math.floor(turn / 4)] ?? null;
-  // A lie is outvoted unless honest messages are lost, so Byzantine protocols get half of these turns for that.
+  // For Byzantine protocols, half of the one-off scenarios are replaced by lossy ones, because honest nodes outvote a
+  // lie unless some of their messages are lost.
   return isAsynchronousByzantine(protocol) && turn % 8 < 4 ? strategies.lossy : null;
 }
 

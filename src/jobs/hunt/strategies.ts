@@ -28,13 +28,13 @@ export interface Strategy {
   readonly prefersFastHardware?: true;
   readonly hasSlowDisks?: true;
   /**
-   * The options that most scenarios vary, if not all: only flags and choices, or only counts, which are then set to their
-   * minimum. Both keep the timeouts at which the faults are aimed.
+   * Restricts the options that most scenarios vary. `modes` varies only flags and choices. `limits` varies only counts,
+   * and sets them to their minimum. Neither changes the timeouts, on which the timing of the faults is based.
    */
   readonly varies?: 'modes' | 'limits';
   /** Set if the strategy is pointless for a protocol that needs a reliable network. */
   readonly disturbsNetwork?: true;
-  /** Set if the persistent faults hit other replicas, so that clients depend on the last one. */
+  /** Set if the persistent faults must spare the last replica, so that clients depend on that replica. */
   readonly dependsOnLastReplica?: true;
   /** Set if the persistent faults begin this many timeouts before the end of the fault phase, at the earliest. */
   readonly failsInLast?: number;

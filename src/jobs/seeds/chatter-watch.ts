@@ -3,7 +3,9 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 
-/** The number of messages of one type on one link within a virtual second from which an exchange counts as endless. */
+/**
+ * An exchange counts as endless once one link carries this many messages of one type within a second of virtual time.
+ */
 const PER_SECOND = 2000;
 
 /**
@@ -33,8 +35,8 @@ export class ChatterWatch implements Listener {
     if (counts.get(link)! < PER_SECOND) return;
     this.hasWarned = true;
     this.warn(
-      `${world.nameOf(from)} has sent ${world.nameOf(to)} ${PER_SECOND} '${type}' messages within a second, at ` +
-        `${seconds(world.now())}. If the two nodes answer each other without a pause, this run will take very long`,
+      `${world.nameOf(from)} sent ${PER_SECOND} '${type}' messages to ${world.nameOf(to)} within one second ` +
+        `(at ${seconds(world.now())}). If the two nodes answer each other without a pause, this run will take very long`,
     );
   }
 }

@@ -48,8 +48,9 @@ export function* runOne(
 const MAY_PASS_ALONE = 'Seeds may fail here that pass when they are run alone.';
 
 /**
- * A run in real time is not expected to repeat. Confined programs always repeat, and comparing two runs in lockstep would
- * double their memory. Both are compared only on request.
+ * Whether a sweep checks determinism without being asked to. It does not check runs in real time, which are not
+ * expected to repeat. It also skips confined programs, which always repeat and would need twice the memory for a
+ * comparison.
  */
 function needsSpotCheck({ protocol, options }: Scenario): boolean {
   return !protocol.keepsRealTime?.(options) && !protocol.confinesPrograms?.();

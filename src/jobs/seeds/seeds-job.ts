@@ -38,14 +38,18 @@ export const seedsJob = (isolation: Isolation | null): Job<SeedsInput, SeedOutco
     }
   };
 
-/** A run that changes when every node gets its own variables cannot happen on separate machines. */
+/**
+ * Reruns a seed with separate variables for every node, and marks the seed as inconclusive if the run changes. The
+ * original run then relied on shared memory, and could not happen on separate machines.
+ */
 function* withSharingChecked(outcome: SeedOutcome, isolation: Isolation): Interruptible<SeedOutcome> {
   const { result } = outcome;
   const options = { strict: true, hashPayloads: true, withoutMetrics: true };
   const alone = (yield* runSeedInterruptibly(isolation.scenario, result.seed, options)).result;
   if (alone.hash === result.hash && alone.payloadHash === result.payloadHash) return outcome;
   const again = (yield* runSeedInterruptibly(isolation.scenario, result.seed, options)).result;
-  // `--check-determinism` reports code that differs between any two runs.
+  // If two isolated runs also differ, the cause is nondeterminism instead of shared variables. That is left for
+  // `--check-determinism` to report.
   if (again.payloadHash !== alone.payloadHash) return outcome;
   const names = isolation.changedVariables();
   const why =

@@ -9,8 +9,8 @@ const ATTEMPTS = 40;
 const UNEVENTFUL = { fraction: 0.2, leastUs: 200_000 } as const;
 
 /**
- * Shortens the periods in which no fault starts, by moving all later faults forward together. A moved fault meets
- * different messages, so each attempt is a new chance to fail, as another seed would be.
+ * Shortens the periods in which no fault starts, by moving all later faults earlier by the same amount. A moved fault
+ * affects different messages, so each attempt is a new chance to reproduce the failure, as another seed would be.
  */
 export function* earlierFaults({ document, result }: Failing): Generator<Document> {
   const run = fieldsOf(document.run);

@@ -237,7 +237,8 @@ function* usualOptions(failing: Failing): Generator<Document> {
   const protocol = fieldsOf(document.protocol);
   // If an async program has no definition file, its options have no defaults.
   if (protocol.use === undefined && protocol.main !== undefined) return;
-  // These fields set up a server. Without one of them, it may fail in the same property for an unrelated reason.
+  // With `speaks: sockets`, keep all fields, because they configure the server. If one were removed, the server might
+  // violate the same property for an unrelated reason.
   if (protocol.speaks === 'sockets') return;
   for (const key of Object.keys(protocol))
     if (key !== 'use' && key !== 'preset') yield { ...document, protocol: without(protocol, key) };

@@ -33,7 +33,10 @@ export interface Shrunk {
 
 /** How many other seeds are tried if a candidate passes with the current seed. */
 const OTHER_SEEDS = 8;
-/** More seeds are tried for a fixed schedule, because single faults cannot be removed without one. */
+/**
+ * How many other seeds are tried when the faults are converted to a fixed schedule. This step gets more seeds, because
+ * single faults can be removed only from a fixed schedule.
+ */
 const PINNING_SEEDS = 40;
 
 /**
@@ -68,7 +71,7 @@ export class ShrinkSearch {
   *steps(): Interruptible<void> {
     const { scenario, seed, strict, document } = this.plan;
     const quick = yield* runSeedInterruptibly(scenario, seed, { strict, record: true, searchBudget: SEARCH_BUDGET });
-    // Candidates get the small budget unless this failure needs more.
+    // Candidates are checked with the small `SEARCH_BUDGET`, unless the original run is inconclusive with that budget.
     const isQuick = quick.result.inconclusive.length === 0;
     if (!isQuick) yield 'events';
     const original = isQuick ? quick : yield* runSeedInterruptibly(scenario, seed, { strict, record: true });
@@ -88,7 +91,8 @@ export class ShrinkSearch {
     yield* removeFaults(this.after, (candidate, otherSeeds) => this.attempt(candidate, otherSeeds));
     for (let last: Failing | null = null; last !== this.after && !trial.isOver; ) {
       last = this.after;
-      // Its candidates vary the timing, so they need no other seeds, which would probably elect another leader.
+      // The candidates of `earlierFaults` already vary the timing, so they are not tried with other seeds. Another seed
+      // would probably elect a different leader.
       yield* this.repeat(earlierFaults, 0);
       for (const pass of passes) yield* this.repeat(pass, OTHER_SEEDS);
     }

@@ -66,5 +66,5 @@ it('warns during the run if two nodes answer each other without a pause', () => 
   const warnings: string[] = [];
   const respond = ({ type }: Body) => (type === 'ping' ? { type, in_reply_to: undefined } : null);
   run(respond, { nodes: 2, network: { latency: '100us' } }, (message) => warnings.push(message));
-  expect(warnings).toEqual([expect.stringMatching(/^n\d has sent n\d 2000 'ping' messages within a second/)]);
+  expect(warnings).toEqual([expect.stringMatching(/^n\d sent 2000 'ping' messages to n\d within one second/)]);
 });
