@@ -175,7 +175,10 @@ export class HandsOnSession {
     this.steps.push(step);
   }
 
-  /** Takes the matching events, including new ones, in their usual order. */
+  /**
+   * Executes pending events that match, in their usual order, until none is left. This includes the events that those
+   * steps create.
+   */
   private takeWhile(matches: (event: SimulationEvent) => boolean): void {
     for (let done = 0; done < MAX_STEPS && !this.player.run.hasFailed; done += 1) {
       const event = this.player.pending().find(matches);
@@ -321,7 +324,7 @@ export class HandsOnSession {
 
 type Delivery = Extract<ScheduledStep, { readonly deliver: string }>;
 
-/** The command that takes a timer, a sync or another kernel event. */
+/** Returns the command that executes a timer, a sync or another kernel event. */
 function commandOf(step: ScheduledStep): string {
   if ('timeout' in step) return ['fire', step.on, step.timeout, step.about ?? []].flat().join(' ');
   if ('handle' in step) return ['handle', step.on, step.handle, step.nth ?? []].flat().join(' ');

@@ -132,7 +132,10 @@ export class SchedulePlayer {
     this.starting = null;
   }
 
-  /** Runs the seed up to the takeover. From then on, the scenario starts and ends no faults. */
+  /**
+   * Runs the seed up to the takeover. It then suspends fault injection, so the scenario's faults no longer start or
+   * end.
+   */
   private takeOver({ events, atUs }: Takeover): void {
     const { run, core, queue } = this;
     for (let done = 0; done < events && run.advance(); done += 1) this.onEvent();
@@ -167,7 +170,10 @@ export class SchedulePlayer {
     return 'until' in step || isIntervention(step) || this.matching(step).length >= (step.nth ?? 1);
   }
 
-  /** Has the effect of `take(stepFor(event))` without a takeover and with accurate clocks, but needs no search. */
+  /**
+   * Executes a given event without searching the queue for it. The effect equals that of `take(stepFor(event))` in a
+   * schedule that has accurate clocks and no takeover.
+   */
   takeEvent(event: SimulationEvent, again: boolean, random: SchedulePlayer['random']): void {
     if (!this.isRunning) return;
     this.random = random;
@@ -186,7 +192,7 @@ export class SchedulePlayer {
     return { sent: this.queue.sent.splice(0), observations: this.observations.splice(0) };
   }
 
-  /** Removes the messages in flight from the queue. `takeEvent` can still deliver them, with `again`. */
+  /** Removes the messages in flight from the queue. `takeEvent` can still deliver such a message if `again` is true. */
   withdrawMessages(): void {
     if (this.queue.sent.length === 0) return;
     this.queue.events = this.queue.events.filter(({ kind, from, node }) => kind !== DELIVERY || from === node);

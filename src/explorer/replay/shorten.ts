@@ -4,7 +4,7 @@ import { scheduledScenario } from '../explored-scenario.js';
 import { SchedulePlayer } from './play.js';
 import type { Schedule, ScheduledStep } from './schedule.js';
 
-/** The most steps that are played to shorten one schedule. */
+/** The maximum number of steps that are played to shorten one schedule. */
 const MOST_STEPS = 400_000;
 
 /**

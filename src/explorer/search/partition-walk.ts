@@ -7,21 +7,24 @@ import { PhaseNetwork } from './phase-network.js';
 import { StaleMessages } from './stale-messages.js';
 import { type Walk, WalkedRun } from './walked-run.js';
 
-/** The most steps in one walk. */
+/** The maximum number of steps in one walk. */
 const LENGTH = 1500;
-/** The most operations in one walk, which keeps logs and histories short. */
+/** The maximum number of operations in one walk. The limit keeps logs and histories short. */
 const OPERATIONS = 60;
-/** The most operations that a minority gets in one phase. They let it run ahead of the majority. */
+/**
+ * The maximum number of operations that clients send to a minority in one phase. These operations let the minority get
+ * ahead of the majority.
+ */
 const MINORITY_OPERATIONS = 9;
 
-// What a step can achieve, as bits.
+// Bit flags for the kinds of progress that a server can make in one step.
 const LEADS = 1;
 const CHANGES_ROLE = 2;
 const COMMITS = 4;
 const APPLIES = 8;
 const RESTORES = 16;
 const WRITES = 32;
-/** What may end a phase before its steps are used up. */
+/** The possible goals of a phase. A phase may end early when a server makes the progress that its goal names. */
 const GOALS = [LEADS, COMMITS, COMMITS, COMMITS, WRITES, RESTORES | COMMITS, APPLIES, 0];
 
 /** Each walk draws its own settings, as in swarm testing (Groce et al. 2012). They were tuned on the labs' planted bugs. */
@@ -41,9 +44,9 @@ function settingsOf(random: RandomStream) {
     retry: drawOne(random, [0, 0, 0.3]),
     /** The probability that a phase helps one favourite server to lead again. */
     comeback: drawOne(random, [0, 0, 0.9]),
-    /** The most operations that start together. */
+    /** The maximum number of operations that start together. */
     burst: drawOne(random, [1, 2, 4]),
-    /** The most steps in a phase. */
+    /** The maximum number of steps in a phase. */
     phase: drawOne(random, [60, 120, 120, 300]),
   };
 }
@@ -145,7 +148,8 @@ export class PartitionWalk implements Walk {
     const { random, settings, inFlight, phase, left } = this;
     if (random() < settings.stale) this.sendStale(random() < 0.6 ? this.focus : drawOne(random, this.servers));
     if (this.due.length > 0) {
-      // A correct server ignores most stale messages, so an effect is worth following up.
+      // A correct server ignores most stale messages. If this one has an effect, sometimes end the phase early to
+      // explore the consequences.
       if (this.deliver(this.due.pop()!) !== 0 && random() < 0.3) this.endPhaseWithin(drawIndex(random, 4));
     } else if (phase.requests > 0 && left.operations > 0 && random() < (inFlight.length === 0 ? 0.6 : 0.1)) {
       phase.requests -= 1;
@@ -191,7 +195,10 @@ export class PartitionWalk implements Walk {
     if (event !== undefined) this.due.push(event);
   }
 
-  /** Stale messages do the most harm just after a change, while their receiver waits for similar ones. */
+  /**
+   * Sometimes queues stale messages for a server whose state has just changed. They do the most harm at that point,
+   * because the server is waiting for similar messages.
+   */
   private maySendStale(server: number): void {
     if (this.random() < 2 * this.settings.stale) for (let count = 0; count < 3; count += 1) this.sendStale(server);
   }
@@ -221,7 +228,8 @@ export class PartitionWalk implements Walk {
     const written = journal.forced;
     run.take(event);
     let achieved = this.post() | (journal.forced > written ? WRITES : 0);
-    // Most writes are single and routine. A crash among several writes, or during a restore, is less likely to be handled.
+    // Crash more often during a restore or while several writes are in flight. Protocols are less likely to handle
+    // those cases than a crash during a single write.
     const weight = achieved & RESTORES ? 3 : journal.inFlight > 1 ? 1 : 0.25;
     if (journal.inFlight > 0 && random() < weight * this.settings.crash) {
       if (this.crash(node) && random() < 0.5) this.endPhaseWithin(drawIndex(random, 8));
@@ -237,9 +245,11 @@ export class PartitionWalk implements Walk {
     if (achieved & (LEADS | COMMITS)) this.leader = node;
     if (achieved & (LEADS | CHANGES_ROLE)) this.maySendStale(node);
     if (achieved & LEADS) phase.requests = 1 + drawIndex(random, this.settings.burst);
-    // These include the last messages from the server's previous time in the same role.
+    // Deliver the latest message of each sender and type again. These messages include the last ones from the previous
+    // period in which the server had this role.
     if (achieved & (LEADS | RESTORES) && random() < 0.5) this.due.push(...this.stale[node]!.latest);
-    // The next phase is about the server that ends this one.
+    // Unless the phase is already about to end, focus on this server. The next phase thus focuses on the server that
+    // ended this phase.
     if (phase.endsAt > run.length + 8) this.focus = node;
     if (achieved & phase.goal && random() < 0.7) {
       this.focus = node;
@@ -248,7 +258,10 @@ export class PartitionWalk implements Walk {
     }
   }
 
-  /** Files the messages that the latest steps sent, and returns what those steps achieved. */
+  /**
+   * Adds the messages that the latest steps sent to those in flight. Returns the progress that the steps made, as bit
+   * flags.
+   */
   private post(): number {
     const { sent, observations } = this.run.takeEffects();
     let achieved = 0;

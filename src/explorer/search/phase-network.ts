@@ -32,7 +32,7 @@ export class PhaseNetwork {
   changeAround(focus: number): void {
     const { majority, outside } = this;
     const choice = this.random();
-    // The first two majorities overlap the previous group as little as possible.
+    // In the first two cases, the new majority overlaps the previous active group as little as possible.
     if (choice < 0.3) this.activate(majority, outside, focus);
     else if (choice < 0.5) this.activate(majority, [focus, ...outside]);
     else if (choice < 0.7) this.activate(majority - 1, [focus]);

@@ -5,22 +5,22 @@ import { drawIndex, drawOne, drawSome, type RandomStream } from '../../sim/rando
 import { LOST_PATIENCE } from '../../workloads/command-client.js';
 import { type Walk, WalkedRun } from './walked-run.js';
 
-/** The most steps in one walk. */
+/** The maximum number of steps in one walk. */
 const LENGTH = 250;
 const NOBODY = -1;
 
 /** The probabilities of one walk. They were tuned on the planted bugs of the labs. */
 interface Rates {
-  /** A broadcast is on time for no more receivers than a majority needs. */
+  /** The probability that a broadcast arrives on time at only as many receivers as a majority needs. */
   readonly narrow: number;
-  /** A message between servers is not on time. */
+  /** Divided by half the number of servers, this is the probability that a message between servers is late. */
   readonly late: number;
-  /** Something else happens although a message is on time. */
+  /** The probability that another event happens first, although a message is on time. */
   readonly disorder: number;
-  /** A response is duplicated, and the copy arrives before the responses of other servers. */
+  /** The probability that a response is duplicated, and that the copy arrives before the responses of other servers. */
   readonly echo: number;
   readonly crash: number;
-  /** The timer that fires is the one that is due first. */
+  /** The probability that the timer that is due first fires, instead of a random timer. */
   readonly punctual: number;
 }
 
@@ -55,7 +55,7 @@ export class RandomWalk implements Walk {
     this.servers = scenario.nodes.length;
     this.run = new WalkedRun(scenario, random, isRecorded, 2 * LENGTH);
     const { crashes, retries, duplicates, otherTimers, commands } = scenario.explore!;
-    // The last response is rarely worth waiting for.
+    // The walk ends after this many responses to clients. It does not wait for the last one, which is rarely useful.
     const responses = Math.max(2, commands.flat().length - 1);
     this.left = { crashes, retries, duplicates, timers: otherTimers * this.servers, responses };
     this.rates = {
@@ -73,7 +73,7 @@ export class RandomWalk implements Walk {
     run.start();
     this.post(null);
     while (run.length < LENGTH && !run.hasFailed) {
-      // The responses that are on their way must reach their clients.
+      // Do not end the walk while a response is still in flight to a client.
       if (left.responses <= 0 && this.onTime.every(({ node }) => node < this.servers)) break;
       if (!this.next()) break;
     }
@@ -158,11 +158,12 @@ export class RandomWalk implements Walk {
   private fireTimer(): boolean {
     const { left, random, servers, cutOff } = this;
     const timers = this.run.timers().filter(({ node }) => node !== cutOff);
-    // The timers of a client name the server to ask. Requests to different servers compete with each other.
+    // Each client timer names the server to which the client will send its request. Requests to different servers
+    // compete with each other.
     const asks = timers.filter(({ timer, node }) => node >= servers && timer!.about !== cutOff);
     const first = asks.filter(({ timer }) => timer!.name !== LOST_PATIENCE);
     const competing = first.filter(({ timer }) => !this.asked.has(timer!.about));
-    // One request is kept for after the first response.
+    // Send requests to only two servers at first, so that a request is left for after the first response.
     if (competing.length > 0 && (this.asked.size < 2 || cutOff !== NOBODY)) return this.fire(competing);
     const own = timers.filter(({ node }) => node < servers && (left.timers > 0 || cutOff !== NOBODY));
     if (own.length > 0 && random() < (first.length > 0 ? 0.8 : 0.95)) {
@@ -195,7 +196,8 @@ export class RandomWalk implements Walk {
     const { node, message } = event;
     run.take(event);
     this.lastActive = node;
-    // A sync completes at once, unless the server crashes first. The messages that waited for it have the same cause.
+    // A sync completes at once, unless the server crashes first. Messages that were held until the sync also count as
+    // responses to `event`.
     if (run.machine(node).disk.journal.isSyncing && this.random() < this.rates.crash / 3) this.crash(node);
     run.sync(node);
     this.post(message === null ? null : event);

@@ -6,7 +6,10 @@ import { drawIndex, drawOne, type RandomStream } from '../../sim/random/random.j
 export class StaleMessages {
   /** One list for each sender and type, so that frequent messages do not crowd out rare ones. */
   private readonly lists: SimulationEvent[][] = [];
-  /** The messages that a change of the network interrupted: the first of each list that a phase lost. */
+  /**
+   * The messages that a network change interrupted. For each sender and type, this is the first message that was lost
+   * in a phase.
+   */
   private readonly interrupted: SimulationEvent[] = [];
   private lostInPhase: SimulationEvent[] = [];
   private readonly servers: number;

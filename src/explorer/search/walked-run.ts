@@ -70,7 +70,8 @@ export class WalkedRun {
 
   /** Returns the messages sent and the observations made since the last call. */
   takeEffects(): ReturnType<SchedulePlayer['takeEffects']> {
-    // Only a recording has to find messages in the queue, and a long queue makes every step slow.
+    // Remove sent messages from the queue, because a long queue makes every step slow. A recorded walk keeps them,
+    // because it has to find them in the queue.
     if (this.steps === null) this.player.withdrawMessages();
     return this.player.takeEffects();
   }
@@ -123,7 +124,10 @@ export class WalkedRun {
     this.count(step, null);
   }
 
-  /** A server restarts at once, because lost messages have the same effect as a longer absence. */
+  /**
+   * Crashes a server and restarts it immediately. Longer outages are unnecessary, because losing messages has the same
+   * effect.
+   */
   restart(node: number): void {
     const { name, disk } = this.machine(node);
     this.act({ crash: name, ...(this.tearsWrites && disk.journal.inFlight > 1 && { draws: [] }) });
