@@ -9,7 +9,10 @@ import type { Project } from './port.js';
 /** The directory in which programs find the project's files. */
 export const APP = '/app';
 
-/** What a node's disk holds beside its log of changes. It must outlive crashes, because the log refers to it. */
+/**
+ * The project files that have been copied to a node's disk. This state must survive crashes, because the disk's log of
+ * changes refers to it.
+ */
 export class ProjectCopy {
   /** The project paths that the node has looked up. */
   readonly seen = new Set<string>();

@@ -149,7 +149,8 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
         host.finishesLoading?.();
         host.finishesMain?.();
         host.quit?.();
-        // `process.exit` unwinds the stack with an exception, which runs the program's `catch` and `finally` blocks.
+        // Disable the port. `process.exit` unwinds the stack with an exception, so the program's `catch` and `finally`
+        // blocks still run, and they must have no effects.
         const ignore = () => {};
         Object.assign(port, {
           send: ignore,
@@ -173,7 +174,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
     const options: Record<string, unknown> = {};
     const draws: Record<string, () => number> = {};
     for (const [name, value] of Object.entries(this.options)) {
-      // The kernel adds the workload's model to the options.
+      // Hide the workload's model, which the kernel adds to the options.
       if (name === 'model' && (typeof value === 'object' || value === undefined)) continue;
       if (name === PROCESS_OPTION) continue;
       const kind = value === null ? undefined : fields[name]?.kind;

@@ -45,7 +45,7 @@ export function programs(launch: Launch): ProtocolDefinition {
     disk: ['store'],
     survives: crashRecovery,
     nemesisFaults: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block'],
-    // Few programs support membership changes, so only scenarios that ask for them get them.
+    // Few programs support membership changes, so these changes happen only if a scenario asks for them.
     survivesToo: () => ['reconfigure'],
     cooperates: ['reconfigure'],
     properties: ['election-safety', 'state-machine-safety'],

@@ -20,7 +20,10 @@ const DEFINITE: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 const KEY_DOES_NOT_EXIST = 20;
 const PRECONDITION_FAILED = 22;
 
-/** A program in real time may receive several requests before its failure is noticed. */
+/**
+ * A crash gets a hint about key types if the program has received at most this many requests. In real time, a program
+ * may receive several requests before its failure is noticed.
+ */
 const FIRST_REQUESTS = 3;
 
 /** The response that each reply was converted from. It is not a field of the reply, because replies are hashed. */

@@ -50,7 +50,10 @@ const FUNCTION_NAMES = 1;
 const PAGE_BYTES = 65536;
 const [I32, MUTABLE] = [0x7f, 1];
 
-/** On wasip1 these functions spin forever after `signal.Notify`. Signals never arrive through them, so they can do nothing. */
+/**
+ * The functions whose bodies are replaced by `EMPTY_BODY`. On wasip1, they spin forever after `signal.Notify`, and
+ * never deliver a signal.
+ */
 const SIGNAL_LOOPS = ['os_signal.loop', 'os_signal.signalWaitUntilIdle'];
 /** A function without locals that pops the return address from Go's stack and returns 0, for a normal return. */
 const EMPTY_BODY = [0, OP.globalGet, SP, OP.const, 8, OP.add, OP.globalSet, SP, OP.const, 0, OP.end];

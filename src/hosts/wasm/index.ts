@@ -50,7 +50,7 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
 
     private get storage(): Storage {
       const cache = this.host.operatingSystem!(() => new PageCache());
-      // Stored seeds depend on the durability model.
+      // Do not change the durability model, because stored seeds would then produce different runs.
       cache.storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom, { durability: 'ext4' });
       return cache.storage;
     }

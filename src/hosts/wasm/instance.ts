@@ -50,7 +50,7 @@ export class Instance {
   }
 
   private systemCall(name: string): (...args: unknown[]) => number {
-    // WASI names contain an underscore, unlike the helper methods of the class.
+    // Only methods with an underscore in their name are system calls. The other methods of `Wasi` are helpers.
     const isCall = /^[a-z]+_/.test(name);
     return (...args) => {
       this.calls += 1;

@@ -17,7 +17,8 @@ export function uptimeUs(): number {
 }
 
 export const performance = {
-  // Nothing can observe these entries, because `getEntries` and `PerformanceObserver` are not simulated.
+  // Marks are not stored. A program could read them only through `getEntries` or `PerformanceObserver`, which are not
+  // simulated.
   mark: (name: string) => ({ name, entryType: 'mark', startTime: uptimeUs() / 1000, duration: 0 }),
   clearMarks() {},
   markResourceTiming() {},

@@ -47,7 +47,8 @@ export const console = {
   assert(condition: unknown, ...values: unknown[]) {
     if (condition) return;
     log('Assertion failed', ...values);
-    // Node only prints the message, but a failed assertion must not pass a test.
+    // Node only prints the message. The simulation also ends the run, so that a test with a failed assertion cannot
+    // pass.
     current.fatal ??= { error: new Error(`console.assert failed${values.length === 0 ? '' : `: ${format(values)}`}`) };
   },
 };

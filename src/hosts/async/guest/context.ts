@@ -17,7 +17,10 @@ export function bindContext<Args extends unknown[], Result>(action: (...args: Ar
   };
 }
 
-/** As `bindContext` for a task of the event loop, which starts without a context. It costs nothing if there is none. */
+/**
+ * Like `bindContext`, but for an event loop task. Such a task starts without a context, so it is returned unchanged if
+ * there is no current context.
+ */
 export function inContext(task: () => void): () => void {
   return current.context === undefined ? task : bindContext(task);
 }

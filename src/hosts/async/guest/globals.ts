@@ -94,7 +94,8 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
   };
   const { names, newer, parts } = nodeGlobals;
   complete(globals, '', { names: '', parts });
-  // A page's realm has other globals than Node's, so the language's own globals are recognised by name.
+  // Add a stub for each of Node's globals that is not simulated. ECMAScript's own globals are excluded by name, because
+  // a page's realm has different globals from Node's.
   const lacking = `${names} ${newer}`
     .split(' ')
     .filter((name) => !(name in globals) && !NOT_STUBBED.test(name) && !STANDARD.test(name));

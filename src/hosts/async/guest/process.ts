@@ -29,7 +29,7 @@ function createStack({ port, unreferenced }: ProcessState): NetStack {
     random: () => port.random(),
     send: (to, segment) => port.send(to, segment as never),
     startTimer(delayUs, callback) {
-      // These timers belong to the operating system.
+      // Retransmission timers belong to the operating system, so they do not keep the process alive.
       unreferenced.add(callback);
       return startTimer('Retransmit', delayUs, callback);
     },
@@ -37,7 +37,10 @@ function createStack({ port, unreferenced }: ProcessState): NetStack {
   });
 }
 
-/** A script has started by the time it is loaded. It may export nothing, or something such as an Express application. */
+/**
+ * Returns a module's main function, or null if the module is a script, which starts while it loads. A script may export
+ * nothing, or a function that must not be called, such as a class or an Express application.
+ */
 function mainIn(module: unknown): System['main'] {
   const main = Object(module).default;
   return typeof main === 'function' && !('listen' in main) && !/^class\b/.test(main) ? main : null;

@@ -27,7 +27,8 @@ function load(name: string, { project }: Port, { absent }: ProgramInfo): unknown
     isKnown && path.startsWith(PACKAGES) && !EXTENSIONS.some((each) => project.kindOf(path + each));
   const error = Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
   if (absent.includes(name) || isNotInstalled) throw error;
-  // Packages fall back to JavaScript if a native addon is missing, and to defaults if a JSON file is.
+  // Throw a catchable error for a native addon or a JSON file. Packages fall back to JavaScript if an addon is missing,
+  // and to default values if a JSON file is missing.
   const feature = `Loading '${name}' by a computed name`;
   if (json !== null && !name.endsWith('.node')) unsupported(feature);
   attributeToGap(error, feature);

@@ -67,7 +67,7 @@ export class ProcessState {
   readonly unreferenced = new WeakSet<object>();
   /** The members of later Node versions that the program has read, and their full names. */
   readonly newerMembers = new Map<string, string>();
-  /** The errors that Node would not have raised, and the feature whose absence caused each. */
+  /** The errors that real Node would not have raised, each mapped to the unsimulated feature that caused it. */
   readonly gaps = new WeakMap<object, string>();
   context: ReadonlyMap<object, unknown> | undefined;
   onUncaught!: (error: unknown, origin?: string) => void;

@@ -29,7 +29,7 @@ export function simulateWebAssembly(): void {
       return { module, instance: new Instance(module, imports) };
     },
   };
-  // In a page, the simulator's own code shares this realm.
+  // In a page, the simulator's own code shares this realm, so calls from outside a process use the native function.
   for (const [name, replacement] of Object.entries(simulated)) {
     const native = Reflect.get(api, name);
     Reflect.set(api, name, (...args: unknown[]) => Reflect.apply(current === null ? native : replacement, api, args));

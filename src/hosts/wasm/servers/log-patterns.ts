@@ -60,7 +60,8 @@ export class LogReader {
         if (mark !== undefined) host.mark(mark);
         const role = fixed ?? found.groups?.['role']?.toLowerCase();
         if (role === undefined) continue;
-        // If the log has no epochs, the time in milliseconds puts the leaders in order.
+        // If the log line has no epoch, the current time in milliseconds serves as the epoch, which still orders the
+        // leaders.
         const epoch = Number.parseInt(found.groups?.['epoch'] ?? '', 10);
         this.held = { role, epoch: Number.isSafeInteger(epoch) ? epoch : Math.floor(host.now() / 1000) };
         host.becomes(role, this.held.epoch);

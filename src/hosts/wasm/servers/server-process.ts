@@ -68,7 +68,10 @@ export class ServerProcess {
     this.wasi = new ServerWasi(this.instance.memory, plan.environment, this.sockets, (bytes) => plan.log.add(bytes));
   }
 
-  /** Segments do not wait for the disk, so that a response that precedes its sync can be found. */
+  /**
+   * Sends a segment without waiting for the disk, so that the simulation can expose a server that responds before its
+   * sync completes.
+   */
   private send(to: NodeId, segment: Segment): void {
     if (to === this.host.id && this.owns(segment)) this.loopback.push(segment);
     else this.host.sendUnforced(to, segment as Message);
@@ -155,7 +158,10 @@ export class ServerProcess {
     throw new ProgramError([...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'));
   }
 
-  /** Some servers end their shutdown by raising the signal again. */
+  /**
+   * Whether an exit code is not a failure. During a stop, this includes the code for SIGTERM, because some servers end
+   * their shutdown by raising that signal again.
+   */
   private isExpected(code: number): boolean {
     return code === 0 || this.plan.exitCodes.includes(code) || (this.isStopping && code === 128 + SIGTERM);
   }

@@ -129,7 +129,7 @@ export class ServerWasi extends Wasi {
     }
   }
 
-  /** The overlay responds to this error by syncing the file. */
+  /** Fails with EINPROGRESS instead of blocking the process. The Go overlay handles that error by syncing the file. */
   protected override sync(): void {
     fail('EINPROGRESS');
   }

@@ -126,7 +126,8 @@ export class TcpSocket implements Pollable, ConnectionListener {
   connect({ ip, port }: Address): never {
     const { sockets } = this;
     const peer = sockets.nodeAt(ip);
-    // Segments carry no addresses, so the receiver cannot tell which of its own addresses was meant.
+    // For a connection within this node, check the address here. Segments carry no addresses, so the receiver cannot
+    // tell which of its addresses was meant.
     if (peer === sockets.id && ![...sockets.tcp].some(({ local }) => local.port === port && covers(local, ip)))
       fail('ECONNREFUSED');
     this.isConnecting = true;
@@ -245,7 +246,8 @@ export class UdpSocket implements Pollable {
     if (this.local.port === 0) this.bind(this.local);
     const from = { ip: sockets.sourceFor(to.ip), port: this.local.port };
     if (peer !== sockets.id) sockets.net.udp.send(peer, to.port, from.port, bytes);
-    // Without this refusal, a DNS query to the local resolver would wait for its timeout.
+    // A connected socket gets ECONNREFUSED if nothing is bound to the local port. Otherwise, a DNS query to the local
+    // resolver would wait for its timeout.
     else if (!this.deliver(bytes.slice(), from, to) && this.remote !== null) this.error = 'ECONNREFUSED';
   }
 

@@ -166,7 +166,7 @@ export class Exchange {
         start: (controller) => {
           this.#body = controller;
         },
-        // The stream also pulls from inside `enqueue`, where the parser must not be entered again.
+        // Defer the read, because the stream also calls `pull` from inside `enqueue`, and the parser is not re-entrant.
         pull: () => Promise.resolve().then(() => this.#receive()),
         cancel: () => {
           this.#finish();

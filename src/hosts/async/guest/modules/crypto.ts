@@ -39,7 +39,10 @@ class KeyObject {
 const keyOf = (key: Data | KeyObject, encoding?: BufferEncoding) =>
   key instanceof KeyObject ? key.export() : bufferOf(key, encoding);
 
-/** Packages tell secrets from asymmetric keys by whether this function throws. */
+/**
+ * Throws Node's decoding error for a symmetric secret, because packages rely on that error to distinguish secrets from
+ * asymmetric keys.
+ */
 function parseAsymmetricKey(key: unknown): never {
   const isSecret = (typeof key === 'string' || Buffer.isBuffer(key)) && !key.includes('-----BEGIN');
   if (isSecret) throw codedError('ERR_OSSL_UNSUPPORTED', 'error:1E08010C:DECODER routines::unsupported');

@@ -31,7 +31,10 @@ export function callable<Class extends new (...args: never[]) => object>(Kind: C
   });
 }
 
-/** Adds a member that is computed on first use, because every restart evaluates the modules again. */
+/**
+ * Adds a member that is computed on first use. This keeps restarts fast, because every restart evaluates the modules
+ * again.
+ */
 export function onDemand(owner: object, name: string, load: () => unknown): void {
   const set = (value: unknown) =>
     Object.defineProperty(owner, name, { value, writable: true, enumerable: true, configurable: true });

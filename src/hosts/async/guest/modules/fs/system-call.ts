@@ -18,7 +18,10 @@ export interface Options {
   readonly signal?: AbortSignal;
 }
 
-/** The directories that Linux fills. A node's are empty, as they nearly are in a minimal container. */
+/**
+ * Matches Linux's system directories, which are empty on a simulated node, as they nearly are in a minimal container.
+ * If a program fails because a file there is missing, the run is inconclusive.
+ */
 const SYSTEM_PATH = /^\/(bin|etc|lib|lib64|proc|sbin|sys|usr)(\/|$)/;
 
 export function optionsOf(given: Options | string | null | undefined): Options {

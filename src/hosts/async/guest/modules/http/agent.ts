@@ -144,7 +144,10 @@ export class Agent extends EventEmitter {
     this.#serveWaiting(name);
   }
 
-  /** Closes an idle socket a second before the server has said that it will. */
+  /**
+   * Keeps an idle socket for reuse, but at most until one second before the keep-alive timeout that the server
+   * announced. Returns false if that leaves no time.
+   */
   keepSocketAlive(socket: Socket): boolean {
     const { res } = Reflect.get(socket, '_httpMessage') as ClientRequest;
     const [, seconds] = /^timeout=(\d+)/.exec(String(res?.headers['keep-alive'])) ?? [];

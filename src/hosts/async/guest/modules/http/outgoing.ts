@@ -67,7 +67,7 @@ export class OutgoingMessage extends Stream {
   _fields = new Map<string, readonly [name: string, value: HeaderValue]>();
   /** The data that waits for a socket. */
   _queue: (readonly [Buffer, Callback | undefined])[] = [];
-  // Streams recognise a message by these members.
+  // Node's stream functions use these members to recognise an outgoing HTTP message.
   _closed = false;
   _defaultKeepAlive = true;
   _removedConnection = false;

@@ -21,7 +21,7 @@ export class ServerResponse extends OutgoingMessage {
     this.req = req;
     this.sendDate = true;
     this._hasBody = req.method !== 'HEAD';
-    // Without chunks, a body can only end with its connection.
+    // HTTP/1.0 has no chunked encoding, so a body of unknown length ends when the connection closes.
     this.useChunkedEncodingByDefault = req.httpVersion !== '1.0';
   }
 

@@ -12,7 +12,8 @@ export function secured(socket: Socket): Socket {
 
 export function connect(...args: unknown[]): Socket {
   const [options, callback] = parseAddress(args);
-  // The socket under a TLS socket is a different object in Node, with its own listeners and buffer.
+  // An existing socket cannot be upgraded to TLS here. In Node, the TLS socket is a separate object from the underlying
+  // socket, with its own listeners and buffer.
   system.refuseOptions('tls.connect', options);
   const socket = secured(connectTcp(options));
   if (callback) socket.once('secureConnect', callback);

@@ -41,7 +41,8 @@ export class Engine {
 
   /** Ends the open transaction, even if its client stopped in the middle of a statement. */
   rollBack(): void {
-    // After an error, the engine skips everything up to a Sync message. Without an error, Sync would commit.
+    // Two rollbacks are needed. After an error, the engine skips everything up to a Sync message, including the first
+    // rollback. Without an error, the first rollback keeps the Sync message from committing the transaction.
     for (const input of [query('ROLLBACK'), frame('S'), query('ROLLBACK')]) this.execute(input);
   }
 

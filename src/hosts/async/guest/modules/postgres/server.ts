@@ -110,7 +110,8 @@ class Session {
         const code = int32At(input, 4);
         input = input.slice(Math.max(8, int32At(input, 0)));
         hasStarted = code >> 16 === PROTOCOL_3 >> 16;
-        // Statements take no time, so there is nothing to cancel. Any other request asks for encryption.
+        // A cancel request only closes the connection, because statements take no time. Any other request that precedes
+        // the startup message asks for encryption, which `N` declines.
         if (code === CANCEL_REQUEST) socket.end();
         else client.respond(hasStarted ? this.#greeting : 'N', null);
       }

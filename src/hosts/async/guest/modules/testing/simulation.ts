@@ -28,9 +28,9 @@ async function runTest(node: AsyncNode, { hosts, within = DEFAULT_WITHIN_MS }: S
   const late = sim.sleep(within).then(() => {
     throw new Error(`The test did not finish within ${within} ms of virtual time. Raise 'within' if it needs longer.`);
   });
-  // The hosts start first.
+  // Wait for a millisecond, so that the hosts start before the body runs.
   await Promise.race([sim.sleep(1).then(() => body(sim)), late]);
-  // Nothing that happens after the test may affect its result.
+  // Pause all nodes, so that nothing that happens after the test can affect its result.
   node.observe({ kind: 'test:fault', verb: 'pause', groups: [node.nodes] } as never);
 }
 
@@ -42,7 +42,9 @@ function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
       if (node.nodes.includes(host)) return host;
       throw new TypeError(`There is no host '${host}'. Hosts: ${roles.join(', ')}.`);
     });
-  /** The fault takes effect after the current event. */
+  /**
+   * Requests a fault or a recovery. It takes effect after the current event, so the promise resolves in a later event.
+   */
   const report = (observation: FaultRequest | FaultRecovery) => {
     node.observe(observation as never);
     return new Promise<void>((resolve) => setImmediate(resolve));
