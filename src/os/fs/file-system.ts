@@ -97,7 +97,7 @@ export class FileSystem {
     if (bytes.length === 0) return;
     const at = open.mode.append ? open.inode.size : (offset ?? open.position);
     if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
-    // A larger write exceeds the limit anyway, and the rest need not be copied.
+    // Copy at most one byte more than the write limit. That is enough to exceed the limit, so the rest is not needed.
     const data = textOf(bytes.subarray(0, FILE_LIMITS.written + 1));
     this.storage.change({ op: 'write', path: open.path, inode: open.inode.inode, at, data });
     if (offset === null) open.position = at + bytes.length;
@@ -204,7 +204,7 @@ export class FileSystem {
   }
 }
 
-/** The parent of a path that names its own base directory. */
+/** The placeholder for the parent directory when a path resolves to the base directory itself. */
 const NO_DIRECTORY = 0;
 
 function linkOf({ directory, name }: Place): Link {

@@ -13,8 +13,8 @@ import { FILE_LIMITS } from './limits.js';
 import { type Change, FIRST_INODE, FileTree } from './tree.js';
 
 /**
- * Begins the records between two crashes. Its seed decides which of the unsynced changes survive, so that every
- * later recovery reaches the same result.
+ * The first record after each crash. Its seed decides which of the unsynced changes that follow survive the next crash,
+ * so that every later recovery reaches the same result.
  */
 interface Start {
   readonly op: 'start';

@@ -111,8 +111,9 @@ export class NetStack {
   }
 
   /**
-   * Handles the kernel's notice that a peer's process has ended, which is repeated for every later segment to that peer.
-   * Once the peer has restarted, a connection may belong to its new process, so only those that the notice names end.
+   * Handles the kernel's notice that a peer's process has ended. The kernel repeats the notice for every later segment
+   * to that peer. Once the peer has restarted, a connection may belong to its new process, so this method then ends
+   * only the connections that the notice names.
    */
   peerEnded(peer: number, notice?: Message): void {
     const { refused, hasRestarted } = (notice ?? {}) as Partial<ResetNotice>;

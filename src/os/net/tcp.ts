@@ -265,7 +265,8 @@ export class Connection {
     this.#peerId = $from;
     this.remotePort = $port ?? this.remotePort;
     this.#stopRetransmitting(0);
-    // A request to the service `http` follows at once, and completes the handshake itself.
+    // The service `http` needs no TcpEstablished segment, because the request follows immediately and completes the
+    // handshake.
     if (this.remotePort !== 'http') this.#sendNext({ type: 'TcpEstablished', $seq: 1 });
     this.listener?.onOpen?.();
     this.flush();
