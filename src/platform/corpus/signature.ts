@@ -33,7 +33,7 @@ export function signatureOf(text: string): Signature {
     const [verb = ''] = Object.keys(entry);
     return when === undefined ? verb : `${verb} at ${Object.keys(mapOf(when))[0]}`;
   });
-  // All fields of a server belong to its setup.
+  // With `speaks: sockets`, all fields of `protocol` configure the server, so none of them counts as an option.
   const options = Object.keys(protocol.speaks === 'sockets' ? {} : protocol)
     .filter((name) => !NAMING.includes(name))
     .sort();

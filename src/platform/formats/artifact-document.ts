@@ -24,7 +24,10 @@ export interface Artifact {
   readonly hash: string;
   /** The WebAssembly binaries that ran, if any. */
   readonly binaries?: Binaries | undefined;
-  /** Absent if the binaries were recorded by a version that never changed Go's runtime. */
+  /**
+   * Set if the scenario builds a Go package. If an artifact has binaries but lacks this field, replay uses the
+   * unmodified Go runtime.
+   */
   readonly patchesGo?: true;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];

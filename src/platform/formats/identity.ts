@@ -55,7 +55,7 @@ export async function identityOf(subject: Subject): Promise<Identity> {
 /** A hash of splitbrain's own code, including the built-in protocols. Two builds can share a version number. */
 export function buildIdentity(): string | null {
   const chunks = join(packageRoot(), 'dist', 'chunks');
-  // The name of each chunk contains a hash of its content.
+  // Hashing the file names is enough, because the name of each chunk contains a hash of its content.
   return existsSync(chunks) ? hashOf(readdirSync(chunks).sort()) : null;
 }
 

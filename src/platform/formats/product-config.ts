@@ -17,10 +17,10 @@ export function parseConfig(path: string, text: string): ReadonlyMap<string, Val
 }
 
 function parseYaml(path: string, text: string): ReadonlyMap<string, Value> {
-  // The products let a later key replace an earlier one.
+  // Allow duplicate keys, because the products let a later key replace an earlier one.
   const document = parseDocument(text, { uniqueKeys: false, merge: true });
   const [error] = document.errors;
-  // The library's message quotes the line, which may hold a secret.
+  // Do not show the YAML parser's message, because it quotes the line, which may contain a secret.
   if (error !== undefined) throw new UsageError(`${path}:${error.linePos?.[0].line ?? 1} is not valid YAML or JSON.`);
   const isMap = (value: unknown): value is object => value instanceof Object && !Array.isArray(value);
   const entriesOf = (map: object, prefix: string, depth: number): (readonly [string, Value])[] =>

@@ -41,7 +41,10 @@ export function readArtifact(path: string): Artifact {
   return withItsGoRuntime(document as unknown as Artifact);
 }
 
-/** Makes a Go package be built as it was when the artifact was recorded. */
+/**
+ * Selects the unmodified Go runtime if the artifact's binaries were built with it, so that the replay builds the same
+ * binaries.
+ */
 function withItsGoRuntime(artifact: Artifact): Artifact {
   const { binaries, patchesGo, changes } = artifact;
   if (binaries === undefined || patchesGo === true) return artifact;

@@ -60,7 +60,7 @@ const isName = (value: unknown) => typeof value === 'string';
 const isNames = (value: unknown) => Array.isArray(value) && value.every(isName);
 const isObject = (value: unknown) => typeof value === 'object' && value !== null;
 const isCount = (value: unknown) => Number.isSafeInteger(value) && (value as number) >= 0;
-/** The player keeps an array that is as long as a log. */
+/** Log indexes have an upper limit, because the player keeps an array that is as long as the log. */
 const isIndex = (value: unknown) => isCount(value) && (value as number) <= 10_000_000;
 
 type Checks = Readonly<Record<string, (value: unknown) => boolean>>;

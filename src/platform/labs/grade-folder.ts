@@ -53,7 +53,8 @@ export async function gradeFolder(folder: string, name: string, plan: GradingPla
     const files = gradedFiles(lab, language, folder);
     outcomes = await runSubmission(files, language, plan);
     const needsCopy = [...(outcomes?.values() ?? [])].some(({ reproduction, artifact }) => reproduction ?? artifact);
-    // A folder may hold only the solution, or edited scenarios. The copy is hidden so that it is never submitted.
+    // Commands that reproduce a failure need the graded files, but the folder may hold only the solution, or edited
+    // scenarios. In that case, write a copy to a hidden directory, which is never submitted.
     if (output !== null && needsCopy && !hasSameFiles(files, folder))
       runnable = (await written(join(output, '.lab'), (path) => copyFiles(files, path), plan)) ?? folder;
   } catch (failure) {
@@ -146,7 +147,7 @@ async function runSubmission(
   }
 }
 
-/** No failure affects another stage. */
+/** Grades every stage. A failure in one stage does not affect the other stages. */
 async function runStages(grader: GraderProcess, language: string, plan: GradingPlan): Promise<Outcomes | null> {
   const { lab, seeds } = plan;
   const own = [...labFiles(lab, language).keys()].filter((file) => !lab.languages[language]!.submit.includes(file));

@@ -83,7 +83,10 @@ function withStage(lab: Lab, stage: string | undefined): Lab {
   throw new UsageError(`The lab ${lab.lab} has no stage '${stage}'.`, `Stages: ${Object.keys(lab.stages).join(', ')}.`);
 }
 
-/** A tool that is missing on this machine must not cost a student points. */
+/**
+ * Throws if the folder cannot be graded, for example because this machine lacks a tool. A missing tool must not cost
+ * the student points.
+ */
 function requireSupport(lab: Lab, folder: string): void {
   const language = languageOf(lab, folder);
   if (language === null) return;

@@ -17,7 +17,10 @@ import { importsOf } from '../load/imports.js';
 /** The modules of Node through which a node cannot reach another node or an earlier incarnation. */
 const PURE_MODULES = ['assert', 'assert/strict', 'buffer', 'crypto', 'events', 'path', 'util'];
 
-/** A free name inside `with` is looked up on every use, so the common ones are passed as parameters. */
+/**
+ * The globals that are passed to the submission as parameters. Other globals are slower, because the `with` statement
+ * looks them up on every use.
+ */
 const COMMON_GLOBALS = { Array, Boolean, JSON, Map, Math, Number, Object, Set, String, Infinity, undefined };
 
 type Exports = Readonly<Record<string, unknown>>;
@@ -135,7 +138,10 @@ export async function isolated(
   return { ...definition, node: Object.fromEntries(roles) };
 }
 
-/** The class of a role in an exported definition: the file, the export, `node` and the role. */
+/**
+ * The maximum number of keys that lead to an exported node class. The longest path consists of the file, the export,
+ * `node` and the role.
+ */
 const DEEPEST_EXPORT = 4;
 
 /** Returns the keys that lead from `holder` to a value, or null if it is not within `depth` keys. */

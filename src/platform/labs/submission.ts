@@ -46,7 +46,8 @@ export class Submission {
     if (source instanceof UsageError) throw source;
     const path = customProtocolPath(source.text);
     const protocol = path === null ? null : resolve(dirname(file), path);
-    // The bundler comes first, because Node does not give the position of a syntax error in an imported file.
+    // Bundle the submission before Node imports it, because Node does not report the position of a syntax error in an
+    // imported file.
     if (protocol !== null && !this.compiled.has(protocol)) {
       const trusted = new Set(labFiles.map((each) => resolve(each)));
       this.compiled.set(protocol, await compileSubmission(protocol, trusted, this.library));

@@ -38,7 +38,7 @@ export async function searchSystematically(
 ): Promise<boolean> {
   const { submission, trial } = grading;
   const { ordinary, graded } = trial;
-  // Programs cannot be saved and restored.
+  // Skip the search for programs, whose state cannot be saved and restored.
   if (graded === ordinary) return true;
   const { scenario } = ordinary;
   const {
@@ -46,7 +46,7 @@ export async function searchSystematically(
     search: { reorder = 0, partition = 0 },
   } = request;
   const fails = (schedule: Schedule) => schedule.clocks === 'true' && failureOf(graded.scenario, schedule) !== null;
-  // Snapshots compare classes by identity, so the searches need the ordinary loading.
+  // The searches use the ordinary scenario instead of the isolated one, because snapshots compare classes by identity.
   const search = (turns: Interruptible<Schedule | null>) => submission.asOrdinary(() => finished(turns, grading));
   const walk = (kind: Sampling['walk'], steps: number) =>
     search(sampleSchedules(scenario, { walk: kind, seed, steps: steps / variants }, fails));
@@ -66,7 +66,7 @@ async function sendCounterexample(
 ): Promise<void> {
   const { ordinary } = trial;
   const { scenario, source } = ordinary;
-  // Stack traces of the ordinary loading have the lines of the student's files.
+  // Prefer a replay of the ordinary scenario, whose stack traces have the line numbers of the student's files.
   const played = (await submission.asOrdinary(async () => failureOf(scenario, schedule))) ?? confirmed;
   const violation = withOwnFrames(played.result.violations[0]!);
   const trace = played.record?.trace ?? [];
@@ -98,7 +98,7 @@ function* explore(scenario: Scenario, states: number): Interruptible<Schedule | 
   let spent = 0;
   let seen = 0;
   for (const turn of exploration.run()) {
-    // The count starts again when the search raises its budgets.
+    // The difference may be negative, because the count of states restarts when the search raises its budgets.
     spent += Math.max(LEAST_PER_TURN, exploration.standing.states - seen);
     seen = exploration.standing.states;
     if (spent > states) break;
@@ -107,7 +107,10 @@ function* explore(scenario: Scenario, states: number): Interruptible<Schedule | 
   return exploration.result().found?.schedule ?? null;
 }
 
-/** The exhaustive search gives many calls of `random()` the same value, which is unfair to a design that draws IDs. */
+/**
+ * Gives the handlers in a schedule distinct random values. The exhaustive search returns the same value from many calls
+ * of `random()`, which would wrongly fail a design that generates random IDs.
+ */
 function withDistinctDraws(schedule: Schedule, { nodes }: Scenario): Schedule {
   const random = randomStream('', 'draws');
   const draws = () => Array.from({ length: 8 }, random);

@@ -71,8 +71,9 @@ function reproductionOf(command: 'run' | 'replay', { scenario: { variant } }: Su
 }
 
 /**
- * Explains the failure with the ordinary loading if that gives the same run, because its stack traces have the lines of
- * the student's files and its page can be taken over. A different run means that the code relies on shared memory.
+ * Explains the failure with the ordinary scenario if that gives the same run as the isolated one. The ordinary
+ * scenario's stack traces have the line numbers of the student's files, and the student can take over its run in the
+ * page. A different run means that the code relies on shared memory.
  */
 async function sendFeedback({ submission, trial, send }: Grading, result: ScenarioResult, seed: number): Promise<void> {
   const graded = await record(trial.graded, seed);
@@ -80,7 +81,8 @@ async function sendFeedback({ submission, trial, send }: Grading, result: Scenar
   const ordinary =
     trial.ordinary === trial.graded ? graded : await submission.asOrdinary(() => record(trial.ordinary, seed));
   const { violation } = result.evidence.firstFailure!;
-  // The hash does not cover the contents of messages. The message of an exception has the lines of the bundle.
+  // Compare the violations too, because the trace hash does not cover the contents of messages. The text of an
+  // exception is not compared, because in the graded run it has the bundle's line numbers.
   const repeated = ordinary.result.violations.find(
     ({ property, kind, message }) =>
       property === violation.property && (kind === 'error' || message === violation.message),

@@ -23,7 +23,8 @@ export function withConfigFiles(file: string, text: string): string {
 function configsNamedIn(file: string, text: string): readonly ScalarTree[] {
   const tree = text.includes('config') ? parseYaml(sourceOf(file, text, null), new Problems()) : null;
   if (tree?.kind !== 'map') return [];
-  // Another protocol may have an option named `config`.
+  // Ignore `config` if the scenario names a protocol instead of a preset, because that protocol may have its own option
+  // with this name.
   const protocol = valueAt(tree, 'protocol');
   const has = (key: string) => protocol?.kind === 'map' && valueAt(protocol, key) !== null;
   if (!has('preset') && (protocol?.kind === 'scalar' || ['use', 'main', 'run'].some(has))) return [];

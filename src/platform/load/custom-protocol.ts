@@ -78,7 +78,10 @@ async function syntaxErrorIn(file: string, path: string): Promise<string | null>
 /** The `data:` URL of each file and revision, so that a file is evaluated once even if it is edited meanwhile. */
 const standaloneUrls = new Map<string, string | null>();
 
-/** Imports a file without hooks, if that is faster and possible. A library's caller may import the same file itself. */
+/**
+ * Imports a file without module hooks, or returns null if that is impossible or no faster. It also returns null when
+ * splitbrain is used as a library, because the caller may import the same file itself.
+ */
 async function importStandalone(file: string, query: string): Promise<{ readonly default?: unknown } | null> {
   if ('registerHooks' in module || userCode.beforeLoad === null) return null;
   const key = file + query;
@@ -90,7 +93,7 @@ async function importStandalone(file: string, query: string): Promise<{ readonly
   const url = standaloneUrls.get(key);
   if (url == null) return null;
   return import(url).catch((error) => {
-    // Node names the `data:` URL in syntax errors.
+    // A syntax error would name the `data:` URL, so let the caller import the real file instead.
     if (error instanceof SyntaxError) return null;
     throw error;
   });

@@ -59,7 +59,7 @@ function flagAt(text: string, { line, column }: Problem): string | undefined {
     Pair(_, { key, value }) {
       if (!isScalar(key) || !isNode(value) || offset < key.range![0] || offset >= value.range![1]) return visit.SKIP;
       flag = flagsByField[String(key.value)] ?? flag;
-      // `protocol.run` is not the field `run`.
+      // Skip the fields of `protocol`, so that `protocol.run` is not mistaken for the top-level field `run`.
       return key.value === 'protocol' ? visit.SKIP : undefined;
     },
   });

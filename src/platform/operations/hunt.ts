@@ -120,7 +120,7 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
   return withPool(options.pool, { size: jobsOf(options.jobs, options.pool), isLongRunning: true }, async (pool) => {
     const subject = onlySubject(await selectScenarios(input, changes, { ...options, pool }), 'hunt');
     const origin = { build: buildIdentity(), runId: options.runId ?? null, identity: await identityOf(subject) };
-    // The first shard has the same seeds as a hunt without shards.
+    // The first shard shares its key in the corpus with an unsharded hunt, because both run the same seeds.
     const part = shard === null || shard.index === 1 ? [] : ['--shard', shard.index];
     const key = [subject.scenario.name, name, ...generatorFlags, ...flagsOf(changes), ...part].join(' ');
     const before = corpus === null ? START : readPosition(corpus, key);
@@ -241,7 +241,8 @@ async function search(
   };
   void searching.when.then(stopIfDue);
   try {
-    // If the protocol crashes or hangs the probe, the seeds will do the same and report it.
+    // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
+    // the same way and report the cause.
     const probed =
       generatorVersionOf(options) === 1 ? null : await pool.run('probe', subject, null, { signal: stop.signal });
     const settings: GeneratorSettings = {

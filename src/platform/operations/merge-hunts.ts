@@ -100,7 +100,7 @@ function asFoundHere(finding: Finding): Finding {
 function isSaved(file: string, { text }: Finding): boolean {
   try {
     const content = readFileSync(file, 'utf8');
-    // The name of an artifact contains its seed.
+    // The contents of an artifact need not be compared, because its file name contains its seed.
     return file.endsWith('.json') || content === text;
   } catch {
     return false;

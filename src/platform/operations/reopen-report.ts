@@ -45,7 +45,7 @@ export async function reopenReport(
     skipped.push({ ...scenario, skip: { reason } });
   }
   const scenarios = subjects.map(({ scenario }) => scenario);
-  // Pages group variants by the identity of their source.
+  // The variants of one file must share one source object, because pages group variants by object identity.
   const sources = new Map(subjects.map(({ source }) => [source.file, source]));
   const selection: Selection = {
     subjects: subjects.map((subject) => Object.assign(subject, { source: sources.get(subject.source.file)! })),

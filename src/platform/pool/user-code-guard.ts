@@ -53,7 +53,10 @@ export class StrayWork {
   }
 }
 
-/** Timers are counted separately, because a request of the worker that ends meanwhile would hide a new timer. */
+/**
+ * Counts the active resources of this process. Timers are counted separately, because a single total would hide a new
+ * timer if one of the worker's own requests ended in the meantime.
+ */
 function count(): { readonly timers: number; readonly others: number } {
   const resources = process.getActiveResourcesInfo();
   const timers = resources.filter((type) => type === 'Timeout').length;

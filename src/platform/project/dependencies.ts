@@ -59,7 +59,7 @@ async function codeOf({ file, text }: ScenarioSource, overrides: Changes['overri
     return modulesOf(paths.filter((path) => path !== null).map(beside));
   }
   const words = programWords(text, overrides).map(beside);
-  // The version of a package that is named by its import path is in go.mod.
+  // Include go.mod, because it gives the version of any package that the command names by its import path.
   const programs = [
     ...[...words, ...(words.length > 0 ? [beside('go.mod')] : [])].filter(isFile),
     ...words.flatMap(goSourcesOf),

@@ -176,7 +176,7 @@ class SweepRun {
     // The seeds of a generated scenario stay in one batch, because the outcome of one seed may cause the others to be
     // skipped.
     const unit = this.plan.hunt === undefined ? 1 : SEEDS_PER_SCENARIO;
-    // A batch reports its failures only when it ends, so a hunt begins with small ones.
+    // A hunt starts with small batches, because a batch reports its failures only when it ends.
     let largest = this.plan.hunt === undefined ? MAX_BATCH : unit;
     let lostInARow = 0;
     for (;;) {

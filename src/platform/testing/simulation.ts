@@ -50,14 +50,14 @@ export async function runSimulation(name: string, setup: SimulationSetup, file: 
         .match(/[a-z\d]+/g)
         ?.join('-') ?? 'simulation',
     protocol: { main, env, transactions, replace, options: { simulation: name } },
-    // The last millisecond lets the test report that it has run out of time.
+    // The extra millisecond lets the test report that it has run out of time.
     run: { for: `${within + 1}ms`, settle: 0 },
     ...fields,
   };
   const source = { text: JSON.stringify(scenario, null, 2), file: `${relative('.', file)}.yaml` };
   await check(source, { ...(seed === undefined ? { seeds } : { seed }), jobs, signal }).catch((error) => {
     if (!(error instanceof ScenarioError)) throw error;
-    // The scenario has no file that a command could name.
+    // Replace the command that reproduces the failure, because the scenario has no file that a command could name.
     const message = error.message.replace(
       /^Reproduce: .* --seed (\d+).*$/gm,
       "Reproduce: add 'seed: $1' to the test's setup",

@@ -22,8 +22,9 @@ export function locateAwait({ start, end, loc }: YieldExpression, ancestors: rea
 }
 
 /**
- * Returns the `null` receivers that must be `this` for a use of `this` to work. The compiler passes `null` if an async
- * arrow function does not mention `this`, although it compiles `super.method()` to code that does.
+ * Returns the `null` receivers of the enclosing async calls, which must be replaced by `this` for a use of `this` to
+ * work. The compiler passes `null` if an async arrow function does not mention `this`, even though it compiles
+ * `super.method()` to code that uses `this`.
  */
 export function missingReceivers(ancestors: readonly AnyNode[]): readonly AnyNode[] {
   const at = ancestors.findLastIndex(({ type }) => /^(Function|ClassBody)/.test(type));
@@ -62,10 +63,13 @@ export function reuseGenerator(call: CallExpression, ancestors: readonly AnyNode
   ];
 }
 
-/** Returns the edits after which the generator captures none of the function's parameters, or null if there are none. */
+/**
+ * Returns the edits that pass the function's parameters to the generator as arguments, so that the generator does not
+ * capture them. Returns null if that is impossible.
+ */
 function passArguments({ params }: FunctionExpression, call: CallExpression): readonly Edit[] | null {
   const [, args, generator] = call.arguments as unknown as [AnyNode, AnyNode, FunctionExpression];
-  // The compiler has already moved parameters whose evaluation can throw.
+  // If the generator has parameters, the compiler has already moved them there, because their evaluation can throw.
   if (params.length === 0 || generator.params.length > 0) return [];
   const names = params.map(nameOf);
   if (args.type !== 'Literal' || names.includes(null)) return null;

@@ -173,7 +173,8 @@ function virtualModules(replace: AsyncPrograms['replace'], directory: string): E
   return {
     name: VIRTUAL,
     setup(build) {
-      // Each match costs a message from the bundler's process, so the filter names the modules.
+      // The filter lists the module names instead of matching every import, because each match costs a message from the
+      // bundler's process.
       const names = [...module.builtinModules, ...Object.keys({ ...replace, ...OWN_MODULES }), 'process/', 'util/'];
       const escaped = names.map((name) => name.replace(/[^\w/-]/g, '\\$&'));
       const moduleCode = moduleCodes(directory);

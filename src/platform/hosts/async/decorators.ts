@@ -7,7 +7,10 @@ import { ancestorsOf } from './project.js';
 const ADVICE =
   "TypeScript's emitDecoratorMetadata is not simulated. Compile the project with tsc, and name the compiled file in 'main'";
 
-/** Ends the run if the metadata would have been stored, which TypeScript's output does only through `Reflect.metadata`. */
+/**
+ * Code that ends the run if `Reflect.metadata` exists. TypeScript's output stores metadata only through that function,
+ * so the missing metadata makes no difference otherwise.
+ */
 export const METADATA_GUARD = `if (Reflect.metadata) __system.giveUp(${JSON.stringify(ADVICE)});`;
 
 /** Whether tsc would emit metadata for a TypeScript file. */
@@ -21,7 +24,7 @@ export function needsDecoratorMetadata(source: string, path: string): boolean {
 
 /** Returns undefined if neither the file nor those that it extends have the setting. */
 function emitsMetadata(file: string): boolean | undefined {
-  // The file may have comments, so it is not JSON.
+  // The file may contain comments, so it is searched with regular expressions instead of being parsed as JSON.
   const text = readFileSync(file, 'utf8').replace(/^\s*(\/\/.*|\/\*[\s\S]*?\*\/)/gm, '');
   const [, value] = /"emitDecoratorMetadata"\s*:\s*(\w+)/.exec(text) ?? [];
   if (value !== undefined) return value === 'true';

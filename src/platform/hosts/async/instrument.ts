@@ -18,7 +18,7 @@ import { loadParser, loadWalker } from './tools.js';
  * @param sloppy the paths of the modules that are not in strict mode
  */
 export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnType<typeof withSloppyModules> {
-  // The program's function shadows the compiler's helper.
+  // Shadow the compiler's async helper with the runtime's `callAsync` inside the program's function.
   const edits = [insertion(code.indexOf('{', programStart(code)) + 1, `const ${ASYNC_HELPER} = __system.callAsync;`)];
   const count = ({ body }: Node & { readonly body: Statement }) => {
     if (body.type === 'BlockStatement') edits.push(insertion(body.start + 1, '__loop();'));
@@ -46,7 +46,7 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
     },
   });
   for (const { start, end } of receivers) edits.push({ start, end, text: 'this' });
-  // The compiler may have renamed a parameter.
+  // Read the parameter names from the compiled code, because the compiler may have renamed one.
   const start = programStart(code) + '(function('.length;
   const parameters = code.slice(start, code.indexOf(')', start)).split(', ');
   return withSloppyModules(code, [...edits, ...finishCleanup(code)], { parameters, statements }, sloppy);

@@ -48,7 +48,10 @@ export function snapshotOf(program: Emscripten): () => void {
   };
 }
 
-/** Most of the memory is zero and stays so, and comparing is cheaper than copying. */
+/**
+ * Saves the memory page by page, and returns the function that restores it. Most pages are zero and never change, and
+ * comparing a page is cheaper than copying it.
+ */
 function saveMemory(program: Emscripten): () => void {
   const zero = Buffer.alloc(PAGE_BYTES);
   const pages = () => {

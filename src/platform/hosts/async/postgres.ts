@@ -96,7 +96,7 @@ async function boot({ version, load }: Installation, inputs: VirtualInputs): Pro
   }
   const loadDataDir = new Blob([files]);
   const engine = await inputs.during(1, () => PGlite.create({ startParams, loadDataDir }));
-  // The default device buffers random bytes where no snapshot can reach them.
+  // Replace `/dev/urandom`, because the default device keeps a buffer of random bytes that a snapshot cannot restore.
   engine.Module.FS.unlink('/dev/urandom');
   engine.Module.FS.createDevice('/dev', 'urandom', inputs.randomByte);
   await inputs.during(2, () => engine.exec(WARM_UP));
@@ -112,7 +112,7 @@ export async function bootPostgres(installation: Installation): Promise<() => Da
     const undo = inputs.install(nowMs, seed);
     const output: Buffer[] = [];
     try {
-      // This method does all of its work before its first `await`.
+      // `execProtocolRawStream` does all of its work before its first `await`, so its promise need not be awaited.
       const onRawData = (bytes: Uint8Array) => output.push(Buffer.from(bytes));
       void engine.execProtocolRawStream(Buffer.from(input, 'latin1'), { syncToFs: false, onRawData });
       return Buffer.concat(output).toString('latin1');

@@ -8,7 +8,7 @@ import { FILE_LIMITS } from '../../../os/fs/limits.js';
 import { forwardSlashes } from '../../files/files.js';
 
 const PACKAGES = `${APP}/node_modules/`;
-/** These change between runs of the same scenario. */
+/** The directories that programs cannot see, because their contents change between runs of the same scenario. */
 const HIDDEN = ['.git', '.splitbrain', '.cache'];
 
 export function ancestorsOf(directory: string): readonly string[] {

@@ -43,7 +43,8 @@ function createPool(bundle: Bundle): Pool {
   const options = { filename: PROGRAM_SCRIPT };
   if (!isLarge(bundle)) return { script: new vm.Script(bundle.code, options), idle: [], missingKey: null };
   limitHeapGrowth();
-  // The tag covers V8's version and flags. V8 itself compares only the length of the source.
+  // The key includes the code, because V8 itself checks only the length of the source. The version tag covers V8's
+  // version and flags.
   const key = `bytecode ${cachedDataVersionTag()} ${bundle.code}`;
   const script = new vm.Script(bundle.code, { ...options, cachedData: readCached(key) ?? undefined });
   return { script, idle: [], missingKey: script.cachedDataRejected === false ? null : key };

@@ -55,7 +55,7 @@ export function withSloppyModules(
   let line = linesIn(code) + 1;
   for (const [path, { start, end, loc, body }] of statements.map(moduleIn).filter((each) => each !== null)) {
     if (!sloppy.has(path)) continue;
-    // The bundler adds 'use strict' to every module if tsconfig.json has `strict`.
+    // Remove the directives, because the bundler adds 'use strict' to every module if tsconfig.json has `strict`.
     const directives = body.body.filter((statement) => 'directive' in statement);
     const inner: Edit[] = directives.map((each) => ({ start: each.start - start, end: each.end - start, text: '' }));
     while (pending.length > 0 && pending.at(-1)!.start < end) {

@@ -12,7 +12,7 @@ const IDIOMS: readonly (readonly [RegExp, string])[] = [
   // The bundler follows calls of `require` only if the file does not declare that name.
   [/\b(?:const|let|var) require = (?:\w+\.)?createRequire\(import\.meta\.url\)/g, ''],
   [/\bprocess\.getBuiltinModule\((?=['"])/g, 'require('],
-  // An empty async generator serves only to reach the built-in prototypes, which a compiled one lacks.
+  // Packages write an empty async generator only to reach the built-in prototypes, which a compiled generator lacks.
   [/async function ?\* ?\(\) ?\{\s*\}(?=,?\s*\))/g, '__system.emptyAsyncGenerator()'],
 ];
 

@@ -40,7 +40,7 @@ export function buildGoPackage(target: GoPackage, kind: GoBuild): string {
   const builds = buildsIn(cache);
   const output = join(cache, `${process.pid}.tmp`);
   try {
-    // Go skips linking if the output file is up to date.
+    // Start from a copy of the newest build, because Go skips linking if the output file is up to date.
     if (builds[0] !== undefined) copyFileSync(builds[0], output);
     compile(target, kind, output);
     const binary = readFileSync(output);

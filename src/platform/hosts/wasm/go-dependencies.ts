@@ -44,7 +44,8 @@ export function overlayForDependencies(go: GoTool): Overlay {
       overlay[join(directory, ADDED_FILE)] = added;
       continue;
     }
-    // Go refuses overlays in the module cache. The replacement is relative, because the binary records its path.
+    // Go refuses overlays in the module cache, so the module is replaced by a mirror inside the main module. The
+    // mirror's path is relative, because the binary records that path.
     const mirror = join(dirname(GOMOD), MIRRORS, module);
     overlay[join(mirror, 'go.mod')] = { text: `module ${module}\n` };
     for (const file of filesUnder(root)) overlay[join(mirror, relative(root, file))] = { file };

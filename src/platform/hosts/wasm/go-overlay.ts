@@ -46,14 +46,14 @@ const FOR_SOCKETS: Changes = {
     'internal/syscall/unix/net_wasip1.go',
     'net/sockets_wasip1.go',
   ],
-  // Go's in-memory network gives way to its code for Unix.
+  // Hide Go's in-memory network, so that Go's networking code for Unix is used instead.
   hidden: ['net_fake', 'fd_fake', 'fd_wasip1', 'file_wasip1', 'sockopt_fake', 'tcpsockopt_stub', 'interface_stub'].map(
     (name) => `net/${name}.go`,
   ),
   edits: [
     ...FOR_ALL.edits,
     ...['fd_posix', 'fd_unix', 'sock_posix'].map((name): Edit => [`net/${name}.go`, CONSTRAINT, '']),
-    // Storage engines would adopt WebAssembly's page size of 64 KB.
+    // Report a page size of 4 KB. Storage engines would otherwise adopt WebAssembly's page size of 64 KB.
     ['runtime/runtime.go', /(func syscall_Getpagesize\(\) int \{ return) int\(physPageSize\)/, '$1 4096'],
     ['syscall/syscall_wasip1.go', /return "wasip1", nil/, 'name, _ := Getenv("HOSTNAME"); return name, nil'],
     ['syscall/syscall_wasip1.go', /(func Getrlimit.*\s+)return ENOSYS/, '$1*lim = Rlimit{1024, 1024}; return nil'],
@@ -85,7 +85,7 @@ export function overlayForLibrary({ settings: { GOROOT, GOVERSION } }: GoTool, k
         `Install one of them, or let Go download it by setting GOTOOLCHAIN=go1.${NEWEST}.0` +
         (kind === 'maelstrom' ? ". To build with this version, set 'goRuntime: unmodified' in 'protocol'" : ''),
     );
-  // A newer version is tried, because the files concerned rarely change.
+  // Only older versions are rejected here. A newer version is tried, because the edited files rarely change.
   if (Number(/go1\.(\d+)/.exec(GOVERSION)?.[1]) < oldest) throw unsupported('it is too old');
   const { added, hidden, edits } = kind === 'sockets' ? FOR_SOCKETS : FOR_ALL;
   const inLibrary = (path: string) => join(GOROOT, 'src', path);
