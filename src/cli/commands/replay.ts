@@ -69,7 +69,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const columns = columnsOf(process.stdout);
   const { leaderRole } = scenario.protocol;
   await present(record?.trace ?? [], scenario, partOf(result.violations), options);
-  // Standard output holds the exported file.
+  // Print nothing more if the trace was exported to standard output.
   if (options.trace === STANDARD_OUTPUT)
     return exitCodeOf(artifact?.schedule ? result : resultOfSeed(scenario, result));
   const schedule = artifact?.schedule;

@@ -63,7 +63,7 @@ function isScenario(value: unknown): value is CheckedScenario {
   return typeof name === 'string' && hasSeeds && typeof metrics === 'object' && metrics !== null;
 }
 
-/** JSON stores an infinite percentile as null. */
+/** Restores infinite percentiles, which JSON stores as null. */
 function withInfinity(statistics: Statistics): Statistics {
   const { count, p50, p99 } = statistics;
   const endless = count > 0 ? Number.POSITIVE_INFINITY : null;

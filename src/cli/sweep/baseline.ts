@@ -10,7 +10,10 @@ import type { ReportingPlan } from '../reporting.js';
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
 export interface BaselineFlags extends Pick<CompareOptions, 'tolerance'>, ProjectFlags {
   readonly baseline?: string;
-  /** True if the user has named or filtered scenarios, so that the project's baseline may have more of them. */
+  /**
+   * True if the user has named or filtered scenarios. The project's baseline may then contain scenarios that did not
+   * run.
+   */
   readonly isSelection?: boolean;
 }
 
