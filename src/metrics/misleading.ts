@@ -1,7 +1,7 @@
 import type { Microseconds } from '../sim/message.js';
 import type { Statistics, Unit } from './statistics/statistics.js';
 
-/** The parts of a sweep that show whether a metric misleads. */
+/** The data from a sweep that is needed to detect misleading metrics. */
 export interface MeasuredSweep {
   readonly bounds: readonly {
     readonly metric: string;
@@ -19,7 +19,9 @@ interface Remark {
   readonly message: string;
 }
 
-/** Fewer equal samples may be a coincidence. */
+/**
+ * The minimum number of seeds for a remark about equal samples. With fewer seeds, equal samples may be a coincidence.
+ */
 const FEWEST_SEEDS = 3;
 
 /** Finds metrics whose values are correct, but do not mean what a reader would assume. */
@@ -52,7 +54,8 @@ function inStepWithTimer({ bounds, fired, isDetector, statistics }: MeasuredSwee
     if (metric === undefined) return [];
     const ms = Math.round(firstUs / 1_000);
     const message = `${entry} has the same ${metric} in every seed, so it is probably in step with a timer. To measure other moments, use a range such as 'at: ${ms}..${ms + 1_000}ms'`;
-    // A bound on both sides asks for an exact value, so the fixed time is deliberate.
+    // Warn only if the metric has an upper bound and no lower bound. A scenario with both bounds expects an exact
+    // value, so its fixed fault time is deliberate.
     const isAtRisk = bounds.some((each) => each.metric === metric && each.atMost !== null && each.atLeast === null);
     return [{ severity: isAtRisk ? 'warning' : 'note', message }];
   });

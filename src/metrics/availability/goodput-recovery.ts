@@ -19,7 +19,8 @@ export const goodputRecovery = defineMetrics(
     },
     aftermath: {
       unit: 'ms',
-      about: "Per run: time from the last fault's end until goodput stays at 75 % of its earlier level.",
+      about:
+        'The time from the end of the last fault until goodput returns to at least 75 % of its level before the first fault and stays there. Each run gives at most one sample.',
       words: ['metastable', 'lingering', 'well-again'],
       isDetail: true,
     },

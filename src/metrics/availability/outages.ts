@@ -7,7 +7,7 @@ import { lengthOf, longestOf, type Period } from './stalls.js';
 /** Start-up counts as a stall only if a fault disturbs it, or if it takes more than this fraction of the run. */
 const START = 0.1;
 
-/** An outage for reports. */
+/** An outage in the form that reports display. */
 export interface Outage {
   readonly fromUs: Microseconds;
   readonly lengthUs: Microseconds;
@@ -27,7 +27,10 @@ export class Outages {
   readonly longestByClient: readonly (Microseconds | null)[];
   /** The longest outage, and each client's longest wait if it also missed the deadline outside outages. */
   readonly reported: readonly Outage[];
-  /** What a run's result lists: `reported`, and the longest stall if a fault disabled the leader before it ended. */
+  /**
+   * The outages that a run's result lists. They include `reported`, and also the longest stall if a fault disabled the
+   * leader before that stall ended.
+   */
   readonly listed: readonly Outage[];
 
   constructor({ service, episodes }: { readonly service: Service; readonly episodes: readonly MeasuredEpisode[] }) {

@@ -36,7 +36,11 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
   });
 }
 
-/** Returns the faults that an outage belongs to. A harmless later fault must not take it away from a disruptive one. */
+/**
+ * Returns the faults to which an outage is attributed: the latest fault that was active around its start, and every
+ * fault that took effect during the outage. The latest disruptive fault is included too, so that the outage is not
+ * attributed only to a harmless fault that started later.
+ */
 function ownersOf({ fromUs, untilUs }: Period, faults: readonly MeasuredEpisode[], deadlineUs: Microseconds) {
   const active = faults.filter(
     ({ hitUs, endUs }) => hitUs <= fromUs + deadlineUs && (endUs ?? fromUs) >= fromUs - deadlineUs,

@@ -26,7 +26,10 @@ export interface Wait extends Period {
 
 export const lengthOf = ({ fromUs, untilUs }: Period): Microseconds => untilUs - fromUs;
 
-/** How long the wait of an operation that ended without an answer at `endedUs` continues through the next operation. */
+/**
+ * An operation that ended without a response at `endedUs` keeps its client waiting during the next operation. Returns
+ * the time at which that wait ends, or 0 if there is no next operation.
+ */
 function through(next: Wait | undefined, endedUs: Microseconds): Microseconds {
   if (next === undefined) return 0;
   // If the next operation is served, service may have resumed at any time while the clients were idle.
@@ -93,7 +96,7 @@ export function stallsOf(waits: readonly Wait[]): readonly Period[] {
     counts[client]! += step;
     lead += voteOf(client);
   };
-  // `hasPassed` marks starts that are before the window, and ends that are not after it.
+  // `hasPassed` marks the start events before the sliding window, and the end events before or inside the window.
   const hasPassed = new Uint8Array(times.length);
   let right = 0;
   const widen = () => {
@@ -116,7 +119,10 @@ export function stallsOf(waits: readonly Wait[]): readonly Period[] {
   return stalls;
 }
 
-/** Returns the longest of the periods after cutting them to an interval. It is empty if none overlaps the interval. */
+/**
+ * Clips the periods to an interval and returns the longest one. The result is an empty period if none overlaps the
+ * interval.
+ */
 export function longestOf(periods: readonly Period[], fromUs: Microseconds, untilUs = Number.POSITIVE_INFINITY) {
   return periods.reduce<Period>(
     (longest, period) => {

@@ -21,7 +21,7 @@ export const detectors = defineMetrics(
     'mistake-duration': {
       unit: 'ms',
       about:
-        'Per false suspicion before the settle phase: time until the suspicion is retracted or either node crashes (T_M).',
+        'The duration of each false suspicion that starts before the settle phase (T_M). It ends when the suspicion is retracted or either node crashes.',
       appliesTo,
     },
     'mistake-recurrence': {
