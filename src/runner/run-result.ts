@@ -9,7 +9,10 @@ export type Counts = Readonly<Record<string, number>>;
 
 /** The key in `RunResult.examined` for the main functions of async programs. */
 export const MAIN_FUNCTIONS = 'main functions';
-/** Precedes a role in the list of idle checks if the role's script did not reach its end. */
+/**
+ * The prefix of an entry in the list of idle checks that reports an unfinished script. The script's role follows the
+ * prefix.
+ */
 export const SCRIPT_OF = 'the script of ';
 
 /** The result of one seed as plain data. Nodes are identified by name, and virtual times are in whole microseconds. */
@@ -67,7 +70,7 @@ export interface ClientOutage {
   readonly client: string | null;
   readonly fromUs: number;
   readonly lengthUs: number;
-  /** The outage had not ended when the run did. */
+  /** True if the outage was still in progress at the end of the run. */
   readonly goesOn: boolean;
 }
 

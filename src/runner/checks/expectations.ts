@@ -53,8 +53,8 @@ export function checkOutOfTime(all: Case): readonly ExpectationResult[] {
 }
 
 /**
- * Checks the expectations against one seed that the user selected. If the seed misses a bound on a percentile or a mean,
- * the result is inconclusive: the seed is evidence against the bound, but only all seeds can decide it.
+ * Checks the expectations against one seed that the user selected. If the seed misses a bound on a percentile or a
+ * mean, the result is inconclusive rather than a failure, because such a bound can be checked only over a whole sweep.
  */
 export function checkOneSeed(all: Case): readonly ExpectationResult[] {
   return checkExpectations(all).map((result) => {

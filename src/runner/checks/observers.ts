@@ -45,7 +45,10 @@ export interface Observers {
   readonly trace: TraceRecorder | null;
   readonly listeners: readonly Listener[];
   readonly watchers: readonly FaultWatcher[];
-  /** True if a listener may read a message after its delivery. The metrics that all protocols have do not. */
+  /**
+   * True if a listener may read a message after its delivery. The metrics that are common to all protocols never read a
+   * message that late.
+   */
   readonly mayKeepMessages: boolean;
 }
 

@@ -4,12 +4,12 @@ import { customCallbacks, type Listener } from '../../sim/listening/listener.js'
 import { callbackNames } from '../../sim/listening/listener-index.js';
 import type { UserListener } from './user-listener.js';
 
-/** The name under which the events are counted in which a node enters a role. */
+/** Returns the key that is used to count how often nodes enter a role. */
 export function entering(role: string): string {
   return `entering ${role}`;
 }
 
-/** A safety property in one run, and what it has used of its context. */
+/** Holds a safety property during one run, and records which parts of its context the property has used. */
 export class RunningProperty {
   readonly name: string;
   listener: Listener = {};
@@ -34,7 +34,10 @@ export class RunningProperty {
     return [...new Set([this.listener, ...this.shared].flatMap(callbackNames))].filter((method) => method !== 'onEnd');
   }
 
-  /** A user's `onEnd` examines the final state if it reads a node, or if nothing else can have given it data. */
+  /**
+   * True if a user's property checks the final state. This is the case if its `onEnd` reads the state of a node, or if
+   * `onEnd` is its only callback.
+   */
   get examinesFinalState(): boolean {
     if (this.user === null || this.listener.onEnd === undefined) return false;
     return this.user.readsFinalState || this.callbacks.length === 0;

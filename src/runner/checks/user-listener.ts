@@ -24,7 +24,10 @@ export function checkListenerMethods(listener: object): void {
   }
 }
 
-/** Describes a callback's result if it may have been meant as a verdict. Other results are those of side effects. */
+/**
+ * Describes a callback's return value if the user may have meant it as a verdict, such as `false` or a message. Returns
+ * null for any other value, which is assumed to be the incidental result of a side effect.
+ */
 function asVerdict(result: unknown): string | null {
   if (result === false) return 'false';
   if (typeof result === 'string') return 'a string';
@@ -62,8 +65,9 @@ export class UserListener {
   }
 
   /**
-   * Describes a verdict that a callback returned instead of reporting it, or returns null. `isConstant` means that no
-   * such callback ever returned anything else, which is also true of `bad && violate(…)` in a correct run.
+   * Describes a verdict that a callback returned instead of calling `violate`, or returns null if there was none.
+   * `isConstant` is true if those callbacks never returned any other kind of value. A constant result may be harmless:
+   * `bad && violate(…)` always returns false in a correct run.
    */
   get ignoredVerdict(): { readonly problem: string; readonly isConstant: boolean } | null {
     const varying = [...this.verdicts].find(([method]) => this.returnedOther.has(method));

@@ -101,7 +101,10 @@ export class PropertyChecker {
     return [...this.common.values(), ...this.properties.map(({ listener }) => listener)];
   }
 
-  /** Lists the verdicts that users' callbacks returned. A property cannot pass if its entry `isDecisive`. */
+  /**
+   * Lists the verdicts that users' callbacks returned instead of calling `violate`. If an entry has `isDecisive` set,
+   * its property cannot pass.
+   */
   get ignoredVerdicts() {
     return this.properties.flatMap(({ name: property, user, hasViolate }) => {
       const ignored = user?.ignoredVerdict ?? null;

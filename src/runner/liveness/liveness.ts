@@ -125,7 +125,9 @@ export class LivenessWatch implements FaultWatcher {
     for (const window of ended) {
       const { after, withinUs } = this.expectations[window.expectation]!;
       const isLate = this.checkWindow(window);
-      // A window that was extended already has a successor. One violation is enough, so a late window gets none.
+      // An `anytime` expectation continues with a new window, with two exceptions. If this window was extended, the
+      // next window is already open. If this window missed its deadline, the violation has been found and no further
+      // window is needed.
       const isExtended = window.toUs > window.fromUs + withinUs;
       if (after.kind === 'anytime' && !isExtended && !isLate) this.openWindow(window.expectation, window.toUs, null);
     }

@@ -97,7 +97,8 @@ function withoutEvidence(
     { scenario, examined: evidence.examined, hasVerdict, idleDefaults },
     seedsArePartial && !isOneSeed,
   );
-  // A property that had nothing to check in one seed may examine the others.
+  // If the user selected one seed, a warning becomes a note as long as some expectation has a verdict. A property that
+  // had nothing to check in this seed may have something to check in other seeds.
   return gaps.map((gap) =>
     isOneSeed && gap.severity === 'warning' && hasVerdict ? { ...gap, severity: 'note' } : gap,
   );

@@ -29,7 +29,7 @@ export class ExaminedTotals {
     }
     for (const { property, why } of idle)
       entryOf(this.idle, property, () => Object.assign(new SeedTally(), { why })).add(seed);
-    // Results from earlier versions do not tell the types of operation apart.
+    // Results from earlier versions have no counts by operation type, so they are counted under the name `operation`.
     addTo(this.invoked, invoked ?? { operation: operations.ok + operations.fail + operations.info });
     addTo(this.succeeded, succeeded ?? { operation: operations.ok });
     for (const outcomes of eventually) this.windows += outcomes.length;
@@ -45,14 +45,17 @@ export class ExaminedTotals {
     return this.of(MAIN_FUNCTIONS);
   }
 
-  /** The roles whose script did not reach its end, with the seeds in which it did not. */
+  /** The roles whose script did not reach its end, each with the seeds in which the script was unfinished. */
   get unfinishedScripts(): readonly { role: string; tally: SeedTally; isEverySeed: boolean }[] {
     return [...this.idle]
       .filter(([name]) => name.startsWith(SCRIPT_OF))
       .map(([name, tally]) => ({ role: name.slice(SCRIPT_OF.length), tally, isEverySeed: tally.seeds === this.runs }));
   }
 
-  /** The callbacks, as `PROPERTY.CALLBACK`, that missed their events in every run, with the reason. */
+  /**
+   * The callbacks that seem to have missed their events in every run. Each is listed as `PROPERTY.CALLBACK`, with the
+   * reason.
+   */
   get unusedCallbacks(): readonly (readonly [name: string, why: string])[] {
     const unused = [...this.idle].filter(
       ([name, { seeds }]) => name.includes('.') && !this.checks.has(name) && seeds === this.runs,
@@ -71,7 +74,7 @@ export class ExaminedTotals {
     return { ...this.succeeded, ...others };
   }
 
-  /** Explains why a check shows nothing, or returns null if it has evidence. */
+  /** Explains why a check examined nothing, or returns null if the check has evidence. */
   whyIdle(name: string): string | null {
     const idle = this.idle.get(name);
     if (idle?.seeds === (this.checks.get(name)?.runs ?? this.runs)) return idle.why;

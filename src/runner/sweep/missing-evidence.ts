@@ -65,14 +65,15 @@ function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[
   if (!hasVerdict && total(mains) === 0 && scenario.expect.isUnchecked !== true)
     return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`]];
   if (scenario.expect.isUnchecked) return [];
-  // A server that other checks examine may run forever on purpose.
+  // A server's main function may run forever on purpose, so a gap is only a note if some expectation has a verdict.
   const gap = (severity: Diagnostic['severity'], message: string): Gap =>
     hasVerdict ? ['note', message] : [severity, `${message}. ${WITHOUT_CHECKS}`];
   const scripts = examined.unfinishedScripts;
   const waiting = Object.keys(mains).filter((role) => mains[role] === 0 && !scripts.some((each) => each.role === role));
   return [
     ...waiting.map((role) => gap('warning', `the main function of ${role} did not finish in any seed`)),
-    // A server's script ends as soon as it listens, so it is no evidence for a client that never reached its assertions.
+    // Unfinished scripts are reported by role. A server's script ends as soon as the server listens, which does not
+    // show that a client's script reached its assertions.
     ...scripts.map(({ role, tally: { seeds, lowest }, isEverySeed }) => {
       const where = isEverySeed ? 'any seed' : `seed ${lowest}${seeds > 1 ? ` and ${seeds - 1} more` : ''}`;
       const message = `the script of ${role} did not reach its end in ${where}, so its remaining assertions did not run`;
