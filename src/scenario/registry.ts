@@ -45,7 +45,10 @@ export interface Programs {
   problemWith(command: readonly string[], build?: GoBuild): string | null;
 }
 
-/** The information needed to validate a scenario with `speaks: sockets`. Each `problemWith` also loads its argument. */
+/**
+ * The information needed to validate a scenario with `speaks: sockets`. The `problemWith…` methods also load the
+ * program or file that they check.
+ */
 export interface ServerSupport {
   define(run: ServerOptions['run']): ProtocolDefinition;
   problemWithProgram(path: string): string | null;

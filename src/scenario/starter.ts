@@ -78,7 +78,8 @@ function faultLines({ survives, leaderRole, name, runsPrograms, isDetector }: Pr
   return [
     heading,
     'faults:',
-    // A detector's properties concern permanent failures, and its timing depends on the phase of its heartbeats.
+    // The properties of a failure detector concern permanent failures, so its fault lasts forever. The fault's time is
+    // a range, because the detection time depends on when the fault occurs between two heartbeats.
     `  - { at: ${isDetector ? '2..3s' : '2s'}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
     '  # To trigger a fault on an event: { when: { observe: crash }, pause: any, for: 500ms }',
     random,

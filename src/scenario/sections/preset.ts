@@ -70,7 +70,10 @@ function configOf(protocol: MapTree, problems: Problems): readonly MapEntry[] {
   return [];
 }
 
-/** Names the keys that may make the real product behave differently from the model, and counts the others. */
+/**
+ * Reports the configuration keys that the preset ignores. Keys that may make the real product behave differently from
+ * the model are listed by name. Keys that are irrelevant to failover are only counted if there are many.
+ */
 function noteIgnored(preset: Preset, entries: readonly MapEntry[], problems: Problems): void {
   const ignored = entries.filter(({ key }) => kindOf(preset, key) !== 'setting');
   const keysOf = (kind: string) => ignored.filter(({ key }) => kindOf(preset, key) === kind).map(({ key }) => key);
@@ -89,7 +92,7 @@ function noteIgnored(preset: Preset, entries: readonly MapEntry[], problems: Pro
   );
 }
 
-/** Reads the settings among the keys of a product, and corrects them as the product does. */
+/** Reads the configuration keys that the preset models, and adjusts their values as the real product does. */
 function settingsOf(preset: Preset, given: MapTree, problems: Problems): ValuesOf<Fields> {
   const byName = new Map(given.entries.map((entry) => [settingAt(preset, entry.key), entry]));
   const entries = [...byName].flatMap(([key, entry]) =>

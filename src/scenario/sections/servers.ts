@@ -39,7 +39,7 @@ export function readServers(
     ),
     fileSystem: fileSystem !== null && readLeaf(fileSystem, FILE_SYSTEM, problems) === 'ext4' ? 'ext4' : 'posix',
     options: given === null ? {} : (dataOf(given) as ServerOptions['options']),
-    // A build may take minutes, so it waits until the other fields are correct.
+    // A build may take minutes, so the program is built only if the other fields have no errors.
     run: readRun(tree, problems.errors.length > before ? null : support, problems),
   };
   const faultModel = readFaultModel(field('survives'), reading);
@@ -61,12 +61,13 @@ export function readServers(
     });
   }
   const base = support.define(run);
-  // Only logs with terms, and async programs, can tell whether two leaders share a term.
+  // The properties need to know whether two leaders share a term, so they are kept only if a log pattern captures an
+  // epoch.
   const hasEpochs = logs.some(({ match }) => groupsOf(match).includes('epoch'));
   const protocol = {
     ...base,
     ...faultModel,
-    // Like Go, this skips the major version at the end of an import path.
+    // The name omits a major version suffix of the import path, such as `/v2`, as Go does when it names a binary.
     name: nameOf([commands[0]![0]!.replace(/(?<=\w)\/v\d+$/, '')]),
     heldRoles: [...new Set([...base.heldRoles, ...logs.flatMap(({ role }) => role ?? [])])],
     properties: hasEpochs ? base.properties : [],

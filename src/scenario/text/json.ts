@@ -1,7 +1,10 @@
 import type { MapEntry, Source, Tree } from './tree.js';
 import { DEEPEST } from './yaml-limits.js';
 
-/** Longer texts may exceed the limits that the YAML parser enforces. */
+/**
+ * The maximum length of a text for this parser. Longer texts are left to the YAML parser, because they may exceed its
+ * limits.
+ */
 const LONGEST = 50_000;
 
 /**

@@ -120,7 +120,8 @@ class Converter {
     const { value } = node;
     const known = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
     const text = typeof value === 'string' ? value : (node.source ?? String(value));
-    // An integer that a number would round keeps its digits as a string, which numeric fields refuse.
+    // An integer that is too large to represent exactly is kept as a string. Numeric fields then reject it instead of
+    // using a rounded value.
     const isRounded = typeof value === 'number' && /^[-+]?\d{16,}$/.test(text) && !Number.isSafeInteger(value);
     return { kind: 'scalar', value: isRounded ? text : known ? value : null, text, span, size: 1 };
   }
