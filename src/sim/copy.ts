@@ -1,4 +1,4 @@
-/** Receives the values that cannot be copied. Such a value is passed on as it is. */
+/** Is notified of each value that cannot be copied. The copy then refers to the original value. */
 export interface CopyWatcher {
   /** @param what a description such as 'a function' */
   cannotCopy(what: string): void;

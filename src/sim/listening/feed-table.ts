@@ -185,7 +185,7 @@ export class FeedTable implements Feeds {
     for (const listener of this.end) listener.onEnd();
   }
 
-  /** How many events there have been so far, by the name of their callback. */
+  /** Returns the number of events so far, keyed by the name of the listener callback that receives them. */
   eventCounts(): ReadonlyMap<string, number> {
     const counts = new Map(Object.entries(this.counts));
     for (const { callback, count } of this.kinds.items()) counts.set(callback, (counts.get(callback) ?? 0) + count);

@@ -9,7 +9,7 @@ interface Held {
   hasLeftRole: boolean;
 }
 
-/** Messages that wait until their receiver takes the role again that it had when they arrived. */
+/** Holds each message until its receiver re-enters the role that it had when the message arrived. */
 export class HeldMessages {
   private readonly core: Core;
   private held: Held[] = [];

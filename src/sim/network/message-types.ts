@@ -7,7 +7,10 @@ export interface Interception {
   readonly isDuplicated: boolean;
   /** The extra delay in microseconds, which also applies to a duplicate. */
   readonly extraDelay: number;
-  /** Makes an arriving message wait in `HeldMessages`. Connections deliver in order, and ignore this. */
+  /**
+   * If set, an arriving message waits in `HeldMessages`. This field is ignored on connections, which must deliver
+   * messages in order.
+   */
   readonly isHeld?: true;
 }
 

@@ -46,7 +46,10 @@ export class LocalHost implements Host, CopyWatcher {
     this.options = this.copies ? ownOptions(options as object) : options;
   }
 
-  /** Prepares a value that enters or leaves the node, so that the node shares no object with anything else. */
+  /**
+   * Copies a value that enters or leaves the node, so that the node shares no object with other nodes or the kernel. If
+   * `copies` is false, the value is returned unchanged.
+   */
   isolated<T>(value: T): T {
     return this.copies ? copyOf(value, this) : value;
   }
@@ -67,7 +70,7 @@ export class LocalHost implements Host, CopyWatcher {
       nodes = [...servers, ...services].filter((node) => this.simulation.plays(node, role));
       this.byRole.set(role, nodes);
     }
-    // The caller may sort or change its list.
+    // Return a copy, because the caller may sort or modify the list.
     return nodes.slice();
   }
 

@@ -71,7 +71,10 @@ export class Machine {
   hasQuit = false;
   /** True if the process was killed or stopped but its host is still up. */
   refusesConnections = false;
-  /** What the host still delivers for the last process that ended. It accompanies every connection reset. */
+  /**
+   * The data that the host still delivers on behalf of the last process that ended. Every connection reset carries this
+   * data.
+   */
   orphanedSockets: Message | null = null;
   /** How the running process will end if it is ended now. */
   ending: ProcessEnd = 'crash';
