@@ -190,7 +190,9 @@ function exploredNotes({ coverage, found, unconfirmed, scenario, question, plan 
   if (found !== null) return method;
   if (unconfirmed !== null) {
     const why = `The search saw a violation of ${unconfirmed} that a replay did not reproduce. The property may depend on time or on a module variable.`;
-    return [`${why} Remove it from 'expect.always' to explore the others, and check it with seeds.`];
+    return [
+      `${why} To explore the other properties, remove ${unconfirmed} from 'expect.always'. Check ${unconfirmed} with a sweep instead.`,
+    ];
   }
   const hasNoProperty = question.goal === null && scenario.expect.isUnchecked && scenario.expect.never.length === 0;
   const fewer = scenario.nodes.length > 3 ? '--set nodes=3, or allow fewer' : 'allow fewer';

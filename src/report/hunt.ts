@@ -18,7 +18,8 @@ export function huntReport(result: HuntResult): CommandReport {
 
 export function huntText(result: HuntResult, painter: Painter, columns: number): string {
   const { diagnostics, regressions, findings, seeds } = result;
-  // Failures end the search early, and each failing run too, so the coverage of such a hunt means little.
+  // Do not list unreached marks if a seed failed. A failure ends both its run and the search early, so coverage is
+  // incomplete anyway.
   const unreachedMarks = seeds.failed > 0 ? [] : result.unreachedMarks;
   return stack([
     [headline(result, painter)],
@@ -65,7 +66,7 @@ function counterexampleLines({
   const summary = printable(`✖ ${property === 'lost-seed' ? `LOST  seed ${seed}` : property}: ${message}`);
   const scenario = ['', ...text.trimEnd().split('\n')];
   if (file === null) return [summary, ...scenario];
-  // An artifact holds the scenario as it was before shrinking.
+  // An artifact holds the scenario as it was before shrinking, so the shrunk scenario is printed as well.
   return [summary, `Reproduce: ${commandFor(file)}`, ...(isShrunk && isArtifact(file) ? scenario : [])];
 }
 

@@ -125,7 +125,7 @@ class TraceDescriber {
   }
 
   private weigh({ kind, verb, phase, intercepted, duplicate, refused }: TraceRow): Weight {
-    // The rows of the fault itself follow.
+    // A test's request to start or end a fault is a detail, because the fault has its own rows later in the trace.
     if (kind === 'test:fault' || kind === 'test:recovery') return 'detail';
     if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
     if (kind === 'fault') return isShownByNodes(verb) ? 'detail' : 'event';

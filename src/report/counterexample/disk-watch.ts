@@ -19,7 +19,10 @@ export class DiskWatch {
   /** The writes that are lost in a later crash. */
   private readonly lost = new Set<TraceRow>();
 
-  /** The nodes whose durable data a fault may have changed. The trace does not show what their disks hold. */
+  /**
+   * The nodes whose durable data a fault may have changed. The contents of their disks cannot be derived from the
+   * trace.
+   */
   private readonly altered = new Set<unknown>();
 
   private readonly format: (value: unknown) => string;

@@ -1,4 +1,5 @@
-// A server logs hundreds of lines in a run. A counterexample shows those that a healthy server did not log.
+// Selects the log lines for a counterexample. A server logs hundreds of lines in a run, so a counterexample shows only
+// the lines that a healthy server did not log.
 import type { TraceRow } from '../../runner/result.js';
 import type { Painter } from '../painter.js';
 import { cutAtWord, printable, wrap } from '../terminal/text.js';

@@ -41,7 +41,7 @@ function fieldsOf(message: unknown): readonly Field[] {
   const fields = isEnvelope ? [...fieldsOf(body), ...Object.entries(envelope)] : Object.entries(outer);
   // Async programs put call IDs and sequence numbers into fields that start with `$`.
   const own = fields.filter(([name]) => !name.startsWith('$'));
-  // They also wrap the program's own message in `body`.
+  // Async programs also wrap the program's own message in `body`, so unwrap it.
   if (own.length === 1 && own.length < fields.length && isRecord(body)) return fieldsOf(body);
   if (own.length <= MANY_FIELDS) return own;
   return own.toSorted(([, a], [, b]) => Number(isEmpty(a)) - Number(isEmpty(b)));
@@ -58,7 +58,7 @@ export function clientContentOf(message: unknown): string | null {
   const { operation, result } = message as Fields;
   const content = operation ?? result;
   if (!isRecord(content)) return null;
-  // A redirect's hint is a node ID, and the client's next request shows it as a name.
+  // Omit a redirect's hint, which is a numeric node ID. The client's next request shows the same node by name.
   const { hint: _, ...fields } = content;
   return fieldsInWords(fields);
 }

@@ -131,7 +131,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
     say('■', 'plain', `adopts configuration ${word(row.members)}`, `from entry ${word(row.index)}`),
   restore: (row) => say('▣', 'plain', `installs a snapshot up to ${word(row.index)}`),
   invoke: (row) => say('»', 'dim', `invokes ${operationInWords(row)}`),
-  // The checkers' messages and history files also call this value null.
+  // Print a null result as `null`, to match the checkers' messages and history files.
   ok: (row) => say('«', 'dim', `returns ${row.value === null ? 'null' : word(row.value)}`),
   fail: (row) =>
     say('«', row.refused === true ? 'dim' : 'warn', row.refused === true ? 'is refused' : 'fails', 'no effect'),

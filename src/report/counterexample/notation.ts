@@ -30,7 +30,10 @@ export function notationOf({ protocol: { picture }, nodes, options = {} }: Trace
   };
 }
 
-/** A bug in a picture must not hide the run. The player reports such bugs. */
+/**
+ * Calls a formatting function of a protocol's picture and ignores its errors, so that a bug in the picture does not
+ * prevent the report. The player reports such bugs.
+ */
 function attempt(format: () => unknown): string | undefined {
   try {
     const text = format();

@@ -26,7 +26,7 @@ export function isSegment(row: TraceRow): boolean {
   return segmentOf(row) !== null;
 }
 
-/** Whether a row only serves TCP, such as an acknowledgement or a retransmission timer. */
+/** Returns true if a row is internal to TCP, such as an acknowledgement or a retransmission timer. */
 export function isTransport(row: TraceRow): boolean {
   return row.kind === 'timeout' ? row.timer === 'Retransmit' : isSegment(row) && summaryOf(row) === null;
 }
@@ -46,7 +46,7 @@ export class HttpArrivals {
   readonly #seen = new Set<string>();
   readonly #requests = new Map<string, string>();
 
-  /** Returns null if the row is anything else, such as a retransmission. */
+  /** Describes the first arrival of an HTTP message. Returns null for any other row, such as a retransmission. */
   describe(row: TraceRow): string | null {
     const [segment, summary] = [segmentOf(row), summaryOf(row)];
     const id = `${row.from}/${segment?.$from}/${segment?.$seq}`;

@@ -25,10 +25,13 @@ const endings: Readonly<Record<Shrunk['end'], (runs: string) => string>> = {
   interrupted: (runs) => `Interrupted after ${runs} runs. More time may give a smaller scenario.`,
 };
 
-/** The command that continues to shrink a saved scenario. It starts its passes again, so it needs a higher limit. */
+/**
+ * Returns the command that continues to shrink a saved scenario. Shrinking then restarts from its first pass, so the
+ * command sets a higher limit on the number of runs.
+ */
 export function continueCommand(file: string, runs: number, strict: boolean): string {
   const limit = Math.max(1000, 2 * runs);
-  // A command never overwrites a scenario.
+  // Choose a new file name, because commands never overwrite a scenario.
   const output = file.replace(/(\.ya?ml)?$/i, '-smaller$1');
   return `splitbrain shrink ${quoted(file)}${strict ? ' --strict' : ''} --max-runs ${limit} -o ${quoted(output)}`;
 }

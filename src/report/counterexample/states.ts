@@ -15,7 +15,7 @@ export function statesTable(
   const involved = Object.entries(violation.status)
     .filter(([name]) => violation.nodes.length === 0 || violation.nodes.includes(name))
     .map(([name, status]) => [printable(name), status] as const);
-  // Programs often have no status.
+  // Omit the table if every status is empty, which is common for programs.
   if (involved.every(([, status]) => status !== null && Object.keys(status).length === 0)) return [];
   const table = asTable(involved, painter);
   return table.every((line) => widthOf(line) <= columns) ? table : asParagraphs(involved, painter, columns);

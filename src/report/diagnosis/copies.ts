@@ -13,7 +13,10 @@ export class Copies {
   /** How each variable last lost the value, such as `deletes log/205`. */
   readonly removals = new Map<string, string>();
   private readonly sought: Sought;
-  /** For each write that is not yet durable, oldest first, the holders before it. */
+  /**
+   * One snapshot of `holders` for each write that is not yet durable, oldest first. Each snapshot is taken before its
+   * write.
+   */
   private unsynced: Holders[] = [];
 
   constructor(sought: Sought) {

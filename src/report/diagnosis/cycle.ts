@@ -54,10 +54,11 @@ export function cycleOf(
     }
   }
   const recent = [...actions.values()].filter(({ rows }) => stillRepeats(rows, untilUs));
-  // If clients keep retrying, something that only two of their requests caused is not part of the cycle.
+  // If clients keep retrying, a client-triggered action that occurred only twice is not part of the cycle.
   const keepRetrying = recent.some((action) => action.isByClient && !occursOnlyTwice(action));
   const repeated = recent.filter((action) => !(keepRetrying && action.isByClient && occursOnlyTwice(action)));
-  // A request may cause the same messages as a timer, such as log replication. These are listed once.
+  // A request may cause the same messages as a timer, such as log replication. Such messages are listed only in the
+  // servers' chain.
   const nameOfAction = ({ rows }: Repeated) => nameOf(rows[0]!, clients);
   const ofServers = new Set(repeated.filter(({ isByClient }) => !isByClient).map(nameOfAction));
   return inCausalOrder(repeated.filter((action) => !action.isByClient || !ofServers.has(nameOfAction(action))));

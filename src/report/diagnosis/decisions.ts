@@ -60,7 +60,8 @@ export class Decisions {
     const { server, step } = first;
     const before = [...server.standings].filter(([{ index }]) => index < step.index);
     const campaign = before.slice(before.findLastIndex(([, { role }]) => role !== before.at(-1)![1].role) + 1);
-    // The message that completed the election is a vote, and so is every earlier message that says the same.
+    // The message that completed the election is assumed to be a vote. Earlier messages of the campaign with the same
+    // description count as votes too.
     const votes = [...campaign.map(([each]) => each), step].filter((each) => messageOf(each) === messageOf(step));
     return [
       ...votes.flatMap((vote) => {

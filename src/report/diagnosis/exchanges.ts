@@ -1,5 +1,5 @@
-// An assertion in a program refers to no step, and its causal chain consists mostly of TCP segments. Its timeline is
-// therefore selected from the application's own messages and output.
+// Selects the timeline for a failed assertion in a program. Such an assertion refers to no step, and its causal chain
+// consists mostly of TCP segments, so the timeline is built from the application's own messages and output.
 import { contentOf } from '../counterexample/message-fields.js';
 import { isSegment } from '../counterexample/segments.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
@@ -12,7 +12,7 @@ export function usesSockets(steps: readonly Step[]): boolean {
   return steps.some((step) => isSegment(triggerOf(step)));
 }
 
-/** Returns what a step means to the application, or null if it only serves the transport or a timer. */
+/** Describes a step in the application's terms. Returns null if the step involves only the transport or a timer. */
 function meaningOf(step: Step): string | null {
   const trigger = triggerOf(step);
   const events = step.rows.filter(({ weight }) => weight === 'event').map(({ text }) => text);

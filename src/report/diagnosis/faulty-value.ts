@@ -62,7 +62,10 @@ function replacedEntry(steps: readonly Step[], index: number): FaultyValue | nul
   return { key: '', value, summary, sinceUs: 0, visibleUs: first.timeUs, acknowledged: null, misread: null };
 }
 
-/** All no-ops look alike, so one is identified by the entry that the node last stored under its index. */
+/**
+ * Returns the entry that a node last stored at an index. All no-op commands look alike, so a no-op is identified by
+ * this entry.
+ */
 function storedEntry(rows: readonly TraceRow[], { node, index }: TraceRow): unknown {
   const changes = rows.filter((row) => row.node === node).map(changeOf);
   const entry = changes.findLast((change) => change?.variable.match(/\d+/g)?.map(Number).at(-1) === index)?.value;
@@ -102,14 +105,16 @@ function missingFrom(read: Access, accesses: readonly Access[]): FaultyValue | n
   };
   const sources = writes.filter((write) => write.effect === 'replaces' && isSeenBy(read, write));
   const replacedUntilUs = Math.max(-1, ...sources.map(visibleUs));
-  // An addition that overlapped the source is known to follow it if a read returned both.
+  // `sources` are the overwrites whose value the read returned. An addition is known to follow them if it was invoked
+  // after they became visible, or if some read returned both the addition and a source.
   const followsSource = (write: Access) =>
     write.call.timeUs > replacedUntilUs ||
     readers.some((each) => isSeenBy(each, write) && sources.some((source) => isSeenBy(each, source)));
   const missing = writes.filter(
     (write) => !isSeenBy(read, write) && followsSource(write) && visibleUs(write) < read.call.timeUs,
   );
-  // A later write explains why an earlier value is gone, but not why it is missing itself.
+  // Prefer the last missing overwrite. That write would explain why earlier values are gone, but nothing explains why
+  // its own value is missing.
   const missed = missing.findLast(({ effect }) => effect === 'replaces') ?? missing[0];
   return missed === undefined ? null : describe(missed, read, 'did not return it', visibleUs(missed));
 }

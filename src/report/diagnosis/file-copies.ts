@@ -57,7 +57,10 @@ export class FileCopies {
     return lost.length === 0 ? [] : [{ effect: 'loses', text: `loses it: ${text}` }];
   }
 
-  /** The trace does not show which unsynced changes survive, so the event states only that the sync was missing. */
+  /**
+   * Returns one event for each copy that was unsynced at a crash. The trace does not show which unsynced changes
+   * survive, so each event states only that the sync was missing.
+   */
   private crash(): readonly FileEvent[] {
     const exposed = [...this.copies.values()].filter(({ inode }) => !this.synced.has(inode));
     for (const { inode } of exposed) this.copies.delete(inode);

@@ -32,7 +32,8 @@ export function lossesAmong(
   const all = [...broadcasts.values()];
   const byReceivers = (a: readonly Step[], b: readonly Step[]) => b.length - a.length;
   const later = all.filter((drops) => drops[0]!.timeUs >= sinceUs);
-  // Operations that were already in flight may succeed after the decisive loss.
+  // Also consider drops from before the last success, because operations that were already in flight may succeed after
+  // the drop that caused the stall.
   const earlier = all.filter((drops) => drops[0]!.timeUs < sinceUs).toReversed();
   return [...later, ...earlier.toSorted(byReceivers).slice(0, 1)]
     .toSorted(byReceivers)
@@ -40,7 +41,9 @@ export function lossesAmong(
     .map((drops) => rowOf(drops, steps));
 }
 
-/** Returns the drops, in order, that their senders never made up for although they stayed up and kept their role. */
+/**
+ * Returns, in order, the dropped messages that were never resent, although their senders stayed up and kept their role.
+ */
 function neverResent(
   steps: readonly Step[],
   senders: Senders,
@@ -70,7 +73,8 @@ function neverResent(
       traffic.set(key, later);
       if (kind === 'deliver') workingLinks.add(link);
       if (kind !== 'drop') later.add(row, periodic.has(row.id));
-      // The cycle already shows an obstacle that drops every message.
+      // Skip a drop if its cause still drops every message on the link, because the report's cycle already shows that
+      // cause.
       else if (lasting.has(obstacleOf(row)) && !workingLinks.has(link)) continue;
       else if (!excused.has(from) && !later.replace(row)) lost.push(step);
     }
@@ -107,8 +111,9 @@ class LaterMessages {
   }
 
   /**
-   * Whether these messages make up for a lost one. An identical message does, and so does a larger batch with the same
-   * payload. A periodic message reports its sender's current state, so its numbers may differ from those of the lost one.
+   * Returns true if these messages replace a lost message. An identical message replaces it, and so does a larger batch
+   * with the same payload. A periodic message reports its sender's current state, so its numbers may differ from those
+   * of the lost message.
    */
   replace(lost: TraceRow): boolean {
     if (this.texts.has(textOf(lost))) return true;

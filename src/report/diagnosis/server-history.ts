@@ -39,7 +39,7 @@ export class ServerHistory {
   private role: string | null = null;
   /** The receipt of the value, until the server stores it. */
   private receipt: TimelineRow | null = null;
-  /** The node from which the value came, and the first message to it while the value was not durable. */
+  /** The node that sent the value. `earlyResponse` is the first message to that node before the value was durable. */
   private source: unknown = null;
   private earlyResponse: TimelineRow | null = null;
   private hasDrop = false;
@@ -81,7 +81,8 @@ export class ServerHistory {
       });
     }
     for (const variable of removed) {
-      // A crash between the two writes loses a value that was already durable.
+      // A deletion counts as a loss even if the same step writes the value again, because a crash between the two
+      // writes would lose a value that was already durable.
       const text = copies.holders.has(variable)
         ? `deletes ${variable} and writes it again`
         : copies.removals.get(variable)!;

@@ -53,7 +53,8 @@ export function analyzeStall(
   const successes = rows.filter(({ row }) => row.kind === 'ok');
   const success = lastSuccessOf(successes, waiting, violation.atUs);
   const lastFaultUs = rows.findLast(({ row }) => faultKinds.has(row.kind) && !row.intercepted)?.timeUs ?? 0;
-  // If no client is waiting, operations may succeed until the end, so they do not show when the stall began.
+  // A stall normally begins at the last success. If no client is waiting, operations may succeed until the end of the
+  // run, so the last fault is used instead if it is earlier.
   const sinceUs = waiting.length > 0 ? (success?.timeUs ?? 0) : Math.min(success?.timeUs ?? 0, lastFaultUs);
   const isEvent = ({ node, weight, row }: DescribedRow) =>
     weight === 'event' && !clients.has(node) && !['mark', 'vote', 'settle', 'console:output'].includes(row.kind);
@@ -61,7 +62,8 @@ export function analyzeStall(
 
   const cycleFrom = (fromUs: number) => ({ fromUs, cycle: cycleOf(steps, senders, clients, [fromUs, violation.atUs]) });
   const calm = cycleFrom(Math.max(sinceUs, lastFaultUs));
-  // Faults may continue until the violation, which leaves no calm period in which to find the cycle.
+  // If faults continue until just before the violation, there may be no fault-free period in which to find the cycle.
+  // The search then covers the whole stall.
   const isRecent = violation.atUs - lastFaultUs < (violation.atUs - sinceUs) / 10;
   const rough = calm.cycle.length === 0 && isRecent ? cycleFrom(sinceUs) : calm;
   const inCycle = new Set(rough.cycle.flatMap((action) => action.rows));
@@ -109,7 +111,8 @@ function successSentence(last: DescribedRow | undefined, rows: readonly Describe
   const whose = isOfAll ? '' : ` of ${printable(waiting.join(', '))}`;
   if (last !== undefined)
     return `The last successful operation${whose} was at ${moment(last.timeUs)} (${printable(last.node!)}: ${last.text}).`;
-  // The trace of a very long run lacks the earliest messages and operations.
+  // The trace of a very long run lacks the earliest messages and operations, so the sentence then refers to the start
+  // of the recording.
   const first = rows.find(({ row }) => row.kind === 'send');
   const start = Number(first?.row.id) > 1 ? `${moment(first!.timeUs)}, where the recording begins` : 'the run began';
   return `No operation${whose} has succeeded since ${start}.`;
@@ -161,7 +164,10 @@ function statesOf({ status, nodes }: RunViolation, rows: readonly DescribedRow[]
   );
 }
 
-/** A program's state includes its whole disk. Keys without a number, such as `term`, are worth showing among log entries. */
+/**
+ * Adds a field for each disk key that contains no digit, such as `term`. A program's state includes its whole disk, and
+ * a large disk is abbreviated, which would hide these keys along with the numbered log entries.
+ */
 function withDiskKeys(state: Status): Status {
   const { disk } = state;
   if (typeof disk !== 'object' || disk === null || !isShortened(inFull(disk))) return state;

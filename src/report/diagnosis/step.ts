@@ -37,7 +37,8 @@ export function stepsOf(shown: readonly DescribedRow[]): readonly Step[] {
   const steps: (Step & { readonly rows: DescribedRow[] })[] = [];
   const running = new Map<string | null, (typeof steps)[number]>();
   for (const row of shown) {
-    // Log lines cause nothing, and may contain wall-clock times that would make the report differ between runs.
+    // Skip log lines. They never cause other events, and they may contain wall-clock times that would make the report
+    // differ between runs.
     if (row.row.stream === 'stderr') continue;
     const { node, timeUs } = row;
     const current = running.get(node);

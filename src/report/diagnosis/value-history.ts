@@ -30,7 +30,7 @@ export function valueHistoryOf(
   const servers = Object.keys(violation.status).map((name) => new ServerHistory(name, value, senders, words));
   const endUs = value.misread?.timeUs ?? violation.atUs;
   for (const step of steps) if (step.timeUs <= endUs) servers.find(({ name }) => name === step.node)?.follow(step);
-  // Nothing can be said about a program whose encoding hides the value.
+  // If no server appears to have seen the value, the program's encoding may hide it, so no history is reported.
   if (!servers.some(({ isAware }) => isAware)) return null;
   const decisions = new Decisions(servers, value, senders).rows(words.leaderRole);
   return {

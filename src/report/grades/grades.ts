@@ -17,7 +17,10 @@ export interface ScenarioGrade extends Points {
   readonly skipped: boolean;
   /** The counterexample, or an empty string. */
   readonly text: string;
-  /** The command that shows the failure again: where `grade` ran, and in a student's own lab folder. */
+  /**
+   * The command that reproduces the failure, in two forms: for the directory in which `grade` ran, and for a student's
+   * own lab folder.
+   */
   readonly reproduce: { readonly here: string; readonly inLab: string } | null;
   /** The path of a page that replays the failure. */
   readonly page: string | null;
@@ -42,6 +45,8 @@ export interface SubmissionGrade extends Points {
 export interface GradeReport {
   readonly lab: string;
   readonly submissions: readonly SubmissionGrade[];
-  /** The submission folders that were not graded because grading was interrupted or the machine kept killing it. */
+  /**
+   * The submission folders that were not graded, because grading was interrupted or its process was repeatedly killed.
+   */
   readonly ungraded: readonly string[];
 }

@@ -14,7 +14,8 @@ import { suspicions } from './suspicions.js';
 /** The first time that a run reaches each coverage mark, explained in the protocol's own words. */
 const marks: Topic = ({ protocol }) => {
   const reached = new Set<unknown>();
-  // Without elections or suspicions, marks are the main events.
+  // Marks get a higher weight if the protocol has neither elections nor suspicions, because marks are then its main
+  // events.
   const weight = (protocol.leaderRole ?? null) === null && protocol.isDetector !== true ? 2 : 1;
   return ({ kind, node, name }) => {
     if (kind !== 'mark' || reached.has(name) || !Object.hasOwn(protocol.marks, String(name))) return;

@@ -81,7 +81,8 @@ class SuspicionWatch {
     if (context.isCut(by, suspect)) return `${suspect} is running, but its link from ${by} is cut`;
     if (this.haveLied.has(suspect)) return `${suspect} was Byzantine earlier`;
     if (change !== undefined) return `${suspect} ${change.kind === 'restart' ? 'restarted' : 'resumed'} ${ago} ago`;
-    // Other protocols also suspect a node that runs but makes no progress, and are right to.
+    // Only a failure detector's suspicion is called a false positive. Other protocols may correctly suspect a node that
+    // is running but makes no progress.
     return protocol.isDetector === true ? `a false positive: ${suspect} is running` : `${suspect} is running`;
   }
 }

@@ -1,7 +1,7 @@
 import type { RunViolation, Verdict } from '../../runner/result.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 
-/** The most trace rows that a page embeds. */
+/** The maximum number of trace rows that a page embeds. */
 export const MOST_RECORDED_ROWS = 1_000_000;
 
 /**

@@ -9,7 +9,7 @@ export const verbose: Reporter = {
   needsCounterexamples: true,
   needsRuns: true,
   report: (results, context) => [textFor(results, context, true)],
-  // The default report of a history is already complete.
+  // The verbose report of a command is the same as its default report, which is already complete.
   command: (report, layout) => report.text(layout),
   histories: usual.histories,
 };

@@ -15,7 +15,7 @@ export const mermaid: TraceFormat = {
   extensions: ['mmd', 'mermaid'],
   write(trace, setting, part = {}) {
     const { title, participants, down, items } = sequenceOf(trace, setting, part, MOST_ITEMS);
-    // Node names could be keywords, such as `end` or `loop`.
+    // Use generated IDs, because a node name could be a Mermaid keyword such as `end` or `loop`.
     const idOf = (name: string) => `p${participants.indexOf(name) + 1}`;
     const everyone = participants.length > 1 ? `p1,p${participants.length}` : 'p1';
     const drawn = new Set<Arrow>();

@@ -29,7 +29,7 @@ export const shiviz: TraceFormat = {
       clocks.set(node, clock);
       if (kind === 'send') sent.set(row.id, clock);
       const { text, note } = narrate(row, words);
-      // The pattern would take a description that starts with a brace for a vector clock.
+      // Prefix a description that starts with a brace, because ShiViz's pattern would parse it as a vector clock.
       const verb = text.trimStart().startsWith('{') || text.trim() === '' ? 'prints ' : '';
       const event = `${(timeUs / 1e6).toFixed(6)} ${verb}${text}${note === null ? '' : ` (${note})`}`;
       yield `${printable(event)}\n${node} ${JSON.stringify(clock)}\n`;

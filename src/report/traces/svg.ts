@@ -44,7 +44,8 @@ class Drawing {
     const sent = new Set<Arrow>();
     let y = TOP;
     for (const item of sequence.items) {
-      // An arrival without a send carries the arrow's label.
+      // If a message's send is not in the diagram, its label is drawn at the arrival, which then needs the height of a
+      // send.
       y += HEIGHTS[item.kind === 'arrival' && !sent.has(item.arrow) ? 'send' : item.kind];
       if (item.kind === 'send') sent.add(item.arrow);
       this.rows.set(item, item.kind === 'note' ? y - 9 : y);

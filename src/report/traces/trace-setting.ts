@@ -1,6 +1,9 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 
-/** What is needed from a scenario to present its trace. A `Scenario` is one, and so is plain data that a page embeds. */
+/**
+ * The parts of a scenario that are needed to present its trace. Both a `Scenario` and the plain data that a page embeds
+ * satisfy this interface.
+ */
 export interface TraceSetting {
   readonly name: string;
   readonly protocol: Pick<
