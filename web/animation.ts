@@ -214,7 +214,10 @@ export interface FaultBand {
 export type Answer =
   | { readonly kind: 'progress'; readonly share: number }
   | { readonly kind: 'animation'; readonly animation: Animation }
-  /** A recording to show if no other answer arrives within `waitMs`. */
+  /**
+   * A recording whose history has not been checked yet. The page shows it if the worker sends no other response within
+   * `waitMs`.
+   */
   | { readonly kind: 'unchecked'; readonly animation: Animation; readonly waitMs: number }
   /** The timeline is sent after the recording, because it takes longer to format and playback does not need it. */
   | { readonly kind: 'timeline'; readonly timeline: readonly TimelineRow[]; readonly counterexample: readonly Cause[] }

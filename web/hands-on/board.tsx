@@ -12,7 +12,8 @@ const redo = () => rewindTo(session.value!.commands.length + 1);
 
 function onKey(event: KeyboardEvent): void {
   const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event;
-  // The player's shortcuts listen on the window, and would move away from the current state.
+  // Stop key events here. The player's shortcuts listen on the window, and would move playback away from the session's
+  // current state.
   if (!ctrlKey && !metaKey) event.stopPropagation();
   if (key === 'Escape') closeMenu();
   if (altKey || (target as Element).closest('select, input[type=text], [contenteditable=true]') !== null) return;

@@ -6,7 +6,7 @@ import { address } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import type { Steered, SteerRequest } from './steered.js';
 
-/** What the user has taken over, or null outside the hands-on mode. `commands` excludes the setup. */
+/** The current hands-on session, or null outside the hands-on mode. `commands` excludes the setup commands. */
 export const session = signal<SteerRequest | null>(null);
 /** The state after the session's commands, or null until it has been computed for the first time. */
 export const steered = signal<Steered | null>(null);
@@ -55,7 +55,10 @@ function stopWorker(): void {
   worker = null;
 }
 
-/** Does nothing while a command is being played, because the user chose the new command in an outdated state. */
+/**
+ * Changes the session and plays it again. The change is ignored while a command is being played, because the user chose
+ * it based on an outdated state.
+ */
 function change(part: Partial<SteerRequest>, thenUndone: readonly string[]): void {
   if (session.value !== null && !isBusy.value) play({ ...session.value, ...part }, thenUndone);
 }
@@ -88,7 +91,8 @@ async function play(request: SteerRequest, thenUndone: readonly string[]): Promi
 function show(request: SteerRequest, result: Steered, thenUndone: readonly string[]): void {
   const { animation, takeover, played } = result;
   session.value = { ...request, from: takeover, commands: request.commands.slice(0, played) };
-  // If a different bug or an outdated link stops a sequence of commands, the rest can still be inspected.
+  // A different bug or an outdated link can make a command in a sequence impossible. Keep the unplayed commands in the
+  // redo list, so that the user can still inspect them.
   const rest = request.commands.slice(played);
   undone.value = rest.length > 1 ? [...rest, ...thenUndone] : thenUndone;
   steered.value = result;

@@ -75,7 +75,7 @@ let whole: { readonly animation: Animation; readonly text: string } | null = nul
 
 export function show(index: number): void {
   leaveHandsOn();
-  // The run of the previous step must not arrive after this step has opened.
+  // Cancel any running simulation, so that the previous step's run is not displayed after this step has opened.
   if (state.progress.value !== null) stop();
   batch(() => {
     at.value = index;

@@ -125,7 +125,8 @@ function Task({ exercise }: { readonly exercise: Exercise }) {
   const value = useSignal(typeof kept === 'string' ? kept : exercise.value);
   const tried = useSignal<string | null>(null);
   const mark = state.mark.value;
-  // The run next to the exercise reports its progress too, but must not block an attempt.
+  // Show progress only while an attempt is being checked. The run next to the exercise uses the same progress signal,
+  // and must not block a new attempt.
   const share = tried.value === null || mark !== null ? null : state.progress.value;
   const problems = state.problems.value;
   const text = solved(exercise, value.value);

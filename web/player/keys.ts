@@ -51,7 +51,7 @@ export function onKey(event: KeyboardEvent): void {
   const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
   if (isIn('input, select, textarea, [contenteditable]')) return;
   const action = keys[key];
-  // A focused control keeps the keys that activate it.
+  // If the focused control is activated by this key, do not treat the key as a shortcut.
   if (action === undefined || (key === 'Enter' && isIn('a[href]'))) return;
   if ((key === ' ' || key === 'Enter') && isIn('button, summary')) return;
   event.preventDefault();

@@ -29,6 +29,6 @@ function followLink(): void {
 
 state.hasReport.value = 'sweep' in opening;
 followLink();
-// A link that is pasted into the address bar of this page does not reload it.
+// Pasting a link to this page into the address bar does not reload the page, so follow the link here.
 addEventListener('hashchange', followLink);
 render(<Page />, document.getElementById('app')!);

@@ -119,7 +119,7 @@ export function WhatIf() {
   );
 }
 
-/** The ways to take the run elsewhere: a link, a diagram or a command. */
+/** The controls for sharing the run as a link, a diagram or a command. */
 function Sharing() {
   const { command, verdict, hash, events } = animation.value!;
   const asked = order.value!;

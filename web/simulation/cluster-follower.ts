@@ -32,7 +32,8 @@ export class ClusterFollower {
       scenario.protocol.picture ?? (isDetector ? { cluster: () => new SuspicionPainter() } : {});
     const options = { model: scenario.clients.workload?.model ?? null, ...scenario.options };
     const context = { servers: simulation.servers.map((id) => simulation.nameOf(id)), options };
-    // The compiler has checked the results of the bundled pictures, but only for the bundled nodes.
+    // The results of a bundled picture need no validation, because the compiler has checked their types. This holds
+    // only if the picture is used with its bundled node class.
     const isBundled = protocols.some(
       (protocol) => protocol.picture === picture && protocol.node === scenario.protocol.node,
     );

@@ -63,7 +63,7 @@ export class Follower {
   private readonly entries = new Dictionary<EntryLabel>();
   private observedCommit = 0;
   private isDiskChanged = true;
-  /** True after a crash or restart, which can change the stored data without a trace row for each. */
+  /** True after a crash or restart. Either event can change the stored data without a trace row for each change. */
   private isLogReplaced = false;
 
   /** @param logName the name of the log to draw */

@@ -112,7 +112,7 @@ export class Painter {
 
   draw(nodes: readonly PicturedNode[]): ClusterPicture {
     const { cluster } = this;
-    // A painter that has missed events would draw a wrong picture.
+    // If `onEvent` has failed, the picture has missed events and would be wrong, so it is not drawn.
     if (cluster === undefined || this.failed.has('cluster().onEvent')) return {};
     return this.call('cluster().draw', () => cluster.draw(nodes)) ?? {};
   }

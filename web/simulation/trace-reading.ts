@@ -23,7 +23,7 @@ export function readingOf(rows: readonly TraceRow[], setting: TraceSetting, { vi
     ...columnsOf(rows, numberOf),
     title: setting.name,
     protocol: protocol.name,
-    // Every program may announce a leader, but one that announces no role at all has none by design.
+    // Any program may announce a leader. If no node announces any role, the protocol is assumed to have no leader.
     leaderRole: rows.some(({ kind }) => kind === 'role') ? words.leaderRole : null,
     epochWord: words.epoch,
     isDetector: protocol.isDetector === true,

@@ -70,7 +70,10 @@ export class TracedNode {
     this.isByzantine.set(count, isByzantine);
   }
 
-  /** After a disk fault, the trace does not show which of the earlier writes a restarted node finds. */
+  /**
+   * Forgets the node's stored data. After a disk fault, the trace does not show which earlier writes a restarted node
+   * still has.
+   */
   forgetDisk(count: number): void {
     for (const track of this.status.values()) track.set(count, 'unknown after a disk fault');
   }

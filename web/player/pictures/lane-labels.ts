@@ -5,7 +5,10 @@ import { arrow, type Pen } from './shapes.js';
 import { sans, type Theme } from './theme.js';
 import { gutter } from './time-axis.js';
 
-/** A lower lane has no room for text between its own labels and those of the next lane. */
+/**
+ * The minimum lane height for message labels. A smaller lane leaves no room for text between its own labels and those
+ * of the next lane.
+ */
 const LEAST_LANE = 22;
 /** If more messages than this are in view, only those of the counterexample are labelled. */
 const MOST_LABELLED = 80;

@@ -132,7 +132,7 @@ export function labelOfServer(scene: Scene, index: number, isOfInterest: boolean
   return { ...place, radius: place.size + 3, lines: isOfInterest || state === 'down' ? [name] : [] };
 }
 
-/** The most characters in a line that shows a field. */
+/** The maximum number of characters in a line that shows a field. */
 const FIELD_WIDTH = 30;
 
 /** If the protocol does not label its nodes, shows the values that a node stored last, and then its status. */
