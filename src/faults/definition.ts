@@ -92,7 +92,7 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   readonly subject: Kind;
   /** True if the fault can target clients. Clients are on the network, but have no disk and do not run the protocol. */
   readonly clients?: boolean;
-  /** True if the fault can target a client by its name, although a region stands only for its servers. */
+  /** True if the fault can target a client by name. A region used as a target still selects only its servers. */
   readonly namedClients?: boolean;
   /**
    * The `explore` budget that covers this fault's effects, or `always` if the fault only drops or delays messages. This

@@ -47,7 +47,7 @@ export interface Trigger {
   readonly from: Target | null;
   readonly to: Target | null;
   readonly node: Target | null;
-  /** Only messages count whose sender has writes that are not yet durable. */
+  /** If set, a message matches only if its sender has writes that are not yet durable. */
   readonly unsynced?: true;
   readonly nth: number;
   readonly every: boolean;
