@@ -132,7 +132,7 @@ class Checker {
       this.report(false, line, `"${says}" happens at ${all.slice(0, 3).join(', ')}, not after ${seconds(afterUs)}`);
       return;
     }
-    // The intended event often exists with slightly different wording.
+    // The intended event often exists with slightly different wording, so look for a similar event to suggest.
     const [subject = ''] = says.split(' ');
     const near = lines.filter(({ timeUs, text }) => timeUs >= afterUs && text.startsWith(`${subject} `)).slice(0, 4);
     const instead = near.map(({ timeUs, text }) => `\n    ${seconds(timeUs)}  ${text.split('\n').at(-1)}`).join('');
@@ -263,7 +263,10 @@ class Checker {
   }
 }
 
-/** Returns likely attempts of a student: each end of a range on its own, and a tenth and ten times the answer. */
+/**
+ * Returns values that a student is likely to try: each end of a range on its own, a tenth of the answer, and ten times
+ * the answer.
+ */
 function valuesNear(answer: string): readonly string[] {
   const [, low, high, unit] = /^([\d.]*\d)\.\.([\d.]+)(\D*)$/.exec(answer) ?? [];
   const scaled = [0.1, 10].map((factor) =>

@@ -9,9 +9,9 @@ export interface Lesson {
   readonly introduction: readonly Block[];
   readonly runs: readonly LessonRun[];
   readonly steps: readonly Step[];
-  /** The `data:` URL of each image, keyed by its path in the lesson. Only a page has images. */
+  /** The `data:` URL of each image, keyed by its path in the lesson. This field is set only in a generated web page. */
   readonly images?: Readonly<Record<string, string>>;
-  /** The modules of the lesson's own protocol. Only a page has them. */
+  /** The modules of the lesson's own protocol. This field is set only in a generated web page. */
   readonly protocol?: CarriedModules | null | undefined;
 }
 

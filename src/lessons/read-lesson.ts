@@ -37,7 +37,10 @@ class Reader {
   private step: (Omit<Draft<Step>, 'question'> & { question: Option[] | null }) | null = null;
 
   private readonly markdown = new MarkdownReader((link) => this.anchor(link));
-  /** The options of a question are not part of the run's sequence of moments. */
+  /**
+   * Reads the options of a question. Anchor links in options become plain text, because they are not part of the run's
+   * sequence of moments.
+   */
   private readonly plain = new MarkdownReader(({ text }) => ({ kind: 'text', text }));
 
   read(token: MarkedToken): void {
