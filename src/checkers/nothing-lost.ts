@@ -72,7 +72,8 @@ class NothingLost implements Listener {
     const { world, inconclusive } = this.context;
     if (this.writes.length === 0) return;
     const unread = world.servers.filter((server) => !this.last.has(server));
-    if (unread.length > 0) inconclusive(`not read at the end: ${unread.map((node) => world.nameOf(node)).join(', ')}`);
+    if (unread.length > 0)
+      inconclusive(`no final read succeeded on ${unread.map((node) => world.nameOf(node)).join(', ')}`);
     for (const read of this.last.values()) this.checkRead(read);
   }
 

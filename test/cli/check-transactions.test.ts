@@ -121,7 +121,7 @@ describe('an invalid transaction history is rejected with a line number', () => 
   const call = '{:type :invoke, :process 0, :f :txn, :value [[:append x 1] [:r y nil]]}';
 
   it.each([
-    ['single operations', ['{:type :invoke, :process 0, :f :read}'], 'history.edn:1: expected transactions'],
+    ['single operations', ['{:type :invoke, :process 0, :f :read}'], "history.edn:1: the field 'f' is 'read'"],
     ['no list', ['{:type :invoke, :process 0, :f :txn, :value 5}'], 'history.edn:1: expected a list of operations'],
     ['a step of the other model', [call.replace(':append', ':w')], 'expected "r" or "append" for list-append'],
     ['a write of null', [call.replace('x 1', 'x nil')], 'expected a value to write, found null in ["append","x",null]'],

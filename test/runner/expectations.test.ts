@@ -257,7 +257,7 @@ describe('eventually', () => {
     const forEver = '{ at: 2s, crash: [n1, n2], for: forever }';
     const result = raft('{ progress: true, within: 5s, after: settle }', forEver);
     expect(result.verdict).toBe('inconclusive');
-    expect(result.expectations[0]!.detail).toBe('not reached by the end of settle, which ends before this bound');
+    expect(result.expectations[0]!.detail).toBe('the run ended before this bound had passed; increase run.settle');
   });
 
   it('detects a leader and convergence', () => {

@@ -55,7 +55,7 @@ export class Transitions {
    * @param merges true to merge states that no read can distinguish, which shrinks the search if only a verdict is
    * needed
    * @param states the states that are already interned
-   * @param many the number of operation kinds at which a collection switches to shared states
+   * @param many from this number of operation kinds on, the states of a collection share their common data
    */
   constructor(model: Model, kinds: readonly Kind[], merges = false, states = new Interner(), many?: number) {
     this.model = model;

@@ -86,7 +86,9 @@ export class TransactionLog implements EventSink {
   /** @throws Error that describes the expected and the actual input, if the event is malformed */
   append(event: HistoryEvent, line: number): void {
     if (event.f !== 'txn')
-      throw new Error(`expected transactions, f 'txn' with a list of operations as its value, found f '${event.f}'`);
+      throw new Error(
+        `the field 'f' is '${event.f}', but a transaction has 'txn' in 'f' and a list of operations in 'value'`,
+      );
     if (event.type === 'invoke') this.call(event, line);
     else this.end(event, outcomes[event.type], line);
   }

@@ -13,7 +13,7 @@ import type { Stored } from '../formats/stored-format.js';
 import { InvalidScenarioError, type Selection, selectScenarios } from '../load/select.js';
 
 const HINT =
-  'The report of a whole sweep does not contain its scenarios. Use the directory and the commit in which it ran.';
+  'The report of an unsharded sweep does not include its scenario files. Run this command in the directory and at the commit where the sweep ran.';
 
 /**
  * Rebuilds the results of an unsharded sweep from its JSON report and its scenario files, so that other reports can be

@@ -1,5 +1,5 @@
 // Selects the log lines for a counterexample. A server logs hundreds of lines in a run, so a counterexample shows only
-// the lines that a healthy server did not log.
+// the lines whose pattern did not occur before the first fault.
 import type { TraceRow } from '../../runner/result.js';
 import type { Painter } from '../painter.js';
 import { cutAtWord, printable, wrap } from '../terminal/text.js';

@@ -31,8 +31,9 @@ export interface StallSteps {
   isSymptom(step: Step): boolean;
 }
 
-/** The number of events to show after the last success, and before the cycle begins. */
+/** The number of events to show from the start of the stall. */
 const FIRST_EVENTS = 6;
+/** The number of most recent events to show, excluding those in the repeating cycle. */
 const LAST_EVENTS = 5;
 /** In a larger cluster, the servers that the violation names are listed first. */
 const SERVERS_AT_MOST = 12;

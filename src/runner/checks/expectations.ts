@@ -124,7 +124,7 @@ function checkEventually(all: Case, expectation: EventuallyExpectation, index: n
   const isCut = after.kind === 'settle' && withinUs > scenario.run.settleUs;
   const lacksFault = after.kind === 'fault' && ![...evidence.fired.values()].some(({ verb }) => verb === after.verb);
   const detail = isCut
-    ? 'not reached by the end of settle, which ends before this bound'
+    ? 'the run ended before this bound had passed; increase run.settle'
     : `nothing to check: ${lacksFault ? `no '${after.verb}' fault fired` : 'no window contains an operation'}`;
   return { ...common, verdict: seedsArePartial ? 'not-judged' : 'inconclusive', detail, firstSeed: null };
 }

@@ -53,8 +53,8 @@ export class ExaminedTotals {
   }
 
   /**
-   * The callbacks that seem to have missed their events in every run. Each is listed as `PROPERTY.CALLBACK`, with the
-   * reason.
+   * The callbacks that may be misnamed: they were never called, although an observation had no listener. Each is listed
+   * as `PROPERTY.CALLBACK`, with the reason.
    */
   get unusedCallbacks(): readonly (readonly [name: string, why: string])[] {
     const unused = [...this.idle].filter(

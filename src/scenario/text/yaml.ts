@@ -101,7 +101,7 @@ class Converter {
       const keySpan = this.spanOf(key, span.start);
       const value = this.convert(pair.value, keySpan.end, depth + 1);
       if (!isScalar(key) || key.value === null) {
-        this.problems.error(keySpan, 'a key must be a plain word');
+        this.problems.error(keySpan, 'a key must be a name or a number; it cannot be null, a list or a map');
         continue;
       }
       const name = typeof key.value === 'string' ? key.value : (key.source ?? String(key.value));

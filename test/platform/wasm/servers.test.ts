@@ -132,7 +132,10 @@ describe('a Go server', { timeout: 600_000 }, () => {
 
   it.each([
     ['writable', 'n1 mapped /home/mapped for writing, which is not simulated'],
-    ['growing', 'n1 extended /home/mapped by more than 24 MB while it was mapped, which is a limit of the simulator'],
+    [
+      'growing',
+      'n1 exceeded a limit of the simulator: it extended /home/mapped by more than 24 MB while it was mapped',
+    ],
   ])('is inconclusive with a %s mapping', async (mode, why) => {
     const { violations, inconclusive } = await resultOf(scenario(['map', mode]));
     expect([violations, inconclusive[0]?.why]).toEqual([[], why]);

@@ -26,7 +26,7 @@ function callOf(promise: VirtualPromise): AsyncCall | null {
   return promises.sourceOf(promise) as AsyncCall | null;
 }
 
-/** One call of an async function. It takes the same promise jobs as a native call. */
+/** One call of an async function. It queues the same promise jobs as a native call. */
 class AsyncCall {
   readonly result = promises.pending(this);
   awaited: VirtualPromise | null = null;

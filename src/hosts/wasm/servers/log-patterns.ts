@@ -48,7 +48,7 @@ export class LogReader {
     if (this.patterns.length > 0) this.text += this.decoder.decode(bytes, { stream: true });
   }
 
-  /** Reports what the lines that have been completed since the last call mean. */
+  /** Matches each new, complete log line against the patterns, and reports the resulting marks and roles. */
   report(host: Pick<Host, 'becomes' | 'mark' | 'now'>): void {
     if (this.text === '') return;
     const lines = this.text.split(/\r?\n/).map((line) => line.slice(0, LONGEST_LINE));

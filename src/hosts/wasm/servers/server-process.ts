@@ -152,7 +152,7 @@ export class ServerProcess {
     if (error instanceof NotSimulatedError) throw new NotSimulatedError(`${name} ${error.message}`);
     if (!(error instanceof GuestFailure)) throw error;
     if (error.cause instanceof LimitExceeded)
-      throw new NotSimulatedError(`${name} ${error.message}, which is a limit of the simulator`);
+      throw new NotSimulatedError(`${name} exceeded a limit of the simulator: it ${error.message}`);
     const logged = this.wasi.streams.excerpt(readableLine).map((line) => `  ${line}`);
     const lines = [`${name} ${error.message}.`, ...(logged.length === 0 ? [] : ['From its log:', ...logged])];
     throw new ProgramError([...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'));

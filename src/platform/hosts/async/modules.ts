@@ -34,7 +34,7 @@ const simulated: Readonly<Record<string, string>> = {
   worker_threads: '{ markAsUncloneable() {} }',
 };
 
-/** Modules that are the global variable of the same name. */
+/** Each of these modules exports the global object that has the same name. */
 const GLOBALS = ['process', 'console'];
 
 const TESTING = './hosts/async/guest/modules/testing';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../sim/message.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import type { LoadBalancerOptions } from './options.js';
 
-/** The view of a backend that the balancing policies use. */
+/** The backend state that is passed to a balancing policy. */
 export interface Candidate {
   readonly node: NodeId;
   readonly weight: number;
