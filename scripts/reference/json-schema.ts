@@ -165,8 +165,7 @@ function presetSchema(
     properties: { preset: { const: name }, use: { const: protocol.name }, config, ...(properties as JsonSchema) },
     patternProperties: { [irrelevant.source]: {}, [notModelled.source]: {} },
     required: ['preset'],
-    // A section of the product's configuration may be pasted whole.
-    additionalProperties: { type: 'object' },
+    additionalProperties: false,
   };
 }
 
