@@ -15,4 +15,4 @@ variants:
   distinct-values: {}
   equal-values:
     run.seeds: 5..6
-    explore: { timers: 3, commands: [[{ propose: 1 }], [{ propose: 0 }], [{ propose: 1 }], [{ propose: 0 }]] }
+    explore: { crashes: 0, timers: 3, commands: [[{ propose: 1 }], [{ propose: 0 }], [{ propose: 1 }], [{ propose: 0 }]] }
