@@ -120,3 +120,44 @@ describe('a fault that only affects the messages of clients', () => {
     expect(outcome.result.metrics['recovery-time']).toBeUndefined();
   });
 });
+
+describe('a fault that disables the leader some time after it starts', () => {
+  const ofLeader = (leader: string) => [
+    { link: { from: leader, to: 'all' }, loss: '70%' },
+    { link: { from: 'all', to: leader }, loss: '85%' },
+    { link: { from: 'all', to: 'all' }, loss: '60%' },
+    { link: { from: leader, to: 'all' }, delay: '400ms' },
+  ];
+
+  it.each([
+    ['raft', 'leader'],
+    ['multi-paxos', 'leader'],
+    ['primary-backup', 'primary'],
+  ])('has a recovery time that covers every outage that it causes in %s', (protocol, leader) => {
+    let outages = 0;
+    for (const fault of ofLeader(leader)) {
+      for (let seed = 1; seed <= sized(2, 20); seed += 1) {
+        const faults = [{ at: '1s', for: '3s', ...fault }];
+        const { result, reference } = run(protocol, { count: 2, rate: '8/s' }, faults, seed, '200ms');
+        const during = reference.outages.filter(({ from, to }) => to > 1_000_000 && from < 4_000_000);
+        if (during.length === 0) continue;
+        outages += during.length;
+        const spanUs = during.at(-1)!.to - Math.max(during[0]!.from, 1_000_000);
+        const place = `${JSON.stringify(fault)}, seed ${seed}`;
+        expect(sampleOf(result, 'recovery-time', 0), place).toBeGreaterThanOrEqual(spanUs);
+      }
+    }
+    expect(outages).toBeGreaterThan(0);
+  });
+});
+
+it('does not attribute the loss of a leader to a fault that is ending', () => {
+  const clients = { count: 1, rate: '0.5/s', timeout: '100ms', arrivals: 'open', retry: { attempts: 1 } };
+  const faults = [
+    { at: '114ms', pause: ['n2', 'n3'], for: '600ms' },
+    { at: '9ms', isolate: ['n1', 'n2'], for: 'forever' },
+  ];
+  const outcome = run('primary-backup', clients, faults, 821, '200ms');
+  expectAgreement(outcome);
+  expect(outcome.result.metrics['recovery-time.leader']!.map(({ fault }) => fault)).toEqual([0]);
+});

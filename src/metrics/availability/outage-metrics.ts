@@ -51,7 +51,7 @@ export const recovery = defineMetrics(
       const impacts = impactsOf(run);
       const recoveries = impacts
         .filter(({ recoveredUs }) => recoveredUs !== undefined)
-        .map(({ episode, recoveredUs }) => since(episode, recoveredUs, episode.hitUs));
+        .map(({ episode, recoveredUs, onsetUs }) => since(episode, recoveredUs, onsetUs));
       const ofLeader = new Set(episodes.filter(({ disablesLeader }) => disablesLeader).map(({ id }) => id));
       const ended = episodes.filter(({ disrupts, endUs }) => disrupts && endUs !== null);
       return {

@@ -4,8 +4,7 @@ import type { MeasuredRun } from '../metric.js';
 import { lengthOf, longestOf, type Period } from './stalls.js';
 
 /** The impact of one fault on clients. A time is null if the run ended before service resumed. */
-export interface Impact {
-  readonly episode: MeasuredEpisode;
+export interface Impact extends Onset {
   /** The time at which service had recovered, or undefined if no client had a request after the fault. */
   readonly recoveredUs: Microseconds | null | undefined;
   /** The longest of the fault's outages, or the longest stall before the first answer if that is longer. */
@@ -13,22 +12,31 @@ export interface Impact {
   readonly isTolerated: boolean;
 }
 
+/** A fault, and the time from which its recovery is measured. */
+interface Onset {
+  readonly episode: MeasuredEpisode;
+  readonly onsetUs: Microseconds;
+}
+
 /** Measures every disruptive fault, and any other fault that an outage belongs to or begins in. */
 export function impactsOf({ episodes, service, outages, boundUs, unsafe }: MeasuredRun): readonly Impact[] {
   if (!service.hasOperations) return [];
-  const owners = outages.periods.map((outage) => ownersOf(outage, episodes, service.rule.deadlineUs));
-  return episodes.flatMap((episode) => {
+  const faults = onsetsOf(episodes, outages.periods, service.rule.deadlineUs);
+  const owners = outages.periods.map((outage) => ownersOf(outage, faults, service.rule.deadlineUs));
+  return faults.flatMap((fault) => {
+    const { episode, onsetUs } = fault;
     const { hitUs, endUs, disrupts } = episode;
-    const own = outages.periods.filter((_, index) => owners[index]!.has(episode));
-    const beginsInFault = ({ fromUs }: Period) => hitUs <= fromUs && fromUs <= (endUs ?? fromUs);
+    const own = outages.periods.filter((_, index) => owners[index]!.has(fault));
+    const beginsInFault = ({ fromUs }: Period) => onsetUs <= fromUs && fromUs <= (endUs ?? fromUs);
     if (!disrupts && own.length === 0 && !outages.periods.some(beginsInFault)) return [];
     const answer = firstAnswerAfter(hitUs, service);
     const ends = [...answer, ...own.map(({ resumedUs }) => resumedUs)];
-    const stalledUs = Math.max(lengthOf(longestOf(own, hitUs)), service.longestWait(hitUs, answer[0] ?? service.endUs));
-    const downUs = own.reduce((sum, period) => sum + period.untilUs - Math.max(period.fromUs, hitUs), 0);
+    const firstStallUs = service.longestWait(onsetUs, answer[0] ?? service.endUs);
+    const stalledUs = Math.max(lengthOf(longestOf(own, onsetUs)), firstStallUs);
+    const downUs = own.reduce((sum, period) => sum + period.untilUs - Math.max(period.fromUs, onsetUs), 0);
     const isUnfinished = own.at(-1)?.resumedUs === null;
     return {
-      episode,
+      ...fault,
       recoveredUs: ends.length === 0 ? undefined : ends.includes(null) ? null : Math.max(...(ends as number[])),
       stalledUs: isUnfinished ? null : stalledUs,
       isTolerated: !unsafe && !isUnfinished && Math.max(stalledUs, downUs) <= boundUs,
@@ -37,21 +45,35 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
 }
 
 /**
+ * A fault may disable the leader some time after it starts. Recovery is then measured from that time, or from the
+ * beginning of the fault's first outage if that is earlier, so that a recovery time leaves out no outage.
+ */
+function onsetsOf(episodes: readonly MeasuredEpisode[], outages: readonly Period[], deadlineUs: Microseconds) {
+  const starts = episodes.map((episode): Onset => ({ episode, onsetUs: episode.startUs }));
+  const owners = outages.map((outage) => ownersOf(outage, starts, deadlineUs));
+  return starts.map((start): Onset => {
+    const { startUs, hitUs } = start.episode;
+    const first = outages.find(({ untilUs }, index) => untilUs > startUs && owners[index]!.has(start));
+    return { episode: start.episode, onsetUs: Math.max(startUs, Math.min(hitUs, first?.fromUs ?? hitUs)) };
+  });
+}
+
+/**
  * Returns the faults to which an outage is attributed: the latest fault that was active around its start, and every
  * fault that took effect during the outage. The latest disruptive fault is included too, so that the outage is not
  * attributed only to a harmless fault that started later.
  */
-function ownersOf({ fromUs, untilUs }: Period, faults: readonly MeasuredEpisode[], deadlineUs: Microseconds) {
+function ownersOf({ fromUs, untilUs }: Period, faults: readonly Onset[], deadlineUs: Microseconds) {
   const active = faults.filter(
-    ({ hitUs, endUs }) => hitUs <= fromUs + deadlineUs && (endUs ?? fromUs) >= fromUs - deadlineUs,
+    ({ onsetUs, episode }) => onsetUs <= fromUs + deadlineUs && (episode.endUs ?? fromUs) >= fromUs - deadlineUs,
   );
-  const during = faults.filter(({ hitUs }) => fromUs <= hitUs && hitUs < untilUs);
-  return new Set([...latestOf(active), ...latestOf(active.filter(({ disrupts }) => disrupts)), ...during]);
+  const during = faults.filter(({ onsetUs }) => fromUs <= onsetUs && onsetUs < untilUs);
+  return new Set([...latestOf(active), ...latestOf(active.filter(({ episode }) => episode.disrupts)), ...during]);
 }
 
-function latestOf(faults: readonly MeasuredEpisode[]): readonly MeasuredEpisode[] {
-  const latestUs = faults.reduce((latest, { hitUs }) => Math.max(latest, hitUs), 0);
-  return faults.filter(({ hitUs }) => hitUs === latestUs);
+function latestOf(faults: readonly Onset[]): readonly Onset[] {
+  const latestUs = faults.reduce((latest, { onsetUs }) => Math.max(latest, onsetUs), 0);
+  return faults.filter(({ onsetUs }) => onsetUs === latestUs);
 }
 
 /**

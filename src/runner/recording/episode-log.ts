@@ -160,7 +160,8 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     const { world, leadership: offices } = this;
     const isHeld = (node: NodeId) =>
       world.heldFor(holder) > 0 ? node === holder : node !== holder && offices.waitFor(holder, node) > 0;
-    const involved = [...this.going].filter(({ nodes }) => nodes.some(isHeld));
+    // A fault that is ending releases its nodes one by one, and does not cause a loss of leadership by doing so.
+    const involved = [...this.going].filter(({ nodes, endUs }) => endUs === null && nodes.some(isHeld));
     const late = involved.findLast(({ entry }) => faultOf(entry).strikesLater?.(entry.modifiers) === true);
     return (late ?? involved.at(-1))?.id ?? null;
   }
