@@ -278,7 +278,7 @@ it('counts seeds without a successful operation as passed only if most seeds had
   expect(notes()).toEqual([expect.stringMatching(/^1 of the 3 seeds .* First seed 1: none$/)]);
 });
 
-it('gives the linearizability search of a hunt a smaller budget than that of a run', () => {
+it('gives the linearizability search of a hunt the same budget as that of a run', () => {
   const budgets: unknown[] = [];
   const create = (context: PropertyContext) => {
     budgets.push(context.searchBudget);
@@ -290,7 +290,7 @@ it('gives the linearizability search of a hunt a smaller budget than that of a r
   const { scenario } = new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', { ...registry, custom });
   runSeed(scenario, 1);
   withoutPause(runGenerated({ kind: 'test', document: {}, scenario }, 1, { strict: false, checkDeterminism: false }));
-  expect(budgets).toEqual([undefined, 2_000_000]);
+  expect(budgets).toEqual([undefined, undefined]);
   expect(runSeed(scenario, 1, { searchBudget: 1 }).result.inconclusive).toContainEqual(
     expect.objectContaining({ property: 'linearizable', why: expect.stringMatching(/budget ran out/) }),
   );

@@ -1,6 +1,5 @@
 import type { Interruptible } from '../../runner/turns.js';
 import type { Job } from '../job.js';
-import { SEARCH_BUDGET } from '../search-budget.js';
 import { runOne, type SeedOptions, type SeedOutcome } from '../seeds/run-one.js';
 import type { SeedsInput } from '../seeds/seeds-job.js';
 import type { Subject } from '../subject.js';
@@ -54,11 +53,10 @@ export function* runGenerated(
   const { screening } = generated;
   // A hunt reports no metrics, so the first run skips them. A failing seed runs again with metrics, because its
   // artifact includes them.
-  const limited = { ...options, searchBudget: SEARCH_BUDGET };
-  const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...limited, withoutMetrics: true }, isSample);
+  const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...options, withoutMetrics: true }, isSample);
   const { verdict } = outcome.result;
   if (verdict === 'pass' || isVacuous(outcome.result) || (screening === undefined && verdict !== 'fail'))
     return outcome;
   yield 'events';
-  return yield* runOne(generated.scenario, seed, limited, isSample);
+  return yield* runOne(generated.scenario, seed, options, isSample);
 }

@@ -12,7 +12,6 @@ export interface SeedOptions {
   readonly checkDeterminism: boolean;
   readonly record?: boolean;
   readonly withoutMetrics?: boolean;
-  readonly searchBudget?: number;
 }
 
 /** The outcome of one seed. Node states are removed from its violations; a recorded rerun provides them if needed. */
@@ -27,12 +26,12 @@ export interface SeedOutcome extends SeedRun {
 export function* runOne(
   scenario: Scenario,
   seed: number,
-  { strict, checkDeterminism, record = false, withoutMetrics = false, searchBudget }: SeedOptions,
+  { strict, checkDeterminism, record = false, withoutMetrics = false }: SeedOptions,
   isSample = false,
   warn?: (message: string) => void,
 ): Interruptible<SeedOutcome> {
   const observer = warn && scenario.protocol.runsPrograms ? (world: World) => new ChatterWatch(world, warn) : undefined;
-  const options = { strict, hashPayloads: strict, record, withoutMetrics, searchBudget, observer };
+  const options = { strict, hashPayloads: strict, record, withoutMetrics, observer };
   const { result: ran, record: recorded } = yield* runSeedInterruptibly(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);

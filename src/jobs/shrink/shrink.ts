@@ -4,7 +4,6 @@ import { type Interruptible, withoutPause } from '../../runner/turns.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isEqual } from '../../sim/plain-data.js';
-import { SEARCH_BUDGET } from '../search-budget.js';
 import { type Decisive, decisiveFault } from './decisive.js';
 import { earlierFaults } from './earlier-faults.js';
 import { removeFaults } from './fewer-faults.js';
@@ -12,6 +11,12 @@ import { earlierEnd, fewerNemesisEntries, type Pass, passes, undisturbed } from 
 import { pinned } from './pin.js';
 import { asDuration } from './times.js';
 import { type Failing, Trial, type TrialPlan } from './trial.js';
+
+/**
+ * The linearizability checker's budget for a candidate: a tenth of the usual budget. A candidate that needs more would
+ * take as long as hundreds of others.
+ */
+const SEARCH_BUDGET = 2_000_000;
 
 export interface ShrinkPlan extends Omit<TrialPlan, 'wanted'> {
   /** The scenario, both as plain data and in its loaded form. */
