@@ -14,7 +14,7 @@ import { decidesOnce, nodesWith } from './one-off-scenario.js';
 import type { PatternContext } from './pattern.js';
 import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 import { inUs, randomOptions } from './random-options.js';
-import type { Strategy } from './strategies.js';
+import type { Strategy } from './strategies/strategy.js';
 import { Timing } from './timing.js';
 
 export interface RecurringPlan {

@@ -15,7 +15,7 @@ import type { Profile } from './profile.js';
 import { inUs } from './random-options.js';
 import { recurringScenario } from './recurring-scenario.js';
 import { seedsPerScenario } from './result.js';
-import * as strategies from './strategies.js';
+import * as strategies from './strategies/index.js';
 
 /**
  * The kinds of scenario take turns, so that even a short hunt tries all of them. The first kind is the cheapest

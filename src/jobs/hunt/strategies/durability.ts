@@ -1,0 +1,96 @@
+import { scatteredClients, slowClients, steadyClients } from '../client-patterns.js';
+import * as patterns from '../fault-patterns.js';
+import * as network from '../network-patterns.js';
+import { mostlySlow, occasional, type Strategy } from './strategy.js';
+
+// Strategies that test what nodes remember after a crash.
+
+/** Tests durability: nodes restart right after they have made a promise. */
+export const restarts: Strategy = {
+  name: 'restarts',
+  faults: [
+    [patterns.faultAtStep, 1],
+    [patterns.faultAtStep, 0.5],
+    [patterns.quickRestarts, 0.5],
+    [patterns.clusterRestarts, 0.5],
+    [patterns.leaderChurn, 0.6],
+    [patterns.shortLeadership, 0.3],
+    [network.cutLinks, 0.4],
+    [network.partitions, 0.4],
+    ...occasional,
+  ],
+  clients: mostlySlow,
+  liveness: 'none',
+};
+
+/** Exposes acknowledgements that are sent before their data is durable. */
+export const unsyncedWrites: Strategy = {
+  name: 'unsynced-writes',
+  hasSlowDisks: true,
+  needs: 'clients',
+  faults: [
+    [patterns.restartsAfterResponse, 1],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  sizes: [3],
+  length: [8, 14],
+  liveness: 'none',
+};
+
+/** Exposes votes and other promises between servers that are sent before they are durable. */
+export const unsyncedPromises: Strategy = {
+  name: 'unsynced-promises',
+  hasSlowDisks: true,
+  faults: [
+    [patterns.restartsAfterUnsyncedMessages, 1],
+    [network.bridges, 0.5],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[slowClients, 1]],
+  sizes: [3],
+  length: [8, 14],
+  liveness: 'none',
+};
+
+/** Interrupts a step that involves several nodes, and then the recovery from that interruption. */
+export const cascade: Strategy = {
+  name: 'cascade',
+  varies: 'modes',
+  prefersFastHardware: true,
+  faults: [
+    [patterns.interruptedBroadcasts, 1],
+    [patterns.interruptedBroadcasts, 1],
+    [patterns.interruptedBroadcasts, 0.5],
+    [patterns.byzantineNodes, 0.8],
+  ],
+  clients: [[steadyClients, 1]],
+  length: [20, 30],
+  liveness: 'none',
+};
+
+/** Exposes decisions of a failover that are announced before they are durable, and are then made differently. */
+export const unsyncedFailover: Strategy = {
+  name: 'unsynced-failover',
+  faults: [
+    [patterns.restartsAfterUnsyncedMessages, 1],
+    [patterns.leaderChurn, 0.6],
+    [network.cutLinks, 0.4],
+  ],
+  clients: [[scatteredClients, 1]],
+  liveness: 'healed',
+};
+
+/** Exposes a restart that recovers an inconsistent state, such as the first of two writes that belong together. */
+export const tornWrites: Strategy = {
+  name: 'torn-writes',
+  faults: [
+    [patterns.tornWrites, 0.8],
+    [patterns.tornWrites, 0.4],
+    [patterns.quickRestarts, 0.5],
+    [network.heavyLoss, 0.25],
+    [network.cutLinks, 0.5],
+  ],
+  clients: [[scatteredClients, 1]],
+  liveness: 'healed',
+};

@@ -1,0 +1,6 @@
+export * from './delivery.js';
+export * from './durability.js';
+export * from './leadership.js';
+export * from './membership.js';
+export * from './progress.js';
+export type { Strategy } from './strategy.js';
