@@ -31,7 +31,7 @@ export function checked<Call extends (...args: never[]) => unknown>(
 function refuse(name: string, parameter: string, value: unknown, kinds: Readonly<Record<string, Kind>>): never {
   const call = `${name}(${Object.keys(kinds).join(', ')})`;
   const other = Object.keys(kinds).find((key) => value !== undefined && kinds[key]!.test(value));
-  const hint = other === undefined ? '' : `. It would be valid as '${other}'; check the order of the arguments`;
+  const hint = other === undefined ? '' : `. This value would be valid as '${other}'; check the order of the arguments`;
   throw new TypeError(`${call}: '${parameter}' is ${describe(value)}; expected ${kinds[parameter]!.expected}${hint}`);
 }
 

@@ -1,4 +1,4 @@
-// The public API without the built-in protocols, which take longer to load than all the rest.
+// The public API without the built-in protocols. Those protocols take longer to load than the rest of the API.
 
 export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/liveness/monitor.js';
 export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';

@@ -25,7 +25,7 @@ describe('library functions', () => {
     expect(library.checkLinearizability(history, model).verdict).toBe('not-linearizable');
     expect(() => (library.checkLinearizability as Called)(model, history)).toThrow(
       "checkLinearizability(history, model, options): 'history' is an object (Object); expected a history: a list of events, " +
-        "such as { process: 0, type: 'invoke', f: 'read', key: 'x', … }. It would be valid as 'model'; check the order of the arguments",
+        "such as { process: 0, type: 'invoke', f: 'read', key: 'x', … }. This value would be valid as 'model'; check the order of the arguments",
     );
     expect(() => (library.runSeed as Called)(1, scenario)).toThrow("'scenario' is 1; expected a scenario");
   });
