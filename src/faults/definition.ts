@@ -11,8 +11,8 @@ import type { Hit } from './hit.js';
 import type { Cast } from './targets.js';
 
 /**
- * Modifier values that refer to a protocol option, a planted bug or a node, and so can be resolved only for a specific
- * scenario.
+ * Modifier values that refer to a protocol option, a planted bug or a node. These values can be resolved only for a
+ * specific scenario.
  */
 export interface NamedParts {
   /** The parsed values of the protocol options that the fault entry sets. */

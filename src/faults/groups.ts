@@ -39,7 +39,7 @@ export const groupShapes = {
   },
   jepsen: {
     about:
-      "one of Jepsen's four partitions, chosen at random: one node, less than a third of the nodes, `halves` or `majorities-ring`. Those that would cut nothing in a small cluster are left out",
+      "one of Jepsen's four partitions, chosen at random: one node, less than a third of the nodes, `halves` or `majorities-ring`. A small cluster skips any partition that would cut no link",
     cut: (cast, shuffled) => {
       const { length } = shuffled;
       const sizes = [1, Math.floor((length - 1) / 3), Math.floor(length / 2)].filter((each) => each > 0);

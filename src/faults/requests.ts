@@ -7,11 +7,11 @@ import type { FaultEntry, Target } from './fault.js';
 export interface FaultRequest {
   readonly kind: 'test:fault';
   readonly verb: string;
-  /** The names of the target nodes. Several groups are the sides of a partition. */
+  /** The names of the target nodes. If there are several groups, each group is one side of a partition. */
   readonly groups: readonly (readonly string[])[];
 }
 
-/** Ends the requested faults with these verbs that have one of these nodes as a target. */
+/** Ends each requested fault that has one of these verbs and targets one of these nodes. */
 export interface FaultRecovery {
   readonly kind: 'test:recovery';
   readonly verbs: readonly string[];

@@ -5,7 +5,7 @@ export const slow = defineFault({
   verb: 'slow',
   explored: 'always',
   noun: 'slowness',
-  about: 'The work and disk syncs of a node take longer. Its clock and links are unaffected.',
+  about: 'A node takes longer to work and to sync its disk. Its clock and links are unaffected.',
   example: '{ at: 2s, slow: leader, by: 10x, for: 4s }',
   subject: 'target',
   modifiers: {
