@@ -43,7 +43,8 @@ export interface JobControl {
  * Work that can run in any thread or process, because its input, updates and result are plain data.
  *
  * A job yields a `Turn` every few milliseconds, which lets the driver stop it and shows the watchdog that it is making
- * progress. It yields an update (any object) for each piece of finished work, so that stopping it loses nothing.
+ * progress. The job also yields an update (any object) for each piece of finished work, so that no finished work is
+ * lost if the job is stopped.
  */
 export type Job<Input, Update extends object, Result, Target extends Subject | null = Subject> = (
   subject: Target,

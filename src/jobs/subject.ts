@@ -63,7 +63,7 @@ export function subjectOf(scenario: Scenario, { source, changes, index }: Subjec
     registry,
     get document() {
       document ??= documentOf({ ...source, ...changes, variant, registry });
-      if (document === null) throw new Error(`${source.file} was valid, but cannot be read again`);
+      if (document === null) throw new Error(`${source.file} was valid, but loading it a second time failed`);
       return document;
     },
   };

@@ -80,7 +80,10 @@ export function eventualConditionOf(model: Model): string | null {
 function eventualHint({ history, model, options }: Checked): string | null {
   const condition = options.condition === undefined ? eventualConditionOf(model) : null;
   if (condition === null || checkHistory(history, model, condition, {}).verdict !== 'pass') return null;
-  return `The history passes --condition ${condition}. Use that if the ${model.name} is only eventually consistent.`;
+  return (
+    `The history passes --condition ${condition}. ` +
+    `Use that condition if the ${model.name} is only eventually consistent.`
+  );
 }
 
 function quoted(text: string): string {
@@ -99,7 +102,7 @@ function pairsHint({ history, options, model }: Checked): string | null {
     firsts.add(canonicalText(value[0] as Json));
   }
   if (firsts.size === 0) return null;
-  return 'The values look like pairs [key value]. If they are, --independent checks each key separately.';
+  return 'The values look like pairs [key value]. To check each key separately, use --independent.';
 }
 
 function orderHint({ history, model, options }: Checked): string | null {
@@ -112,6 +115,8 @@ function orderHint({ history, model, options }: Checked): string | null {
 function effortHint(linearizability: ConditionVerdict['linearizability']): string | null {
   const reasons = new Set(linearizability?.undecided.map(({ why }) => why));
   if (reasons.has('memory'))
-    return 'More memory may decide it, for example --memory 2GB with NODE_OPTIONS=--max-old-space-size=4096.';
-  return reasons.has('steps') ? 'More steps may decide it: try a --budget that is ten times as large.' : null;
+    return 'The search may finish with more memory: try --memory 2GB with NODE_OPTIONS=--max-old-space-size=4096.';
+  return reasons.has('steps')
+    ? 'The search may finish with more steps: try a --budget that is ten times as large.'
+    : null;
 }

@@ -58,7 +58,7 @@ export function inferModel(
     );
   const names = [...new Set(first.map(({ f }) => f))].slice(0, 10).join(', ');
   throw new UsageError(
-    `No model has the operations of ${file}: ${names}.`,
+    `No built-in model supports the operations in ${file}: ${names}.`,
     `Choose one with --model: ${models.map(({ name }) => name).join(', ')}, or a file of your own.`,
   );
 }

@@ -161,8 +161,8 @@ export class OperationsCheck {
   }
 
   /**
-   * Maelstrom's broadcast, g-set and counter workloads require only eventual consistency. Their histories can be
-   * recognised by their broadcasts or final reads.
+   * Maelstrom's broadcast, g-set and counter workloads require only eventual consistency. A history from one of these
+   * workloads can be recognised by its broadcasts or final reads.
    *
    * @returns whether the default condition checks only eventual consistency
    */
@@ -228,7 +228,7 @@ function refuseLevel(model: Model, { level }: CheckOptions): void {
   if (level === undefined) return;
   throw new UsageError(
     `--level applies only to transactional models (${transactionModels.join(', ')}), not to '${model.name}'.`,
-    `Other conditions on single operations: --condition ${conditionNames.slice(1).join(', ')}.`,
+    `To check this model against another condition, use --condition ${conditionNames.slice(1).join(', ')}.`,
   );
 }
 

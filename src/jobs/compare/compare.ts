@@ -74,11 +74,12 @@ function remarksOn({ before, after }: Pair): readonly Remark[] {
   if (after.runs.length < after.plannedSeeds)
     remarks.push(remark('inconclusive', `${plural(after.plannedSeeds - after.runs.length, 'seed')} did not run`));
   if (after.kept) return remarks;
-  if (before === null) remarks.push(remark('note', 'not in the baseline, so its metrics were not compared'));
+  if (before === null)
+    remarks.push(remark('note', 'the scenario is not in the baseline, so its metrics were not compared'));
   const [where, fewest] =
     before !== null && before.runs.length < after.runs.length ? ['the baseline', before] : ['the new report', after];
   if (fewest.runs.length < LEAST_SEEDS) {
-    const message = `${where} has ${plural(fewest.runs.length, 'seed')}; comparing metrics takes at least ${LEAST_SEEDS}`;
+    const message = `${where} has ${plural(fewest.runs.length, 'seed')}; comparing metrics requires at least ${LEAST_SEEDS}`;
     remarks.push(remark('inconclusive', message));
   }
   if (before?.hash && after.hash && before.hash !== after.hash)
@@ -90,7 +91,8 @@ function remarksOn({ before, after }: Pair): readonly Remark[] {
 function failureOf(before: ReportedScenario | null, after: ReportedScenario): Remark {
   const known = before === null ? [] : failedChecksOf(before);
   const added = failedChecksOf(after).filter((name) => !known.includes(name));
-  if (before?.verdict === 'fail' && added.length === 0) return remark('note', 'fails, as it does in the baseline');
+  if (before?.verdict === 'fail' && added.length === 0)
+    return remark('note', 'the scenario fails, but it also failed in the baseline');
   const run = after.runs.find(({ violated }) => violated.some((name) => added.includes(name)));
   const message = added.length === 0 ? 'new failure' : `new failure: ${added.map(displayLabel).join(', ')}`;
   return { severity: 'fail', message, replay: run === undefined ? null : replayCommand(after, run.seed) };

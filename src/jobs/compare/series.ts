@@ -17,7 +17,7 @@ export interface ReportedScenario extends ReplayTarget {
   /** For each role of an async program, how often its main function finished. */
   readonly mainFunctions: Readonly<Record<string, number>>;
   readonly units: Readonly<Record<string, Unit>>;
-  /** For each metric, whether higher values are better. A metric is omitted if this is unknown. */
+  /** For each metric, whether higher values are better. A metric is omitted if the better direction is unknown. */
   readonly moreIsBetter: Readonly<Record<string, boolean>>;
   readonly metricRevisions: MetricRevisions;
   readonly runs: readonly ReportedRun[];
@@ -46,8 +46,8 @@ export const FAILING_SEEDS = 'failing-seeds';
 export const NOT_REACHED = '.not-reached';
 
 /**
- * Returns the series of a scenario that can be compared, the metrics that only the baseline has measured, and the names
- * of the other skipped metrics, grouped by the reason for skipping them.
+ * Returns a scenario's comparable series, the metrics that only the baseline has measured, and the other skipped
+ * metrics. The skipped metrics are grouped by the reason for skipping them.
  */
 export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   const series: Series[] = [];
@@ -83,7 +83,10 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   return { series, unmeasured, skipped };
 }
 
-/** Returns true if the new report has too few values for a comparison, and chance does not explain it. */
+/**
+ * Returns true if the new report has too few values for a comparison, and the missing values are unlikely to be due to
+ * chance.
+ */
 function hasVanished({ before, after }: Pick<Series, 'before' | 'after'>, { runs }: ReportedScenario): boolean {
   if (before.size >= LEAST_SEEDS) return after.size < LEAST_SEEDS;
   return after.size === 0 && runs.some(({ seed }) => before.has(seed));

@@ -18,7 +18,7 @@ export class BaseScenario {
   readonly scenario: Scenario;
   /** The warnings that the fixed fields cause. */
   readonly warnings: ReadonlySet<string>;
-  /** The liveness properties that the user has listed. Their bounds do not suit generated scenarios. */
+  /** The liveness properties that the user has listed. The user's time bounds do not suit generated scenarios. */
   readonly listedLiveness: readonly string[];
   private readonly clusters = new Map<string, Scenario['nodes']>();
 

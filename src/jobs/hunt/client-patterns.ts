@@ -84,7 +84,7 @@ export const persistentClients: ClientPattern = (context) => {
   };
 };
 
-/** Clients that read often and write rarely, so that a node that was cut off briefly has missed nothing. */
+/** Clients that read often and write rarely, so that a briefly isolated node misses no writes. */
 export const rareWriters: ClientPattern = (context) => {
   const { draws, time } = context;
   const workload = randomWorkload(context, ({ mix, model }) =>
@@ -124,7 +124,10 @@ function common(
   };
 }
 
-/** Transactions need several keys. With one key, they involve one node, and most of them conflict. */
+/**
+ * Transactions need several keys. With only one key, every transaction involves just one node, and most transactions
+ * conflict.
+ */
 function keysOf(draws: Draws, { model }: WorkloadDefinition, usual: number): number {
   return model.perKey ? usual : draws.pick([3, 4, 6]);
 }
@@ -164,7 +167,7 @@ export function toleratesUnknownOutcomes({ model }: WorkloadDefinition): boolean
   return model.perKey && model.growth === undefined && Object.values(model.operations).some((each) => each.overwrites);
 }
 
-/** Whether nodes are external or async programs. Their clients do not retry by default. */
+/** Whether nodes are external or async programs. Clients of such programs do not retry by default. */
 export function isProgram({ runsPrograms, asyncPrograms }: ProtocolDefinition): boolean {
   return runsPrograms === true || asyncPrograms !== undefined;
 }

@@ -15,14 +15,17 @@ export function isTolerated(entry: Document, { survives, cooperates }: ProtocolD
   return [fault.verb, noWorseThan].some((verb) => survives.includes(verb ?? ''));
 }
 
-/** Whether an entry may take out more nodes than the protocol tolerates. Only a nemesis can respect that limit. */
+/**
+ * Whether an entry may disable more nodes than the protocol tolerates. A nemesis enforces that limit, but scripted
+ * faults do not.
+ */
 export function mayExceedLimit(entry: Document, protocol: ProtocolDefinition): boolean {
   return isScripted(entry) && countsTowardsLimit(entry, protocol);
 }
 
 /**
- * Whether the nodes that an entry affects count as faulty. The limit of a Byzantine protocol is about what nodes do, so
- * it does not restrict the network, unless the protocol needs reliable links.
+ * Whether the nodes that an entry affects count as faulty. A Byzantine protocol limits only the number of misbehaving
+ * nodes, so cut links do not count, unless the protocol needs reliable links.
  */
 export function countsTowardsLimit(entry: Document, protocol: ProtocolDefinition): boolean {
   const { disables = false, cutsLinks = false, disablesLater } = faultOfEntry(entry);
@@ -30,7 +33,7 @@ export function countsTowardsLimit(entry: Document, protocol: ProtocolDefinition
   return protocol.tolerates !== undefined && counts;
 }
 
-/** Whether a protocol tolerates both lies and lost messages. */
+/** Whether a protocol tolerates both Byzantine behaviour and lost messages. */
 export function isAsynchronousByzantine({ lies, survives }: ProtocolDefinition): boolean {
   return lies !== undefined && survives.includes(verbOfSection('network'));
 }

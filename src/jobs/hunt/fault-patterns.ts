@@ -20,7 +20,7 @@ export const leaderChurn: Pattern = (context) => {
   return [{ ...outage(context, leader ?? 'any'), every: time.random(0.7, 3), max }];
 };
 
-/** Takes out a new leader before or just after it has replicated anything. */
+/** Makes a new leader unavailable before or just after it starts to replicate. */
 export const shortLeadership: Pattern = (context) => {
   const { draws, time, leader } = context;
   if (leader === null) return [];
@@ -29,8 +29,8 @@ export const shortLeadership: Pattern = (context) => {
 };
 
 /**
- * Takes out a node right after it has responded to a client, before its peers have learned the outcome. The successor
- * must then reconstruct the outcome from what a quorum has stored.
+ * Makes a node unavailable right after it has responded to a client, before its peers have learned the outcome. The
+ * successor must then reconstruct the outcome from what a quorum has stored.
  */
 export const outageAfterResponse: Pattern = (context) => {
   const { draws, leader, protocol } = context;
@@ -88,12 +88,12 @@ export const laggingNode: Pattern = (context) => {
   return [{ ...outage(context, 'any'), every: time.random(1, 4), for: time.range(2, draws.between(3, 8)), max: 1 }];
 };
 
-/** Takes out one node after another, each for long enough to miss some writes. */
+/** Makes one node after another unavailable, each for long enough to miss some writes. */
 export const briefOutages: Pattern = (context) => [
   { ...outage(context, 'any'), every: context.time.random(0.7, 1.5), max: 1 },
 ];
 
-/** Keeps a replica out for most of the run, so that timeouts and estimates grow. */
+/** Keeps a replica unavailable for most of the run, so that timeouts and estimates grow. */
 export const longOutage: Pattern = (context) => {
   const { draws, time, replicas, from, until } = context;
   const start = from + draws.between(0.5, 2);
@@ -114,8 +114,8 @@ export const longOutage: Pattern = (context) => {
 };
 
 /**
- * Lets a node fall behind, and disturbs it while it catches up. State transfers are rare in a healthy cluster, and write
- * several things that belong together.
+ * Lets a node fall behind, and injects faults while it catches up. State transfers are rare in a healthy cluster, and
+ * they make several writes that must be consistent with each other.
  */
 export const interruptedCatchUp: Pattern = (context) => catchUp(context, context.draws.pick(context.replicas), 0.5);
 
@@ -150,7 +150,9 @@ function catchUp(context: PatternContext, node: string, lossProbability: number)
   return back + 1.5 < until ? faults : [];
 }
 
-/** Restarts nodes faster than their peers notice, so that a node acts on what it has forgotten. */
+/**
+ * Restarts nodes before their peers notice the crash, so that a node continues to take part after it has lost state.
+ */
 export const quickRestarts: Pattern = (context) => [
   { ...quickRestart(context, anyServer(context)), every: context.time.random(0.4, 4) },
 ];
@@ -181,7 +183,10 @@ export const restartsAfterResponse: Pattern = (context) => {
   return [{ when, chance: percent(context.draws, 20, 60), ...quickRestart(context, 'all'), max: 1 }];
 };
 
-/** Restarts a node right after a message that it sent with unsynced writes. A node that waits for its disk is spared. */
+/**
+ * Restarts a node right after it sends a message while it has unsynced writes. A node that syncs before it sends is not
+ * restarted.
+ */
 export const restartsAfterUnsyncedMessages: Pattern = (context) => {
   return messageTypes(context).map((send) => {
     const when = { send, unsynced: true, delay: '1us' };
@@ -245,7 +250,7 @@ export const stalledDisks: Pattern = (context) => {
   return [{ disk: anyServer(context), stall: true, every: time.random(1, 4), for: time.range(0.1, 2), max: 1 }];
 };
 
-/** Makes one node lie from the start, before other faults can use up the failures that the protocol tolerates. */
+/** Makes one node Byzantine from the start, before other faults can reach the protocol's limit on faulty nodes. */
 export const byzantineNodes: Pattern = ({ draws, time, protocol: { lies = {} } }) => {
   const names = Object.keys(lies);
   if (names.length === 0) return [];

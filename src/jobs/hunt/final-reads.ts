@@ -28,7 +28,9 @@ export function needsFinalReads(scenario: Scenario, base: BaseScenario): boolean
   return mustConvergeOnReads(scenario, base) && !checks(scenario, linearizable);
 }
 
-/** Returns null if the workload cannot only read, or if the user has decided how the clients end. */
+/**
+ * Returns null if the workload has no operation for final reads, or if the user has configured how the clients finish.
+ */
 export function withFinalReads(document: Document, { clients }: Scenario, base: BaseScenario): Document | null {
   const isFixed = ['finalReads', 'until', 'maelstrom'].some((field) => base.sets('clients', field));
   if (isFixed || clients.count === 0 || finalReadOf(clients.workload!) === undefined) return null;

@@ -11,7 +11,7 @@ export interface Hardware {
   readonly delay: number;
 }
 
-/** Chooses latencies in proportion to the protocol's timeout. The slower they are, the more steps overlap. */
+/** Chooses latencies in proportion to the protocol's timeout. Higher latencies make more protocol steps overlap. */
 export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDefinition): Hardware {
   const isUnreliable = survives(protocol, 'network');
   // Prefer a slow network for a protocol that makes only one decision. On a fast network, the protocol would decide
@@ -49,7 +49,10 @@ export function slowDisks(draws: Draws, time: Timing): Hardware {
   return { sections, delay: 0.05 + 2 * longestSync };
 }
 
-/** The hardware of the probe, or constant delays, with which only the protocol's own randomness can break a tie. */
+/**
+ * Returns either the hardware that the probe used, or constant delays. With constant delays, only the protocol's own
+ * randomness can break a tie.
+ */
 export function reliableHardware(draws: Draws): Hardware {
   const sections = draws.chance(0.15)
     ? { network: { latency: '3ms' }, disk: { sync: '0s' } }

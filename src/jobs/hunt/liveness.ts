@@ -17,8 +17,8 @@ import { inUs } from './random-options.js';
 /** The time that a cluster gets to recover, in timeouts. */
 export const RECOVERY = 8;
 /**
- * The minimum recovery time, as a multiple of the cluster's startup time. A cluster may have to start again when its
- * faults end.
+ * The minimum recovery time, as a multiple of the cluster's startup time. When the faults end, the cluster may have to
+ * repeat its startup.
  */
 const STARTUPS = 3;
 /**
@@ -28,8 +28,9 @@ const STARTUPS = 3;
 const CONFIRMATION = 4;
 
 /**
- * Returns two versions of a scenario with liveness expectations. They differ only in how long the cluster may stall, so
- * a seed that passes the short version need not run in the long one. `short` is null if the settle phase is fixed.
+ * Returns two versions of a scenario with liveness expectations. The versions differ only in how long the cluster may
+ * stall. If a seed passes the short version, it need not run in the long one. `short` is null if the settle phase is
+ * fixed.
  *
  * @param isThroughout whether progress is required during the fault phase too
  */
@@ -86,7 +87,9 @@ function propertiesOf(scenario: Scenario, base: BaseScenario, converges: boolean
     });
 }
 
-/** Whether every replica must get the whole log. Some configurations have spare replicas, which need not. */
+/**
+ * Whether every replica must receive the whole log. Some configurations have spare replicas that do not need the log.
+ */
 function mustConverge(
   { protocol: choice, nodes }: Document,
   { scenario: { protocol }, fixed }: BaseScenario,

@@ -27,8 +27,9 @@ export const duplicatedVotes: Pattern = (context) =>
   someVotes(context).map((send) => ({ when: { send }, chance: percent(context.draws, 50, 100), message: 'duplicate' }));
 
 /**
- * Makes the first election a contest for one node that keeps restarting. At startup all logs are equal, so every
- * candidate can win, and the votes stay in flight for long enough to give each candidate its turn.
+ * Makes the candidates in the first election compete for the vote of a node that keeps restarting. At startup all logs
+ * are equal, so every candidate can win. The votes stay in flight for long enough that each candidate can start an
+ * election.
  */
 export const contestedStart: Pattern = (context) => {
   const { draws, time, profile } = context;
@@ -64,7 +65,10 @@ export const lossByType: Pattern = (context) => {
     : [{ when: { send: draws.pick(types) }, chance: percent(draws, 45, 75), message: 'drop' }];
 };
 
-/** Delays the messages that a healthy cluster does not send, except votes, so that they are sent again and overtaken. */
+/**
+ * Delays recovery messages, so that they are resent and the originals arrive late. A recovery message is any message,
+ * other than a vote, that a healthy cluster does not send.
+ */
 export const lateRecoveryMessages: Pattern = (context) => {
   const { draws, time, profile } = context;
   const all = messageTypes(context);

@@ -68,7 +68,7 @@ export function oneOffScenario(draws: Draws, base: BaseScenario, protocol: Proto
   };
 }
 
-/** Whether the protocol makes a single decision, without clients. Its runs can then be short. */
+/** Whether the protocol makes a single decision, without clients. The runs of such a protocol can be short. */
 export function decidesOnce({ workloads, ballots }: ProtocolDefinition): boolean {
   return workloads.length === 0 && ballots !== undefined;
 }

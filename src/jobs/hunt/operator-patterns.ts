@@ -21,7 +21,7 @@ export const oneTransfer: Pattern = ({ draws, time, leader, replicas, from, unti
     ? []
     : [{ at: time.exactly(draws.between(from, until - 0.1)), reconfigure: { transfer: draws.pick(replicas) } }];
 
-/** Adds a node that is already a member, as an operator does who repeats a command. This must have no effect. */
+/** Adds a node that is already a member, as if an operator had repeated a command. The request must have no effect. */
 export const repeatedAddition: Pattern = ({ draws, time, replicas, from, until }) => [
   {
     at: time.exactly(draws.between(from, (from + until) / 2)),

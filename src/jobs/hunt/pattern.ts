@@ -61,7 +61,10 @@ export function declaredMessages({ protocol }: PatternContext): readonly string[
   return Object.keys(protocol.receives).filter((type) => !['Request', 'Reply', 'Reconfigure'].includes(type));
 }
 
-/** Prefers observed names, because a name that is only declared may need options that are not set. */
+/**
+ * Chooses a random name, and prefers names that the probe observed. A name that is only declared may never occur with
+ * the current options.
+ */
 export function randomName(draws: Draws, { frequent, rare }: Occurrences, declared: readonly string[]) {
   const names = [...frequent, ...rare, ...rare, ...declared];
   if (names.length === 0) return null;

@@ -30,7 +30,7 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const { base, protocol, profile, strategy } = plan;
   const time = new Timing(draws, profile.timeoutUs);
   const checksLiveness = strategy.liveness !== 'none';
-  // What the probe has shown holds only for the configuration that it ran.
+  // The probe's results are valid only for the configuration that was probed.
   const reliesOnProbe =
     checksLiveness && protocol.progressDespite === undefined && (strategy.liveness !== 'healed' || draws.chance(0.5));
   // Randomly chosen options would override the options of a preset.
@@ -115,7 +115,7 @@ function withoutBottlenecks(chosen: Document, { options }: ProtocolDefinition): 
 /**
  * Sets some counts to their minimum. A batch size of one, for example, splits one step of a protocol into many.
  *
- * @param probability applies to each count, and is a little lower for one that turns a feature on
+ * @param probability the probability of changing each count; it is slightly lower for a count that enables a feature
  */
 function smallestLimits(draws: Draws, { options, runsPrograms }: ProtocolDefinition, probability: number): Document {
   if (runsPrograms) return {};
@@ -198,7 +198,7 @@ function withFaults(document: Document, entries: readonly Document[], { base, pr
   const recurring = entries
     .filter((entry) => !isScripted(entry))
     .map((entry) => (countsTowardsLimit(entry, protocol) ? { ...entry, keep: 'majority' } : entry));
-  // A nemesis that the user has chosen stays as it is.
+  // If the user has chosen a nemesis, it is not changed.
   const nemesis = base.fixed.nemesis === undefined && recurring.length > 0 ? { nemesis: recurring } : {};
   return { ...document, ...(faults.length > 0 && { faults }), ...nemesis };
 }
@@ -217,7 +217,7 @@ function withPersistentFaults(
   const options = base.load(document).scenarios[0]?.options ?? base.scenario.options;
   const kinds = protocol.progressDespite?.(options) ?? profile.progressDespite;
   const most = protocol.tolerates?.(replicas.length, options) ?? Math.floor((replicas.length - 1) / 2);
-  // The user's own faults may already use up what the protocol tolerates.
+  // The user's own faults may already disable as many nodes as the protocol tolerates.
   if (kinds.length === 0 || base.scenario.faults.length > 0 || base.scenario.nemesis !== null)
     return withFaults(document, entries, plan);
   // A protocol that replaces failed nodes instead of outvoting them must finish one repair before the next failure.

@@ -3,7 +3,10 @@ import type { Diagnostic, Verdict } from '../../runner/result.js';
 /** Several seeds share one generated scenario, because loading a scenario takes a third as long as a short run. */
 export const SEEDS_PER_SCENARIO = 4;
 
-/** External programs run so slowly that loading is negligible. Generator 2 gives each of their seeds its own scenario. */
+/**
+ * External programs run so slowly that loading is negligible. For these programs, generator 2 therefore generates one
+ * scenario per seed.
+ */
 export function seedsPerScenario(
   { runsPrograms }: { readonly runsPrograms?: boolean },
   { profile }: { readonly profile: object | null },

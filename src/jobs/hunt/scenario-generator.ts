@@ -144,7 +144,10 @@ export class ScenarioGenerator {
     return recovers ? { ...strategy, clients: strategies.recovery.clients, liveness: 'healed' } : strategy;
   }
 
-  /** Adds final reads if `reads-converge` needs them, and sometimes to bring sticky clients to the other servers. */
+  /**
+   * Adds final reads if `reads-converge` needs them. Some other scenarios also get final reads, so that sticky clients
+   * contact the other servers.
+   */
   private ending(draws: Draws, document: Document, scenario: Scenario, { liveness }: strategies.Strategy) {
     const isNeeded = liveness === 'healed' && needsFinalReads(scenario, this.base);
     const isWanted = isNeeded || (['none', 'healed'].includes(liveness) && draws.chance(FINAL_READS));
@@ -183,7 +186,10 @@ export class ScenarioGenerator {
     return this.screened(generated, { ...document, run: { ...(document.run as Document), settle } });
   }
 
-  /** Makes `generated` the screening version of `document`, which is loaded only if a seed needs it. */
+  /**
+   * Uses the generated scenario as the screening version of `document`. The full document is loaded only if a seed
+   * needs it.
+   */
   private screened({ kind, scenario: screening }: GeneratedScenario, document: Document): GeneratedScenario {
     const { base } = this;
     let loaded: Scenario | undefined;
@@ -294,8 +300,8 @@ function insteadOfOneOff(turn: number, protocol: ProtocolDefinition): strategies
 }
 
 /**
- * Whether generated clients give up early on operations whose effects last. The checker would have to try every
- * subset of these operations, and would probably run out of budget.
+ * Whether generated clients stop retrying early, in a workload in which later writes do not overwrite the abandoned
+ * operations. The checker would have to try every subset of these operations, and would probably run out of budget.
  */
 function isHardToCheck({ clients: { workload, retry } }: Scenario, base: BaseScenario): boolean {
   if (workload === null || retry.attempts >= base.scenario.clients.retry.attempts) return false;
@@ -303,8 +309,8 @@ function isHardToCheck({ clients: { workload, retry } }: Scenario, base: BaseSce
 }
 
 /**
- * Varies fewer options after each rejected scenario. If most combinations of options give up guarantees, a hunt would
- * otherwise spend its time on generating them.
+ * Varies fewer options after each rejected scenario. Otherwise, if most combinations of options weaken the protocol's
+ * guarantees, a hunt would spend its time generating scenarios that are rejected.
  */
 function withFewerOptions(draws: Draws, protocol: ProtocolDefinition, rejections: number): ProtocolDefinition {
   if (rejections === 0) return protocol;

@@ -48,8 +48,8 @@ export class HuntTally {
   }
 
   /**
-   * Some generated scenarios are so hostile that hardly any operation succeeds. Their histories violate nothing, so they
-   * count as passed, but only while most seeds show that the protocol does serve its clients.
+   * Some generated scenarios are so hostile that hardly any operation succeeds. Their seeds violate no property, so
+   * they count as passed, provided that most seeds show that the protocol serves its clients.
    */
   get seeds(): {
     readonly run: number;
@@ -106,7 +106,8 @@ export class HuntTally {
       ),
     );
     if (ignored.length > 0) {
-      const message = `not applied to generated scenarios: ${ignored.map((kind) => `expect.${kind}`).join(', ')}`;
+      const names = ignored.map((kind) => `expect.${kind}`).join(', ');
+      const message = `these expectations are not applied to generated scenarios: ${names}`;
       diagnostics.push({ code: 'scenario', severity: 'note', message, line: null });
     }
     if (this.ignoresResults) {

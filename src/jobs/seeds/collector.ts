@@ -151,7 +151,8 @@ export class Collector {
 }
 
 export function lostSeedsDiagnostic({ seeds, reason }: LostSeeds): Diagnostic {
-  const which = seeds.length === 1 ? `seed ${seeds[0]} has` : `${seeds.length} seeds, first seed ${seeds[0]}, have`;
+  const which =
+    seeds.length === 1 ? `seed ${seeds[0]} has` : `${seeds.length} seeds, starting with seed ${seeds[0]}, have`;
   const message = `${which} no result: ${reason.split('\n')[0]}`;
   return { code: 'lost-seeds', severity: 'inconclusive', message, line: null };
 }

@@ -44,12 +44,12 @@ export function* runOne(
   return { result: failedBy(parted, result), record: recorded, divergence: `✖ ${description}`, doubt: null };
 }
 
-const MAY_PASS_ALONE = 'Seeds may fail here that pass when they are run alone.';
+const MAY_PASS_ALONE = 'A seed that fails in this sweep may pass when it is run alone.';
 
 /**
- * Whether a sweep checks determinism without being asked to. It does not check runs in real time, which are not
- * expected to repeat. It also skips confined programs, which always repeat and would need twice the memory for a
- * comparison.
+ * Whether a sweep checks determinism by default. Runs in real time are not checked, because they are not expected to be
+ * deterministic. Confined programs are not checked either, because they are always deterministic and a comparison would
+ * need twice the memory.
  */
 function needsSpotCheck({ protocol, options }: Scenario): boolean {
   return !protocol.keepsRealTime?.(options) && !protocol.confinesPrograms?.();
@@ -69,7 +69,8 @@ function describe({ event, timeUs, first, second }: Divergence, scenario: Scenar
     `  first run   ${first}`,
     `  second run  ${second}`,
     scenario.protocol.runsPrograms
-      ? 'The program depends on more than its messages and its seed: a clock, threads, its own randomness, or map or set order.'
+      ? 'The program depends on something besides its messages and its seed, such as a clock, threads, ' +
+        'its own randomness, or map or set order.'
       : 'A handler, a property or an option depends on something besides the scenario and the seed.',
   ].join('\n');
 }

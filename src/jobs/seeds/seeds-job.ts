@@ -48,13 +48,13 @@ function* withSharingChecked(outcome: SeedOutcome, isolation: Isolation): Interr
   const alone = (yield* runSeedInterruptibly(isolation.scenario, result.seed, options)).result;
   if (alone.hash === result.hash && alone.payloadHash === result.payloadHash) return outcome;
   const again = (yield* runSeedInterruptibly(isolation.scenario, result.seed, options)).result;
-  // If two isolated runs also differ, the cause is nondeterminism instead of shared variables. That is left for
-  // `--check-determinism` to report.
+  // If two isolated runs also differ, the cause is nondeterminism instead of shared variables. `--check-determinism`
+  // reports that case.
   if (again.payloadHash !== alone.payloadHash) return outcome;
   const names = isolation.changedVariables();
   const why =
     `the run changes if each node has its own top-level variables and static fields${names.length === 0 ? '' : ` (${names.join(', ')})`}. ` +
-    'Keep state in the node or on its disk, and share it in messages';
+    'Keep state in the node or on its disk, and use messages to share state between nodes';
   const inconclusive = [...result.inconclusive, { property: 'shared-memory', why }];
   return { ...outcome, result: { ...result, inconclusive, verdict: seedVerdict({ ...result, inconclusive }) } };
 }

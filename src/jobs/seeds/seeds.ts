@@ -10,8 +10,8 @@ export interface SeedSelection {
   /** Expectations over all seeds (`sometimes`, `metrics`, …) cannot be checked on a subset. */
   readonly partial: boolean;
   /**
-   * True if the subset was selected with `--seed`. The count alone does not show this, because a shard may also have
-   * just one seed.
+   * True if the subset was selected with `--seed`. A seed count of one does not imply `--seed`, because a shard may
+   * also have just one seed.
    */
   readonly isOneSeed?: true;
 }

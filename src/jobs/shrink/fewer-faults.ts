@@ -16,7 +16,8 @@ const ROUNDS = [8, 40];
 const EXCERPT_SEEDS_PER_SEED = 4;
 
 /**
- * Removes as many faults as possible. This comes before other reductions, because those make the failure rarer.
+ * Removes as many faults as possible. This pass runs before the other reductions, because they make the failure harder
+ * to reproduce.
  *
  * Removing a fault changes the timing of everything after it, so a candidate that still contains the cause may pass with
  * the current seed. Each round therefore tries more seeds per candidate than the one before.

@@ -35,7 +35,7 @@ function* fewerFaults({ document }: Failing): Generator<Document> {
 /**
  * Replaces each trigger that has a delay by the time at which its fault fired. A trigger counts matching events from
  * the start of the run, so it fires at a different moment as soon as an earlier fault is removed. A trigger without a
- * delay fires inside a handler or on a message, which no time can express.
+ * delay is kept, because it fires inside a handler or on a message, and a time cannot identify that point.
  */
 export function withoutTriggers({ document, result }: Failing): Document {
   const faults = faultsOf(document).map((fault, index) => {
@@ -134,8 +134,8 @@ function* fewerClients({ document }: Failing): Generator<Document> {
 }
 
 /**
- * Whether a stall involves a fault that never heals. With fewer nodes or other options, that fault may be more than any
- * correct protocol tolerates, and the smaller scenario would stall for a different reason.
+ * Whether a stall involves a fault that never heals. With fewer nodes or other options, even a correct protocol might
+ * not tolerate that fault. The smaller scenario would then stall for a different reason.
  */
 function dependsOnTolerance({ document, violation }: Failing): boolean {
   return violation.kind === 'liveness' && faultsOf(document).some((fault) => fault.for === 'forever');

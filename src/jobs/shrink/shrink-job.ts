@@ -57,7 +57,7 @@ export const describeShrunkJob: Job<DescribeInput, never, readonly string[]> = f
 ) {
   const document = shrunkDocument(scenario.name, shrunk);
   const [again] = loadScenarios({ file: scenario.file, text: JSON.stringify(document), registry }).scenarios;
-  if (again === undefined) throw new Error('the shrunk scenario ran, but cannot be read again');
+  if (again === undefined) throw new Error('the shrunk scenario ran, but loading it a second time failed');
   const { record } = yield* runSeedInterruptibly(again, shrunk.after.seed, { strict, record: true });
   return shrunkComment(scenario, shrunk, record?.trace ?? [], { strict, drawnBy });
 };

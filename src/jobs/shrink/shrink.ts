@@ -106,7 +106,8 @@ export class ShrinkSearch {
 
   /**
    * A fixed schedule may not reproduce the run, because faults such as torn writes and lossy links make random choices
-   * of their own. This method looks for a run with the same violation whose schedule does reproduce it.
+   * of their own. This method looks for another run that has the same violation and that a fixed schedule does
+   * reproduce.
    */
   private *pinAgain(): Interruptible<void> {
     const { file, registry, strict } = this.plan;
@@ -139,7 +140,10 @@ export class ShrinkSearch {
     return this.after;
   }
 
-  /** A smaller cluster that stalls even without faults, such as one node that cannot elect itself, shows another problem. */
+  /**
+   * Whether a smaller cluster stalls even without faults, as when a single node cannot elect itself. Such a stall is
+   * not the original failure.
+   */
   private *isTooSmall({ document, seed, violation }: Failing): Interruptible<boolean> {
     const { nodes } = this.after!.document;
     if (violation.kind !== 'liveness' || nodes === undefined || isEqual(document.nodes, nodes)) return false;
