@@ -166,7 +166,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   timeBudget: 'timeout time-limit',
 };
 
-/** For a word whose suggested name does not take the same value, how the two are related. */
+/** Explanations for cases in which the suggested field takes a different value than the field that the user wrote. */
 const DIFFERENCES: Readonly<Record<string, string>> = {
   'timeout shift': "The timeout is 'period' + 'shift'.",
 };
