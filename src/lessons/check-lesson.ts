@@ -111,7 +111,7 @@ class Checker {
       if (momentsIn(before).length === 0)
         this.report(false, line, `${title}: link a moment before the question, to mark where the run pauses`);
       if (momentsIn(after).length === 0)
-        this.report(false, line, `${title}: link a moment after the question that shows the answer`);
+        this.report(false, line, `${title}: link a moment after the question, to show the answer`);
     } else if (exercise === null && puzzle === null) {
       this.report(false, line, `${title}: a step must have a question, an exercise or a puzzle`);
     }
@@ -143,7 +143,7 @@ class Checker {
     const { kind, line, text } = claim;
     if (kind === 'later') {
       const [first, second] = recent;
-      if (second === undefined) this.report(false, line, `[${text}] needs two moments before it`);
+      if (second === undefined) this.report(false, line, `[${text}] must follow links to two moments`);
       else this.figure(text, line, (second - first!) / 1_000, 'the time between the two previous moments');
     } else if (kind === 'figure') {
       const of = claim.step === null ? summary : this.runOf(claim.step);
@@ -197,7 +197,7 @@ class Checker {
         this.report(
           false,
           line,
-          `'${figure}' is not checked: link it, as in [${figure}](#recovery-time.max) or (#later)`,
+          `'${figure}' is not checked against the run; link it, as in [${figure}](#recovery-time.max) or (#later)`,
         );
       }
     }

@@ -40,7 +40,7 @@ export function examine(
   const scenarios = scenariosOf(text, custom);
   const counts = scenarios.map(({ run }) => countSeeds(run.seeds));
   const most = Math.max(...counts);
-  if (most > MOST_SEEDS) throw new Error(`The scenario has ${most} seeds, but at most ${MOST_SEEDS} can run here.`);
+  if (most > MOST_SEEDS) throw new Error(`The scenario has ${most} seeds, but the limit here is ${MOST_SEEDS}.`);
   const seeds = counts.reduce((sum, count) => sum + count, 0);
   let done = 0;
   const results = scenarios.map((scenario) => {

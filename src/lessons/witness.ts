@@ -12,7 +12,10 @@ import { formatProblem } from '../scenario/text/frame.js';
 /** An event of a run, worded as `replay` prints it. */
 export interface Line {
   readonly timeUs: number;
-  /** The text in which a lesson's links are looked up: a line without the protocol's notation, and a line with it. */
+  /**
+   * The text in which a lesson's links are looked up. It describes the event on two lines: first without the protocol's
+   * notation, and then with it.
+   */
   readonly text: string;
   /** The text for students, in the protocol's notation and with the meaning of a mark instead of its name. */
   readonly shown: string;
