@@ -23,7 +23,7 @@ export function checkModel(
     expect !== null && (valueAt(expect, 'always') !== null || valueAt(expect, 'violated') !== null);
   for (const { definition, modifiers, verbEntry } of verbs) {
     const { key, keySpan } = verbEntry;
-    // The invalid modifier has already been reported. Without it, the kind of fault cannot be determined.
+    // The invalid modifier has already been reported. The kind of fault cannot be determined without a valid modifier.
     if (definition.needs !== undefined && Object.keys(modifiers).length === 0) continue;
     const worse = definition.noWorseThan?.(modifiers);
     if (worse === null || [key, worse].some((verb) => survives(cast, verb)) || isRefused(definition, modifiers, cast))

@@ -146,7 +146,9 @@ it('validate states that a shared role selects one node, which is not a warning'
   const faults = ['follower', 'leader', { all: 'follower' }].map((crash) => ({ at: '1s', crash, for: '1s' }));
   const { verdict, files } = await validate({ scenario: 'a', protocol: 'raft', faults }, { denyWarnings: true });
   expect(verdict).toBe('pass');
-  expect(files[0]!.scenarios[0]!.notes).toEqual(["faults[0]: 'follower' is one follower, chosen at random"]);
+  expect(files[0]!.scenarios[0]!.notes).toEqual([
+    "faults[0]: 'follower' selects only one random node with that role, not all of them",
+  ]);
 });
 
 it('reproduces a failure of an inline scenario with a library call', async () => {

@@ -57,12 +57,12 @@ describe('a warning from loading', () => {
     [
       fault('at: 1s, block: { from: follower, to: leader }'),
       fault('at: 1s, block: { from: { all: follower }, to: leader }'),
-      /one follower, chosen at random/,
+      /'follower' selects only one random node with that role/,
     ],
     [
       { expect: '{ eventually: [{ progress: true, within: 100ms }] }' },
       { expect: '{ eventually: [{ progress: true, within: 100ms, after: settle }] }' },
-      /measured from settle/,
+      /measured from the start of the settle phase/,
     ],
     [
       { regions, network: `{ links: [${eastward}] }` },

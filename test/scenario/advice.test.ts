@@ -135,7 +135,7 @@ describe('a timeout that is as long as the liveness bound', () => {
     ['paxos', 'learnTimeout', '2s', '1s', "'all-decided'"],
   ])('%s with %s: %s gets a warning, but %s does not', (use, option, wrong, right, property) => {
     const at = (value: string) => said(`{ use: ${use}, ${option}: ${value} }`, FAULTY.replace('4s', '2s')).warnings;
-    expect(at(wrong)).toEqual([`'${option}' is not shorter than the 2s bound of ${property}`]);
+    expect(at(wrong)).toEqual([`'${option}' is at least as long as the 2s bound of ${property}`]);
     expect(at(right)).toEqual([]);
   });
 
@@ -152,7 +152,10 @@ describe('a timeout that is as long as the liveness bound', () => {
 it('a fault at or just before the end of the fault phase gets a warning', () => {
   const at = (time: string) => said('raft', `run: { for: 3s }\nfaults: [{ at: ${time}, crash: any, for: 1s }]\n`);
   expect(at('3s')).toEqual({ errors: [], warnings: [expect.stringMatching(/starts at the end of the fault phase/)] });
-  expect(at('2999999us')).toEqual({ errors: [], warnings: [expect.stringMatching(/settle ends this fault/)] });
+  expect(at('2999999us')).toEqual({
+    errors: [],
+    warnings: [expect.stringMatching(/the settle phase ends this fault/)],
+  });
   expect(at('2s')).toEqual({ errors: [], warnings: [] });
   expect(at('2s..3s')).toEqual({ errors: [], warnings: [] });
 });

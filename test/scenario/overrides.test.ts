@@ -190,7 +190,7 @@ matrix: { nodes: [3, 5], network.duplicate: [0%, 1%] }
     const { scenarios } = load(`${MINIMAL.replace('raft', 'primary-backup')}${faults}${matrix}`);
     expect(scenarios[0]?.variant).toBe('0.at=1s,1.at=2s,nodes={ replica: 5, view-service: 1 }');
     expect(headings(load(`${MINIMAL}matrix: { nodes: [3, 5, 3] }\n`))).toEqual([
-      '3:25  3 is in this row of the matrix twice',
+      '3:25  3 appears twice in this row of the matrix',
     ]);
   });
 

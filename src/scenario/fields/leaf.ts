@@ -126,7 +126,7 @@ function parseSingle(
   if (leaf.kind === 'drift' && range.value.low < (leaf.atLeast ?? range.value.low)) {
     return {
       ok: false,
-      message: 'this bound applies in both directions',
+      message: 'this value cannot be negative, because it limits the drift in both directions',
       expected: `a drift without a sign, such as ${quantity.example}`,
     };
   }

@@ -62,7 +62,7 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
   if (loaded === undefined) {
     problems.error(
       tree.span,
-      "async programs need the splitbrain command or splitbrain/node, and 'main' outside variants",
+      "only the splitbrain command or splitbrain/node can load async programs, and 'main' must be set outside variants",
     );
     return null;
   }

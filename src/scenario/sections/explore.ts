@@ -118,7 +118,7 @@ function readChanges(
 
 function readFirings(tree: Tree, { problems }: Reading): number {
   const count = countOf(tree);
-  const expected = `how often it may fire, from 0 to ${MOST}, as in { Election: 2 }`;
+  const expected = `the number of times that the timer may fire, from 0 to ${MOST}, as in { Election: 2 }`;
   if (count === null) problems.error(tree.span, `${described(tree)} is not a valid number of firings`, { expected });
   return count ?? 0;
 }

@@ -10,7 +10,7 @@ export function readLabels(
   given: Readonly<Record<'tags' | 'skip' | 'extends', Tree | null>>,
   problems: Problems,
 ): Pick<Scenario, 'tags' | 'skip'> {
-  // The top-level field has already been resolved and removed.
+  // A top-level `extends` has already been resolved and removed.
   if (given.extends !== null)
     problems.error(given.extends.span, "'extends' cannot be set by a variant, a matrix or --set");
   const tags = readTags(given.tags, problems);

@@ -6,7 +6,7 @@ import { asMap, listed, readSection } from '../text/section.js';
 import { entryOf, isNone, type MapTree } from '../text/tree.js';
 import type { Reading } from './cast.js';
 
-/** The fields of `clients` that still apply. */
+/** The fields of `clients` that still apply if `clients.maelstrom` is set. */
 const SHARED = ['count', 'workload', 'timeout', 'maelstrom'];
 
 /** Reads the field `clients.maelstrom`, and returns the parts of the plan that it overrides. */

@@ -72,7 +72,7 @@ function configOf(protocol: MapTree, problems: Problems): readonly MapEntry[] {
 
 /**
  * Reports the configuration keys that the preset ignores. Keys that may make the real product behave differently from
- * the model are listed by name. Keys that are irrelevant to failover are only counted if there are many.
+ * the model are listed by name. If many keys are irrelevant to failover, they are counted instead of listed.
  */
 function noteIgnored(preset: Preset, entries: readonly MapEntry[], problems: Problems): void {
   const ignored = entries.filter(({ key }) => kindOf(preset, key) !== 'setting');
@@ -109,7 +109,7 @@ function settingsOf(preset: Preset, given: MapTree, problems: Problems): ValuesO
   const changes = Object.entries(preset.adjusted?.(read) ?? {}).filter(([name, value]) => value !== read[name]);
   if (changes.length > 0) {
     const used = changes.map(([name, value]) => `${name} ${value} instead of ${read[name]}`).join(' and ');
-    problems.warning(given.span, `${preset.name} corrects these settings, and so does the preset: it uses ${used}`);
+    problems.warning(given.span, `the preset adjusts these settings as ${preset.name} does, and uses ${used}`);
   }
   return { ...read, ...Object.fromEntries(changes) } as ValuesOf<Fields>;
 }

@@ -14,7 +14,7 @@ const OWN_FIELDS = ['run', 'speaks', 'survives', 'goRuntime'];
 const LIMITS = {
   maxStoredBytes: {
     kind: 'count',
-    about: 'the most JSON that a node may hold in its store at the end of a run, checked as bounded-storage',
+    about: 'maximum size of the JSON that a node stores at the end of a run, checked by bounded-storage',
     default: null,
     atLeast: 1,
   },

@@ -96,7 +96,7 @@ function readMatrix(map: MapTree, regions: Regions, reading: Reading): readonly 
       if (!names.includes(to)) unknownName('region', to, place, names, problems);
       else if (to === from) {
         const suggestion = "Use 'network.latency' for the latency within a region.";
-        problems.error(place, `this latency is from ${from} to itself`, { suggestion });
+        problems.error(place, `'between' cannot set a latency from ${from} to itself`, { suggestion });
       }
       const latency = readLeaf(written, LATENCY, problems) as Distribution | undefined;
       if (latency !== undefined) latencies.set(`${from} ${to}`, latency);

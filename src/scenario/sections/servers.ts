@@ -53,7 +53,7 @@ export function readServers(
     return null;
   }
   if (driver !== null && isAsync[0])
-    problems.error(field('driver')!.span, `a driver runs beside a Go server, but ${commands[0]![0]} is not one`);
+    problems.error(field('driver')!.span, `'driver' requires a Go server, but ${commands[0]![0]} is not a Go server`);
   const clients = valueAt(root, 'clients');
   if (driver === null && !isAsync[0] && clients?.kind === 'map' && !hasNoClients(clients)) {
     problems.error(clients.span, "clients need a 'driver' in 'protocol' that sends their operations to the server", {
@@ -61,8 +61,8 @@ export function readServers(
     });
   }
   const base = support.define(run);
-  // The properties need to know whether two leaders share a term, so they are kept only if a log pattern captures an
-  // epoch.
+  // The protocol's properties are kept only if a log pattern captures an epoch, because they must determine whether two
+  // leaders share a term.
   const hasEpochs = logs.some(({ match }) => groupsOf(match).includes('epoch'));
   const protocol = {
     ...base,

@@ -24,7 +24,7 @@ export interface Variant {
   readonly settings: readonly Setting[];
 }
 
-/** The maximum number of variants. A file that expands to more is almost certainly wrong. */
+/** The maximum number of variants. A file that exceeds this limit almost certainly contains an error. */
 const MOST_VARIANTS = 1000;
 /**
  * Validating one variant takes as much work as validating the whole file, so larger files are limited to fewer
@@ -109,7 +109,7 @@ function refuseTwice(values: readonly Tree[], problems: Problems): void {
   const seen = new Set<string>();
   for (const value of values) {
     const text = inline(value);
-    if (seen.has(text)) problems.error(value.span, `${text} is in this row of the matrix twice`);
+    if (seen.has(text)) problems.error(value.span, `${text} appears twice in this row of the matrix`);
     seen.add(text);
   }
 }
@@ -138,8 +138,9 @@ function shortName(path: string, paths: readonly string[]): string {
 }
 
 /**
- * Selects variants by name. An exact label selects one variant. Otherwise, the name selects every label that contains
- * its parts in order, such as all matrix rows of one variant, or `nodes=3` in all variants.
+ * Selects variants by name. An exact label selects one variant. Any other name selects every label that contains the
+ * parts of that name in order. For example, a variant's name selects all its matrix rows, and `nodes=3` selects that
+ * row in all variants.
  */
 export function selectVariants(variants: readonly Variant[], name: string): readonly Variant[] {
   const exact = variants.filter(({ label }) => label === name);

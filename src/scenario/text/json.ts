@@ -15,7 +15,7 @@ export function parseCompactJson(source: Source): Tree | null {
   const { text } = source;
   if (!text.startsWith('{"') || text.length > LONGEST) return null;
   let offset = 0;
-  /** Moves past a token, and returns its span. Throws if the text is written differently. */
+  /** Moves past a token, and returns its span. Throws if the text does not continue with that token. */
   const take = (token: string) => {
     if (!text.startsWith(token, offset)) throw new SyntaxError('not compact JSON');
     offset += token.length;

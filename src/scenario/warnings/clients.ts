@@ -9,9 +9,13 @@ export function warnAboutClients(tree: Tree | null, scenario: Scenario, problems
   if (tree?.kind !== 'map' || scenario.clients.count === 0) return;
   const timeout = entryOf(tree, 'timeout');
   if (timeout !== null && outlastsProgressBound(scenario)) {
-    problems.warning(timeout.keySpan, `a client that loses one request waits so long that '${progress.name}' fails`, {
-      suggestion: "Shorten 'clients.timeout', or allow more time in 'run.settle' and 'expect.eventually'.",
-    });
+    problems.warning(
+      timeout.keySpan,
+      `if one request is lost, its client waits so long that '${progress.name}' fails`,
+      {
+        suggestion: "Shorten 'clients.timeout', or allow more time in 'run.settle' and 'expect.eventually'.",
+      },
+    );
   }
   const mix = entryOf(tree, 'mix');
   const missing = missingOperations(scenario);

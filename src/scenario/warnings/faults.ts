@@ -42,7 +42,7 @@ function warnAboutCutShort(entry: FaultEntry, source: VerbPart['verbEntry'], sce
   if (timing.kind !== 'at' || lasts === null || lasts === 'forever') return;
   const leftUs = run.forUs - timing.at.min;
   if (leftUs <= 0 || leftUs >= lasts.min / 2) return;
-  const message = `settle ends this fault after at most ${leftUs / 1_000_000}s of its ${lasts.min / 1_000_000}s`;
+  const message = `the settle phase ends this fault after at most ${leftUs / 1_000_000}s of its ${lasts.min / 1_000_000}s`;
   problems.warning(source.keySpan, message, { suggestion: "Raise 'run.for', or start the fault earlier." });
 }
 
@@ -103,9 +103,13 @@ function warnAboutLinkEnds({ subject }: FaultEntry, { value }: VerbPart['verbEnt
     const target = subject[end];
     for (const each of target.kind === 'list' ? target.targets : [target]) {
       if (each.kind !== 'role' || each.isShared !== true) continue;
-      problems.warning(valueAt(value, end)!.span, `'${each.role}' is one ${each.role}, chosen at random`, {
-        suggestion: `Write '{ all: ${each.role} }' for all of them, or '{ any: 1, of: ${each.role} }' for one.`,
-      });
+      problems.warning(
+        valueAt(value, end)!.span,
+        `'${each.role}' selects only one random node with that role, not all of them`,
+        {
+          suggestion: `Write '{ all: ${each.role} }' for all of them, or '{ any: 1, of: ${each.role} }' for one.`,
+        },
+      );
     }
   }
 }

@@ -21,7 +21,7 @@ export function warnAboutOneWayLatency(
     );
     if (oneWay === undefined) continue;
     problems.warning(span, `this latency applies from ${oneWay[0]} to ${oneWay[1]}, but not in the other direction`, {
-      suggestion: "Use 'network.between' for both directions, or add a rule for the way back.",
+      suggestion: "Use 'network.between' for both directions, or add a rule for the reverse direction.",
     });
   }
 }

@@ -256,7 +256,7 @@ function readModifiers(
     problems.error(verbEntry.keySpan, `'${definition.verb}' requires a modifier`, { expected });
   }
   if (definition.needs === 'one' && set[1] !== undefined) {
-    const message = `'${set[0]?.key}' and '${set[1].key}' in one entry`;
+    const message = `'${set[0]?.key}' and '${set[1].key}' cannot be used in one entry`;
     problems.error(set[1].keySpan, message, { suggestion: 'Split it into two entries.' });
   }
   const parts = Object.entries(given).map(([name, value]) => {

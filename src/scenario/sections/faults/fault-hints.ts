@@ -37,7 +37,7 @@ export function exampleFor(
     const entry = formOf(word) ?? `${verb ?? verbs[0]}: ${subject ?? 'any'}`;
     return {
       span: typed.keySpan,
-      message: `there is no field '${typed.key}': the fault is the key, and its target the value`,
+      message: `there is no field '${typed.key}': write the fault's name as the key and its target as the value`,
       entry,
     };
   }

@@ -21,7 +21,7 @@ export const mixes: Readonly<Record<string, Mix>> = {
   },
   hostile: {
     about:
-      "Adds faults that target the protocol's weak points to those of `default`, and enables a random subset in each seed.",
+      "Extends `default` with faults that target the protocol's weak points, and enables a random subset in each seed.",
     swarm: true,
     entries: (protocol, faults) => [...usual(protocol, faults), ...worst(protocol, faults)],
   },

@@ -179,7 +179,7 @@ function readBetween(tree: Tree | null, { problems, forUs }: EntryContext): Neme
     index === 1 && textOf(item) === 'end' ? forUs : readQuantity(item, DURATION, problems),
   );
   if (first == null || last == null) return whole;
-  const tooLate = `this is after the run's fault phase, which ends at ${forUs / 1_000_000}s`;
+  const tooLate = `this time is after the run's fault phase, which ends at ${forUs / 1_000_000}s`;
   if (first > forUs) problems.error(tree.items[0]!.span, tooLate, { suggestion: "Start earlier, or raise 'run.for'." });
   else if (first > last) problems.error(tree.span, 'this is a reversed range', { expected: '[START, END]' });
   else if (last > forUs)

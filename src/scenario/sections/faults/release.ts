@@ -68,7 +68,9 @@ export function readNodeOptions(
   const nodes: Record<string, Readonly<Record<string, unknown>>> = {};
   for (const { key, keySpan, value } of asMap(tree, 'options', problems)?.entries ?? []) {
     if (Object.hasOwn(cast.protocol.options, key) && !names.includes(key)) {
-      const expected = `a node here, as in '${names[0]}: { ${key}: … }'; to set it for all nodes, put it under 'protocol'`;
+      const expected =
+        `a node name, as in '${names[0]}: { ${key}: … }'; ` +
+        `to set the option for all nodes, put it under 'protocol'`;
       problems.error(keySpan, `'${key}' is an option of ${cast.protocol.name}`, { expected });
       continue;
     }

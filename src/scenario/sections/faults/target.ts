@@ -75,7 +75,8 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
       problems.warning(tree.span, `a minority of ${drawnFrom(cast).length} nodes is empty, so this fault never fires`);
     }
     if (word === 'any' && context.isEnd) {
-      const message = "'any' means one random node here, but every node in 'when' and 'network.links'";
+      const message =
+        "'any' selects one random node here, although in 'when' and 'network.links' it matches every node";
       problems.warning(tree.span, message, { suggestion: "Write '{ any: 1 }' for one node, or 'all' for every node." });
     }
     return SELECTORS[word]!;
