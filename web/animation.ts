@@ -44,7 +44,9 @@ export interface Animation {
   readonly bugs: readonly { readonly name: string; readonly about: string }[];
   readonly bug: string | null;
   readonly actors: readonly Actor[];
-  /** What the protocol's `picture` adds to the default picture. A recording without a protocol has none. */
+  /**
+   * What the protocol's `picture` adds to the default picture. This field is absent if the recording has no protocol.
+   */
   readonly picture?: RecordedPicture;
   /** The actors in each region, by index. Empty if the scenario has no regions. */
   readonly regions: readonly { readonly name: string; readonly nodes: readonly number[] }[];
@@ -119,7 +121,9 @@ export interface Actor {
   readonly up: Track<'up' | 'down' | 'paused'>;
   readonly role: Track<string>;
   readonly epoch: Track<number>;
-  /** The label that the protocol declares. Without one, the node is labelled with its role and epoch. */
+  /**
+   * The label that the protocol declares. If there is no declared label, the node is labelled with its role and epoch.
+   */
   readonly label?: Track<NodeLabel>;
   readonly isByzantine?: Track<boolean>;
   /** The status fields that the node reports. */
@@ -261,8 +265,8 @@ export function latestFields(fields: Actor['stored'], row: number): readonly (re
 const SIMULTANEOUS_US = 2_000;
 
 /**
- * Chooses the caption to show after the first `count` key moments: the most important of the last few, unless a later
- * one has undone it, as a restart undoes a crash.
+ * Chooses the caption to show after the first `count` key moments. The caption describes the most important recent
+ * moment. A moment is skipped if a later one has undone it, as a restart undoes a crash.
  */
 export function captionAfter(chapters: readonly Chapter[], count: number): Chapter | null {
   const last = chapters[count - 1];

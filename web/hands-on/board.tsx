@@ -60,7 +60,7 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
           Deliver all
         </Action>
         <Action command="drop">Drop all</Action>
-        <Action command="wait 100ms" title="Take all events that are due within 100 ms, in their usual order">
+        <Action command="wait 100ms" title="Run all events that are due within 100 ms, in their usual order">
           Run 100 ms
         </Action>
         <button type="button" title="Undo (u)" aria-disabled={commands.length === 0} onClick={undo}>
@@ -133,7 +133,10 @@ function Outcome({ steered: { animation, effects, position, takeover } }: { read
   );
 }
 
-/** Lists the commands. Selecting one undoes or redoes the commands after it. */
+/**
+ * Lists the commands. When the user selects a command, the session undoes or redoes commands until it reaches that
+ * point.
+ */
 function Steps() {
   const { commands } = session.value!;
   const list = useRef<HTMLOListElement>(null);

@@ -4,10 +4,10 @@ import type { MessageLabel } from '../../src/protocols/kit/picture.js';
 import type { Order } from '../../src/report/page/opening.js';
 import type { Animation, TimelineRow } from '../animation.js';
 
-/** Asks the worker to play a run up to a takeover, and then to play commands. */
+/** Asks the worker to play a run up to the point at which the user took over, and then to play the user's commands. */
 export interface SteerRequest {
   readonly order: Order;
-  /** The takeover, as a number of kernel events or of trace rows. */
+  /** The point at which the user took over, as a number of kernel events or of trace rows. */
   readonly from: { readonly atUs: number } & ({ readonly events: number } | { readonly rows: number });
   /** A puzzle's commands, which come first and cannot be undone. */
   readonly setup: readonly string[];

@@ -15,7 +15,9 @@ function obstacle(): string | null {
   if (state.order.value?.schedule !== undefined) {
     return 'This run is a saved schedule. To choose events yourself, view its scenario file.';
   }
-  return state.progress.value === null ? null : 'The run is still being simulated. Wait for it, or stop it.';
+  return state.progress.value === null
+    ? null
+    : 'The run is still being simulated. Wait for the simulation to finish, or stop it.';
 }
 
 /** The player's button that starts the hands-on mode at the current moment. */

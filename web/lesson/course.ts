@@ -165,7 +165,8 @@ function open(): void {
   batch(() => {
     reveal(isAsked ? questionUs : nextQuestionUs());
     state.lessonTimesUs.value = [...asked, ...answered].sort((a, b) => a - b);
-    // Zoom so that the diagram shows this step's events, and recent ones of the previous step, which it may build on.
+    // Zoom so that the diagram shows this step's events. Include recent events of the previous step, because this step
+    // may refer to them.
     const previous = lesson.value!.steps[at.value - 1];
     const earlier = previous?.run === step().run ? timesOf([...previous.before, ...previous.after]) : [];
     const recent = [...earlier, ...asked].filter((timeUs) => questionUs - timeUs < animation.latencyUs * 20);

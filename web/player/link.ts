@@ -46,7 +46,10 @@ export function withLink(order: Order): Order {
   };
 }
 
-/** Returns a URL for this page that shows a run at a given time. It states everything that the user can change. */
+/**
+ * Returns a URL for this page that shows a run at a given time. The URL includes every setting that the user can
+ * change.
+ */
 export function linkTo(order: Order, timeUs: number): string {
   const { key, seed, bug, variant, overrides } = order;
   const at = `${(Math.floor(timeUs) / 1e6).toFixed(6).replace(/\.?0+$/, '')}s`;

@@ -15,7 +15,7 @@ export function reportedRun({ scenarios, sources }: SweepPage, index: number, se
   return { order, around: violated === null ? null : 'violation' };
 }
 
-/** Returns the run that the URL selects among those of a page, or null if the page should show no run. */
+/** Returns the page's run that the URL selects, or null if the page should show no run. */
 export function linkedRun(opening: Opening): RunOpening | null {
   const { run, seed } = Object.fromEntries(link());
   if ('sweep' in opening) {

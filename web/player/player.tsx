@@ -111,7 +111,10 @@ export function Player({ compactBelow = 1150 }: { readonly compactBelow?: number
   );
 }
 
-/** Shows the counterexample, the timeline or the state of a node, or the table and logs if they have no column of their own. */
+/**
+ * Shows tabs for the counterexample, the timeline and the state of a node. The table and logs also get a tab if they
+ * have no column of their own.
+ */
 function Side({ withPanels }: { readonly withPanels: boolean }) {
   const tabs = {
     ...(state.counterexample.value.length > 0 && { Counterexample }),

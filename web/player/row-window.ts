@@ -7,8 +7,8 @@ const STEP = 30;
 const NEAR = 80;
 
 /**
- * Renders only a part of a long scrolling list. The row with `aria-current` is scrolled into view whenever it changes,
- * and the part grows as the user scrolls.
+ * Renders only a part of a long scrolling list. The row with `aria-current` is scrolled into view whenever it changes.
+ * More rows are rendered as the user scrolls.
  *
  * @param at the index of the first row that has not happened yet
  */

@@ -43,7 +43,10 @@ export const speed = signal<number | null>(null);
 export const zoomUs = signal(60_000);
 /** True while the diagram shows the whole counterexample, until the user zooms. */
 export const fitsCounterexample = signal(false);
-/** The times of the counterexample, which the diagram spaces evenly. Empty if its time axis is linear. */
+/**
+ * The times of the counterexample, which the diagram spaces evenly. The list is empty if the diagram's time axis is
+ * linear.
+ */
 export const diagramStepsUs = computed<readonly number[]>(() => {
   if (!fitsCounterexample.value) return [];
   const times = counterexample.value.flatMap(({ timeUs, arrow }) => [timeUs, arrow?.sentUs ?? timeUs]);

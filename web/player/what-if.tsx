@@ -46,8 +46,8 @@ export function WhatIf() {
       <footer>
         <span>
           {asked.schedule === undefined
-            ? `Recorded run${seed}. Its nodes do not run in this page, so it cannot be changed here.`
-            : 'Saved schedule. Its order of events is fixed, so it cannot be changed here.'}
+            ? `Recorded run${seed}. You cannot change the run, because its nodes do not run in this page.`
+            : 'Saved schedule. You cannot change the run here, because the order of its events is fixed.'}
         </span>
         <Sharing />
       </footer>

@@ -21,7 +21,10 @@ const coloured = v.strictObject({ text: v.string(), colour });
 const flag = v.optional(v.boolean());
 const amount = v.pipe(v.number(), v.finite(), v.minValue(0));
 
-/** The result that each function of a picture must return. Protocols in JavaScript have no compiler to check it. */
+/**
+ * The result that each function of a picture must return. Results are checked at run time, because JavaScript protocols
+ * are not type-checked.
+ */
 const results = {
   formatEpoch: v.string(),
   formatValue: text,
@@ -130,7 +133,7 @@ export class Painter {
       problem = `threw ${String(error)}`;
     }
     this.failed.add(name);
-    this.errors.push(`picture.${name} ${problem}. The default is drawn from then on.`);
+    this.errors.push(`picture.${name} ${problem}. The player uses the default picture from that point on.`);
     return undefined;
   }
 }

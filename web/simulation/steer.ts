@@ -88,7 +88,7 @@ const CLIENT_EVENTS: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail']);
 
 /**
  * Adapts a recording to a still picture of its last moment. The board draws the messages itself. Animations last a few
- * message latencies, so with a tiny latency they are over just after the last event.
+ * message latencies, so the latency is set to 1 µs to end them just after the last event.
  */
 function stillOf(animation: Animation): Animation {
   const untilUs = animation.untilUs + 5;

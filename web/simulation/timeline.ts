@@ -15,7 +15,10 @@ export interface Kept {
   readonly isSchedule?: true;
 }
 
-/** Returns the rows that `replay` prints, without the trace rows behind them, which are slow to send to the page. */
+/**
+ * Returns the rows that `replay` prints. The underlying trace rows are omitted, because they are slow to send to the
+ * page.
+ */
 export function timelineOf({ rows, words: { leaderRole, notation }, violations }: Kept): readonly TimelineRow[] {
   return timelineRows(rows, { leaderRole, notation, violations }).map(({ timeUs, node, glyph, tone, text, note }) => {
     return { timeUs, node, glyph, tone, text, note };

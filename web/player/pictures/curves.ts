@@ -4,8 +4,8 @@ export interface Point {
 }
 
 /**
- * Returns the middle of a curve from `a` to `b` that bends just enough to stay clear of the other nodes. A straight line
- * that passed behind a node would seem to be that node's link.
+ * Returns the middle of a curve from `a` to `b` that bends just enough to stay clear of the other nodes. If a straight
+ * line passed behind another node, it would appear to be connected to that node.
  */
 export function middleOfLink(a: Point, b: Point, nodes: readonly (Point & { readonly size: number })[]): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;

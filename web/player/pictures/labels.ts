@@ -60,7 +60,7 @@ export class Labels {
     this.circles.push({ x, y, radius });
   }
 
-  /** Places a label on its first free side. Returns false if there is none. */
+  /** Places a label on the first of its `sides` that is free. Returns false if no side is free. */
   place({ x, y, radius, lines: whole, sides }: Label, widest = WIDEST): boolean {
     if (whole.length === 0) return true;
     const lines = whole.map((each) => this.shortened(each, Math.min(widest, this.width)));

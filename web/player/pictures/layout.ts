@@ -13,7 +13,7 @@ export interface Place extends Point {
 export interface Layout {
   /** One place per actor. */
   readonly places: readonly Place[];
-  /** The centre of the only circle, if it is free for the headline. */
+  /** The centre of the circle of servers, if there is only one circle and the headline can be drawn there. */
   readonly centre: Point | null;
   /** For the `ring` layout, the centre and outer radius of the key ranges. */
   readonly ring: (Point & { readonly radius: number }) | null;

@@ -56,7 +56,10 @@ export function drawArrows({ pen, shown, layout, cluster, colours }: Scene): voi
   pen.globalAlpha = 1;
 }
 
-/** Draws the key ranges as one band per copy, in the colours of their holders. Moving ranges have an outer mark. */
+/**
+ * Draws the key ranges with one band per copy, in the colour of the node that holds the copy. A range that is being
+ * moved has a mark on the outer edge of the ring.
+ */
 export function drawRanges({ pen, shown, row, layout, cluster, labels, colours }: Scene, chosen: number | null): void {
   const { ring } = layout;
   const { ranges = [] } = cluster;

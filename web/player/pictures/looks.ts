@@ -13,7 +13,10 @@ export interface Looks {
   readonly gauge: number | undefined;
 }
 
-/** Returns the label that the protocol declares for a node. Whatever it omits comes from the node's role and epoch. */
+/**
+ * Returns a node's appearance, based on the label that the protocol declares. Fields that the label omits are derived
+ * from the node's role and epoch.
+ */
 export function looksOf(shown: Animation, actor: Actor, row: number, colours: Theme): Looks {
   const state = valueAt(actor.up, row) ?? 'up';
   const role = valueAt(actor.role, row) ?? '';

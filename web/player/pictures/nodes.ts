@@ -102,7 +102,10 @@ function drawTimer({ pen, shown, row, timeUs }: Scene, { timers }: Actor, { x, y
   }
 }
 
-/** Returns a server's label, with the most important line first. A dot is labelled only if it is of interest. */
+/**
+ * Returns a server's label, with the most important line first. A server that is drawn as a dot is labelled only if it
+ * is of interest.
+ */
 export function labelOfServer(scene: Scene, index: number, isOfInterest: boolean): Label {
   const { shown, row, colours, layout, cluster } = scene;
   const actor = shown.actors[index]!;
@@ -115,7 +118,7 @@ export function labelOfServer(scene: Scene, index: number, isOfInterest: boolean
     if (state === 'paused') lines.push({ text: 'paused', colour: colours.warn, weight: 700 });
     if (isByzantine) lines.push({ text: 'Byzantine', colour: colours.bad, weight: 700 });
     const first = `${isLeader ? '★ ' : ''}${text}`;
-    // `node` is the role of a server that has announced none.
+    // A server that has not announced a role has the role `node`.
     if (first !== '' && first !== 'node')
       lines.push(
         isHighlighted

@@ -51,7 +51,9 @@ export function reachableSides(
   return [...groups.keys()].filter((side) => groups[side]!.some(isReachable));
 }
 
-/** Returns each pair of actors whose link is cut in at least one direction, and each other pair whose link is degraded. */
+/**
+ * Returns the pairs of actors whose link is cut in at least one direction, and the pairs whose link is only degraded.
+ */
 export function troubledLinks({ faults }: Animation, timeUs: number): Record<'cut' | 'degraded', readonly Link[]> {
   const active = faults.filter(({ startUs, endUs }) => startUs <= timeUs && (endUs === null || endUs > timeUs));
   const seen = new Set<string>();
