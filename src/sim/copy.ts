@@ -1,4 +1,4 @@
-/** Is notified of each value that cannot be copied. The copy then refers to the original value. */
+/** A watcher that is notified of each value that cannot be copied. The copy then refers to the original value. */
 export interface CopyWatcher {
   /** @param what a description such as 'a function' */
   cannotCopy(what: string): void;
@@ -15,7 +15,10 @@ const PLAIN_DEPTH = 32;
 /** The built-in types whose contents only `structuredClone` can copy. */
 const CLONED = /^\[object (Date|RegExp|Error|ArrayBuffer)\]$/;
 
-/** Unwinds `copyPlain` when it meets anything but plain objects and arrays. */
+/**
+ * The sentinel that `copyPlain` returns if the data is nested too deeply or contains an object other than a plain
+ * object or an array.
+ */
 const NOT_PLAIN = {};
 
 /**

@@ -67,7 +67,10 @@ export class Journal {
    * persists them.
    */
   private claimed: Write[] = [];
-  /** If this field is set, the process is about to crash, and writes with a higher number never become durable. */
+  /**
+   * If this field is set, the process is about to crash, and writes whose number exceeds this value never become
+   * durable.
+   */
   private keptBackFrom: number | null = null;
 
   constructor(instant: boolean) {
@@ -113,8 +116,8 @@ export class Journal {
   }
 
   /**
-   * Abandons the sync in progress, and leaves the unsynced writes pending for the next process. Returns false if some
-   * writes are being kept back, in which case the caller must call `crash`.
+   * Abandons the sync in progress, and leaves the unsynced writes pending for the next process. Returns false if
+   * `keepBack` was called, in which case the caller must call `crash`.
    */
   outliveProcess(): boolean {
     this.syncing = 0;

@@ -41,7 +41,10 @@ export function describeEvent(event: SimulationEvent, world: World): string {
   }
 }
 
-/** Describes what a simulation is doing. Nodes first start before any event, and restart when a fault ends. */
+/**
+ * Describes what a simulation is doing. A start has no event of its own: nodes start before the first event, and
+ * restart during the event that ends a fault.
+ */
 export function describeCurrentEvent(
   world: World & { readonly current: SimulationEvent | null; readonly active: { readonly id: NodeId } | null },
 ): string {

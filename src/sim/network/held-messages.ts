@@ -23,7 +23,10 @@ export class HeldMessages {
     this.held.push({ event, role, epoch, hasLeftRole: false });
   }
 
-  /** A node that repeats its role and epoch has not taken the role again. */
+  /**
+   * Releases the messages that were held until the node re-entered its role. Announcing the same role and epoch again
+   * does not count as re-entering the role.
+   */
   noteRole(node: NodeId): void {
     if (this.held.length === 0) return;
     const { role, epoch } = this.core.machines[node]!;

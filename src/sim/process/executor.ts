@@ -221,8 +221,8 @@ export function handlerOf({ name, process }: Machine, method: string): Handler {
 }
 
 function missingHandler(name: string, method: string): string {
-  const what = method.endsWith('Timeout') ? 'a timer that requires it expired' : 'it received a message of that type';
-  return `${name} has no method ${method}, but ${what}`;
+  const what = method.endsWith('Timeout') ? 'timer that expired' : 'message that it received';
+  return `${name} has no method ${method} to handle the ${what}`;
 }
 
 function requireSynchronous(name: string, method: string, handler: Handler, result: unknown): void {

@@ -59,7 +59,7 @@ export class LocalHost implements Host, CopyWatcher {
   }
 
   cannotCopy(what: string): void {
-    this.warn(`${what} cannot be copied, so nodes and disks share it. Send and store only data`);
+    this.warn(`${what} cannot be copied, so nodes and disks will refer to the same object. Send and store only data`);
   }
 
   nodesOf(role: string): readonly NodeId[] {
@@ -222,7 +222,10 @@ export class LocalHost implements Host, CopyWatcher {
   }
 }
 
-/** Copies the options and their lists. The other objects among them are distributions and models, which have no state. */
+/**
+ * Copies the options, including any arrays. Other object values are shared, because they are distributions and models,
+ * which have no state.
+ */
 function ownOptions(options: object): object {
   return Object.fromEntries(
     Object.entries(options).map(([name, value]) => [name, Array.isArray(value) ? [...value] : value]),

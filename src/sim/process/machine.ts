@@ -79,7 +79,7 @@ export class Machine {
   /** How the running process will end if it is ended now. */
   ending: ProcessEnd = 'crash';
   previousEnd: ProcessEnd | null = null;
-  /** Null unless a process has asked for an operating system since the last crash. */
+  /** The node's operating system, or null if no process has requested it since the last crash. */
   system: OperatingSystem | null = null;
   /** The duration of a new job is multiplied by the product of these factors. */
   readonly slowFactors: number[] = [];

@@ -13,7 +13,7 @@ const FLUSH_POLL: Microseconds = 1000;
 
 /** A graceful stop in progress. */
 export interface Shutdown {
-  /** When the process is killed if it has not exited. */
+  /** The time at which the process is killed if it has not yet exited. */
   readonly deadline: Microseconds;
   /** How many writes must be durable before the process exits; null until it asks to exit. */
   barrier: number | null;
