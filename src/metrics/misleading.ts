@@ -53,7 +53,9 @@ function inStepWithTimer({ bounds, fired, isDetector, statistics }: MeasuredSwee
     });
     if (metric === undefined) return [];
     const ms = Math.round(firstUs / 1_000);
-    const message = `${entry} has the same ${metric} in every seed, so it is probably in step with a timer. To measure other moments, use a range such as 'at: ${ms}..${ms + 1_000}ms'`;
+    const message =
+      `${entry} has the same ${metric} in every seed, probably because the fault always starts at the same point in ` +
+      `a timer's period. To vary the start time, use a range such as 'at: ${ms}..${ms + 1_000}ms'`;
     // Warn only if the metric has an upper bound and no lower bound. A scenario with both bounds expects an exact
     // value, so its fixed fault time is deliberate.
     const isAtRisk = bounds.some((each) => each.metric === metric && each.atMost !== null && each.atLeast === null);

@@ -145,7 +145,7 @@ describe('Wilson interval', () => {
 
   it('is [0, 1] without trials, and rejects impossible counts', () => {
     expect(wilsonInterval(0, 0)).toEqual({ low: 0, high: 1 });
-    expect(() => wilsonInterval(3, 2)).toThrow('expected from 0 to 2 successes, got 3');
+    expect(() => wilsonInterval(3, 2)).toThrow('expected between 0 and 2 successes, got 3');
   });
 });
 

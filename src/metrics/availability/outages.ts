@@ -25,11 +25,14 @@ export class Outages {
   readonly longest: Microseconds | null;
   /** The longest wait of each client that sent a request; null if the run ended during a wait beyond the deadline. */
   readonly longestByClient: readonly (Microseconds | null)[];
-  /** The longest outage, and each client's longest wait if it also missed the deadline outside outages. */
+  /**
+   * The longest outage and the longest wait of each client. A client's wait is included only if it still exceeds the
+   * deadline after its longest overlap with an outage is subtracted.
+   */
   readonly reported: readonly Outage[];
   /**
-   * The outages that a run's result lists. They include `reported`, and also the longest stall if a fault disabled the
-   * leader before that stall ended.
+   * The outages that a run's result lists. The list always includes `reported`. If a fault disabled the leader before
+   * the longest stall ended, the list also includes that stall.
    */
   readonly listed: readonly Outage[];
 

@@ -3,7 +3,7 @@ import { type ClientOperation, isAnswered } from '../../workloads/history-record
 import { DeprecatedService } from './deprecated-service.js';
 import { lengthOf, longestOf, type OutageRule, type Period, stallsOf, type Wait, waitsOf } from './stalls.js';
 
-/** The service as clients saw it: which operations completed, and when. */
+/** Records which client operations completed, and when. */
 export class Service extends DeprecatedService {
   /** The operations that succeeded or definitely failed, in response order, and their response times. */
   readonly answered: readonly ClientOperation[];

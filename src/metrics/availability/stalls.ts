@@ -80,9 +80,9 @@ function eventsOf(waits: readonly Wait[]): { events: readonly number[]; times: r
 }
 
 /**
- * Returns the longest periods in which the clients that wait throughout outnumber the other clients that are served.
- * They are in chronological order and may overlap. Every part of such a period also qualifies, so a sliding window
- * finds them all.
+ * Returns the stalls. A stall is a maximal period in which more clients wait for the whole period than are served
+ * during it; a waiting client does not count as served. The stalls are in chronological order and may overlap. Every
+ * part of a stall meets the same condition, so a sliding window finds all stalls.
  */
 export function stallsOf(waits: readonly Wait[]): readonly Period[] {
   const { events, times } = eventsOf(waits);

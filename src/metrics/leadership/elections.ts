@@ -118,7 +118,7 @@ class ElectionLog implements Listener, Meter {
 
   /**
    * Returns the first time, at or after a given time, at which a node heard from a leader of this term or later.
-   * Returns null if it never did.
+   * Returns null if the node never heard from such a leader.
    */
   private heardAt(node: NodeId, term: number, fromUs: Microseconds): Microseconds | null {
     const heard = this.announcements.find((one) => one.node === node && one.term >= term && one.timeUs >= fromUs);

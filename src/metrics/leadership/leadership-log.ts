@@ -182,8 +182,8 @@ export class LeadershipLog implements Listener {
   }
 
   /**
-   * An appointed leader needs no majority of the replicas. It is disabled while most of the appointing nodes are cut off
-   * from it but can reach a replica that could replace it.
+   * An appointed leader needs no majority of the replicas. Such a leader counts as disabled while most of the
+   * appointing nodes cannot reach the leader but can reach a possible successor.
    */
   private cutFromAppointers(node: NodeId): Microseconds {
     const { world } = this;

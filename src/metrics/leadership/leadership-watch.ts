@@ -33,7 +33,7 @@ export interface LeadershipWatcher {
   leadershipLost(loss: LeadershipLoss): void;
 }
 
-/** Delayed effects of faults that produce no other observation. */
+/** The fault effects that occur some time after a fault starts and that no observation reports. */
 const LATE_EFFECTS: ReadonlySet<FaultEffect> = new Set(['sync-slowed', 'sync-stalled', 'message-queued']);
 
 /** The run's shared leadership watch; null if the protocol has no leader. */
@@ -235,7 +235,7 @@ export class LeadershipWatch implements Listener {
     if (this.acting === null) this.fill(hold, hold.untilUs);
   }
 
-  /** The leaders that would be active without faults. */
+  /** Returns the leaders that would be active if there were no faults. */
   private candidates(): readonly Holder[] {
     const { world, leadership } = this;
     const from = this.isContested ? leadership.latestEpoch : Number.NEGATIVE_INFINITY;

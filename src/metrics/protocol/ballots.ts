@@ -47,11 +47,11 @@ export class BallotCount implements Listener, Meter {
   decisions = 0;
   /** Ballots started before the first decision. */
   ballots = 0;
-  /** When the first ballot started; null if none did. */
+  /** The time at which the first ballot started, or null if no ballot started. */
   firstBallotUs: Microseconds | null = null;
-  /** When a second proposer started a ballot; null if none did. */
+  /** The time at which a second proposer started a ballot, or null if there was no second proposer. */
   duelSinceUs: Microseconds | null = null;
-  /** When a node first learned a decision; null if none did. */
+  /** The time at which a node first learned a decision, or null if no node did. */
   decidedUs: Microseconds | null = null;
   private readonly world: World;
   private readonly definition: BallotsDefinition;

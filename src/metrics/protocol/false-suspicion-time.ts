@@ -8,7 +8,7 @@ export class FalseSuspicionTime {
   totalUs: Microseconds = 0;
   /** The nodes that each observer suspects. */
   private readonly suspected = new Map<NodeId, Set<NodeId>>();
-  /** When each suspicion became false, by observer and subject. */
+  /** The time at which each suspicion became false, keyed by observer and suspected node. */
   private readonly since = new Map<NodeId, Map<NodeId, Microseconds>>();
 
   suspects(observer: NodeId, subject: NodeId, isUp: boolean, now: Microseconds): void {

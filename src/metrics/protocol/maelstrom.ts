@@ -48,7 +48,10 @@ interface Point {
 /** The state of one element in Jepsen's `set-full` checker. */
 interface Element {
   knownUs: Microseconds | null;
-  /** The latest invocations of reads that returned the element, and that missed it. */
+  /**
+   * The invocation of the latest read that returned the element. `lastAbsent` is the same for a read that did not
+   * return it.
+   */
   lastPresent: Point | null;
   lastAbsent: Point | null;
 }

@@ -35,7 +35,9 @@ export class MeasuredByNodes<Name extends string> implements Listener {
     if (known.includes(name)) return;
     const meant = nearest(name, known);
     const advice = meant === null ? `Defined metrics: ${known.join(', ')}` : `Did you mean '${meant}'?`;
-    throw new Error(`${world.nameOf(node)} measures '${name}', which 'metrics' does not define. ${advice}`);
+    throw new Error(
+      `${world.nameOf(node)} reported a value for '${name}', but 'metrics' defines no metric with that name. ${advice}`,
+    );
   }
 
   samples(): Readonly<Record<Name, readonly number[]>> {

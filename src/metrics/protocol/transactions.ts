@@ -95,7 +95,7 @@ export interface MeasuredTransaction {
   readonly invokedUs: Microseconds;
   /** The time at which the coordinator started the transaction. */
   readonly begunUs: Microseconds;
-  /** When all work was done and the commit protocol started. */
+  /** The time at which the participants had finished their work and the commit protocol started. */
   readonly committingUs: Microseconds;
   /** The time at which the coordinator decided the outcome. */
   readonly decidedUs: Microseconds;

@@ -17,7 +17,7 @@ const Z = 1.959963984540054;
  */
 export function wilsonInterval(successes: number, trials: number): Interval {
   if (!(successes >= 0 && successes <= trials)) {
-    throw new RangeError(`expected from 0 to ${trials} successes, got ${successes}`);
+    throw new RangeError(`expected between 0 and ${trials} successes, got ${successes}`);
   }
   if (trials === 0) return { low: 0, high: 1 };
   const share = successes / trials;
