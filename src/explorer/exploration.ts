@@ -223,7 +223,7 @@ export class Exploration {
       if (isDone && this.pass.search.states === 1) this.pass = pass;
       return;
     }
-    this.fallback = 'the search with snapshots missed this run';
+    this.fallback = 'the snapshot-based search missed this run';
     this.pass = pass;
   }
 
@@ -242,7 +242,7 @@ export class Exploration {
     return runner.opaque ?? monitor.opaqueExcept(builtIn?.properties ?? []);
   }
 
-  /** The coverage of the current search, if it has smaller budgets than the plan. */
+  /** Returns the coverage of the current search if its budgets are smaller than those of the plan. */
   private partCovered(): PartCovered | null {
     const { runs } = this.pass.level;
     const { covered, isComplete } = this.pass.search;
@@ -289,7 +289,7 @@ export class Exploration {
   /** A history without a successful operation satisfies every consistency model. */
   private emptyHistory(): readonly string[] {
     const { level, search } = this.pass;
-    // A limit on the number of steps truncates runs by design, and the report's headline states that limit.
+    // A limit on the number of steps is meant to cut runs short, and the report's headline states that limit.
     const areRunsWhole =
       level.runs === null && (search.isComplete || (this.question.by !== 'steps' && search.covered >= 0));
     if (!areRunsWhole || !this.hasRequests || !needsHistory(this.original)) return [];
@@ -307,10 +307,14 @@ export class Exploration {
     return this.observations().some(matches);
   }
 
-  /** Applies the rule that a pass needs evidence, as a sweep does. */
+  /**
+   * Lists the checks that examined nothing, and warnings about the properties. As in a sweep, a check that examined
+   * nothing cannot pass.
+   */
   private evidenceGaps(): { readonly unchecked: readonly string[]; readonly warnings: readonly string[] } {
     const { monitor, search } = this.pass;
-    // After a fallback to re-execution, the abandoned search still knows which callbacks the handlers trigger.
+    // After a fallback to re-execution, use the observers of the abandoned search, which recorded the callbacks that
+    // the handlers trigger.
     const observers = monitor instanceof Observers ? monitor : this.firstObservers;
     if (search.states === 0 || this.question.goal !== null || this.finding !== null)
       return { unchecked: [], warnings: [] };
@@ -383,7 +387,9 @@ export class Exploration {
       ...(this.pass.runner.readsClock && this.hasBuiltInClocks
         ? ['nodes read their clocks only to test timeouts']
         : []),
-      ...(opaque === null ? [] : [`${opaque} holds no state that matters (sampled replays found none)`]),
+      ...(opaque === null
+        ? []
+        : [`${opaque} holds no state that affects the run (replays of sampled paths found no such state)`]),
     ];
   }
 

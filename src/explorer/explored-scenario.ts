@@ -29,8 +29,9 @@ export function exploredScenario(scenario: Scenario, { commands, changes = [] }:
 }
 
 /**
- * Adapts a scenario for a takeover. The run stays the same, but only safety properties are checked, and a violation
- * fails the run even if the scenario expects it. `expect.never` is dropped, because it assumes the scenario's own faults.
+ * Adapts a scenario for a takeover, in which a schedule continues an ordinary run. The run stays the same, but only
+ * safety properties are checked, and a violation fails the run even if the scenario expects it. `expect.never` is
+ * dropped, because it assumes the scenario's own faults.
  */
 export function takenOverScenario(scenario: Scenario): Scenario {
   const { expect } = scenario;

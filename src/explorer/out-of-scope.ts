@@ -46,7 +46,7 @@ function faults({ faults, nemesis, network, protocol }: Scenario, plan: ExploreP
     ...[...effects.map(([name]) => name), ...actions].filter((name) => isCovered[name] === false),
     ...(protocol.links === 'connections' ? ['broken connections'] : []),
   ];
-  return listed('faults', missing, "not in the budgets under 'explore'");
+  return listed('faults', missing, "the budgets under 'explore' do not include these faults");
 }
 
 function listed(field: string, names: readonly string[], why: string): readonly string[] {

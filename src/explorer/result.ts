@@ -36,7 +36,7 @@ export interface Coverage {
   readonly warnings?: readonly string[];
   /** The assumptions that the result relies on, in addition to the budgets. */
   readonly assumptions: readonly string[];
-  /** Why snapshots were abandoned for re-execution; null if they were not. */
+  /** The reason why the search switched from snapshots to re-execution, or null if it did not switch. */
   readonly fallback: string | null;
   /** How many sampled paths were replayed on fresh nodes. */
   readonly replayed: number;

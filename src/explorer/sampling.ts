@@ -10,7 +10,10 @@ import { RandomWalk } from './search/random-walk.js';
 /** Setting up a run costs about as much as this many steps. */
 const SETUP_STEPS = 20;
 const STEPS_A_TURN = 10_000;
-/** After this many violations that do not repeat, the runs depend on something other than their schedules. */
+/**
+ * Sampling stops after this many violations that a replay could not reproduce, because the runs must then depend on
+ * something other than their schedules.
+ */
 const MOST_UNCONFIRMED = 20;
 
 const walks = {
@@ -28,9 +31,10 @@ export interface Sampling {
 }
 
 /**
- * Takes random walks, and returns a short schedule that fails. Null proves nothing.
+ * Takes random walks, and returns a short schedule that fails. Returns null if no walk found one, which does not prove
+ * that the protocol is correct.
  *
- * @param fails plays a schedule
+ * @param fails plays a schedule and returns true if it fails
  */
 export function* sampleSchedules(
   written: Scenario,

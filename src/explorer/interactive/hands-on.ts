@@ -45,7 +45,7 @@ export const COMMANDS = {
 
 type Verb = keyof typeof COMMANDS;
 
-/** Returns the takeover that follows the first `rows` trace rows of a run. */
+/** Returns the `Takeover` for the point at which a run has produced its first `rows` trace rows. */
 export function takeoverAt(scenario: Scenario, at: Omit<Takeover, 'events'>, rows: number): Takeover {
   const run = new Run(scenario, at.seed, { record: true, strict: at.strict });
   let events = 0;
@@ -130,11 +130,13 @@ export class HandsOnSession {
       const others = (given.length > 0 ? given.map((each) => this.node(each)) : simulation.servers)
         .filter((to) => to !== from && !(simulation.isBlocked(from, to) && simulation.isBlocked(to, from)))
         .map((to) => simulation.nameOf(to));
-      if (others.length === 0) throw new CommandError(`There is no such link from ${name} left to cut.`);
+      if (others.length === 0)
+        throw new CommandError(`The selected links from ${name} are already cut or do not exist.`);
       this.take({ cut: name!, others });
     },
     heal: (names) => {
-      if (names.length === 1) throw new CommandError('Name both ends of the link, or neither to heal all cuts.');
+      if (names.length === 1)
+        throw new CommandError('To heal one link, name both of its nodes. To heal all links, name no nodes.');
       const ends = names.map((name) => this.node(name));
       const cuts = this.faults().filter(({ cut }) => cut.some((pair) => ends.every((end) => pair.includes(end))));
       if (cuts.length === 0) throw new CommandError('There is no such cut to heal.');
@@ -176,8 +178,8 @@ export class HandsOnSession {
   }
 
   /**
-   * Executes pending events that match, in their usual order, until none is left. This includes the events that those
-   * steps create.
+   * Executes the pending events that satisfy `matches`, in their usual order, until none is left. Matching events that
+   * are created in the meantime are executed too.
    */
   private takeWhile(matches: (event: SimulationEvent) => boolean): void {
     for (let done = 0; done < MAX_STEPS && !this.player.run.hasFailed; done += 1) {

@@ -10,7 +10,7 @@ export interface Position {
   readonly inFlight: number;
   /** The timers, disk syncs and other pending events, in the order in which they are due. */
   readonly events: readonly PendingEvent[];
-  /** Describes the event that the command `next` takes, or is null if no event is pending. */
+  /** A description of the event that the command `next` would execute, or null if no event is pending. */
   readonly next: string | null;
   readonly nodes: readonly {
     readonly name: string;
@@ -32,7 +32,7 @@ export interface Position {
     readonly keys: readonly string[];
   };
   readonly syncsAutomatically: boolean;
-  /** Warnings about effects that the user does not control, or that a violation may be due to. */
+  /** Warnings about effects that the user does not control, and about other possible causes of a violation. */
   readonly caveats: readonly string[];
 }
 

@@ -54,8 +54,8 @@ export class Observers implements PropertyMonitor {
   }
 
   /**
-   * Returns the properties that examined nothing in the whole search, and the problems in the code of the others.
-   * Properties of the client history are not included.
+   * Returns the properties that examined nothing in the whole search, and any problems in the code of the other
+   * properties. Properties of the client history are not included.
    *
    * @param alsoCalled the callbacks of events that another search has seen
    */
@@ -158,7 +158,10 @@ export class Observers implements PropertyMonitor {
     return number;
   }
 
-  /** The observer state after a transition. `cells` holds the local states before it, starting at `base`. */
+  /**
+   * Returns the observer state after a transition. Starting at index `base`, `cells` holds the local states of the
+   * nodes before the transition.
+   */
   after(state: number, transition: Transition, cells: Int32Array, base: number): number {
     const plain = this.plain.get(state, transition.id);
     if (plain >= 0) return plain;

@@ -172,7 +172,7 @@ export class PropertyStates {
     return this.objects.opaque;
   }
 
-  /** Why the property could not be checked; null if it could. */
+  /** The reason why the property could not be checked, or null if it was checked. */
   get undecided(): string | null {
     return this.hasReadHistory ? READS_HISTORY : (this.judge.inconclusive[0]?.why ?? null);
   }

@@ -133,7 +133,7 @@ export class SchedulePlayer {
   }
 
   /**
-   * Runs the seed up to the takeover. It then suspends fault injection, so the scenario's faults no longer start or
+   * Runs the seed up to the takeover and then suspends fault injection, so the scenario's faults no longer start or
    * end.
    */
   private takeOver({ events, atUs }: Takeover): void {
@@ -171,8 +171,8 @@ export class SchedulePlayer {
   }
 
   /**
-   * Executes a given event without searching the queue for it. The effect equals that of `take(stepFor(event))` in a
-   * schedule that has accurate clocks and no takeover.
+   * Executes a given event without searching the queue for it. If the schedule has accurate clocks and no takeover,
+   * this method is equivalent to `take(stepFor(event))`.
    */
   takeEvent(event: SimulationEvent, again: boolean, random: SchedulePlayer['random']): void {
     if (!this.isRunning) return;
@@ -198,7 +198,10 @@ export class SchedulePlayer {
     this.queue.events = this.queue.events.filter(({ kind, from, node }) => kind !== DELIVERY || from === node);
   }
 
-  /** The events in the queue, in no particular order. Some of them are no longer live. */
+  /**
+   * The events in the queue, in no particular order. The list includes events that can no longer happen, such as
+   * cancelled timers.
+   */
   get queued(): readonly SimulationEvent[] {
     return this.queue.events;
   }
@@ -271,7 +274,10 @@ export class SchedulePlayer {
     });
   }
 
-  /** Returns the action of a step that takes no event from the queue, or null if the step is impossible. */
+  /**
+   * Handles a step, such as a crash, that does not execute a queued event. Returns a function that performs the step,
+   * or null if the step is impossible.
+   */
   private interventionOf(step: ScheduledStep): ((simulation: Simulation) => void) | null {
     const { faults } = this.run;
     if ('crash' in step) {
@@ -362,7 +368,7 @@ export class SchedulePlayer {
       .sort((a, b) => dueUsOf(a) - dueUsOf(b) || sequenceOf(a) - sequenceOf(b));
   }
 
-  /** Returns the step that takes a pending event. */
+  /** Returns the schedule step that executes the given pending event. */
   stepFor(event: SimulationEvent): ScheduledStep {
     const { kind, timer } = event;
     const on = this.machine(event.node as NodeId).name;

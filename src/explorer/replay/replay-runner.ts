@@ -90,8 +90,8 @@ export class ReplayRunner implements TransitionSystem, PropertyMonitor {
   }
 
   /**
-   * With two arguments, returns the transitions of an action in the current state. Given a transition, returns the
-   * observer state after it.
+   * If the second argument is an action, returns the transitions of that action in the current state. If it is a
+   * transition, returns the observer state after that transition.
    */
   after(local: number, action: number): readonly Transition[];
   after(state: number, transition: Transition): number;
@@ -158,8 +158,8 @@ export class ReplayRunner implements TransitionSystem, PropertyMonitor {
     const delays = clock.takeDelays();
     const checked = this.check(replay.player, effects);
     const timers = state.timers.map(({ id }) => id).join();
-    // A random draw may affect only hidden state, so its outcomes are treated as distinct unless the handler set a
-    // timer.
+    // A random draw might change hidden state without any visible effect. Unless the handler set a timer, different
+    // draws therefore count as different outcomes.
     const hidden = delays === '' ? draws.taken.map((value) => Math.floor(value * 8)).join() : '';
     const key = `${keyOf(effects)}/${timers}/${checked.violation?.property}/${hidden}`;
     return { key, delays, draws: draws.taken, effects, state, checked };

@@ -3,8 +3,8 @@ import { type Action, CRASH, DELIVER, FINISH_SYNC, FIRE_TIMER, PAUSE, RESTART } 
 import type { PathStep } from '../search/system.js';
 
 /**
- * A message in flight. `explore` identifies it by its content. The hands-on mode omits the content, so that the same
- * steps can be played with and without a planted bug.
+ * A message in flight. `explore` identifies a message by its content. The hands-on mode omits the content, so that the
+ * same steps can be played with and without a planted bug.
  */
 interface InFlight {
   readonly from: string;
@@ -46,7 +46,7 @@ export type ScheduledStep = (
 export interface Takeover {
   readonly seed: number;
   readonly strict: boolean;
-  /** The number of events that the kernel executes in the seed's own order. */
+  /** The number of events that the kernel executes as in an ordinary run, before the schedule takes over. */
   readonly events: number;
   /** The virtual time of the takeover, which may lie between two events. */
   readonly atUs: Microseconds;

@@ -9,7 +9,7 @@ const MOST_STEPS = 400_000;
 
 /**
  * Removes ever smaller ranges of steps while the schedule still fails, as in delta debugging (Zeller & Hildebrandt
- * 2002). The last range goes first, because later steps depend on earlier ones.
+ * 2002). The ranges are tried from last to first, because later steps depend on earlier ones.
  */
 export function* shortened(written: Scenario, schedule: Schedule): Interruptible<Schedule> {
   const scenario = scheduledScenario(written, schedule);
@@ -31,7 +31,10 @@ export function* shortened(written: Scenario, schedule: Schedule): Interruptible
   return { ...schedule, steps };
 }
 
-/** Plays the steps that are still possible. Returns those up to the violation, or null if there is none. */
+/**
+ * Plays a schedule and skips any step that is no longer possible. Returns the steps that were played up to the
+ * violation, or null if no violation occurred.
+ */
 function failingPart(scenario: Scenario, schedule: Schedule): readonly ScheduledStep[] | null {
   const player = new SchedulePlayer(scenario, schedule, { steps: schedule.steps.length, record: false });
   const taken: ScheduledStep[] = [];

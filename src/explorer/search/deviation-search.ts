@@ -79,7 +79,7 @@ export class DeviationSearch extends Search {
     }
   }
 
-  /** Advances the clocks of all servers. Returns false if that changes nothing. */
+  /** Advances the clocks of all servers. Returns false if the state stays the same. */
   private rest(): boolean {
     const { runner, base, fixed } = this;
     const { cells } = this.layer.numbers;

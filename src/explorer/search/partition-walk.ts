@@ -24,25 +24,31 @@ const COMMITS = 4;
 const APPLIES = 8;
 const RESTORES = 16;
 const WRITES = 32;
-/** The possible goals of a phase. A phase may end early when a server makes the progress that its goal names. */
+/**
+ * The possible goals of a phase. Each goal is a set of progress flags. A phase may end early when a server makes one of
+ * those kinds of progress.
+ */
 const GOALS = [LEADS, COMMITS, COMMITS, COMMITS, WRITES, RESTORES | COMMITS, APPLIES, 0];
 
-/** Each walk draws its own settings, as in swarm testing (Groce et al. 2012). They were tuned on the labs' planted bugs. */
+/**
+ * Each walk draws its own settings, as in swarm testing (Groce et al. 2012). The possible values were tuned to find the
+ * planted bugs in the labs.
+ */
 function settingsOf(random: RandomStream) {
   return {
-    /** The probability that an earlier message arrives, late or again. */
+    /** The probability that an earlier message is delivered late or for a second time. */
     stale: drawOne(random, [0.02, 0.1, 0.25]),
-    /** The probability that a message overtakes others. */
+    /** The probability that a message is delivered before messages that were sent earlier. */
     disorder: drawOne(random, [0, 0.1, 0.5]),
     /** The probability that an open link loses a message. */
     loss: drawOne(random, [0, 0, 0.1, 0.25]),
-    /** The probability of a crash between two phases, or among unsynced writes. */
+    /** The probability that a server crashes between two phases, or while it has unsynced writes. */
     crash: drawOne(random, [0, 0.03, 0.15]),
     /** The probability that the servers outside the active group are paused for a phase. */
     pause: drawOne(random, [0.3, 0.9]),
     /** The probability that the timers of clients fire in a phase, so that they retry at other servers. */
     retry: drawOne(random, [0, 0, 0.3]),
-    /** The probability that a phase helps one favourite server to lead again. */
+    /** The probability that a phase is arranged so that one chosen server can become leader again. */
     comeback: drawOne(random, [0, 0, 0.9]),
     /** The maximum number of operations that start together. */
     burst: drawOne(random, [1, 2, 4]),
@@ -52,12 +58,12 @@ function settingsOf(random: RandomStream) {
 }
 
 /**
- * One long run in the kernel, in phases with different partitions. A phase ends just when a server achieves something,
- * such as becoming leader or committing, so that the others are left half informed. Meanwhile, messages of all earlier
- * phases arrive, and servers crash between their writes.
+ * One long run in the kernel, in phases with different partitions. A phase ends just after a server makes progress, for
+ * example by becoming leader or committing, so that the other servers have received only some of the resulting
+ * messages. Meanwhile, messages of all earlier phases arrive, and servers crash between their writes.
  *
- * The walk knows no message names and no timeouts. Timers fire in order, and late only as they do after a pause, so a
- * design may rely on leases.
+ * The walk does not depend on a protocol's message names or timeouts. Timers fire in deadline order, and a timer is
+ * late only if its server was paused, so the walk is also valid for a protocol that relies on leases.
  */
 export class PartitionWalk implements Walk {
   readonly run: WalkedRun;
@@ -65,7 +71,7 @@ export class PartitionWalk implements Walk {
   private readonly random: RandomStream;
   private readonly settings: ReturnType<typeof settingsOf>;
   private readonly servers: readonly number[];
-  /** The servers that clients ask, and that may crash. */
+  /** The servers that receive client requests. The walk may crash these servers. */
   private readonly replicas: readonly number[];
   private readonly network: PhaseNetwork;
   private readonly choices: Choices;
@@ -75,7 +81,7 @@ export class PartitionWalk implements Walk {
   private readonly due: SimulationEvent[] = [];
   private readonly left: { crashes: number; operations: number };
   private phase = { goal: 0, endsAt: 0, requests: 0, pausesOthers: false, pausesClients: true };
-  /** The server that most recently achieved something. */
+  /** The server that most recently made progress. */
   private focus = 0;
   /** The server that most recently became leader or committed. */
   private leader = 0;
@@ -148,7 +154,7 @@ export class PartitionWalk implements Walk {
     const { random, settings, inFlight, phase, left } = this;
     if (random() < settings.stale) this.sendStale(random() < 0.6 ? this.focus : drawOne(random, this.servers));
     if (this.due.length > 0) {
-      // A correct server ignores most stale messages. If this one has an effect, sometimes end the phase early to
+      // A correct server ignores most stale messages. If this message has an effect, sometimes end the phase early to
       // explore the consequences.
       if (this.deliver(this.due.pop()!) !== 0 && random() < 0.3) this.endPhaseWithin(drawIndex(random, 4));
     } else if (phase.requests > 0 && left.operations > 0 && random() < (inFlight.length === 0 ? 0.6 : 0.1)) {
@@ -175,7 +181,10 @@ export class PartitionWalk implements Walk {
     return this.isServer(node) ? pausesOthers && !this.network.group.includes(node) : pausesClients;
   }
 
-  /** Mostly asks a server that claims to lead, even if it was replaced. */
+  /**
+   * Sends a client request. The request usually goes to a server that has the leader role, even if a newer leader
+   * exists.
+   */
   private request(): void {
     const { run, random, replicas } = this;
     const { clients, protocol } = this.scenario;
@@ -196,8 +205,8 @@ export class PartitionWalk implements Walk {
   }
 
   /**
-   * Sometimes queues stale messages for a server whose state has just changed. They do the most harm at that point,
-   * because the server is waiting for similar messages.
+   * Sometimes queues stale messages for a server whose state has just changed. Stale messages are most likely to expose
+   * a bug at that point, because the server is waiting for similar messages.
    */
   private maySendStale(server: number): void {
     if (this.random() < 2 * this.settings.stale) for (let count = 0; count < 3; count += 1) this.sendStale(server);
@@ -220,7 +229,7 @@ export class PartitionWalk implements Walk {
     return this.take(event);
   }
 
-  /** Takes an event and the syncs that it starts, and returns what they achieved. */
+  /** Executes an event and the disk syncs that it starts. Returns the resulting progress as bit flags. */
   private take(event: SimulationEvent): number {
     const { run, random } = this;
     const { node } = event;

@@ -63,7 +63,10 @@ export class PhaseNetwork {
     if (weakLink !== null && this.random() < 0.7) this.isOpen[weakLink[0]!]![weakLink[1]!] = false;
   }
 
-  /** Cuts single links, or all links to one server, which then misses changes although the others hear it. */
+  /**
+   * Cuts random directed links. Sometimes also cuts every link to `focus`, so that this server can send messages but
+   * cannot receive any.
+   */
   private cutLinks(focus: number): void {
     const { random, servers } = this;
     this.activate(servers.length, []);

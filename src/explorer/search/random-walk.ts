@@ -9,13 +9,13 @@ import { type Walk, WalkedRun } from './walked-run.js';
 const LENGTH = 250;
 const NOBODY = -1;
 
-/** The probabilities of one walk. They were tuned on the planted bugs of the labs. */
+/** The probabilities of one walk. The possible values were tuned to find the planted bugs in the labs. */
 interface Rates {
-  /** The probability that a broadcast arrives on time at only as many receivers as a majority needs. */
+  /** The probability that only the fewest receivers needed for a majority get a broadcast on time. */
   readonly narrow: number;
-  /** Divided by half the number of servers, this is the probability that a message between servers is late. */
+  /** A message between servers is late with a probability of this value divided by half the number of servers. */
   readonly late: number;
-  /** The probability that another event happens first, although a message is on time. */
+  /** The probability that the walk executes another event while an on-time message is waiting to be delivered. */
   readonly disorder: number;
   /** The probability that a response is duplicated, and that the copy arrives before the responses of other servers. */
   readonly echo: number;
@@ -26,8 +26,9 @@ interface Rates {
 
 /**
  * One run in the kernel, in a random order of events. An exhaustive search stops at a few deviations, but a walk makes
- * dozens. Unlike a seed, a walk ignores latencies, so it is equally hard on short and on long timeouts. Each walk draws
- * its own rates, as in swarm testing (Groce et al. 2012). Three patterns need no knowledge of the protocol:
+ * dozens. Unlike an ordinary run, a walk ignores latencies, so it tests protocols with short and long timeouts equally
+ * well. Each walk draws its own rates, as in swarm testing (Groce et al. 2012). The walk uses three patterns that need
+ * no knowledge of the protocol:
  *
  * - A broadcast reaches as few servers as possible, and other copies arrive much later or never.
  * - When a server repeats a request, a duplicate of the response to its earlier request arrives.
@@ -55,7 +56,8 @@ export class RandomWalk implements Walk {
     this.servers = scenario.nodes.length;
     this.run = new WalkedRun(scenario, random, isRecorded, 2 * LENGTH);
     const { crashes, retries, duplicates, otherTimers, commands } = scenario.explore!;
-    // The walk ends after this many responses to clients. It does not wait for the last one, which is rarely useful.
+    // The walk ends after this many responses to clients. The walk does not wait for the response to the last
+    // operation, because that response is rarely useful.
     const responses = Math.max(2, commands.flat().length - 1);
     this.left = { crashes, retries, duplicates, timers: otherTimers * this.servers, responses };
     this.rates = {
@@ -96,7 +98,7 @@ export class RandomWalk implements Walk {
     return onTime.length > 0 || cutOff !== NOBODY;
   }
 
-  /** Decides the fate of the messages that the latest step sent. */
+  /** Decides whether each message that the latest step sent will arrive on time, late or never. */
   private post(cause: SimulationEvent | null): void {
     const { random, rates, servers } = this;
     const { sent } = this.run.takeEffects();
@@ -163,7 +165,7 @@ export class RandomWalk implements Walk {
     const asks = timers.filter(({ timer, node }) => node >= servers && timer!.about !== cutOff);
     const first = asks.filter(({ timer }) => timer!.name !== LOST_PATIENCE);
     const competing = first.filter(({ timer }) => !this.asked.has(timer!.about));
-    // Send requests to only two servers at first, so that a request is left for after the first response.
+    // Send requests to only two servers at first, so that another request can be sent after the first response.
     if (competing.length > 0 && (this.asked.size < 2 || cutOff !== NOBODY)) return this.fire(competing);
     const own = timers.filter(({ node }) => node < servers && (left.timers > 0 || cutOff !== NOBODY));
     if (own.length > 0 && random() < (first.length > 0 ? 0.8 : 0.95)) {

@@ -177,7 +177,11 @@ export abstract class Search {
     const violation = observers.atEnd(cells[base + this.fixed - 2]!, cells, base);
     if (violation === null) return;
     if (this.isFinal()) this.finding ??= { ...violation, path: this.simplified(this.pathTo(this.index).steps) };
-    else observers.undecided.set(violation.property, 'its end-of-run check fails in runs that are not finished');
+    else
+      observers.undecided.set(
+        violation.property,
+        'its end-of-run check fails only in unfinished runs, where the protocol might still recover',
+      );
   }
 
   /** Returns true if only a fault can change the current state. */

@@ -2,7 +2,10 @@ import type { SimulationEvent } from '../../sim/events/event.js';
 import { isEqual } from '../../sim/plain-data.js';
 import { drawIndex, drawOne, type RandomStream } from '../../sim/random/random.js';
 
-/** The messages that were ever sent to one server. Any of them may still arrive, late or again. */
+/**
+ * The messages that were ever sent to one server. Any of these messages may still be delivered late or for a second
+ * time.
+ */
 export class StaleMessages {
   /** One list for each sender and type, so that frequent messages do not crowd out rare ones. */
   private readonly lists: SimulationEvent[][] = [];
@@ -19,7 +22,7 @@ export class StaleMessages {
     this.servers = servers;
   }
 
-  /** The latest message of each server and type. */
+  /** The latest message of each type from each server. */
   get latest(): SimulationEvent[] {
     return this.lists.map((list) => list.at(-1)!).filter(({ from }) => from < this.servers);
   }

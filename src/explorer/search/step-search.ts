@@ -177,7 +177,8 @@ export class StepSearch extends Search {
   }
 
   /**
-   * Drops replies that are never delivered. With `isSet`, marks a message as duplicated if it is delivered again later.
+   * Removes each reply step from a path if none of the messages that it sends is delivered later. With `isSet`, marks a
+   * message as duplicated if it is delivered again later.
    */
   protected override simplified(path: readonly PathStep[]): readonly PathStep[] {
     const heard = new Set<number>();

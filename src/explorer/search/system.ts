@@ -41,7 +41,7 @@ export interface PathStep {
   /** The transition, or null if the message was lost. */
   readonly transition: Transition | null;
   readonly isCopied: boolean;
-  /** True for a reply that changed only the set of in-flight messages. */
+  /** True if the step only sent a reply, so that nothing changed except the set of in-flight messages. */
   readonly isReply?: boolean;
   /** True if the clocks of all servers jumped forward before this step. */
   readonly isRested?: boolean;

@@ -7,7 +7,7 @@ import { STEP_US } from '../explored-scenario.js';
 import { SchedulePlayer } from '../replay/play.js';
 import type { Schedule, ScheduledStep } from '../replay/schedule.js';
 
-/** How many values each node can draw at its first start before they stop being random. */
+/** The number of random values that are generated in advance for each node's first start. */
 const START_DRAWS = 6;
 
 /** A strategy that chooses the steps of one run at random. */
@@ -34,7 +34,7 @@ export class WalkedRun {
 
   /**
    * @param scenario a scenario that has been adapted for exploration
-   * @param isRecorded whether to keep the steps, which is much slower. It does not change the walk.
+   * @param isRecorded whether to record the steps. Recording is much slower, but does not change the walk.
    */
   constructor(scenario: Scenario, random: RandomStream, isRecorded: boolean, mostSteps: number) {
     this.steps = isRecorded ? [] : null;
@@ -70,8 +70,8 @@ export class WalkedRun {
 
   /** Returns the messages sent and the observations made since the last call. */
   takeEffects(): ReturnType<SchedulePlayer['takeEffects']> {
-    // Remove sent messages from the queue, because a long queue makes every step slow. A recorded walk keeps them,
-    // because it has to find them in the queue.
+    // Remove sent messages from the queue, because a long queue makes every step slow. A recorded walk leaves the
+    // messages in the queue, because its steps look them up there.
     if (this.steps === null) this.player.withdrawMessages();
     return this.player.takeEffects();
   }
@@ -81,7 +81,7 @@ export class WalkedRun {
     return this.player.pending().filter(({ timer }) => timer !== null);
   }
 
-  /** The timer that is due first among those of some nodes. */
+  /** Returns the timer that is due first on the nodes that `includes` selects. */
   firstTimer(includes: (node: number) => boolean): SimulationEvent | undefined {
     let first: SimulationEvent | undefined;
     for (const event of this.player.queued) {

@@ -52,7 +52,10 @@ export class Draws {
   private draw(width: number, valueAt: (choice: number) => number): number {
     const at = this.count;
     if (at >= MAX_DRAWS) {
-      throw new Unexplorable(`a handler calls random() more than ${MAX_DRAWS} times`, 'Bound the loop, or run seeds');
+      throw new Unexplorable(
+        `a handler calls random() more than ${MAX_DRAWS} times`,
+        'Limit the number of calls, or use splitbrain run instead',
+      );
     }
     this.count += 1;
     this.widths[at] = width;

@@ -251,8 +251,8 @@ export class ObjectStates {
   }
 
   /**
-   * Records whether an object may hold state that snapshots cannot capture. A false positive does no harm except to
-   * weaken the guarantee that the report states.
+   * Records whether an object may hold state that snapshots cannot capture. A false positive only weakens the guarantee
+   * that the report states.
    */
   private inspect(value: object): void {
     const type = value.constructor as object & { readonly name: string };

@@ -40,8 +40,8 @@ export class Outcomes {
   private readonly probes = new Map<string, number>();
 
   /**
-   * @param isBuiltIn true for a built-in protocol. These use random draws only for delays, thresholds and small
-   * choices, all of which `GRID` covers.
+   * @param isBuiltIn true for a built-in protocol. Built-in protocols use random draws only for delays, thresholds and
+   * small choices, all of which `GRID` covers.
    */
   constructor(isBuiltIn: boolean) {
     this.isBuiltIn = isBuiltIn;
@@ -58,7 +58,10 @@ export class Outcomes {
       if (!distinct.has(outcome.key)) distinct.set(outcome.key, outcome);
       ends.push([outcome, draws.uniformPositions]);
       if (distinct.size > MAX_OUTCOMES || ends.length > MAX_RUNS) {
-        throw new Unexplorable(`${handler} has too many random outcomes`, 'Call random() less often, or run seeds');
+        throw new Unexplorable(
+          `${handler} has too many random outcomes`,
+          'Call random() less often, or use splitbrain run instead',
+        );
       }
     } while (draws.advance());
     if (ends[0]![1].length > 0 && this.needsProbe(`${handler} ${ends.length}`, distinct.size)) {

@@ -30,7 +30,8 @@ export class SteppedClock extends NodeClock {
   }
 
   override virtualDelay(localDelay: Microseconds): Microseconds {
-    // The kernel reads the clock once for each timer that it sets. Do not count that as a read by the node.
+    // The kernel reads the clock once for each timer that it sets. Subtract that read, because the node did not make
+    // it.
     this.reads -= 1;
     this.delays += `${localDelay},`;
     return localDelay;
