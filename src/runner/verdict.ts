@@ -84,7 +84,9 @@ export function commandVerdict(results: readonly Pick<ScenarioResult, 'verdict' 
   };
 }
 
-/** Returns true for a diagnostic about lost seeds or nondeterminism, which the runs themselves do not show. */
+/**
+ * Returns true for a diagnostic about lost seeds or nondeterminism. The results of the runs do not show these problems.
+ */
 export function isUnreliable({ code }: Diagnostic): boolean {
   return code === 'lost-seeds' || code === 'nondeterminism';
 }

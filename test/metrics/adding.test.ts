@@ -102,7 +102,7 @@ describe('a protocol-specific metric', () => {
     [
       'measures what it does not define',
       () => ({ samples: () => ({ alarm: [1] }) }),
-      "returns 'alarm', which is not one of these metrics",
+      "returns 'alarm', but the definition has no metric with that name",
     ],
   ])('that %s fails the run, and says why', (_, create, message) => {
     const broken = { metrics: alarms.metrics, create: create as () => Meter };
@@ -161,7 +161,7 @@ describe('a metric that nodes report', () => {
     }
     const { violations } = runSeed(scenarioOf('run: { for: 1s, settle: 1s }', counting(Misspelling)), 1).result;
     expect(violations.map(({ message }) => message).join()).toContain(
-      `n1 measures '${wrong}', which 'metrics' does not define. ${advice}`,
+      `n1 reported a value for '${wrong}', but 'metrics' defines no metric with that name. ${advice}`,
     );
   });
 });

@@ -107,8 +107,8 @@ describe('sometimes and never', () => {
     const detail = (seeds: number[]) => {
       return sweep('{ always: [], sometimes: [edge] }', seeds).expectations[0]!.detail;
     };
-    expect(detail([1])).toBe('in none of 1 seed; the scenario asks for 20');
-    expect(detail(SEEDS)).toMatch(/^in none of 30 seeds: in at most [\d.]+ % of all$/);
+    expect(detail([1])).toBe('in none of 1 seed; the scenario specifies 20 seeds');
+    expect(detail(SEEDS)).toMatch(/^in none of 30 seeds; estimated probability per seed: at most [\d.]+ %$/);
   });
 
   it('count the seeds that reached each mark', () => {
@@ -257,7 +257,9 @@ describe('eventually', () => {
     const forEver = '{ at: 2s, crash: [n1, n2], for: forever }';
     const result = raft('{ progress: true, within: 5s, after: settle }', forEver);
     expect(result.verdict).toBe('inconclusive');
-    expect(result.expectations[0]!.detail).toBe('the run ended before this bound had passed; increase run.settle');
+    expect(result.expectations[0]!.detail).toBe(
+      'the run ended before the deadline of this expectation; increase run.settle',
+    );
   });
 
   it('detects a leader and convergence', () => {

@@ -141,7 +141,7 @@ describe('a misbehaving protocol', () => {
     }
     const { verdict, violations } = resultOf(Spins);
     expect(verdict).toBe('fail');
-    expect(violations[0]!.message).toContain('time stands still at 0.100 s');
+    expect(violations[0]!.message).toContain('virtual time stopped advancing at 0.100 s');
   });
 
   it('is caught if every message causes two more', () => {

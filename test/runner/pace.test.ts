@@ -15,7 +15,9 @@ describe('the event rate limit', () => {
   });
 
   it('detects a flood if five nodes send as many', () => {
-    expect(burst(5, 999_000)).toThrow('time stands still at 0.001 s: 200000 events at one instant');
+    expect(burst(5, 999_000)).toThrow(
+      'virtual time stopped advancing at 0.001 s: 200000 events occurred at one instant',
+    );
     expect(burst(5, 1_100_000)).toThrow('1000000 events are pending');
   });
 });

@@ -21,7 +21,7 @@ export function checkExpectations(all: Case): readonly ExpectationResult[] {
   const { always, eventually, sometimes, never, violated, metrics } = all.scenario.expect;
   // A property that is expected to be violated is not also required to hold.
   const isControl = (name: string) => violated.some(({ property }) => property === name);
-  // A run that reached a limit of the simulator ended early, so it cannot show that something does not happen.
+  // A run that reached a limit of the simulator ended early, so it cannot prove that an event never occurs.
   const undecidedIf =
     (...verdicts: readonly string[]) =>
     (result: ExpectationResult): ExpectationResult =>
@@ -62,7 +62,7 @@ export function checkOneSeed(all: Case): readonly ExpectationResult[] {
     return {
       ...result,
       verdict: 'inconclusive',
-      detail: `${result.detail} in this seed; only all seeds can decide it`,
+      detail: `${result.detail} in this seed; this bound can be checked only over a whole sweep`,
     };
   });
 }
@@ -124,8 +124,8 @@ function checkEventually(all: Case, expectation: EventuallyExpectation, index: n
   const isCut = after.kind === 'settle' && withinUs > scenario.run.settleUs;
   const lacksFault = after.kind === 'fault' && ![...evidence.fired.values()].some(({ verb }) => verb === after.verb);
   const detail = isCut
-    ? 'the run ended before this bound had passed; increase run.settle'
-    : `nothing to check: ${lacksFault ? `no '${after.verb}' fault fired` : 'no window contains an operation'}`;
+    ? 'the run ended before the deadline of this expectation; increase run.settle'
+    : `nothing to check: ${lacksFault ? `no '${after.verb}' fault fired` : 'no time window had an operation'}`;
   return { ...common, verdict: seedsArePartial ? 'not-judged' : 'inconclusive', detail, firstSeed: null };
 }
 
@@ -220,13 +220,13 @@ function lineOf(position: Position | null): number | null {
  */
 function inNoneOf(seeds: number): string {
   const most = Math.ceil(wilsonInterval(0, seeds).high * 1_000) / 10;
-  return `in none of ${seedCount(seeds)}${seeds > 1 ? `: in at most ${most} % of all` : ''}`;
+  return `in none of ${seedCount(seeds)}${seeds > 1 ? `; estimated probability per seed: at most ${most} %` : ''}`;
 }
 
 /** A rare event may not occur unless all the scenario's seeds are run. */
 function inTooFew({ scenario, evidence, seedsArePartial }: Case): string {
   const own = countSeeds(scenario.run.seeds);
-  const remedy = seedsArePartial || own <= evidence.runs ? '' : `; the scenario asks for ${own}`;
+  const remedy = seedsArePartial || own <= evidence.runs ? '' : `; the scenario specifies ${own} seeds`;
   return `${inNoneOf(evidence.runs)}${remedy}`;
 }
 

@@ -46,8 +46,7 @@ export interface Observers {
   readonly listeners: readonly Listener[];
   readonly watchers: readonly FaultWatcher[];
   /**
-   * True if a listener may read a message after its delivery. The metrics that are common to all protocols never read a
-   * message that late.
+   * True if a listener may read a message after its delivery. The metrics that are common to all protocols never do so.
    */
   readonly mayKeepMessages: boolean;
 }

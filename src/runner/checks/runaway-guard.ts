@@ -47,17 +47,21 @@ export class RunawayGuard {
   private enforceLimits(time: Microseconds, simulation: { readonly pending: number }): void {
     if (this.atThisInstant > this.mostAtOnce) {
       throw new Error(
-        `time stands still at ${seconds(time)}: ${this.mostAtOnce} events at one instant. Check for a timer of 0, or a message over a link without latency, that triggers itself.`,
+        `virtual time stopped advancing at ${seconds(time)}: ${this.mostAtOnce} events occurred at one instant. ` +
+          'Check for an endless loop of timers with a delay of 0, or of messages on links without latency.',
       );
     }
     if (this.sinceCheck === CHECK_INTERVAL) {
       this.sinceCheck = 0;
       if (simulation.pending > this.mostPending)
-        throw new Error(`${this.mostPending} events are pending at ${seconds(time)}: a flood of messages or timers?`);
+        throw new Error(
+          `${this.mostPending} events are pending at ${seconds(time)}. Check for a flood of messages or timers.`,
+        );
     }
     if (this.inAll > MOST_EVENTS) {
       throw new Error(
-        `${MOST_EVENTS} events by ${seconds(time)}, the most that a run may have. Check for a flood of messages or timers, or use a shorter 'run.for' or fewer nodes.`,
+        `the run reached its limit of ${MOST_EVENTS} events at ${seconds(time)}. ` +
+          "Check for a flood of messages or timers, or use a shorter 'run.for' or fewer nodes.",
       );
     }
   }

@@ -48,7 +48,7 @@ export class RunningProperty {
     if (this.subject?.callback === 'onRole' && this.leaderRole === null) return "the protocol has no 'leaderRole'";
     if (this.subject !== undefined) return this.subject.whyIdle;
     if (this.readsHistory) return 'no client operation succeeded';
-    if (this.user === null) return 'no event that it checks occurred';
+    if (this.user === null) return 'none of the events that the property checks occurred';
     const { callbacks } = this;
     return callbacks.length === 0
       ? 'it has no callbacks'
@@ -56,7 +56,8 @@ export class RunningProperty {
   }
 
   /**
-   * Describes each callback for a custom observation that was never called while other observations had no listener.
+   * Lists the callbacks that may be misnamed. A callback for a custom observation is listed if it was never called and
+   * some other custom observation had no listener.
    *
    * @param unhandled the callbacks of the custom observations that no listener received
    */

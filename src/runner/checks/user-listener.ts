@@ -16,11 +16,11 @@ export function checkListenerMethods(listener: object): void {
     // Only async functions and generators have this tag.
     if ((listener as Readonly<Record<string, Callback>>)[method]![Symbol.toStringTag] === undefined) continue;
     throw new Error(
-      `its method ${method} is async or a generator, so it would not finish in time. Make it synchronous`,
+      `its method ${method} is async or a generator, but a callback must finish before it returns. Make it synchronous`,
     );
   }
   for (const [method, meant] of unknownCallbacks(methods)) {
-    throw new Error(`nothing calls its method ${method}${meant === null ? '' : `. Did you mean ${meant}?`}`);
+    throw new Error(`its method ${method} is not a known callback${meant === null ? '' : `. Did you mean ${meant}?`}`);
   }
 }
 
@@ -41,7 +41,7 @@ export class UserListener {
   readonly listener: Listener;
   /** True if `onEnd` has read the state of a node. */
   readsFinalState = false;
-  /** For each callback that returned a verdict, its description. */
+  /** A description of the verdict that each callback returned, if it returned one. */
   private readonly verdicts = new Map<string, string>();
   private readonly returnedOther = new Set<string>();
 

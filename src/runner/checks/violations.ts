@@ -115,7 +115,8 @@ export class PropertyChecker {
   }
 
   /**
-   * Lists the callbacks of users' properties that seem to miss their events, as `PROPERTY.CALLBACK`.
+   * Lists the callbacks of users' properties that may be misnamed, as `PROPERTY.CALLBACK`. Such a callback was never
+   * called, while some custom observation had no listener.
    *
    * @param called the callbacks of the events that occurred
    * @param listeners all listeners of the run

@@ -73,7 +73,8 @@ function samplesOf({ metrics }: MetricsDefinition, meter: Meter, run: MeasuredRu
   return Object.fromEntries(
     given.map(([name, samples]) => {
       const metric = Object.hasOwn(metrics, name) ? metrics[name]! : null;
-      if (metric === null) throw new DefinitionError(`samples() returns '${name}', which is not one of these metrics`);
+      if (metric === null)
+        throw new DefinitionError(`samples() returns '${name}', but the definition has no metric with that name`);
       if (!Array.isArray(samples))
         throw new DefinitionError(`samples() returns ${String(samples)} for '${name}', not a list`);
       return [name, samples.map((sample) => asSample(sample, name, metric.unit))];

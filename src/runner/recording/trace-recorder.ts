@@ -181,7 +181,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
   }
 
   onFaultEffect(_effect: FaultEffect, original?: Message): void {
-    // Any other effect that precedes the send means that a crash has discarded the altered message.
+    // If another fault effect occurs before the altered message is sent, a crash has discarded that message.
     this.altered = original ?? null;
   }
 

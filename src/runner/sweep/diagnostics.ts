@@ -16,7 +16,7 @@ export interface RunConditions {
   /** True if a time budget ended the sweep, in which case the seeds that ran are enough for a verdict. */
   readonly fewerWillDo: boolean;
   readonly denyWarnings: boolean;
-  /** Problems that only the caller can see, such as lost seeds. */
+  /** Problems that the caller reported because the runs do not show them, such as lost seeds. */
   readonly reported: readonly Diagnostic[];
 }
 
@@ -51,7 +51,7 @@ function missingSeeds({ seeds: { planned, run } }: Facts, { fewerWillDo }: RunCo
 
 function realTime({ scenario: { protocol, options } }: Facts): readonly Diagnostic[] {
   if (protocol.keepsRealTime?.(options) !== true) return [];
-  const message = 'in real time: a seed does not repeat its run, so another run may give a different result';
+  const message = 'the nodes run in real time, so running the same seed again may give a different result';
   return [{ code: 'real-time', severity: 'note', message, line: null }];
 }
 
@@ -111,7 +111,9 @@ function turnedOff({ scenario: { expect }, evidence }: Facts): readonly Diagnost
     lost === 0
       ? ''
       : `; up to ${withCommas(lost)} acknowledged ${lost === 1 ? 'write was' : 'writes were'} lost in a seed`;
-  const message = `not guaranteed with these options, so not checked: ${expect.turnedOff.join(', ')}${losses}`;
+  const message =
+    'these properties were not checked, because the options do not guarantee them: ' +
+    `${expect.turnedOff.join(', ')}${losses}`;
   return [{ code: 'nothing-checked', severity: 'note', message, line: null }];
 }
 

@@ -53,8 +53,8 @@ export class ExaminedTotals {
   }
 
   /**
-   * The callbacks that may be misnamed: they were never called, although an observation had no listener. Each is listed
-   * as `PROPERTY.CALLBACK`, with the reason.
+   * The property callbacks that may be misnamed: in every run, they were never called, while some custom observation
+   * had no listener. Each is listed as `PROPERTY.CALLBACK`, with the reason.
    */
   get unusedCallbacks(): readonly (readonly [name: string, why: string])[] {
     const unused = [...this.idle].filter(

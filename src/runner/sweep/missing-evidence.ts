@@ -34,8 +34,8 @@ export function missingEvidence(checked: Checked, isPartial: boolean): readonly 
 }
 
 /**
- * Returns true if a scenario relies on its history to show that properties hold. A negative control does not, because
- * it expects a violation.
+ * Returns true if a scenario relies on its history to show that properties hold. Returns false for a negative control,
+ * which expects a violation.
  */
 export function needsHistory({ expect }: Scenario): boolean {
   return expect.always.length > 0 && expect.violated.length === 0;
@@ -57,7 +57,9 @@ function historyGaps({ scenario, examined }: Checked): readonly Gap[] {
   const isNeeded = needsHistory(scenario);
   const isChecked = isNeeded && examined.names.some((name) => examined.isOfHistory(name));
   const why = examined.withoutSuccess() ?? (isChecked ? examined.unsuccessfulTypes() : null);
-  return why === null ? [] : [[isNeeded ? 'inconclusive' : 'warning', `${why}, so the history shows nothing`]];
+  return why === null
+    ? []
+    : [[isNeeded ? 'inconclusive' : 'warning', `${why}, so the history provides no evidence of correctness`]];
 }
 
 function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[] {

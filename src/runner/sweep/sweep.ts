@@ -44,7 +44,7 @@ export class Sweep {
   constructor(scenario: Scenario, options: SweepOptions) {
     if (scenario?.protocol === undefined || typeof options !== 'object')
       throw new TypeError(
-        'new Sweep(scenario, options): expected a scenario, as loadScenarios gives it, and { seedsArePartial }',
+        'new Sweep(scenario, options): expected a scenario from loadScenarios, and the options { seedsArePartial }',
       );
     this.scenario = withReconciledProtocol(scenario);
     this.options = options;
