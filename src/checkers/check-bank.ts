@@ -33,7 +33,7 @@ export function checkBank(
   const judgements: ConditionVerdict[] = [];
   for (const balances of openings) {
     const judgement = judge(balances);
-    const caveat = isOnlyRead ? '; the opening balances come from the only read, so the total is not checked' : '';
+    const caveat = isOnlyRead ? '; the initial balances come from the only read, so the total is not checked' : '';
     if (judgement.verdict === 'pass') return { ...judgement, detail: judgement.detail + caveat };
     judgements.push(judgement);
   }

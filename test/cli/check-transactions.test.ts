@@ -27,8 +27,8 @@ describe('a transaction history that violates the requested level', () => {
       stderr: '',
       stdout: `✖ FAIL  history.edn  list-append · 3 transactions by 2 processes · 2 keys · 1 non-client line ignored
 
-✖ strict-serializable  refuted by G-single; the strongest level that it does not
-                       refute is read-committed
+✖ strict-serializable  refuted by G-single; the strongest level that is not
+                       refuted is read-committed
 
   ✔ read-uncommitted  ✔ read-committed  ✖ repeatable-read  ✖ snapshot-isolation
   ✖ serializable  ✖ strict-serializable
@@ -130,12 +130,20 @@ describe('an invalid transaction history is rejected with a line number', () => 
       [call, call.replace('process 0', 'process 1')],
       "history.edn:2: 'append x 1' repeats an earlier write",
     ],
-    ['a process that overlaps itself', [call, call.replace('x 1', 'x 2')], 'its last one (line 1) is open'],
-    ['an answer to nothing', [call.replace(':invoke', ':ok')], 'process 0 completes a transaction but has none open'],
+    [
+      'a process that overlaps itself',
+      [call, call.replace('x 1', 'x 2')],
+      'its previous transaction (line 1) is still open',
+    ],
+    [
+      'an answer to nothing',
+      [call.replace(':invoke', ':ok')],
+      'process 0 completes a transaction that it has not started',
+    ],
     [
       'other steps than called',
       [call, '{:type :ok, :process 0, :f :txn, :value [[:append x 1]]}'],
-      'expected the 2 oper',
+      'expected 2 operations',
     ],
     [
       'another step than called',

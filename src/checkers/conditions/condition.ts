@@ -39,8 +39,8 @@ export interface Condition {
   /** A citation of the source that defines the condition. */
   readonly source: string;
   /**
-   * The model that is dedicated to this condition, if any. A dedicated model has no sequential specification, so no
-   * other condition can check its histories.
+   * The model that exists only for this condition, if any. Such a model has no sequential specification, so no other
+   * condition can check its histories.
    */
   readonly model?: Model;
   /** Returns a short reason why the condition does not apply to a model, or null if it applies. */

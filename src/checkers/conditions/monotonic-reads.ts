@@ -47,9 +47,9 @@ function checkVersions(history: History, operations: readonly ClientOperation[],
     const { writer } = version;
     const newest = writer === null ? last : (latest.get(writer.process) ?? null);
     const isStale = newest !== null && newest.version.writer !== null && isOlder(version, newest.version.writer);
-    if (isStale) return { checked, conflict: conflict(history, read, newest.read, 'is older') };
+    if (isStale) return { checked, conflict: conflict(history, read, newest.read, 'returned an older value') };
     if (last !== null && version !== last.version && seen.has(version))
-      return { checked, conflict: conflict(history, read, last.read, 'had already replaced it') };
+      return { checked, conflict: conflict(history, read, last.read, 'returned a value that was already replaced') };
     session.last = { read, version };
     seen.add(version);
     if (writer !== null) latest.set(writer.process, session.last);
@@ -69,7 +69,7 @@ function checkGrowth(history: History, operations: readonly ClientOperation[], m
     if (before === undefined) continue;
     checked++;
     if (!growth.mayBecome(before.returned, read.returned))
-      return { checked, conflict: conflict(history, read, before, 'contains data that is now missing') };
+      return { checked, conflict: conflict(history, read, before, 'lacks data that the earlier read returned') };
   }
   return { checked, conflict: null };
 }
@@ -80,8 +80,8 @@ function conflict(
   before: KnownRead,
   why: string,
 ): NonNullable<KeyFinding['conflict']> {
-  const earlier = `${say(before.returned)}, which it had read ${momentOf(history, before.end)}`;
-  const relation = why === 'is older' ? `which is older than ${earlier}` : `although ${earlier}, ${why}`;
+  const earlier = `the same process had read ${say(before.returned)} ${momentOf(history, before.end)}`;
+  const relation = `although ${earlier}; the later read ${why}`;
   return {
     read,
     events: [before.call, before.end, read.call, read.end],

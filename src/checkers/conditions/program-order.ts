@@ -127,7 +127,10 @@ export class ProgramOrderSearch {
     this.deepestStates = Array.from(this.states, (state) => transitions.stateOf(state));
   }
 
-  /** Appends to the order the next write that leads to a new configuration, skipping the first `from` candidates. */
+  /**
+   * Finds the next write that leads to a new configuration, and appends it to the order. The first `from` candidates
+   * are skipped.
+   */
   private choose(from: number): number | null {
     const { transitions, kind, object, states } = this;
     const writers = this.writersByCall();

@@ -32,14 +32,16 @@ function checkVersions(history: History, operations: readonly ClientOperation[],
     if (!isOlder(seen, write)) continue;
     return {
       checked,
-      conflict: conflict(history, operation, write, `is older: ${originOf(history, seen.writer)}`, seen.writer),
+      conflict: conflict(history, operation, write, `is ${originOf(history, seen.writer)}`, seen.writer),
     };
   }
   return { checked, conflict: null };
 }
 
 function originOf(history: History, writer: ClientOperation | null): string {
-  return writer === null ? 'it is the initial value' : `the process wrote it ${momentOf(history, writer.end)}`;
+  return writer === null
+    ? 'the initial value'
+    : `an older value, which the process wrote ${momentOf(history, writer.end)}`;
 }
 
 function checkGrowth(history: History, operations: readonly ClientOperation[], model: Model): KeyFinding {
@@ -55,7 +57,7 @@ function checkGrowth(history: History, operations: readonly ClientOperation[], m
     checked++;
     const missing = missingFrom(operation.returned, before, model);
     if (missing !== null)
-      return { checked, conflict: conflict(history, operation, missing, 'is missing a write', null) };
+      return { checked, conflict: conflict(history, operation, missing, 'does not include that write', null) };
   }
   return { checked, conflict: null };
 }
@@ -67,10 +69,10 @@ function conflict(
   why: string,
   writer: ClientOperation | null,
 ): NonNullable<KeyFinding['conflict']> {
-  const own = `its own ${write.f} ${say(write.asked)} had returned ${momentOf(history, write.end)}`;
+  const own = `its own ${write.f} ${say(write.asked)} had completed ${momentOf(history, write.end)}`;
   return {
     read,
     events: [write.call, write.end, read.call, read.end, ...(writer === null ? [] : [writer.call, writer.end])],
-    detail: `${whoIs(history, read.process)}'s ${read.f}${ofKey(read.key)} returned ${say(read.returned)} ${momentOf(history, read.end)}, which ${why}; ${own}`,
+    detail: `${whoIs(history, read.process)}'s ${read.f}${ofKey(read.key)} returned ${say(read.returned)} ${momentOf(history, read.end)}, although ${own}; the result ${why}`,
   };
 }

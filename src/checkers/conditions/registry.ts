@@ -28,5 +28,5 @@ export const conditions: readonly Condition[] = [
   kafkaOffsets,
 ];
 
-/** The conditions that define a dedicated model. */
+/** The conditions that have a model of their own, which no other condition can check. */
 export const dedicatedConditions = conditions.flatMap(({ model, name }) => (model ? [{ model, condition: name }] : []));

@@ -22,7 +22,7 @@ export const sequential: Condition = {
   judge(history, model, options) {
     const budget = options.budget ?? DEFAULT_BUDGET;
     const { verdict, steps } = checkLinearizability(history, model, { ...options, budget: Math.ceil(budget / 2) });
-    if (verdict === 'linearizable') return passes('the history is linearizable, which is stronger');
+    if (verdict === 'linearizable') return passes('the history is linearizable, which implies sequential consistency');
     const search = new ProgramOrderSearch([...operationsOf(history, model, options, options.refusals)], model);
     const outcome = search.run(budget - steps);
     if (outcome === 'unknown') return undecided(`the budget of ${budget} steps ran out`);

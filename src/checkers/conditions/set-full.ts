@@ -31,7 +31,7 @@ export const setFull: Condition = {
 interface Counts {
   elements: number;
   reads: number;
-  /** Elements that a read returned and that were not lost. */
+  /** The number of elements that a read returned and that were not lost. */
   stable: number;
   /** The number of known elements that one read missed but a later read contained. */
   stale: number;
@@ -78,7 +78,9 @@ function follow(
       const element = elements.get(text);
       held.add(text);
       if (element === undefined || element.addition.call > read.end) {
-        conflicts.push(conflictAt(history, 'unexpected', read, member, 'contains it, but it had not been added'));
+        conflicts.push(
+          conflictAt(history, 'unexpected', read, member, 'contains the element, although it had not been added'),
+        );
         continue;
       }
       element.known = Math.min(element.known, read.end);
@@ -105,7 +107,9 @@ function follow(
     }
     if (present !== null) counts.stable++;
     if (absent !== null && (present === null || present.call < absent.call)) {
-      conflicts.push(conflictAt(history, 'lost', absent, element.value, 'and all later reads miss it', addition));
+      conflicts.push(
+        conflictAt(history, 'lost', absent, element.value, 'and all later reads omit the element', addition),
+      );
     } else if (absent !== null) counts.stale++;
     else if (present === null && addition.ok) counts.neverRead++;
   }

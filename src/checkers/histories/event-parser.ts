@@ -23,8 +23,8 @@ const outcomes: Readonly<Record<string, ParsedCall['outcome']>> = {
 const FIRST_NAMED = 1_000_000;
 
 /**
- * A return time of this size means that the operation never completed. Porcupine's users record a timeout as a return
- * at the largest 64-bit integer.
+ * A return time of at least this value means that the operation never completed. Porcupine's users record a timeout as
+ * a return at the largest 64-bit integer.
  */
 const NEVER = 2 ** 63;
 
@@ -61,13 +61,13 @@ export class EventParser {
   private event(fields: Fields): ParsedEvent | null {
     const { type, f, key, value, time, timeUs } = fields;
     if (typeof type !== 'string' || !eventTypes.includes(type))
-      throw new Error(`expected a type, one of invoke, ok, fail and info, found ${shown(type)}`);
+      throw new Error(`expected the type to be invoke, ok, fail or info, found ${shown(type)}`);
     const isNameless = fields.process === undefined || fields.process === null;
     const process = isNameless ? this.guessProcess(fields) : this.numberOf(fields.process, type);
     if (process === null) return null;
     // Transaction histories may omit `f`, because they have only one kind of operation.
     if (f === undefined ? !Array.isArray(value) : typeof f !== 'string' || f === '')
-      throw new Error(`expected f to name an operation, found ${shown(f)}`);
+      throw new Error(`expected the field 'f' to name an operation, found ${shown(f)}`);
     return {
       process,
       type: type as HistoryEvent['type'],
@@ -83,9 +83,8 @@ export class EventParser {
   private timeOf(time: Json | undefined, timeUs: Json | undefined): number {
     if (timeUs === undefined) return typeof time === 'number' && time > 0 ? Math.round(time / 1000) : this.lastUs;
     if (typeof timeUs !== 'number' || !(timeUs >= 0))
-      throw new Error(`expected "timeUs" to be microseconds from 0 on, found ${shown(timeUs)}`);
-    if (timeUs < this.lastUs)
-      throw new Error(`expected events in the order of time, found ${timeUs} after ${this.lastUs}`);
+      throw new Error(`expected "timeUs" to be a non-negative number of microseconds, found ${shown(timeUs)}`);
+    if (timeUs < this.lastUs) throw new Error(`expected events in time order, found ${timeUs} after ${this.lastUs}`);
     this.lastUs = timeUs;
     return timeUs;
   }
@@ -98,7 +97,7 @@ export class EventParser {
     const returned = isRecord(output) ? this.names.renamed(output).value : output;
     const f = asked.f ?? (eventTypes.includes(String(fields.type)) ? undefined : fields.type);
     if (typeof f !== 'string' || f === '')
-      throw new Error(`expected f to name an operation, as ${example} does, found ${shown(f)}`);
+      throw new Error(`expected the field 'f' to name an operation, as in ${example}, found ${shown(f)}`);
     const ended = end === undefined || end === null ? null : instantOf(end);
     const hasEnded = ended !== null && ended[0] < NEVER;
     return {
@@ -142,7 +141,7 @@ export class EventParser {
       return number;
     }
     if (typeof process !== 'string')
-      throw new Error(`expected process to be a whole number from 0 on, found ${shown(process)}`);
+      throw new Error(`expected the field 'process' to be a non-negative integer, found ${shown(process)}`);
     return this.isClient(process, type) ? this.numberOfName(process) : null;
   }
 
@@ -179,7 +178,7 @@ function outcomeOf(type: Json | undefined, error: Json | undefined): ParsedCall[
     return error === undefined || error === null || error === '' || error === false ? 'ok' : 'info';
   const outcome = outcomes[String(type).toLowerCase()];
   if (outcome === undefined)
-    throw new Error(`expected how the operation ended, ok, fail or info, found ${shown(type)}`);
+    throw new Error(`expected the operation's outcome to be ok, fail or info, found ${shown(type)}`);
   return outcome;
 }
 

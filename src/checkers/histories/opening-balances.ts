@@ -36,7 +36,8 @@ export function possibleOpenings(history: History): readonly Balances[] {
     if (best === null || read.overlapping.length < best.overlapping.length) best = read;
     if (best.overlapping.length === 0) break;
   }
-  // Leave out the failed transfers only now, because their outcomes are known only after the whole history is read.
+  // Leave out the failed transfers. This cannot be done earlier, because their outcomes are known only after the
+  // history has been read.
   const uncertain = best?.overlapping.filter(({ isRefused }) => !isRefused) ?? [];
   if (best === null || uncertain.length > MOST_OVERLAPPING) return [];
   const openings = new Map<string, Balances>();
@@ -53,7 +54,7 @@ export function possibleOpenings(history: History): readonly Balances[] {
   return [...openings.values()];
 }
 
-/** Returns the first reads that returned balances. */
+/** Returns the earliest reads whose result is a set of balances, up to `MOST_READS` of them. */
 function readsOf(history: History): readonly BankRead[] {
   const reads: BankRead[] = [];
   const moved: { [account: string]: number } = {};

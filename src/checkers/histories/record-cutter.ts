@@ -66,7 +66,10 @@ export class RecordCutter {
     this.position -= done;
     this.lineStart -= done;
     this.start = 0;
-    if (this.text.length > LONGEST) throw new Error(`the record that starts on line ${this.startLine} does not end`);
+    if (this.text.length > LONGEST)
+      throw new Error(
+        `the record that starts on line ${this.startLine} is too long; look for an unclosed bracket or string`,
+      );
   }
 
   /** Emits the last record, even if it is incomplete. */

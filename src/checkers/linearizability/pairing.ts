@@ -71,7 +71,7 @@ function overlapping(history: History, index: number, open: number | null): Malf
   const { process, f } = history.at(index)!;
   const why =
     open === null
-      ? 'after an operation that ended as info, which retires the process; use a new process number'
+      ? 'after an operation that ended as info; that operation may still be in flight, so use a new process number'
       : `while its '${history.at(open)!.f}' (event ${open}) is open`;
   return new MalformedHistory(index, `${whoIs(history, process)} calls '${f}' ${why}`);
 }

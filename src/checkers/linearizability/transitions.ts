@@ -55,7 +55,8 @@ export class Transitions {
    * @param merges true to merge states that no read can distinguish, which shrinks the search if only a verdict is
    * needed
    * @param states the states that are already interned
-   * @param many from this number of operation kinds on, the states of a collection share their common data
+   * @param many if the history of a collection has at least this many operation kinds, its states share common data
+   * instead of each holding a full copy
    */
   constructor(model: Model, kinds: readonly Kind[], merges = false, states = new Interner(), many?: number) {
     this.model = model;
@@ -95,7 +96,8 @@ export class Transitions {
   }
 
   /**
-   * Returns true if an operation of this kind can change another state into this one. Only some known states are tried.
+   * Returns true if an operation of this kind can change another state into this one. At most `STATES_TRIED` known
+   * states are tried as the previous state.
    */
   canLeadTo(kind: number, state: number): boolean {
     if (this.preserves[kind] === 1) return false;

@@ -44,7 +44,7 @@ export class Converged implements LivenessMonitor {
 
 /** Checks that all members that are not down have the same state at some point in the window. */
 export class AllTheSame implements LivenessMonitor {
-  /** Set if a window passed although part of the state was missing on every server. */
+  /** The warning to report if the replicas converged, but a field of the state was undefined on every server. */
   warning: string | null = null;
   private readonly world: World;
   private readonly held: (node: NodeId) => unknown;
@@ -88,7 +88,9 @@ export class AllTheSame implements LivenessMonitor {
     if (since !== null) {
       const field = undefinedField(up.map((node) => this.stateOf(node)));
       if (field !== null)
-        this.warning ??= `converged did not compare the field '${field}', because convergesOn returned undefined for it on every server. Check its spelling, or return null if it has no value`;
+        this.warning ??=
+          `converged did not compare the field '${field}', because convergesOn returned undefined for it on ` +
+          'every server. Check the spelling of the field, or return null for a field that has no value';
       return { kind: 'met', tookUs: since - fromUs };
     }
     const nodes = this.firstThatDiffer()!;

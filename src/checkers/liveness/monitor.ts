@@ -19,7 +19,7 @@ export type WindowOutcome =
       readonly kind: 'late';
       readonly nodes: readonly NodeId[];
       readonly message: string;
-      /** If the cause is a wrong result instead of a stall, the events that the counterexample should show. */
+      /** The events that the counterexample should show. They are given if the cause is a wrong result, not a stall. */
       readonly evidence?: readonly Moment[];
     }
   | { readonly kind: 'pending'; readonly untilUs: Microseconds }

@@ -39,7 +39,7 @@ interface Read {
 type Late = Extract<WindowOutcome, { kind: 'late' }>;
 
 /**
- * Checks, from the clients' history alone, the reads in the second half of a window. A key is checked only if all its
+ * Checks the reads in the second half of a window, using only the clients' history. A key is checked only if all its
  * updates ended in the first half.
  */
 class ReadsConverge implements LivenessMonitor {
@@ -47,7 +47,7 @@ class ReadsConverge implements LivenessMonitor {
   private readonly model: Model;
   private readonly open = new Map<number, Call>();
   private readonly keys = new Map<string, { readonly updates: Call[]; readonly reads: Read[] }>();
-  /** The invocation time of the first read since the last one that got a response. */
+  /** The time at which the first read was invoked after the most recent response to a read. */
   private waitingSinceUs: Microseconds | null = null;
   /** The sender of the message that is being delivered. */
   private server = 0 as NodeId;

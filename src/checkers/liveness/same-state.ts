@@ -2,8 +2,8 @@
 export class ConvergesOnError extends Error {}
 
 /**
- * Compares the states that `convergesOn` returns. The order of an array matters, but not that of an object, a Map or a
- * Set.
+ * Compares the states that `convergesOn` returns. The order of elements matters in an array, but not in an object, a
+ * Map or a Set.
  *
  * @throws ConvergesOnError if a value has contents that cannot be read, because any two such values would seem equal
  */
@@ -62,5 +62,5 @@ function isSameCollection(left: readonly unknown[], right: unknown[]): boolean {
 }
 
 function refuse(what: string): never {
-  throw new ConvergesOnError(`convergesOn returned ${what}, which cannot be compared; expected data`);
+  throw new ConvergesOnError(`convergesOn returned ${what}, which cannot be compared; return plain data instead`);
 }

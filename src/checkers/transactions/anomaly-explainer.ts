@@ -100,7 +100,7 @@ export class AnomalyExplainer {
     const before = earlier.findLast((each) => versions.writerOf(each) === from)!;
     const what = `${this.nameOf(to)} appended ${this.valueOf(version)} to ${this.log.keys[key]}`;
     if (place === NONE)
-      return `${what}, which was never read and so follows ${this.nameOf(from)}'s ${this.valueOf(before)}, the last element that was read`;
+      return `${what}; that element was never read, so it follows ${this.nameOf(from)}'s ${this.valueOf(before)}, the last element that was read`;
     return `${what} after ${this.nameOf(from)}'s ${this.valueOf(before)}: ${this.witness(version)}`;
   }
 
@@ -134,7 +134,7 @@ export class AnomalyExplainer {
     const writer = this.log.versions.writerOf(this.log.version.at(step));
     const after = `called ${this.callOf(to)} after ${this.nameOf(writer)} completed ${this.endOf(writer)}`;
     const wrote = this.valueOf(this.lastWriteOf(to, this.log.key.at(step)));
-    return `${this.nameOf(from)} read ${this.reading(step)}, which ${this.nameOf(to)}, ${after}, overwrote with ${wrote}`;
+    return `${this.nameOf(from)} read ${this.reading(step)}; ${this.nameOf(to)} was ${after}, and overwrote that value with ${wrote}`;
   }
 
   /** Describes the read that established an element's position in its list. */

@@ -20,14 +20,16 @@ export function checkLevel(
   const names = anomalies.filter((anomaly) => refutes(anomaly, level)).map(({ name }) => name);
   if (names.length > 0) {
     const left =
-      strongest === null ? 'it refutes every level' : `the strongest level that it does not refute is ${strongest}`;
+      strongest === null
+        ? 'the history refutes every level'
+        : `the strongest level that is not refuted is ${strongest}`;
     return { level, verdict: 'fail', detail: `refuted by ${inWords(names)}; ${left}` };
   }
   if (counts.reads === 0) {
     const why = counts.ok === 0 ? 'no transaction committed' : 'nothing was read, so nothing can be refuted';
     return { level, verdict: 'inconclusive', detail: why };
   }
-  const more = strongest === level ? '' : `; the strongest level that it does not refute is ${strongest}`;
+  const more = strongest === level ? '' : `; the strongest level that is not refuted is ${strongest}`;
   return {
     level,
     verdict: 'pass',

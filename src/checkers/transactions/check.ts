@@ -58,8 +58,8 @@ function findingOf({ name, edges }: NamedCycle): CycleFinding {
 }
 
 /**
- * If a writer may have aborted, the history contains either this cycle or an aborted read. The read uncommitted level
- * allows aborted reads, so that level is not violated.
+ * Returns the isolation levels that a cycle violates. If a writer in the cycle may have aborted, the history contains
+ * either this cycle or an aborted read. The read uncommitted level allows aborted reads, so that level is not violated.
  */
 function refutedBy(name: AnomalyName, cycle: readonly CycleEdge[]): readonly Level[] {
   const { refutes } = anomalyNamed(name);

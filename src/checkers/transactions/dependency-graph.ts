@@ -34,7 +34,7 @@ export class DependencyGraph {
   /**
    * Adds an edge from every source to every target, except self-loops. To avoid a quadratic number of edges, large
    * groups are linked through two chains of auxiliary nodes, which represent the prefixes and suffixes of the target
-   * list. A source that is also a target links to the prefix before it and the suffix after it.
+   * list. If a source is also a target, it is linked to the targets before and after its own position in the list.
    */
   linkAll(sources: readonly Link[], targets: readonly Link[], kind: number): void {
     if (sources.length * targets.length <= 4 * (sources.length + targets.length)) {

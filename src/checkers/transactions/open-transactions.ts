@@ -15,10 +15,13 @@ export class OpenTransactions {
     const state = this.open.get(process) ?? 'idle';
     if (state === 'retired')
       throw new Error(
-        `process ${process} continues after a transaction that ended as info, which retires the process; use a new process number`,
+        `process ${process} continues after a transaction that ended as info; ` +
+          'that transaction may still be in flight, so use a new process number',
       );
     if (state !== 'idle')
-      throw new Error(`process ${process} calls a transaction while its last one (line ${state.line}) is open`);
+      throw new Error(
+        `process ${process} starts a transaction while its previous transaction (line ${state.line}) is still open`,
+      );
     this.open.set(process, { transaction, line });
   }
 
@@ -26,7 +29,7 @@ export class OpenTransactions {
   end(process: number, retires: boolean): number {
     const state = this.open.get(process);
     if (state === undefined || state === 'idle' || state === 'retired')
-      throw new Error(`process ${process} completes a transaction but has none open`);
+      throw new Error(`process ${process} completes a transaction that it has not started`);
     this.open.set(process, retires ? 'retired' : 'idle');
     return state.transaction;
   }

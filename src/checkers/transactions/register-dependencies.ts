@@ -65,7 +65,7 @@ export class RegisterDependencies {
 
   /**
    * Yields the transactions that wrote a key directly after `writer` completed, with no other complete write in
-   * between. All later writers follow one of these in real time.
+   * between. All later writers follow one of these transactions in real time.
    */
   private *nextInTime(writer: number, key: number): Generator<number, void, undefined> {
     if (this.log.outcome.at(writer) !== OK) return;

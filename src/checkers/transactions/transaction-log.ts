@@ -174,7 +174,7 @@ export class TransactionLog implements EventSink {
     const first = this.firstStep.at(transaction);
     if (steps.length !== this.lastStepOf(transaction) - first)
       throw new Error(
-        `expected the ${this.lastStepOf(transaction) - first} operations that the process called, found ${steps.length}`,
+        `expected ${this.lastStepOf(transaction) - first} operations, as in the invocation, found ${steps.length}`,
       );
     const known = steps.map((step, index) => this.answerStep(step, first + index));
     const fault = this.looksAgain.at(transaction) === 1 ? internalFaultOf(known, first, this.model) : null;

@@ -248,13 +248,13 @@ describe('the violation message', () => {
       'read-your-writes',
       'register',
       '0write:1 0write:2 0read:1',
-      "process 0's read of x returned 1 at 0.006 s, which is older: the process wrote it at 0.002 s; its own write 2 had returned at 0.004 s",
+      "process 0's read of x returned 1 at 0.006 s, although its own write 2 had completed at 0.004 s; the result is an older value, which the process wrote at 0.002 s",
     ],
     [
       'monotonic-reads',
       'register',
       '0write:1 0write:2 1read:2 1read:1',
-      "process 1's read of x returned 1 at 0.008 s, which is older than 2, which it had read at 0.006 s",
+      "process 1's read of x returned 1 at 0.008 s, although the same process had read 2 at 0.006 s; the later read returned an older value",
     ],
     [
       'monotonic-writes',
@@ -278,7 +278,7 @@ describe('the violation message', () => {
       'set-full',
       'set',
       '0add:1 0add:2 1read:[1]',
-      "1 lost (2 elements, 1 reads, 0 stale, 0 never read); lost 2: process 1's read of x at 0.006 s and all later reads miss it",
+      "1 lost (2 elements, 1 reads, 0 stale, 0 never read); lost 2: process 1's read of x at 0.006 s and all later reads omit the element",
     ],
     [
       'sequential',

@@ -230,18 +230,24 @@ describe('malformed records', () => {
   it.each([
     ['hello', /expected a history: JSON/],
     ['{"process":0', /not JSON .*, expected a record like/],
-    ['{"process":-1,"type":"invoke","f":"read"}', /expected process to be a whole number from 0 on, found -1/],
-    ['{"process":0,"type":"done","f":"read"}', /expected a type, one of invoke, ok, fail and info, found "done"/],
-    ['{"process":0,"type":"ok"}', /expected f to name an operation, found nothing/],
-    ['{"process":0,"type":"ok","f":"read","timeUs":-1}', /expected "timeUs" to be microseconds from 0 on, found -1/],
+    [
+      '{"process":-1,"type":"invoke","f":"read"}',
+      /expected the field 'process' to be a non-negative integer, found -1/,
+    ],
+    ['{"process":0,"type":"done","f":"read"}', /expected the type to be invoke, ok, fail or info, found "done"/],
+    ['{"process":0,"type":"ok"}', /expected the field 'f' to name an operation, found nothing/],
+    [
+      '{"process":0,"type":"ok","f":"read","timeUs":-1}',
+      /expected "timeUs" to be a non-negative number of microseconds, found -1/,
+    ],
     ['{"process":0,"type":"ok","f":"read","value":9007199254740993}', /beyond 2\^53/],
     ['{"process":0,"type":"ok","f":"read","value":[1e400]}', /beyond 2\^53/],
     ['{:process 0, :type :invoke', /expected '}', but the line ends/],
     ['{:process 0, :type :invoke\n{:process 0, :type :ok, :f :read}', /expected '}', but the line ends/],
-    ['{:process 0, :type :done, :f :read}', /expected a type, one of invoke, ok, fail and info, found "done"/],
-    ['{:process 0, :type :ok}', /expected f to name an operation, found nothing/],
+    ['{:process 0, :type :done, :f :read}', /expected the type to be invoke, ok, fail or info, found "done"/],
+    ['{:process 0, :type :ok}', /expected the field 'f' to name an operation, found nothing/],
     ['{"client":0,"op":"read","start":5,"end":4}', /ends at 4, before it starts at 5/],
-    ['{"client":0,"op":3,"start":5,"end":6}', /expected f to name an operation, .*found 3/],
+    ['{"client":0,"op":3,"start":5,"end":6}', /expected the field 'f' to name an operation, .*found 3/],
     ['{"client":0,"op":"read","start":"noon","end":6}', /expected a time, found "noon"/],
   ])('%s', (record, message) => {
     try {
@@ -259,7 +265,7 @@ describe('malformed records', () => {
       /expected a pair \[key value\]/,
     );
     const line = (timeUs: number) => `{"process":0,"type":"invoke","f":"read","timeUs":${timeUs}}\n`;
-    expect(() => readHistory(line(5) + line(4))).toThrow(/in the order of time, found 4 after 5/);
+    expect(() => readHistory(line(5) + line(4))).toThrow(/in time order, found 4 after 5/);
   });
 });
 

@@ -59,7 +59,7 @@ describe('a queue of six thousand values', () => {
   });
 
   it.each([
-    [[0, 5], /returned 5 .*, while 1 was enqueued earlier and still in the queue$/],
+    [[0, 5], /returned 5 .*, while 1 was enqueued earlier and was still in the queue$/],
     [[0, 1, 0], /returned 0 .*, which had already been dequeued$/],
     [[0, 'x'], /returned "x" .*, which had not been enqueued$/],
     [[0, 1, null], /returned null .*, while 2 was still in the queue$/],

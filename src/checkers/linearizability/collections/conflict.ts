@@ -80,7 +80,7 @@ function conflictInQueue(
     const { operation } = kinds[object.kind[each]!]!;
     if (operation.f !== puts || object.returnAt[each]! > before || taken.has(numbers.numberOf(operation.value as Json)))
       continue;
-    const why = wanted === null ? 'was still in the queue' : 'was enqueued earlier and still in the queue';
+    const why = wanted === null ? 'was still in the queue' : 'was enqueued earlier and was still in the queue';
     return {
       operations: [each, ...(wanted === null ? [] : [put]), failing],
       why: `while ${shown(operation.value)} ${why}`,

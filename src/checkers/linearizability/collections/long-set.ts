@@ -18,7 +18,7 @@ const NOTES = 2 ** 25;
 /** The result of a read, together with a cache that records which known sets are subsets of that result. */
 interface Answer {
   readonly members: Int32Array;
-  /** For each set: 1 if it is a subset, 2 if it is not, and 0 if it has not been tested. */
+  /** For each known set: 1 if it is a subset of `members`, 2 if it is not, and 0 if it has not been tested. */
   notes: Uint8Array;
 }
 

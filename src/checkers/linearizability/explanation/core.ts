@@ -31,15 +31,15 @@ const MORE_TRIED = 3;
 /**
  * Finds a minimal set of operations that conflict regardless of what all others did, and returns their event indexes.
  *
- * Freeing an operation allows it to take effect at any time or never (a freed read is ignored). This only adds
- * linearizations, so if the history still fails, the operation is not needed. The search first finds a sufficient set,
- * starting with the latest operations on the same value. It then removes chunks of decreasing size, as in delta
- * debugging (Zeller & Hildebrandt 2002). When the budget runs out, the remaining operations are kept, which affects
- * only the length of the report.
+ * Freeing an operation allows it to take effect at any time or never (a freed read is ignored). Freeing can only add
+ * linearizations, so if the history still fails, the operation is not part of the conflict. The search first finds a
+ * sufficient set, starting with the latest operations on the same value. It then removes chunks of decreasing size, as
+ * in delta debugging (Zeller & Hildebrandt 2002). When the budget runs out, the remaining operations are kept, which
+ * affects only the length of the report.
  *
  * @param entry the position of the return that cannot be linearized
- * @param named the return event of the operation that the violation message mentions. It is freed last, so that the
- * message and the core describe the same conflict.
+ * @param named the return event of the operation that the violation message mentions. That operation is freed last, so
+ * that the message and the counterexample describe the same conflict.
  */
 export function coreOf(
   model: Model,

@@ -15,8 +15,8 @@ import { restrict } from './restrict.js';
 const TRIAL_BUDGET = 1_000_000;
 const STEPS_OF_ENTRY = 20;
 /**
- * The step budget for listing every possible state. This budget is small because shrinking a scenario spends it in
- * every failing run, and a violation message needs only one state.
+ * The step budget for listing every possible state. The budget is small for two reasons: the states are listed in every
+ * failing run while a scenario is shrunk, and a violation message needs only one state.
  */
 const LISTING_BUDGET = 50_000;
 
@@ -72,8 +72,8 @@ function statesAt(entry: number, history: ObjectHistory, transitions: Transition
 }
 
 /**
- * If the search merged states that no read can observe, recomputes the individual states that were possible before the
- * failing response.
+ * Recomputes the individual states that were possible before the failing response. This is needed if the search merged
+ * the states that no read can observe.
  */
 export function unmergeStates({ history, transitions, blocked }: FailedSearch): FailedSearch {
   const apart = transitions.apart();

@@ -11,8 +11,8 @@ import { WordBlock } from './word-block.js';
 import { type ZobristKeys, zobristKeys } from './zobrist.js';
 
 /**
- * The types of choice on the search stack. The search never backtracks to a read, but it can try an alternative to the
- * other two types.
+ * The types of choice on the search stack. When the search backtracks, it tries alternatives to live and crashed
+ * operations, but never to reads.
  */
 const READ = 0;
 const LIVE = 1;

@@ -41,7 +41,8 @@ export class Frontier implements Search {
   /**
    * @param keepOrder true to record the data that `order` needs, which costs memory for every configuration reached
    * @param counted for each class of crashed operations, 0 to let them repeat without limit, or null to count all
-   * classes. With uncounted classes, an order may be spurious. A violation is still real, but may not be the earliest.
+   * classes. If some classes are not counted, an order that the search finds may be invalid. A violation that it finds
+   * is still real, but may not be the earliest.
    */
   constructor(history: ObjectHistory, transitions: Transitions, keepOrder: boolean, counted: Uint8Array | null = null) {
     this.history = history;

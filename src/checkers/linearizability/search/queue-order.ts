@@ -43,8 +43,8 @@ export class QueueOrder {
 /**
  * Infers the order of enqueues from the order of dequeues. If one dequeue returned before another was invoked, the
  * first dequeue's value was enqueued earlier. Dequeued values also precede all values that were never dequeued. A
- * dequeue that found the queue empty is ordered in the same way. This applies only to values that were enqueued once
- * and dequeued at most once. Returns null if the object is not a queue.
+ * dequeue that found the queue empty is ordered in the same way. These rules apply only to values that were enqueued
+ * once and dequeued at most once. Returns null if the object is not a queue.
  */
 export function queueOrder(history: ObjectHistory, transitions: Transitions): QueueOrder | null {
   if (transitions.firstInFirstOut === null) return null;

@@ -7,9 +7,9 @@ import type { Blocked, Search, SearchVerdict } from './search.js';
 /**
  * A frontier search that counts crashed operations only when necessary (counterexample-guided abstraction refinement,
  * Clarke et al. 2000). At first, each crashed operation may take effect any number of times. This over-approximation is
- * much cheaper to search, because only the state matters. If it has no linearization, neither does the history. If it
- * yields an order that uses some operations too often or before their calls, those classes are counted and the search
- * restarts.
+ * much cheaper to search, because only the state matters. If the over-approximation has no linearization, the history
+ * has none either. If the order found uses some operations too often or before their calls, the search restarts and
+ * counts the operations of those classes.
  */
 export class Refinement implements Search {
   private readonly history: ObjectHistory;

@@ -8,8 +8,8 @@ export type PortfolioVerdict = 'running' | 'linearizable' | 'not-linearizable' |
 
 /**
  * The length of a search's first turn, in steps per history event. This length is enough for a depth-first search that
- * rarely backtracks. The turn is shorter if there are crashed operations, because the search then either backtracks
- * less or backtracks far too much to finish.
+ * rarely backtracks. The turn is shorter if there are crashed operations, because such a search either needs little
+ * backtracking or needs far too much to finish.
  */
 const FIRST_TURN = 40;
 const FIRST_TURN_WITH_CRASHED = 10;

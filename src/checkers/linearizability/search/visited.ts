@@ -74,7 +74,7 @@ export class Visited {
       let word = 0;
       for (; word < guards.length; word++) {
         const guard = guards[word]!;
-        // If the subtrahend is the larger counter, the subtraction clears that counter's guard bit.
+        // If a recorded counter is larger than the current one, the subtraction clears that counter's guard bit.
         if ((((counters[word]! | guard) - counts[known * stride + 1 + word]!) & guard) !== guard) break;
       }
       if (word === guards.length) return true;
