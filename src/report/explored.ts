@@ -18,13 +18,16 @@ export interface Explored extends ExplorationResult {
   readonly scenario: Scenario;
   /** The reason why the search stopped early, or null if it did not. */
   readonly endedBy: string | null;
-  /** The path of the artifact for the run that was found, or null if no artifact was written. */
+  /**
+   * The path of the artifact for the run that violates a property or reaches the goal, or null if no artifact was
+   * written.
+   */
   readonly artifact: string | null;
 }
 
 /**
- * Formats the model checking result for the terminal. The report shows either the coverage of the search or the run
- * that was found.
+ * Formats the model checking result for the terminal. The report shows either the coverage of the search or a run that
+ * violates a property or reaches the goal.
  */
 export function exploredReport(explored: Explored, painter: Painter, columns: number): string {
   const { verdict, found } = explored;
@@ -186,7 +189,7 @@ function partSentence({ runs, covered, isComplete }: PartCovered, { goal }: Ques
 /** Returns notes on the limitations of the result, with one paragraph per note. */
 function exploredNotes({ coverage, found, unconfirmed, scenario, question, plan }: Explored): readonly string[] {
   const { covered, isComplete, part, unchecked, assumptions, fallback, isUnanswered } = coverage;
-  const method = fallback === null ? [] : [`Searched by re-execution, which is much slower: ${fallback}.`];
+  const method = fallback === null ? [] : [`The search used re-execution, which is much slower: ${fallback}.`];
   if (found !== null) return method;
   if (unconfirmed !== null) {
     const why = `The search saw a violation of ${unconfirmed} that a replay did not reproduce. The property may depend on time or on a module variable.`;
@@ -195,12 +198,12 @@ function exploredNotes({ coverage, found, unconfirmed, scenario, question, plan 
     ];
   }
   const hasNoProperty = question.goal === null && scenario.expect.isUnchecked && scenario.expect.never.length === 0;
-  const fewer = scenario.nodes.length > 3 ? '--set nodes=3, or allow fewer' : 'allow fewer';
+  const fewer = scenario.nodes.length > 3 ? 'use --set nodes=3, or allow fewer' : 'allow fewer';
   return [
     ...method,
     ...(part !== null && !isComplete ? [partSentence(part, question)] : []),
     ...(covered < 1 && !isComplete ? [`To search deeper, ${fewer} commands and timers under 'explore'.`] : []),
-    ...(isUnanswered ? ['No operation completed in any run. Allow more timers, or a longer search.'] : []),
+    ...(isUnanswered ? ['No operation completed in any run. Allow more timers to fire, or search for longer.'] : []),
     ...(hasNoProperty ? ['No property is checked: the search can find only exceptions.'] : []),
     ...(coverage.warnings ?? []).map((warning) => `Warning: ${warning}.`),
     ...assumptions.map((assumption) => `Assumed: ${assumption}.`),

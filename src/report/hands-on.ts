@@ -2,7 +2,7 @@ import type { Position } from '../explorer/interactive/position.js';
 import type { Status } from '../sim/world.js';
 import type { Notation } from './counterexample/notation.js';
 
-/** Writes the nodes' states and the messages of a hands-on session in the protocol's notation, as its picture does. */
+/** Formats the node states and messages of a hands-on session in the notation that the protocol's picture uses. */
 export function inNotation(position: Position, { value }: Notation): Position {
   const fields = (record: unknown) =>
     Object.fromEntries(Object.entries(record as object).map(([name, field]) => [name, value(field)]));

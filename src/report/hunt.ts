@@ -46,7 +46,7 @@ function headline(result: HuntResult, painter: Painter): string {
 
 function scopeOf({ seeds, generatedScenarios, stopped }: HuntResult & { readonly stopped?: string | null }): string {
   if (seeds.run + seeds.lost === 0) return 'stopped before the first seed had run';
-  const earlier = seeds.earlier === 0 ? '' : `, after ${plural(seeds.earlier, 'seed')} of earlier hunts`;
+  const earlier = seeds.earlier === 0 ? '' : `, after ${plural(seeds.earlier, 'seed')} in earlier hunts`;
   return `${plural(seeds.run, 'seed')} in ${plural(generatedScenarios, 'generated scenario')}${earlier}${stopped === 'interrupt' ? ', then interrupted' : ''}`;
 }
 

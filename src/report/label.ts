@@ -13,7 +13,10 @@ export function isAssertionResult({ kind, name }: Pick<ExpectationResult, 'kind'
   return (kind === 'always' || kind === 'violated') && isAssertion(name);
 }
 
-/** Names what the nodes run: the protocol, or the number of programs if the protocol is named after only one of them. */
+/**
+ * Returns a label for the code that the nodes run, which is normally the protocol's name. If the nodes run several
+ * programs and the protocol is named after one of them, the label is the number of programs.
+ */
 export function codeLabelOf({ name, asyncPrograms }: Scenario['protocol']): string {
   const main = asyncPrograms?.main ?? {};
   const files = new Set(typeof main === 'string' ? [] : Object.values(main));

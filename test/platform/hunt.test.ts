@@ -93,7 +93,7 @@ describe('a corpus', () => {
     const { hunts } = JSON.parse(readFileSync(join(corpus, 'hunts.json'), 'utf8'));
     expect(hunts).toMatchObject({ 'paxos-hunt a': { next: 9 }, 'paxos-hunt b': { next: 9 } });
     expect((await hunt('paxos', { seeds: 4, name: 'a', corpus, pool })).text).toContain(
-      'after 8 seeds of earlier hunts',
+      'after 8 seeds in earlier hunts',
     );
     expect(readdirSync(corpus)).toEqual(['hunts.json']);
     writeFileSync(join(corpus, 'hunts.json'), '{ "kind": "hunts", "schemaVersion": 1, "hunts": 7 }');

@@ -143,6 +143,6 @@ describe('the JSON report', () => {
 
   it('rejects samples with an unknown unit', () => {
     const lost = { ...passed, metrics: {} };
-    expect(() => jsonReport([lost], options)).toThrow("expected statistics of 'availability', which has samples");
+    expect(() => jsonReport([lost], options)).toThrow("the metric 'availability' has samples but no statistics");
   });
 });

@@ -25,7 +25,10 @@ export function summaryOf({ scenarios }: Comparison): string {
 
 export function legendOf({ confidence, tests }: Comparison): string {
   const intervals = `${Math.round(confidence * 100)} % confidence, corrected for ${plural(tests, 'test')}`;
-  return `Each value is the mean over all seeds (the geometric mean for durations that are never 0). Intervals: ${intervals}. Metrics without a significant change are omitted.`;
+  return (
+    "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0. " +
+    `Intervals: ${intervals}. Metrics without a significant change are omitted.`
+  );
 }
 
 export function labelOfCompared({ name, variant }: ScenarioComparison): string {

@@ -6,7 +6,7 @@ export const DISK_WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append'
 
 /** A write to one variable on a disk. */
 export interface DiskChange {
-  /** The variable as the program knows it, such as `votedFor`, `decisions[t1]`, `log entry 12` or `log/205`. */
+  /** The program's own name for the variable, such as `votedFor`, `decisions[t1]`, `log entry 12` or `log/205`. */
   readonly variable: string;
   /** The new contents, or undefined if the variable was deleted. */
   readonly value: unknown;

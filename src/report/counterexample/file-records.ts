@@ -1,7 +1,7 @@
 import type { FileRecord } from '../../os/fs/storage.js';
 import { plural } from '../terminal/text.js';
 
-/** Returns an entry of the log in which a node keeps its files, or null for an entry of any other log. */
+/** Returns the entry as a file record if it belongs to the log that stores a node's files, and null otherwise. */
 export function fileRecordOf(log: unknown, entry: unknown): FileRecord | null {
   return log === 'files' && typeof entry === 'object' && entry !== null && 'op' in entry ? (entry as FileRecord) : null;
 }

@@ -52,5 +52,8 @@ export function unusualLogLines(trace: readonly TraceRow[], fromUs: number, unti
 
 export function logLines(log: readonly TimelineRow[] | undefined, painter: Painter, columns: number): string[] {
   if (log === undefined) return [];
-  return [...wrap('Unusual log lines (replay shows all):', columns), ...timelineTable(log, painter, columns, true)];
+  return [
+    ...wrap('Unusual log lines (replay shows every line):', columns),
+    ...timelineTable(log, painter, columns, true),
+  ];
 }

@@ -13,13 +13,19 @@ const DEPTH = 3;
 /** In a message with more fields than this, empty fields are listed last, because reports cut long lines. */
 const MANY_FIELDS = 12;
 
-/** For a client's request to an external program or the reply, returns the body that the program received or sent. */
+/**
+ * Returns the body of a request or reply that passes between a client and an external program, or null for any other
+ * message.
+ */
 function clientBodyOf(message: Fields): Fields | null {
   const { body } = message;
   return clientTypeOf(message) !== null && 'session' in message && isRecord(body) && 'type' in body ? body : null;
 }
 
-/** Returns `Request` or `Reply` for the messages of clients, whatever type reports show for them, and otherwise null. */
+/**
+ * Returns `Request` or `Reply` for a message to or from a client, and null for any other message. Reports may show a
+ * different type for the same message.
+ */
 export function clientTypeOf(message: unknown): 'Request' | 'Reply' | null {
   const type = isRecord(message) ? message.type : null;
   return type === 'Request' || type === 'Reply' ? type : null;
@@ -47,7 +53,7 @@ function fieldsOf(message: unknown): readonly Field[] {
   return own.toSorted(([, a], [, b]) => Number(isEmpty(a)) - Number(isEmpty(b)));
 }
 
-/** Whether the protocol put a field into a message, which a host may have wrapped in an envelope. */
+/** Returns true if a message has the field, either directly or in the body of an envelope that a host added. */
 export function hasField(message: unknown, name: string): boolean {
   return isRecord(message) && (name in message || (isRecord(message.body) && name in message.body));
 }

@@ -56,7 +56,7 @@ export function fateOf({ reason }: TraceRow): string {
   return reasons[String(reason)] ?? `is dropped (${word(reason)})`;
 }
 
-/** Names a timer, as in `Election timer`. The name of a program's own timers is `Timer`, which is not repeated. */
+/** Names a timer, as in `Election timer`. A program's own timers are all named `Timer`, and are shown as `timer`. */
 export function timerInWords(name: string): string {
   return `${name.replace(/[-_ ]?timer$/i, '')} timer`.trim();
 }

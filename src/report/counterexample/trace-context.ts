@@ -44,7 +44,7 @@ export class TraceContext {
     return trigger?.timeUs === timeUs ? trigger : undefined;
   }
 
-  /** Whether an active fault that targets a node has a trait. */
+  /** Returns true if the node is the target of an active fault that satisfies `hasTrait`. */
   isTargeted(node: string | null, hasTrait: (fault: FaultDefinition) => boolean): boolean {
     return this.activeFaults(hasTrait).some(({ nodes }) => (nodes as readonly unknown[]).includes(node));
   }

@@ -71,8 +71,8 @@ export class Causes {
   }
 
   /**
-   * @param focus the rows of the step whose causes are wanted. If this is empty, only the causes of the step as a whole
-   * are returned.
+   * @param focus the rows of the step whose causes are wanted. If the list is empty, only the causes of the step as a
+   * whole are returned.
    */
   of(step: Step, focus: readonly TraceRow[]): readonly Cause[] {
     const trigger = triggerOf(step);

@@ -23,12 +23,15 @@ export class Copies {
     this.sought = sought;
   }
 
-  /** Whether a crash at this moment would leave no copy. */
+  /** True if a crash at this moment would lose all of the node's copies of the value. */
   get isAtRisk(): boolean {
     return this.holders.size > 0 && this.unsynced[0]?.size === 0;
   }
 
-  /** @param isWritten false before a client has written the value, when an equal value has another origin */
+  /**
+   * @param isWritten true once a client has written the value. An equal value that is stored earlier has another
+   * origin, so it is ignored.
+   */
   follow(row: TraceRow, isWritten: boolean): void {
     if (row.kind === 'durable') this.unsynced.splice(0, Number(row.writes));
     else if (row.kind === 'crash') this.crash(Number(row.lostWrites ?? 0));

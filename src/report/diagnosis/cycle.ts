@@ -16,7 +16,10 @@ export interface Repeated {
 
 type Origin = Omit<Repeated, 'rows'>;
 
-/** An action still repeats if the time since its last occurrence is at most this multiple of its longest pause. */
+/**
+ * An action counts as still repeating if the time since its last occurrence is at most this multiple of the longest gap
+ * between its occurrences.
+ */
 const PAUSES = 2.5;
 
 /**

@@ -6,14 +6,17 @@ import { namesInWords } from './stall-text.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 
 /**
- * Describes the decisions that depended on which servers had a value: its acknowledgement, the election of a leader that
- * lacked it, and the wrong result. The mistake is often in one of them, long before the value is overwritten.
+ * Describes the decisions that depended on which servers had a value: its acknowledgement, the election of a leader
+ * that lacked it, and the wrong result. The bug often shows in one of these decisions, long before the value is
+ * overwritten.
  */
 export class Decisions {
   private readonly servers: readonly ServerHistory[];
   private readonly value: FaultyValue;
   private readonly senders: Senders;
-  /** If no server writes the value to disk, a server has it as soon as it has received it. */
+  /**
+   * The kind of copy that counts as having the value. If no server writes the value to disk, receiving it is enough.
+   */
   private readonly copy: NonNullable<Standing['copy']>;
 
   constructor(servers: readonly ServerHistory[], value: FaultyValue, senders: Senders) {
@@ -81,7 +84,7 @@ export class Decisions {
     return [origin.server.rowOf(origin.step, '→', 'plain', `sends the wrong result to ${misread!.node}`)];
   }
 
-  /** Returns the server and the step that sent the message of a step, or null if no server did. */
+  /** Returns the server and the step that sent the message that `receipt` handles, or null if no server sent it. */
   private originOf(receipt: Step): { readonly server: ServerHistory; readonly step: Step } | null {
     const step = triggerOf(receipt).kind === 'deliver' ? this.senders.of(triggerOf(receipt)) : null;
     const server = this.servers.find(({ name }) => name === step?.node);

@@ -42,7 +42,10 @@ export function disturbancesAmong(steps: readonly Step[], chosen: ReadonlySet<St
   return [...ofNodes(later, chosen, cast), ...ofTheWorld(steps, first, cast), ...ofMembers(steps, chosen)];
 }
 
-/** Returns the last steps in which the nodes of the chosen steps received a message that a Byzantine node altered. */
+/**
+ * Returns the last steps that handled a message that a Byzantine node had altered. Only the nodes that appear in
+ * `chosen` are considered.
+ */
 export function alteredAmong(
   steps: readonly Step[],
   chosen: ReadonlySet<Step>,

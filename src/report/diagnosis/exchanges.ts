@@ -17,14 +17,14 @@ function meaningOf(step: Step): string | null {
   const trigger = triggerOf(step);
   const events = step.rows.filter(({ weight }) => weight === 'event').map(({ text }) => text);
   const isMessage = trigger.kind === 'deliver' && !isSegment(trigger);
-  // A retry often has new IDs, so only its first field identifies a message.
+  // A retry often has new IDs, so a message is identified only by its type and its first field.
   const message = isMessage ? [messageTypeOf(trigger), contentOf(trigger)?.split(' ', 2)] : [];
   return events.length + message.length === 0 ? null : [step.node, ...message, ...events].join();
 }
 
 /**
  * Selects the faults, the last steps, and the steps that were repeated, because a retry is the usual cause of a
- * duplicated effect. The steps closest to those fill the remaining rows.
+ * duplicated effect. The remaining rows are filled with the steps that are closest to the selected steps.
  */
 export function exchangeSteps(steps: readonly Step[], limit: number): readonly Step[] {
   const meanings = new Map(steps.map((step) => [step, meaningOf(step)]));
@@ -39,7 +39,7 @@ export function exchangeSteps(steps: readonly Step[], limit: number): readonly S
     const count = counts.get(meanings.get(step))!;
     const fromFault = Math.min(...faults.map((fault) => Math.abs(fault - at)));
     const near = Math.min(candidates.length - 1 - at, fromFault + 0.5);
-    // Of the repeated steps, those near a fault come first.
+    // Prefer the repeated steps that are near a fault.
     return count > 1 && count <= MOST_REPEATS ? Math.min(near, 2 - 1 / (1 + fromFault)) : near;
   };
   return candidates

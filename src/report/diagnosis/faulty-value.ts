@@ -12,7 +12,7 @@ export interface FaultyValue extends Sought {
   readonly summary: string;
   /** No node can hold the value before this time. */
   readonly sinceUs: number;
-  /** When a client first saw the value, or a node applied it. */
+  /** The time at which a client first saw the value or a node applied it. */
   readonly visibleUs: number;
   /** The step in which a client learned that the value was written, if one did. */
   readonly acknowledged: Step | null;
@@ -35,8 +35,8 @@ const EFFECTS: Readonly<Record<string, Access['effect']>> = {
 };
 
 /**
- * Finds the value that was lost, missed by a stale read, or applied twice. It is derived from the clients' operations
- * and the applied entries, so a protocol does not have to declare anything.
+ * Finds the value that was lost, missed by a stale read, or applied twice. The value is derived from the clients'
+ * operations and the applied entries, so a protocol does not have to declare anything.
  */
 export function faultyValueOf(steps: readonly Step[], violation: RunViolation): FaultyValue | null {
   if (violation.kind !== 'safety') return null;
@@ -105,8 +105,8 @@ function missingFrom(read: Access, accesses: readonly Access[]): FaultyValue | n
   };
   const sources = writes.filter((write) => write.effect === 'replaces' && isSeenBy(read, write));
   const replacedUntilUs = Math.max(-1, ...sources.map(visibleUs));
-  // `sources` are the overwrites whose value the read returned. An addition is known to follow them if it was invoked
-  // after they became visible, or if some read returned both the addition and a source.
+  // `sources` are the overwrites whose value the read returned. An addition is known to follow the sources if it was
+  // invoked after the sources became visible, or if some read returned both the addition and a source.
   const followsSource = (write: Access) =>
     write.call.timeUs > replacedUntilUs ||
     readers.some((each) => isSeenBy(each, write) && sources.some((source) => isSeenBy(each, source)));

@@ -6,7 +6,7 @@ import { holds, type Sought } from './holds.js';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
 
-/** Something that happened to a copy of the value in a file. */
+/** An event in which a file stores or loses a copy of the value. */
 export interface FileEvent {
   readonly effect: 'stores' | 'loses';
   readonly text: string;
@@ -18,7 +18,10 @@ export class FileCopies {
   /** The latest write of the value to each file, by inode. */
   private readonly copies = new Map<number, Write>();
   private readonly synced = new Set<number>();
-  /** For each disk write that is not yet durable, the inode whose copy it syncs, if any. */
+  /**
+   * One entry for each disk write that is not yet durable. If the write syncs a file that holds the value, the entry is
+   * that file's inode.
+   */
   private unsynced: (number | null)[] = [];
 
   constructor(sought: Sought) {

@@ -32,7 +32,10 @@ function contains(data: unknown, value: unknown): boolean {
   return isObject(data) ? fieldsOf(data).some(([, part]) => contains(part, value)) : occurrencesIn(data, value) > 0;
 }
 
-/** The fields of an applied command may be in another order than those of the stored entry. */
+/**
+ * Returns true if `data` contains `wanted` at any depth. The order of fields is ignored, because it may differ between
+ * an applied command and the stored entry.
+ */
 function containsObject(data: unknown, wanted: object): boolean {
   const isSame = (a: unknown, b: unknown): boolean =>
     isObject(a) && isObject(b)

@@ -47,8 +47,8 @@ export class Links {
   }
 
   /**
-   * Returns the responses that a node is waiting for, with the longest wait first. A single request to a peer that is
-   * about to receive it or has just responded does not count.
+   * Returns the responses that a node is waiting for, with the longest wait first. A single recent request does not
+   * count if the request or its response is still in flight.
    */
   waitsOf(node: string): readonly Unanswered[] {
     const isInFlight = ({ to, count, sinceUs }: Unanswered) =>

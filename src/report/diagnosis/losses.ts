@@ -11,8 +11,8 @@ import { messageTypeOf, type Step, triggerOf } from './step.js';
 const LOSSES_AT_MOST = 3;
 
 /**
- * Returns diagram rows for the dropped messages between servers that were never resent and may have caused a stall.
- * Broadcasts that several receivers missed are preferred, and then the losses that follow `sinceUs` most closely.
+ * Returns diagram rows for the dropped messages between servers that were never resent and may have caused a stall. The
+ * function prefers broadcasts that several receivers missed, and then the earliest losses after `sinceUs`.
  *
  * @param inCycle the rows that repeat during the stall
  */
@@ -97,7 +97,7 @@ function periodicMessages(steps: readonly Step[], senders: Senders): ReadonlySet
 /** The messages of one type on one link after some point in the trace. */
 class LaterMessages {
   private readonly texts = new Set<string>();
-  /** Each part of a payload, with the size of the largest payload that contains it. */
+  /** Maps each part of a payload to the size of the largest payload that contains that part. */
   private readonly parts = new Map<string, number>();
   private isPeriodic = false;
 
@@ -111,9 +111,9 @@ class LaterMessages {
   }
 
   /**
-   * Returns true if these messages replace a lost message. An identical message replaces it, and so does a larger batch
-   * with the same payload. A periodic message reports its sender's current state, so its numbers may differ from those
-   * of the lost message.
+   * Returns true if these messages replace a lost message. The replacement may be an identical message, or a larger
+   * batch that includes the same payload. A periodic message reports its sender's current state, so its numbers may
+   * differ from those of the lost message.
    */
   replace(lost: TraceRow): boolean {
     if (this.texts.has(textOf(lost))) return true;

@@ -13,13 +13,13 @@ import type { Senders } from './senders.js';
 import { LATE_US } from './space-time.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 
-/** If a server stored and removed the value many times, this many of its first and of its last rows are shown. */
+/** The number of rows to show from each end of a server's history if it stored and removed the value many times. */
 const ROWS_AT_EACH_END = 3;
 /** The maximum width of a stored value or of a message's fields. */
 const CONTENT = 160;
 export const STORED = '+';
 
-/** A server's role after one of its steps, and whether it then had the value on disk or only from a message. */
+/** A server's state after one of its steps: its role, and whether it has stored the value or only received it. */
 export interface Standing {
   readonly role: string | null;
   readonly copy: 'stored' | 'received' | null;
@@ -37,7 +37,7 @@ export class ServerHistory {
   private readonly files: FileCopies;
   private readonly rows: TimelineRow[] = [];
   private role: string | null = null;
-  /** The receipt of the value, until the server stores it. */
+  /** The row in which the server received the value. It is kept until the server stores the value. */
   private receipt: TimelineRow | null = null;
   /** The node that sent the value. `earlyResponse` is the first message to that node before the value was durable. */
   private source: unknown = null;

@@ -10,7 +10,7 @@ import { messageTypeOf } from './step.js';
 
 /** One action of the cycle that repeats during a stall. */
 export interface CycleLine {
-  /** Whether the action starts a chain of messages. The lines below it are its effects. */
+  /** Whether the action starts a chain of messages. If so, the lines that follow describe the effects of the action. */
   readonly isFirst: boolean;
   readonly text: string;
   /** The fields of a repeated message, such as `term 8` for a constant and `term 3..17` for a range. */
@@ -20,7 +20,7 @@ export interface CycleLine {
 const LINES_AT_MOST = 20;
 const FIELDS_AT_MOST = 10;
 const NAMES_AT_MOST = 6;
-/** The fields of a message are summarized over this many of its first occurrences, and as many of its last. */
+/** The number of occurrences to sample, from both the start and the end, when summarizing a message's fields. */
 const SAMPLES = 250;
 const FIELD_WIDTH = 50;
 /** The fields of client requests and replies that differ per operation and do not help to explain a stall. */

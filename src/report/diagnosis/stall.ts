@@ -69,7 +69,8 @@ export function analyzeStall(
   const rough = calm.cycle.length === 0 && isRecent ? cycleFrom(sinceUs) : calm;
   const inCycle = new Set(rough.cycle.flatMap((action) => action.rows));
   const changes = events.filter((step) => step.rows.some((row) => isEvent(row) && !inCycle.has(row)));
-  // Messages from before the last change, such as an election, would blur the fields of the repeating messages.
+  // Look for the cycle again after the last change, such as an election, because earlier messages would add outdated
+  // values to the summary of each field.
   const steady = cycleFrom(Math.max(rough.fromUs, (changes.at(-1)?.timeUs ?? -1) + 1));
   const { fromUs, cycle } = steady.cycle.some(isByServers) || !rough.cycle.some(isByServers) ? steady : rough;
 
@@ -150,7 +151,7 @@ function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<str
   return `The last message between servers was ${message} at ${moment(last.timeUs)}.`;
 }
 
-/** Returns the servers' states. If a server has no `status()`, its state is what the trace shows about it. */
+/** Returns the servers' states. If a server has no `status()`, its state is derived from the trace. */
 function statesOf({ status, nodes }: RunViolation, rows: readonly DescribedRow[]): Stall['states'] {
   const servers = Object.entries(status);
   const isNamed = ([name]: (typeof servers)[number]) => Number(nodes.includes(name));
@@ -166,8 +167,9 @@ function statesOf({ status, nodes }: RunViolation, rows: readonly DescribedRow[]
 }
 
 /**
- * Adds a field for each disk key that contains no digit, such as `term`. A program's state includes its whole disk, and
- * a large disk is abbreviated, which would hide these keys along with the numbered log entries.
+ * Adds a field for each disk key that contains no digit, such as `term`. A program's state includes its whole disk, but
+ * reports abbreviate a large disk. Without the added fields, these keys would be hidden along with the numbered log
+ * entries.
  */
 function withDiskKeys(state: Status): Status {
   const { disk } = state;

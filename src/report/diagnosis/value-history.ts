@@ -54,6 +54,6 @@ export function valueHistoryLines(history: ValueHistory | undefined, painter: Pa
   return [
     ...wrap(`${summary} What the servers did with this value:`, columns),
     ...timelineTable(rows, painter, columns, true),
-    ...(unaware.length === 0 ? [] : wrap(printable(`It was not seen on ${namesInWords(unaware)}.`), columns)),
+    ...(unaware.length === 0 ? [] : wrap(printable(`The value was not seen on ${namesInWords(unaware)}.`), columns)),
   ];
 }

@@ -29,7 +29,7 @@ export type Draft = Pick<Caption, 'text' | 'tone' | 'weight'> & Partial<Pick<Cap
 export interface Narration extends TraceSetting {
   readonly trace: readonly TraceRow[];
   readonly words: Words;
-  /** The facts before the current row. */
+  /** The facts that the rows before the current row have established. */
   readonly context: TraceContext;
 }
 

@@ -11,7 +11,7 @@ import { leadership } from './leadership.js';
 import { outages } from './outages.js';
 import { suspicions } from './suspicions.js';
 
-/** The first time that a run reaches each coverage mark, explained in the protocol's own words. */
+/** Captions each coverage mark when the run first reaches it, using the protocol's description of the mark. */
 const marks: Topic = ({ protocol }) => {
   const reached = new Set<unknown>();
   // Marks get a higher weight if the protocol has neither elections nor suspicions, because marks are then its main

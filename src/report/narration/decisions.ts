@@ -4,7 +4,7 @@ import { narrate } from '../counterexample/narrate.js';
 import { inFull, valueInWords } from '../counterexample/states.js';
 import { causeOf, noteOf, type Topic } from './caption.js';
 
-/** Truncated logs, and committed entries that a node replaces with different ones. */
+/** Captions the rows in which a node truncates its log or overwrites a committed entry with a different one. */
 export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => {
   /** For each node, the `append` row of each entry in its log, and of each entry that it truncated. */
   const nodes = new Map<string | null, { held: TraceRow[]; truncated: TraceRow[] }>();
@@ -43,13 +43,13 @@ export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => 
     if (inFull(old.entry) !== entry || inFull(row.entry) === entry) return;
     // One caption covers all entries that the truncation removed.
     log.truncated = [];
-    const note = `${first.node} had committed the entry that it replaces`;
+    const note = `${first.node} had committed the overwritten entry`;
     const text = `${node} overwrites committed entry ${index}`;
     return { weight: 3, tone: 'bad', kind: 'violation', text, note, logIndex: index };
   };
 };
 
-/** In single-decree Paxos, the first node that learns each value. */
+/** Captions the first time that any node learns each value in single-decree Paxos. */
 export const chosenValues: Topic = ({ protocol, words }) => {
   const learned = new Set<string>();
   const votes: TraceRow[] = [];
@@ -79,9 +79,11 @@ export const chosenValues: Topic = ({ protocol, words }) => {
   };
 };
 
-/** Participants that wait for the outcome of a transaction. */
+/** Captions the participants that are waiting for the outcome of a transaction. */
 export const doubts: Topic = () => {
-  /** The unresolved `transaction:doubted` rows, by node and transaction. A crash does not resolve a doubt. */
+  /**
+   * The unresolved `transaction:doubted` rows, by node and transaction. A participant remains in doubt after a crash.
+   */
   const doubted = new Map<string, TraceRow>();
   const locked = new Set<string>();
   return (row) => {

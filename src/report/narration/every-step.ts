@@ -10,8 +10,9 @@ import { type Step, stepsOf, triggerOf } from '../diagnosis/step.js';
 const MOST_STEPS = 70;
 
 /**
- * Describes each step that matters in a short schedule, or returns null if there are too many. A schedule that has been shortened
- * needs all its steps, and the mistake is often in a late message that is not a cause of the last response.
+ * Describes each step that matters in a short schedule, or returns null if there are too many. A causal slice is not
+ * used, because every step of a shortened schedule is necessary, and the bug often involves a late message that is not
+ * a cause of the last response.
  */
 export function everyStep(trace: readonly TraceRow[], { leaderRole, notation }: Words): readonly SliceRow[] | null {
   const steps = stepsOf(describeTrace(trace, leaderRole, undefined, notation));
@@ -30,7 +31,7 @@ export function everyStep(trace: readonly TraceRow[], { leaderRole, notation }: 
 
 const isAction = ({ kind, node, to }: TraceRow) => DISK_WRITES.has(kind) || (kind === 'send' && to !== node);
 
-/** A request is shown where it arrives. */
+/** Returns true if a client receives a response in this step. Requests are shown in the server's step instead. */
 const isResponse = ({ rows }: Step) => rows.some(({ row }) => row.kind === 'ok' || row.kind === 'fail');
 
 /** Omits a sync that releases no message, and a server's message to itself that has no visible effect. */

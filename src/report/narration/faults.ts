@@ -69,7 +69,7 @@ function faultCaption(row: TraceRow, servers: readonly { readonly name: string }
   const spared = servers.map(({ name }) => name).filter((name) => !cut.some(([from]) => from === name));
   const note = noteOf(
     sidesOf(cut) !== null && 'the links between these groups are cut',
-    spared.length > 0 && `it cuts no link of ${spared.join(', ')}`,
+    spared.length > 0 && `the fault cuts no link of ${spared.join(', ')}`,
   );
   return { weight: 3, tone: 'bad', text, note };
 }

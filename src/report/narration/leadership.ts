@@ -6,7 +6,7 @@ import { causeOf, noteOf, span, type Topic } from './caption.js';
 
 /** Elections, new leaders and leaders that step down. */
 export const leadership: Topic = ({ protocol: { leaderRole }, nodes, words, context }) => {
-  /** The latest fault that took out a node or cut a link since a leader was last elected. */
+  /** The latest fault that disabled a node or cut a link since a leader was last elected. */
   let fault: TraceRow | null = null;
   return (row) => {
     const { kind, node, role, epoch, timeUs } = row;

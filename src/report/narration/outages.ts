@@ -4,7 +4,10 @@ import { span, type Topic } from './caption.js';
 /** An outage lasts at least this long, and at least `SLOWDOWN` times the median wait for the next completion. */
 const SHORTEST_OUTAGE_US = 100_000;
 const SLOWDOWN = 5;
-/** Service has recovered only if it lasts this long, and responds to this fraction of the invoked operations. */
+/**
+ * The service counts as recovered only if it stays available for this long and responds to this fraction of the invoked
+ * operations.
+ */
 const RECOVERED_FOR_US = 500_000;
 const RECOVERED_FRACTION = 0.8;
 
@@ -52,7 +55,9 @@ function staysAvailable(completions: readonly Completion[], index: number, outag
 /** An operation that succeeded or was refused. */
 interface Completion {
   readonly row: TraceRow;
-  /** How long clients had waited for any operation to complete. Time without an open operation does not count. */
+  /**
+   * The time for which clients had waited for any operation to complete. Time without an open operation does not count.
+   */
   readonly waitUs: number;
   /** The number of operations invoked so far. */
   readonly invoked: number;

@@ -3,7 +3,10 @@ import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { type Draft, type Narration, span, type Topic } from './caption.js';
 
-/** The first suspicion of a node, compared with the node's true state, and for detectors how far it has spread. */
+/**
+ * Captions the first time that a node is suspected, and compares the suspicion with the node's true state. For a
+ * failure detector, the captions also show how many nodes share the suspicion.
+ */
 export const suspicions: Topic = (narration) => {
   const watch = new SuspicionWatch(narration);
   return (row) => watch.read(row);
@@ -15,7 +18,7 @@ class SuspicionWatch {
   private readonly narration: Narration;
   /** For each node, the running nodes that suspect it now. */
   private readonly suspectedBy = new Map<string, Set<string>>();
-  /** The nodes whose suspicion has had a caption since they last crashed. */
+  /** The nodes that a caption has reported as suspected since they last crashed. */
   private readonly captioned = new Set<string>();
   /** Each node's latest crash, restart, pause or resumption. */
   private readonly changes = new Map<string, TraceRow>();

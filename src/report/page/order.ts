@@ -13,9 +13,15 @@ export interface Order {
   readonly moments?: readonly string[];
   /** The modules of a custom protocol, or null for a built-in protocol. */
   readonly protocol: CarriedModules | null;
-  /** A packed `RecordedRun` and its trace. If set, the page plays it instead of simulating, and nothing can be changed. */
+  /**
+   * A packed `RecordedRun` and its trace. If this field is set, the page plays the recording instead of simulating the
+   * run, and the user cannot change the run.
+   */
   readonly recording?: string | undefined;
-  /** If set, the page executes these steps instead of the seed's own order of events, and nothing can be changed. */
+  /**
+   * If set, the page executes these steps instead of the seed's own order of events, and the user cannot change the
+   * run.
+   */
   readonly schedule?: ScheduleFile | undefined;
   /** Identifies the run's scenario in links, on a page that has several. */
   readonly key?: string;
@@ -30,8 +36,8 @@ export function isEditable({ recording, schedule }: Order): boolean {
 }
 
 /**
- * A module and its transitive imports, with dependencies first. Each module is a list of code fragments. Every import
- * specifier between them is replaced by the index of the imported module, or by -1 for splitbrain.
+ * A module and its transitive imports, with dependencies first. Each module is a list of code fragments. The numbers
+ * between the fragments replace import specifiers: each is the index of the imported module, or -1 for splitbrain.
  */
 export type CarriedModules = readonly (readonly (string | number)[])[];
 

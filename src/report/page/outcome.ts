@@ -11,7 +11,10 @@ export interface Outcome {
 export function outcomeOfSeed(checked: ScenarioResult): Outcome {
   const reasons = reasonsOf(checked);
   if (!isVacuousPass(checked)) return { verdict: checked.verdict, reasons };
-  return { verdict: 'inconclusive', reasons: ['nothing is checked: this run decides no expectation', ...reasons] };
+  return {
+    verdict: 'inconclusive',
+    reasons: ['nothing is checked: this run neither meets nor violates any expectation', ...reasons],
+  };
 }
 
 /** As in `replay`, only the safety properties decide the verdict of a schedule. */

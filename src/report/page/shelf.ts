@@ -15,6 +15,6 @@ export interface Example {
   readonly file: string;
   readonly about: string;
   readonly text: string;
-  /** The scenario's own protocol, and the path by which the scenario names it. */
+  /** The scenario's custom protocol, and its path as written in the scenario. */
   readonly protocol?: { readonly path: string; readonly modules: CarriedModules };
 }

@@ -40,7 +40,9 @@ export interface PlayerAssets {
   readonly page: string;
   /** Returns the inputs from which the runs of a result can be reproduced. */
   originOf(result: ScenarioResult): { readonly source: Source; readonly choice: Choice };
-  /** Returns the `Order.recording` of a seed that the page cannot simulate, if one was made. */
+  /**
+   * Returns the recording (`Order.recording`) of a seed that the page cannot simulate, or undefined if there is none.
+   */
   recordingOf?(result: ScenarioResult, seed: number): string | undefined;
 }
 

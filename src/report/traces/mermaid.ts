@@ -8,7 +8,10 @@ const MOST_ITEMS = 600;
 const MOST_CHARACTERS = 48_000;
 const LONGEST_TEXT = 110;
 
-/** Exports a Mermaid sequence diagram. Its arrows are horizontal, so each one is drawn when sent and states its times. */
+/**
+ * Exports a Mermaid sequence diagram. Mermaid's arrows are horizontal, so each message is drawn where it is sent, and
+ * its label states the times.
+ */
 export const mermaid: TraceFormat = {
   name: 'mermaid',
   about: 'a sequence diagram for Markdown files on GitHub and GitLab',

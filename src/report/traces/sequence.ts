@@ -46,7 +46,7 @@ export interface Sequence {
 
 export const seconds = (us: number) => `${(us / 1e6).toFixed(4)} s`;
 
-/** @param mostItems the length after which the diagram ends with a note that says so */
+/** @param mostItems the maximum number of items. A longer diagram is cut off and ends with a note about the cut. */
 export function sequenceOf(
   trace: readonly TraceRow[],
   setting: TraceSetting,

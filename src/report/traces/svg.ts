@@ -44,8 +44,8 @@ class Drawing {
     const sent = new Set<Arrow>();
     let y = TOP;
     for (const item of sequence.items) {
-      // If a message's send is not in the diagram, its label is drawn at the arrival, which then needs the height of a
-      // send.
+      // If a message's send is not in the diagram, its label is drawn at the arrival, so the arrival's row must be as
+      // tall as a send's row.
       y += HEIGHTS[item.kind === 'arrival' && !sent.has(item.arrow) ? 'send' : item.kind];
       if (item.kind === 'send') sent.add(item.arrow);
       this.rows.set(item, item.kind === 'note' ? y - 9 : y);

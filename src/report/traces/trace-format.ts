@@ -1,7 +1,7 @@
 import type { RunViolation, TraceRow } from '../../runner/result.js';
 import type { TraceSetting } from './trace-setting.js';
 
-/** The part of a run to export. The default is all of it. */
+/** The part of a run to export. The default is the whole run. */
 export interface TracePart {
   /** Inclusive bounds in microseconds of virtual time. */
   readonly fromUs?: number | undefined;
@@ -16,7 +16,10 @@ export interface TracePart {
 export interface TraceFormat {
   readonly name: string;
   readonly about: string;
-  /** The file extensions that select the format. By default, its name selects it anywhere in a file name. */
+  /**
+   * The file extensions that select the format. By default, the format is selected if any dot-separated part of the
+   * file name equals `name`.
+   */
   readonly extensions?: readonly string[];
   write(trace: readonly TraceRow[], setting: TraceSetting, part?: TracePart): Iterable<string>;
 }

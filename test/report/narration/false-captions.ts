@@ -142,7 +142,7 @@ const notes: readonly Claim[] = [
   ],
   [/^the links between these groups are cut$/, ({ row }) => linksOf(row).length > 0],
   [
-    /^it cuts no link of (.+)$/,
+    /^the fault cuts no link of (.+)$/,
     ({ row }, names) => !linksOf(row).some((link) => link.split('>').some((end) => names.split(', ').includes(end))),
   ],
   [
@@ -205,7 +205,7 @@ const notes: readonly Claim[] = [
     ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.last(at - 1, 'ok')!.timeUs),
   ],
   [
-    /^(\S+) had committed the entry that it replaces$/,
+    /^(\S+) had committed the overwritten entry$/,
     ({ facts, at, row }, node) => {
       const index = Number(row.index);
       const commit = facts.upTo(at, 'commit', { node }).find((each) => Number(each.index) >= index);
