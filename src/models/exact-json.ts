@@ -3,7 +3,7 @@
  * become equal. Such an integer is held as `{ $integer: 'digits' }`, which is still plain data.
  */
 
-/** An integer with fewer digits is always below 2^53. */
+/** Matches 16 consecutive digits. An integer with fewer digits is always below 2^53. */
 const LONG_DIGITS = /\d{16}/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const LONG_INTEGER = /^-?[1-9]\d{15,}$/;

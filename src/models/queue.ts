@@ -25,7 +25,9 @@ export const queue: Model<readonly Json[]> = {
   firstInFirstOut: { puts: 'enqueue', takes: 'dequeue', drains: 'drain' },
   problemWith({ f, value }) {
     if (f !== 'enqueue') return null;
-    return value === null || value === undefined ? 'enqueue takes a value; null means an empty queue' : null;
+    return value === null || value === undefined
+      ? 'enqueue takes a value other than null, because dequeue returns null for an empty queue'
+      : null;
   },
   observed(f, value) {
     return f === 'dequeue' ? value : undefined;
