@@ -4,7 +4,7 @@ import type { Microseconds } from '../sim/message.js';
 const MANY = 10;
 const ADVICE = "Set 'clients.timeout' above the round-trip time";
 
-/** Whether a run's warning is the one that `LateReplies` gives. */
+/** Returns true if a run's warning was produced by `LateReplies`. */
 export function isAboutLateReplies(warning: string): boolean {
   return warning.endsWith(ADVICE);
 }

@@ -29,14 +29,15 @@ const FINAL_READ_GAP_US = 200_000;
 const MAX_SEQUENCE = 99_999;
 
 /**
- * From this session on, a new process continues the message IDs of its predecessor. The IDs then stay below 2^31, which
- * is enough under Maelstrom.
+ * Once session numbers reach this value, a new process continues the sequence of message IDs that its predecessor used.
+ * The IDs then stay below 2^31, which is enough under Maelstrom.
  */
 const LAST_NEW_SESSION = 2000;
 
 /**
- * A client that behaves like one of Maelstrom's. It sends each request once, always to the same server. Idle clients
- * take turns at the start times of one schedule, whose gaps are uniformly distributed (Jepsen's `stagger`).
+ * A client that behaves like a Maelstrom client. It sends each request once, always to the same server. All clients
+ * share one schedule of start times, and idle clients take turns to use them. The gaps between start times are
+ * uniformly distributed (Jepsen's `stagger`).
  */
 export class MaelstromClient
   extends Node<Request, ClientOptions & { readonly schedule: Schedule }>
@@ -48,7 +49,7 @@ export class MaelstromClient
   private sent = { session: this.options.index, sequence: 0 };
   private open: Operation | null = null;
   private finalReads = 0;
-  /** The server of the latest final read, if that read names one. */
+  /** The server that the latest final read was addressed to, or undefined if the read did not specify a server. */
   private finalServer: number | undefined = undefined;
   private readonly lateReplies = new LateReplies();
 

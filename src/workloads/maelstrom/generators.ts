@@ -8,7 +8,10 @@ type Create = (plan: MaelstromPlan, cluster: Cluster) => OperationGenerator;
 
 const READ: Operation = { f: 'read', key: '', value: null };
 
-/** Each client reads from its own server. If there are fewer clients than servers, they also cover the other servers. */
+/**
+ * Each client reads from its own server. If there are fewer clients than servers, the clients also read from the
+ * remaining servers.
+ */
 function finalReads({ servers, clients }: Cluster): NonNullable<OperationGenerator['final']> {
   return ({ index }, count) => {
     const server = index + count * clients;
@@ -61,14 +64,20 @@ function transactions(write: string): Create {
 function zeroAsNull(steps: unknown, warn: (message: string) => void): unknown {
   const isZero = (step: unknown) => Array.isArray(step) && step[0] === 'r' && step[2] === 0;
   if (!Array.isArray(steps) || !steps.some(isZero)) return steps;
-  warn('a read returned 0, which no client writes. It is checked as null, the value of a key that does not exist');
+  warn(
+    'a read returned 0, which no client writes. ' +
+      'The checker treats this result as null, the value of a key that does not exist',
+  );
   return steps.map((step) => (isZero(step) ? ['r', step[1], null] : step));
 }
 
 /** Jepsen retires a key after this many processes have used it, which keeps the linearizability check tractable. */
 const PROCESSES_PER_KEY = 20;
 
-/** Each key has a group of two clients per server, of which one only reads (jepsen.tests.linearizable-register). */
+/**
+ * Each key is used by a group that has two clients per server. Half of these clients only read
+ * (jepsen.tests.linearizable-register).
+ */
 const registers: Create = (_, { servers, clients }) => {
   const size = 2 * servers;
   const groups = Array.from({ length: Math.ceil(clients / size) }, (_, key) => ({ key, processes: size }));

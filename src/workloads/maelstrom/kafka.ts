@@ -23,7 +23,10 @@ interface Consumer {
 export class KafkaGenerator implements OperationGenerator {
   private readonly keys: KeyPool;
   private readonly consumers: Consumer[] = [];
-  /** For each key, the offset after the last acknowledged message, and after the last message that any client polled. */
+  /**
+   * For each key, `sent` holds the offset after the last acknowledged message, and `polled` holds the offset after the
+   * last message that any client polled.
+   */
   private readonly sent = new Map<string, number>();
   private readonly polled = new Map<string, number>();
 

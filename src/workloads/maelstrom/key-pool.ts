@@ -1,7 +1,7 @@
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
 import type { MaelstromPlan } from './generator.js';
 
-/** A read of a key if `value` is null, and otherwise a write. */
+/** A read or a write of one key. `value` is null for a read. */
 export interface Access {
   readonly key: number;
   readonly value: number | null;
