@@ -60,8 +60,8 @@ export class General
   }
 
   /**
-   * Returns the value attributed to the last general on the path `by`. The result is the majority among the value that
-   * this general sent directly and the values that the other generals relayed.
+   * Returns the value attributed to the last general on the path `by`. The result is the majority among the value
+   * received from that general and the copies of it that the other generals relayed.
    */
   protected majorityOn(by: readonly NodeId[]): Plan {
     const heard = this.told.get(by.join(' ')) ?? this.instead(by);

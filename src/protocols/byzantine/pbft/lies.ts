@@ -18,8 +18,8 @@ function equivocate(message: Sent, to: NodeId, { id, peers, sign }: Liar): Sent 
 
 /**
  * Sends fabricated results to clients, and fabricated history and state to lagging replicas. If the Byzantine replica
- * is the primary, it also sends pre-prepares whose digest does not match the request, and new-view messages that
- * contain only its own empty view change.
+ * is the primary, it also sends invalid pre-prepares and new-view messages. The digest in such a pre-prepare does not
+ * match the request, and such a new-view message contains only the primary's own empty view change.
  */
 function lie(message: Sent, _to: NodeId, { id, random, sign }: Liar): Sent {
   switch (message.type) {

@@ -95,7 +95,7 @@ export class Replica
   protected waitingSince: Microseconds | null = null;
   /** The request that the view-change timer is waiting for. Executing other requests does not stop the timer. */
   private awaited: Digest | undefined;
-  /** The number of times that the view-change timeout has been multiplied by two. */
+  /** The number of times that the view-change timeout has doubled. */
   protected doublings = 0;
   /** The latest view-change message of each replica. */
   protected readonly changes = new Tally<Signed<Change>>();
@@ -403,8 +403,8 @@ export class Replica
 
   protected openView(): void {
     const { number: view, isEntered } = this.view.value;
-    // Replicas that have already moved to a later view also count towards the quorum that starts the view-change timer,
-    // because they no longer resend their view-change message for this view.
+    // The view-change timer starts once a quorum has requested this view. Replicas that have already moved to a later
+    // view also count, because they no longer resend their view-change message for this view.
     const left = [...this.changes.values()].filter(({ content }) => content.view >= view);
     if (isEntered || left.length < this.quorum) return;
     this.waitForPrimary();

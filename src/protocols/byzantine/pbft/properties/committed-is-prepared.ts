@@ -32,7 +32,8 @@ class CommittedIsPrepared implements Listener {
     const names = holders.map((holder) => world.nameOf(holder)).join(' and ') || 'none';
     this.context.violate(
       [node, ...holders.filter((holder) => holder !== node)],
-      `${world.nameOf(node)} committed sequence number ${index}, which requires ${needed} honest replicas to have prepared it, but it is durably prepared on ${names}.`,
+      `${world.nameOf(node)} committed sequence number ${index} too early. ${needed} honest replicas must first ` +
+        `prepare the request, but the request is durably prepared on ${names}.`,
       world.now(),
       undefined,
       index,

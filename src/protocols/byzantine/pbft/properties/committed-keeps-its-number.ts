@@ -47,7 +47,8 @@ class CommittedKeepsItsNumber implements Listener {
     const atUs = world.now();
     this.context.violate(
       [first.node, node],
-      `${world.nameOf(node)} prepared a request with sequence number ${key} in view ${view}, but ${world.nameOf(first.node)} had committed a different one.`,
+      `${world.nameOf(node)} prepared a request with sequence number ${key} in view ${view}, ` +
+        `but ${world.nameOf(first.node)} had committed a different request with that number.`,
       atUs,
       () => [first, { node, atUs }],
     );
