@@ -100,7 +100,8 @@ export abstract class Coordinator<Options extends CommitOptions>
       this.sessions.set(session, { sequence, client: from, result: null });
       this.begin(request);
     } else if (known.sequence > sequence) {
-      // The client has already moved on to a later command, so any definite response is acceptable.
+      // The client has already moved on to a later command, so it does not matter whether this response reports success
+      // or failure.
       this.reply(from, request, { outcome: 'fail' });
     } else if (known.result === null) {
       this.sessions.set(session, { sequence, client: from, result: null });

@@ -129,8 +129,8 @@ export abstract class Participant<Options extends CommitOptions>
   /** No single participant can see a distributed deadlock, so deadlocks are resolved by timeout. */
   onLockTimeout(): void {
     for (const work of takeExpired(this.waiting, 'Lock', this.now())) {
-      // Aborting another expired transaction may have freed the lock that this transaction was waiting for, and the
-      // participant may even have voted on it since.
+      // This transaction may no longer be waiting, because aborting another expired transaction may have freed the lock
+      // that it needed. The participant may even have voted on this transaction since then.
       if (work.phase !== 'waiting') continue;
       this.mark('lock-timeout');
       this.decide(work, 'abort');
@@ -155,7 +155,7 @@ export abstract class Participant<Options extends CommitOptions>
     this.send(from, { type: 'Vote', transaction, vote: 'no', values: {} });
   }
 
-  /** Returns true if this participant voted yes or read-only on a transaction that it has since finished. */
+  /** Returns true if this participant has finished the transaction and had voted yes or read-only on it. */
   private hasAgreed(transaction: TransactionId): boolean {
     const outcome = this.outcomes.get(transaction);
     return outcome !== undefined && outcome !== 'abort';

@@ -17,7 +17,7 @@ import type { CoordinatorRecord, ParticipantRecord } from './records.js';
 type State = { readonly inDoubt?: readonly TransactionId[]; readonly open?: readonly string[] };
 type LogRecord = CoordinatorRecord | ParticipantRecord;
 
-/** What one site has done in one transaction. */
+/** The progress of one transaction at one site. */
 interface Progress {
   vote?: Vote['vote'];
   outcome?: Outcome | undefined;
@@ -37,7 +37,7 @@ interface Transaction {
 const TABLE_ROWS = 5;
 const colours = { commit: 'good', abort: 'plain' } as const;
 
-/** Lists the votes, locks and decisions of recent transactions, and of those that a participant is in doubt about. */
+/** Lists the votes, locks and decisions of recent transactions and of in-doubt transactions. */
 class TransactionPainter implements ClusterPainter<State> {
   private readonly writes = new DurableWrites();
   private readonly byName = new Map<TransactionId, Transaction>();

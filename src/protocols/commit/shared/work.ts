@@ -18,8 +18,8 @@ export interface Work extends Asked, Waiter<Wait> {
   /** The accounts to lock. All transactions lock in the same order, which prevents deadlocks within a participant. */
   readonly accounts: readonly string[];
   /**
-   * The transaction is `waiting` for locks, then `executed`. It is in doubt while `prepared` or, in three-phase commit,
-   * `pre-committed`.
+   * The phase is `waiting` until the transaction has its locks, and then `executed`. The transaction is in doubt in the
+   * phases `prepared` and `pre-committed`. Only three-phase commit uses `pre-committed`.
    */
   phase: 'waiting' | 'executed' | 'prepared' | 'pre-committed';
   /** The number of entries in `accounts` that are locked so far. */

@@ -33,8 +33,8 @@ export class ThreePhaseParticipant
   /** The states that other sites have reported so far, keyed by transaction. */
   protected rounds = new Map<TransactionId, Answers>();
   /**
-   * For each transaction whose termination protocol this node leads, the participants that have not yet sent an
-   * acknowledgement.
+   * The participants that have not yet sent an acknowledgement, keyed by transaction. The map has an entry only if this
+   * node leads the transaction's termination protocol.
    */
   protected followers = new Map<TransactionId, Set<NodeId>>();
 
@@ -171,7 +171,7 @@ export class ThreePhaseParticipant
   }
 }
 
-/** Returns the outcome that a termination leader in this state is working towards. */
+/** Returns the outcome that the leader of the termination protocol intends to decide, given the leader's phase. */
 function leadsTo({ phase }: Work): Outcome {
   return phase === 'pre-committed' ? 'commit' : 'abort';
 }

@@ -89,7 +89,7 @@ export class TwoPhaseCoordinator
 
   /**
    * Under the presumed-abort rule, the coordinator logs an abort only if the transaction's sole participant made the
-   * decision, and that participant does not need to be notified.
+   * decision. That participant already knows the outcome, so it does not need to be notified.
    */
   private isAcknowledged({ transaction }: Transaction): boolean {
     return this.forcesAborts || this.outcomes.get(transaction) === 'commit';

@@ -21,7 +21,8 @@ export const twoPhaseOptions = {
     default: 'coordinator',
     of: ['coordinator', 'participant'],
     about:
-      'which node initiates the commit: either the coordinator, or the participant that executes last, which does so by sending its vote',
+      'which node initiates the commit: the coordinator, or the participant that executes last; ' +
+      'a participant initiates by voting',
   },
   readOnly: {
     kind: 'flag',

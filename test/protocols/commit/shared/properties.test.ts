@@ -280,7 +280,7 @@ describe('locked-until-decided', () => {
 
   it('rejects access to the write set of a prepared transaction, even after a crash', () => {
     expect(prepared().access('u', 'a', 'read').said).toEqual([
-      'on n2, transaction u read a while transaction t, which writes that account, was prepared but undecided.',
+      'on n2, transaction u read a while transaction t was prepared to write that account and was still undecided.',
     ]);
     expect(prepared().access('u', 'a', 'write').said).toHaveLength(1);
     expect(prepared().sync(1).crash(1).access('u', 'a', 'read').said).toHaveLength(1);

@@ -6,7 +6,10 @@ import type { World } from '../../../../sim/world.js';
 import type { CommitMessage, Outcome, TransactionId, Vote } from '../messages.js';
 import type { Decided } from '../observations.js';
 
-/** A node's decision on a transaction that other nodes can rely on, because it is durable or has been communicated. */
+/**
+ * A node's decision on a transaction, once the decision is durable or has been communicated. Other nodes can rely on
+ * such a decision.
+ */
 export interface FirmDecision {
   readonly node: NodeId;
   readonly entry: LedgerEntry;
@@ -39,7 +42,7 @@ interface DecisionListener {
   catchUp(): void;
 }
 
-/** A decision whose log record, at or before `index`, is not durable yet. */
+/** A decision whose log record is not durable yet. The record is at or before `index` in the log. */
 interface PendingDecision {
   readonly transaction: TransactionId;
   readonly outcome: Outcome;

@@ -59,7 +59,7 @@ class LockedUntilDecided
       this.context.violate(
         [node],
         `on ${world.nameOf(node)}, transaction ${transaction} ${mode === 'read' ? 'read' : 'wrote'} ${account} while transaction ` +
-          `${other.transaction}, which writes that account, was prepared but undecided.`,
+          `${other.transaction} was prepared to write that account and was still undecided.`,
         world.now(),
         () => [
           { node, atUs: other.atUs },

@@ -121,8 +121,8 @@ class Serializable implements Listener, Hears<'transaction:accessed', Accessed>,
   }
 
   /**
-   * A cycle in the conflict graph is completed by the last of its transactions to commit or write, so it is enough to
-   * search from that transaction.
+   * Searches the conflict graph for a cycle through `start`. A new cycle can appear only when one of its transactions
+   * commits or writes, so it is enough to search from that transaction.
    */
   private findCycle(node: NodeId, start: Conflicting): void {
     if (start.conflicts.length === 0) return;
