@@ -22,7 +22,7 @@ type State = { readonly ballot: NamedBallot | null; readonly chosen: number };
 
 const TABLE_ROWS = 5;
 
-/** Lists the votes in the slots around the first one that is not chosen. */
+/** Lists the votes in the first slot that has no chosen value, and in the slots near it. */
 class SlotPainter implements ClusterPainter<State> {
   private readonly context: PictureContext;
   private readonly votes = new VoteCount();

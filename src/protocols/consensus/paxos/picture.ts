@@ -28,7 +28,7 @@ type State = {
 
 /**
  * The table lists the latest ballots, the latest ballots that have votes, and the first ballot that chose each value.
- * A ballot with a single vote can decide which value a later ballot must propose.
+ * Ballots with votes are listed because even a single vote can determine which value a later ballot must propose.
  */
 const RECENT_BALLOTS = 4;
 const VOTED_BALLOTS = 6;

@@ -143,8 +143,8 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
   }
 
   /**
-   * An idle server has no election timer to detect a failed leader, so it stops redirecting clients to a leader that it
-   * has not heard from recently.
+   * An idle server has no election timer with which to detect a failed leader. It therefore redirects clients to the
+   * leader only if it has heard from that leader recently.
    */
   override knownLeader(): NodeId | null {
     const isFresh = this.now() - this.heardFromLeaderAt <= this.electionTimeout.max;
@@ -200,7 +200,8 @@ export class Raft extends BasicRaft implements Handlers<RaftMessage | Reconfigur
 
   /** Entries covered by a snapshot are committed, so they match the log of every leader. */
   override containsPrevious(prevLogIndex: number, prevLogTerm: number): boolean {
-    // If the snapshot reaches beyond the start of the log, the term of the entry before that start is no longer known.
+    // After compaction, the term of the entry just before the log's first index is known only if the snapshot ends at
+    // that entry.
     const isCovered = prevLogIndex < this.log.firstIndex && prevLogIndex !== this.snapshots.latest.value?.lastIndex;
     return isCovered || super.containsPrevious(prevLogIndex, prevLogTerm);
   }

@@ -130,9 +130,9 @@ export class Reads extends Feature {
   }
 
   /**
-   * A follower that has acknowledged a heartbeat round will not vote until the minimum election timeout has passed
-   * since it received the round. The lease is therefore measured from the time at which the round was sent, and is
-   * shortened to allow for clock drift in both directions.
+   * After a follower receives and acknowledges a heartbeat round, it does not vote for at least the minimum election
+   * timeout. The lease is therefore measured from the time at which the round was sent, and is shortened to allow for
+   * clock drift in both directions.
    */
   private extendLease(confirmed: number): void {
     const sentAt = this.sentAt.get(confirmed);

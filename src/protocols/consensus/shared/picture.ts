@@ -25,7 +25,7 @@ export function colourOfBallot({ node }: NamedBallot, { servers }: PictureContex
   return servers.indexOf(node) + 1;
 }
 
-/** The parts of a picture that write ballots as `(3, n2)`, in node labels, messages and stored values. */
+/** Picture fields that format ballots as `(3, n2)` in node labels, messages and stored values. */
 export const ballotNotation: Pick<PictureDefinition, 'epochName' | 'formatEpoch' | 'formatValue' | 'message'> = {
   epochName: 'ballot',
   formatEpoch(epoch, { servers }) {

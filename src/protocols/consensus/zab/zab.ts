@@ -55,7 +55,7 @@ class AnsweringMachine extends ReplicatedMachine {
 
 /**
  * A server of ZooKeeper Atomic Broadcast (Junqueira, Reed & Serafini 2011), in the variant that ZooKeeper implements.
- * The servers elect the one with the most recent history (phase 0). That leader establishes a new epoch (phase 1),
+ * The server with the most recent history is elected leader (phase 0). That leader establishes a new epoch (phase 1),
  * synchronises a quorum with its history (phase 2) and only then starts broadcasting (phase 3).
  */
 export class Zab extends Election implements Handlers<ZabMessage | Request>, Timeouts<ZabTimer> {
@@ -304,7 +304,7 @@ export class Zab extends Election implements Handlers<ZabMessage | Request>, Tim
     this.history.truncate(length);
   }
 
-  /** Discards the whole history, so that it continues after `index`. */
+  /** Discards the whole history. The next transaction is appended at `index + 1`. */
   private dropHistory(index: number): void {
     this.history.truncate(Math.min(this.history.length, index));
     this.history.compact(index + 1);

@@ -210,7 +210,8 @@ describe('leader-completeness (section 5.4)', () => {
   it('is violated by a later leader that is missing a committed entry', () => {
     const run = committed().append(2, entry(1, 1)).leads(2, 2);
     expect(run.messages[0]).toContain(
-      'n3 became leader of term 2 at 0.000 s without entry 2 of term 1, which was committed in term 1: its log ends at 1.',
+      'n3 became leader of term 2 at 0.000 s without entry 2 of term 1. ' +
+        "That entry was committed in term 1, but the new leader's log ends at 1.",
     );
   });
 

@@ -196,7 +196,7 @@ describe('learn-only-chosen', () => {
       .votes(1, 1, [1, 0], 'a')
       .votes(2, 1, [2, 1], 'a');
     expect(run.learns(3, 1, 'a').messages).toEqual([
-      'n4 learned a in instance 1, but no ballot has more than 2 of 5 votes for it.',
+      'n4 learned a in instance 1, but that value has at most 2 of 5 votes in any one ballot.',
     ]);
   });
 

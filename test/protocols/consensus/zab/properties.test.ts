@@ -85,7 +85,8 @@ describe('latest-of-quorum', () => {
 
   it('is violated if no other server has promised the epoch, or if the server that did is ahead', () => {
     const why =
-      'n1 began epoch 2 with its own history, which requires promises from 2 servers whose histories are no more recent, but it had only n1.';
+      'n1 began epoch 2 with its own history, but without a quorum. ' +
+      "2 servers must promise the epoch and have no history more recent than the leader's, but only n1 did.";
     expect(beginsWith({})).toEqual([]);
     expect(beginsWith(null)).toEqual([why]);
     expect(beginsWith({ isNew: false })).toEqual([why]);
@@ -151,7 +152,7 @@ describe('committed-is-durable', () => {
   it('requires a quorum to have the transaction in the history of the epoch', () => {
     expect(commits(holders(0, 1)).messages).toEqual([]);
     expect(commits(holders(0).appends(1, 1, 1).writes(1, 'currentEpoch', 1)).messages).toEqual([
-      'n1 committed up to index 1 in epoch 2, but only n1 had persisted it in the history of that epoch.',
+      'n1 committed up to index 1 in epoch 2, but only n1 had persisted that entry in the history of that epoch.',
     ]);
   });
 
@@ -178,7 +179,8 @@ describe('epochs-kept', () => {
       'n1 promised epoch 3 to n2, and then acknowledged epoch 2 to n3.',
     ]);
     expect(new Servers(epochsKept).sends(0, 1, promise).messages).toEqual([
-      'n1 promised epoch 3 to n2 while its durable epoch was 0, so it could promise it again after a crash.',
+      'n1 promised epoch 3 to n2 while its durable epoch was 0, ' +
+        'so it could promise the same epoch again after a crash.',
     ]);
   });
 });
@@ -204,7 +206,8 @@ describe('epoch-is-new', () => {
 
   it('is violated by an epoch that a quorum may have accepted already', () => {
     const message = (epoch: number) =>
-      `n1 proposed epoch ${epoch}, which requires 2 servers that have accepted only earlier epochs, but it had only n1.`;
+      `n1 proposed epoch ${epoch} without a quorum. ` +
+      `2 servers must report that their accepted epoch is earlier, but only n1 did.`;
     expect(prospectOf(4, 3).messages).toEqual([]);
     expect(prospectOf(3, 3).messages).toEqual([message(3)]);
     expect(prospectOf(1).messages).toEqual([message(1)]);

@@ -27,7 +27,7 @@ class CommittedIsDurable implements Listener {
     this.context.violate(
       [node],
       `${world.nameOf(node)} committed up to index ${index} in term ${epoch}, but only ${this.committed.length} ` +
-        'entries are committed, because a quorum did not persist any later entry during the term in which it was created.',
+        'entries are committed. No later entry was persisted by a quorum during the term that created the entry.',
       world.now(),
       undefined,
       index,
@@ -38,8 +38,8 @@ class CommittedIsDurable implements Listener {
 export const committedIsDurable: PropertyDefinition = {
   name: 'committed-is-durable',
   about:
-    'A server commits, applies or acknowledges an entry only after a quorum has persisted that entry, or a later entry, ' +
-    'during the term in which the persisted entry was created.',
+    'A server commits, applies or acknowledges an entry only after a quorum has persisted it or a later entry. ' +
+    'The quorum must persist that entry in the term that created it.',
   source: 'Ongaro & Ousterhout 2014, sections 5.3 and 5.4.2, Figure 8',
   create: (context) => new CommittedIsDurable(context),
 };

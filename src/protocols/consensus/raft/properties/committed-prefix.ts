@@ -18,10 +18,10 @@ export interface CommittedStretch {
 }
 
 /**
- * Computes the committed prefix of the log from the servers' disks, independently of their commit indexes. An entry is
- * committed once that entry or a later one, created in term t, has been persisted by a quorum of servers while their
- * current term was t (sections 5.3 and 5.4.2). An entry that is merely stored on a quorum is not necessarily committed,
- * as Figure 8 (c) shows.
+ * Computes the committed prefix of the log from the servers' disks, independently of their commit indexes. An entry
+ * from term t is committed once a quorum of servers has persisted it while their current term was t. All earlier
+ * entries are then committed too (sections 5.3 and 5.4.2). An entry that is merely stored on a quorum is not
+ * necessarily committed, as Figure 8 (c) shows.
  */
 export class CommittedPrefix implements Listener {
   /** Number of committed entries. */
@@ -36,7 +36,7 @@ export class CommittedPrefix implements Listener {
   private readonly configurations: TermConfigurations;
   /** For each term, the last index that each server persisted while it was in that term. */
   private readonly heldInTerm = new Map<number, number[]>();
-  /** For each server, the last entry that it wrote while its current term was the entry's term. */
+  /** For each server, the last entry that the server wrote during the term in which that entry was created. */
   private readonly writtenInTerm: { term: number; index: number }[];
 
   constructor(world: World) {

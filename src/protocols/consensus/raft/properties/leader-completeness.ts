@@ -30,8 +30,9 @@ class LeaderCompleteness implements Listener {
         : `has an entry from term ${log.at(index)!.term} at that index`;
     this.context.violate(
       [node],
-      `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} without entry ${index} of term ${term}, ` +
-        `which was committed in term ${committedIn}: its log ${found}.`,
+      `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} ` +
+        `without entry ${index} of term ${term}. ` +
+        `That entry was committed in term ${committedIn}, but the new leader's log ${found}.`,
       world.now(),
       undefined,
       index,

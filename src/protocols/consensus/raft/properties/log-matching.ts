@@ -117,7 +117,7 @@ class LogMatching implements Listener {
     for (const branch of this.branches) branch.forgetBefore(first);
   }
 
-  /** Frees memory for the metrics that are computed after a long run. */
+  /** Discards the recorded entries, so that the memory is available for computing metrics after a long run. */
   onEnd(): void {
     for (const branch of this.branches) branch.forgetBefore(this.longest + 1);
   }

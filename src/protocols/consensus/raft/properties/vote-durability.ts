@@ -75,7 +75,8 @@ class VoteDurability implements Listener {
     const { world } = this.context;
     this.context.violate(
       [node],
-      `${world.nameOf(node)} has sent messages in term ${this.highestSentTerm[node]}, but its disk went back to term ${durable}, so it could vote twice in one term.`,
+      `${world.nameOf(node)} has sent messages in term ${this.highestSentTerm[node]}, but its durable term ` +
+        `went back to term ${durable}. The server could therefore vote twice in one term.`,
       world.now(),
       () => [this.firstSentUs[node]!, this.loweredUs[node] ?? world.now()].map((atUs) => ({ node, atUs })),
     );

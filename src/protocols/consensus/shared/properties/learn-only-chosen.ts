@@ -28,7 +28,7 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
     const most = this.votes.mostVotesFor(slot, value);
     const why =
       chosen === undefined
-        ? `no ballot has more than ${most} of ${acceptorsOf(world).length} votes for it`
+        ? `that value has at most ${most} of ${acceptorsOf(world).length} votes in any one ballot`
         : `the chosen value is ${nameOfValue(chosen.value)}`;
     this.context.violate(
       [node],

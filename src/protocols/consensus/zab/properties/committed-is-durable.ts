@@ -30,7 +30,8 @@ class CommittedIsDurable implements Listener {
     const who = holders.length === 0 ? 'no server' : `only ${holders.map((each) => world.nameOf(each)).join(' and ')}`;
     this.context.violate(
       [node],
-      `${world.nameOf(node)} committed up to index ${index} in epoch ${epoch}, but ${who} had persisted it in the history of that epoch.`,
+      `${world.nameOf(node)} committed up to index ${index} in epoch ${epoch}, ` +
+        `but ${who} had persisted that entry in the history of that epoch.`,
       world.now(),
       undefined,
       index,

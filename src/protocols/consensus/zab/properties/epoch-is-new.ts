@@ -32,7 +32,8 @@ class EpochIsNew implements Listener {
     const names = [node, ...earlier.map(([server]) => server)].map((each) => world.nameOf(each)).join(' ');
     this.context.violate(
       [node],
-      `${world.nameOf(node)} proposed epoch ${epoch}, which requires ${needed} servers that have accepted only earlier epochs, but it had only ${names}.`,
+      `${world.nameOf(node)} proposed epoch ${epoch} without a quorum. ${needed} servers must report that ` +
+        `their accepted epoch is earlier, but only ${names} did.`,
     );
   }
 }
@@ -40,7 +41,7 @@ class EpochIsNew implements Listener {
 export const epochIsNew: PropertyDefinition = {
   name: 'epoch-is-new',
   about:
-    'A server proposes an epoch only after a quorum of servers have reported that they have accepted only earlier epochs.',
+    'A server proposes an epoch only after each server in a quorum has reported that its accepted epoch is earlier.',
   source:
     'Junqueira, Reed & Serafini 2011, phase 1. A leader proposes a new epoch (NEWEPOCH) only after a quorum has reported its accepted epochs (CEPOCH).',
   create: (context) => new EpochIsNew(context),

@@ -7,7 +7,7 @@ import type { AckEpoch } from '../messages.js';
 /** The messages with which a follower acknowledges its leader. */
 const ACKNOWLEDGEMENTS: readonly string[] = ['AckEpoch', 'AckNewLeader', 'Ack', 'Pong'];
 
-/** The latest epoch that a server has promised, and to which leader. */
+/** The latest epoch that a server has promised, and the leader that received the promise. */
 interface Promised {
   readonly epoch: number;
   readonly leader: NodeId | null;
@@ -56,7 +56,8 @@ class EpochsKept implements Listener {
     if (durable >= epoch) return;
     this.context.violate(
       [from],
-      `${world.nameOf(from)} promised epoch ${epoch} to ${world.nameOf(leader)} while its durable epoch was ${durable}, so it could promise it again after a crash.`,
+      `${world.nameOf(from)} promised epoch ${epoch} to ${world.nameOf(leader)} while its durable epoch was ` +
+        `${durable}, so it could promise the same epoch again after a crash.`,
     );
   }
 

@@ -9,8 +9,8 @@ class HistoryOfEpoch implements Listener {
   /** The length of each epoch's initial history. */
   private readonly beginnings = new Map<number, number>();
   /**
-   * For each node and current epoch, the shortest length to which the node truncated its history at the request of a
-   * later epoch's leader.
+   * The leader of a later epoch may make a node truncate its history. This map holds the shortest length after such a
+   * truncation, keyed by node and by the node's current epoch.
    */
   private readonly truncations = new Map<string, number>();
 

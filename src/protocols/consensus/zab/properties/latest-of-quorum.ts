@@ -56,7 +56,9 @@ class LatestOfQuorum implements Listener {
     const names = [node, ...followers.map(([follower]) => follower)].map((each) => world.nameOf(each)).join(' ');
     this.context.violate(
       [node],
-      `${world.nameOf(node)} began epoch ${attempt.epoch} with its own history, which requires promises from ${needed} servers whose histories are no more recent, but it had only ${names}.`,
+      `${world.nameOf(node)} began epoch ${attempt.epoch} with its own history, but without a quorum. ` +
+        `${needed} servers must promise the epoch and have no history more recent than the leader's, ` +
+        `but only ${names} did.`,
       now.atUs,
       () => [now],
     );

@@ -12,7 +12,8 @@ class TotalOrder extends Deliveries {
     if (transaction.index === before + 1) return;
     this.context.violate(
       [node],
-      `${this.nameOf(node)} delivered ${describeTransaction(transaction)} right after ${before === 0 ? 'its start' : `index ${before}`}.`,
+      `${this.nameOf(node)} delivered ${describeTransaction(transaction)} ` +
+        `right after ${before === 0 ? 'the server started' : `index ${before}`}.`,
       this.context.world.now(),
       undefined,
       transaction.index,
