@@ -56,8 +56,8 @@ export class Health implements Listener, Hears<'diagnosis:round', { readonly rou
 
   onDiagnosisRound(_node: NodeId, { round }: { readonly round: number }): void {
     this.round = Math.max(this.round, round);
-    // The events of a node that has lied are not observed. If such a node crashed at this instant, it may already have
-    // begun this round, so the crash counts as a change during the round.
+    // This class receives no events from a node that has been Byzantine. If such a node crashed at this instant, it may
+    // already have begun this round, so the crash counts as a change during the round.
     if (this.crashedUs === this.world.now()) this.since = Math.max(this.since, round + 1);
   }
 

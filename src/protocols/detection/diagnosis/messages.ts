@@ -19,7 +19,7 @@ export interface Answer {
   readonly passed: Passed | null;
 }
 
-/** For each node, the next node in the ring that it found healthy. */
+/** For each tester, the next node in the ring that passed its test. */
 export type Passed = readonly (NodeId | null)[];
 
 /** The nodes that passed and the nodes that failed the tests of one tester. */

@@ -14,7 +14,7 @@ export const diagnosisOptions = {
     default: null,
     atLeast: 1,
     about:
-      'number of testers per node (t), which is also the number of faults tolerated; defaults to the largest minority',
+      'number of testers per node (t), and so of faults tolerated; defaults to the largest number below half the nodes',
     onlyWith: { model: ['pmc'] },
   },
   round: {

@@ -9,7 +9,9 @@ export interface ArrivalWindow {
   newestUs: Microseconds;
   /** True once a heartbeat has arrived. The wait for the first heartbeat is not counted as an interval. */
   heard: boolean;
-  /** The intervals, stored as offsets from `expectedUs`. Small numbers keep the sums exact. */
+  /**
+   * The intervals, stored as offsets from `expectedUs`. The offsets are small, so their sums have no rounding error.
+   */
   readonly deviations: number[];
   /** The index of the next slot to overwrite. */
   next: number;
@@ -52,7 +54,8 @@ export function deviationOf({ sum, squares, deviations }: ArrivalWindow): number
 
 /**
  * Returns the number of standard deviations above the mean at which φ = −log10(P(later arrival)) reaches the threshold,
- * assuming normally distributed intervals (Hayashibara et al. 2004, section 4.2). A threshold of 8 gives 5.612.
+ * assuming normally distributed intervals (Hayashibara et al. 2004, section 4.2). For example, the result for a
+ * threshold of 8 is 5.612.
  */
 export function deviationsAt(threshold: number): number {
   return -normalQuantile(exponential(-threshold * Math.LN10));

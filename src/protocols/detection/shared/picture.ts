@@ -11,10 +11,10 @@ import { counted, listed } from '../../kit/picture-labels.js';
 
 /** If a cluster has more nodes than this, the table lists only the nodes that are faulty or suspected. */
 const TABLE_ROWS = 10;
-/** If there are more arrows than this, none is drawn, because they would hide each other. */
+/** The maximum number of arrows. Above this number, the picture shows no arrows, because they would hide each other. */
 const MOST_ARROWS = 40;
 
-/** What the correct nodes believe about one node. */
+/** Whether one node is faulty, and which correct nodes suspect it. */
 interface Opinion {
   readonly node: PicturedNode;
   readonly isFaulty: boolean;

@@ -62,7 +62,8 @@ class IncarnationOrder implements Hears<'swim:view', View>, Hears<'swim:incarnat
     if (!isNewer({ state, incarnation, sinceUs: now }, held, deadIsFinal)) {
       this.context.violate(
         [observer, member],
-        `${world.nameOf(observer)} changed ${world.nameOf(member)} from ${held.state}(${held.incarnation}) to ${state}(${incarnation}), which has lower precedence.`,
+        `${world.nameOf(observer)} changed ${world.nameOf(member)} from ${held.state}(${held.incarnation}) ` +
+          `to ${state}(${incarnation}), although the new state has lower precedence.`,
         now,
         () => [held.sinceUs, now].map((atUs) => ({ node: observer, atUs })),
       );
