@@ -71,7 +71,9 @@ describe('defineProtocol', () => {
   });
 
   it.each(['name', 'about', 'nodes', 'node', 'receives', 'timers'])('says that %s is missing', (field) => {
-    expect(problemsOf(without(echo, field))).toEqual([expect.stringMatching(new RegExp(`^'${field}' is missing: `))]);
+    expect(problemsOf(without(echo, field))).toEqual([
+      expect.stringMatching(new RegExp(`^'${field}' is missing; expected `)),
+    ]);
   });
 
   it('reports everything at once', () => {
@@ -113,9 +115,9 @@ describe('defineProtocol', () => {
 
   it.each<[string, object, string]>([
     ['a kind that does not exist', { kind: 'druation', about: 'x', default: '1ms' }, "Did you mean 'duration'?"],
-    ['no kind', { about: 'x', default: '1ms' }, "'options.retry.kind' is missing: one of duration, durations"],
+    ['no kind', { about: 'x', default: '1ms' }, "'options.retry.kind' is missing; expected one of duration, durations"],
     ['no meaning', { kind: 'duration', default: '1ms' }, "'options.retry.about' is missing"],
-    ['no default', { kind: 'duration', about: 'x' }, "'options.retry.default' is missing: '50ms', or null"],
+    ['no default', { kind: 'duration', about: 'x' }, "'options.retry.default' is missing; expected '50ms', or null"],
     ['a number for a duration', { kind: 'duration', about: 'x', default: 20 }, "is 20; expected '50ms'"],
     ['a text for a count', { kind: 'count', about: 'x', default: '3' }, "is '3'; expected 3"],
     ['no choices', { kind: 'choice', about: 'x', default: 'a' }, "'options.retry.of' is missing"],
@@ -149,7 +151,7 @@ describe('defineProtocol', () => {
       'Misspelled has no method onRetryTimeout for the timer Retry. Is onRetyTimeout a misspelling of it?',
     ]);
     expect(problemsOf({ ...echo, timers: {} })).toEqual([
-      "there is a method onRetryTimeout, but 'timers' has no Retry: add `Retry: true`",
+      "the method onRetryTimeout handles a timer that is not declared; add `Retry: true` to 'timers'",
     ]);
   });
 
@@ -172,7 +174,11 @@ describe('defineProtocol', () => {
       without(lock, 'roles'),
       ["'node' has a class for each role, so 'roles' must say", "'countedRole' is 'client', which is not in 'roles'"],
     ],
-    ['without a counted role', without(lock, 'countedRole'), ["'countedRole' is missing: the role that `nodes: 3`"]],
+    [
+      'without a counted role',
+      without(lock, 'countedRole'),
+      ["'countedRole' is missing; expected the role that a scenario's `nodes: 3`"],
+    ],
     [
       'with a misspelled role',
       { ...lock, roles: { server: 1, cleint: 2 }, countedRole: 'server' },

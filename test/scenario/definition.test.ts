@@ -71,7 +71,7 @@ describe('a problem in the definition of a protocol file', () => {
       { plays: () => JSON.parse('no') },
       expect.stringMatching(/^\.\/ring\.js: plays\(\) failed: SyntaxError: /) as unknown as string,
     ],
-    ['ballots', { ballots: { role: 'holder' } }, "'ballots.messages' is missing: a list of names"],
+    ['ballots', { ballots: { role: 'holder' } }, "'ballots.messages' is missing; expected a list of names"],
     [
       'roles',
       { node: { a: Ring }, roles: { a: 0 }, countedRole: 'a' },
@@ -117,7 +117,7 @@ describe('a problem in the definition of a protocol file', () => {
       "cooperates: unknown fault 'reconfigre'. Did you mean 'reconfigure'",
     ],
     ['shownBy', { bugs: [bug({ shownBy: 'clam' })] }, "bug b, shownBy: unknown scenario 'clam'. Did you mean 'calm'?"],
-    ['elections', { elections: { candidate: 'holder' } }, "'elections.announcement' is missing: { type:"],
+    ['elections', { elections: { candidate: 'holder' } }, "'elections.announcement' is missing; expected { type:"],
     ['transactions', { transactions: { messages: ['Token'] } }, "'transactions.acknowledgements' is missing"],
     [
       'messages',

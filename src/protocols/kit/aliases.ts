@@ -15,8 +15,8 @@ export const FIELD_ALIASES = {
 
 /**
  * The key under which a definition stores the resolved value of each aliased field. Object spread copies the stored
- * values, so for `{ ...raft, office: null }` we can tell which of the two names was overridden. The key is a registered
- * symbol because a protocol file may import a different copy of splitbrain.
+ * values, so a comparison with them shows which of the two names was overridden in `{ ...raft, office: null }`. The key
+ * is a registered symbol because a protocol file may import a different copy of splitbrain.
  */
 const RESOLVED = Symbol.for('splitbrain.aliasedFields');
 

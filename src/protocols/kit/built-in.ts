@@ -8,7 +8,7 @@ const BUILT_IN = Symbol.for('splitbrain.builtIn');
 
 /**
  * Defines a protocol that comes with splitbrain. Its nodes must never modify a message or a stored value, because the
- * kernel does not copy these for them.
+ * kernel does not copy messages or stored values for built-in nodes.
  */
 export function defineBuiltInProtocol<Received extends Message, TimerName extends string>(
   source: ProtocolSource<Received, TimerName>,
@@ -19,7 +19,10 @@ export function defineBuiltInProtocol<Received extends Message, TimerName extend
   return protocol;
 }
 
-/** Returns true if a user's class, such as a subclass of a built-in node, can run in the simulator's own memory. */
+/**
+ * Returns true if the protocol has a user-defined node class that shares objects with the simulator. A subclass of a
+ * built-in node counts as user-defined.
+ */
 export function hasUserClasses(protocol: ProtocolDefinition): boolean {
   // Programs share no objects with the simulator, because their hosts serialise everything that they send or store.
   if (protocol.runsPrograms === true || protocol.asyncPrograms !== undefined) return false;

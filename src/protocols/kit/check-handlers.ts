@@ -27,7 +27,7 @@ export function checkHandlers(
     const timer = /^on(.+)Timeout$/.exec(method)?.[1];
     if (timer === undefined || [...wanted].some((name) => !methods.has(name) && nearest(name, [method]) !== null))
       continue;
-    report(`there is a method ${method}, but 'timers' has no ${timer}: add \`${timer}: true\``);
+    report(`the method ${method} handles a timer that is not declared; add \`${timer}: true\` to 'timers'`);
   }
 }
 

@@ -59,17 +59,18 @@ function checkOption(path: string, field: unknown, report: Report): void {
     const advice = meant === null ? `; expected one of ${kinds.join(', ')}` : `. Did you mean '${meant}'?`;
     report(
       kind === undefined
-        ? `'${path}.kind' is missing: one of ${kinds.join(', ')}`
+        ? `'${path}.kind' is missing; expected one of ${kinds.join(', ')}`
         : `'${path}.kind' is ${describe(kind)}${advice}`,
     );
     return;
   }
-  if (typeof about !== 'string') report(`'${path}.about' is missing: a one-sentence description of the option`);
+  if (typeof about !== 'string')
+    report(`'${path}.about' is missing; expected a one-sentence description of the option`);
   if (field.alias !== undefined && typeof field.alias !== 'string') {
     report(`'${path}.alias' is ${describe(field.alias)}; expected a former name of the option`);
   }
   if (kind === 'choice' && !(Array.isArray(of) && of.length > 0 && of.every((choice) => typeof choice === 'string'))) {
-    report(`'${path}.of' is missing: the choices, such as ['log', 'lease']`);
+    report(`'${path}.of' is missing; expected a list of choices, such as ['log', 'lease']`);
   }
   checkDefault(path, field, kind as Field['kind'], report);
 }
@@ -83,7 +84,7 @@ function checkDefault(
   const given = field.default;
   const { type, example } = defaults[kind];
   const expected = `${example}, or null for no default`;
-  if (given === undefined) report(`'${path}.default' is missing: ${expected}`);
+  if (given === undefined) report(`'${path}.default' is missing; expected ${expected}`);
   else if (given !== null && typeof given !== type)
     report(`'${path}.default' is ${describe(given)}; expected ${expected}`);
   else if (kind === 'choice' && given !== null && Array.isArray(field.of) && !field.of.includes(given)) {

@@ -29,7 +29,7 @@ export function describe(value: unknown): string {
 /** Creates a rule from a description of the expected value and a predicate. */
 function expecting(expected: string, test: (value: unknown) => boolean): Rule {
   return (value, path, report) => {
-    if (value === undefined) report(`'${path}' is missing: ${expected}`);
+    if (value === undefined) report(`'${path}' is missing; expected ${expected}`);
     else if (!test(value)) report(`'${path}' is ${describe(value)}; expected ${expected}`);
   };
 }
@@ -209,7 +209,7 @@ const metric = objectOf(
   },
   "a metric description: { unit: 'count', about: '…' }",
 );
-/** A metric name may have a suffix after a dot, unless the suffix is the name of a statistic. */
+/** A metric name may have a suffix after a dot. The suffix must not be the name of a statistic, such as `mean`. */
 const metricName = /^[a-z0-9]+(-[a-z0-9]+)*(\.(?!(min|mean|max|p50|p90|p99)$)[a-z0-9]+(-[a-z0-9]+)*)?$/;
 const metricsExample =
   "defineMetrics({ 'my-metric': { unit: 'count', about: '…' } }, (context) => new MyMeter(context))";

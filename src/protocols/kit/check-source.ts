@@ -161,10 +161,13 @@ function checkRoles(source: Readonly<Record<string, unknown>>, report: Report): 
     const classes = Object.keys(node as object);
     const example = `roles: { ${classes.map((role) => `${role}: 1`).join(', ')} }`;
     if (fixed.length === 0)
-      report(`'node' has a class for each role, so 'roles' must say how many nodes have it: ${example}`);
+      report(`'node' has a class for each role, so 'roles' must give the number of nodes per role, as in ${example}`);
     else compareRoles(fixed, classes, report);
     if (countedRole === undefined) {
-      report(`'countedRole' is missing: the role that \`nodes: 3\` in a scenario counts, one of ${classes.join(', ')}`);
+      report(
+        `'countedRole' is missing; expected the role that a scenario's \`nodes: 3\` counts: ` +
+          `one of ${classes.join(', ')}`,
+      );
     }
   }
   if (typeof countedRole === 'string' && !fixed.includes(countedRole)) {

@@ -73,7 +73,7 @@ function ownLiveness({
 }: Pick<ProtocolSource<Message, string>, 'liveness' | 'monitors'>): Readonly<Record<string, LivenessProperty>> {
   const byName = Object.entries(monitors).map(([name, given]): LivenessProperty => {
     if ('name' in given) return given;
-    // Tests written for version 0.1 call `create` with the world itself.
+    // Tests written for version 0.1 pass a `World` to `create` instead of a `LivenessContext`.
     const create = (context: LivenessContext | World) => given.create('world' in context ? context.world : context);
     return { name, about: given.about, source: ITS_OWN_FILE, create };
   });

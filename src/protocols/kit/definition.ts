@@ -29,7 +29,7 @@ export interface BugDefinition {
   readonly name: string;
   readonly about: string;
   readonly source: string;
-  /** The property that must be violated first. */
+  /** The property that must be the first to report a violation when this bug is enabled. */
   readonly caughtBy: string;
   /** The bundled scenario that demonstrates the bug, as a file name without its extension. */
   readonly shownBy?: string;
@@ -65,23 +65,27 @@ interface SurroundingsLiveness {
 }
 
 /**
- * A fault that never heals: as many nodes as the protocol tolerates are down, the link between two nodes is cut, a
- * node can send messages but receives none, or a few message delays add up to more than the protocol's timeout.
+ * A fault that never heals. With `minority-down`, as many nodes are down as the protocol tolerates. With `link-cut`,
+ * the link between two nodes is cut. With `one-way-cut`, a node can send messages but receives none. With
+ * `slow-network`, a few message delays add up to more than the protocol's timeout.
  */
 export type PersistentFault = 'minority-down' | 'link-cut' | 'one-way-cut' | 'slow-network';
 
-/** How a Go package is built: for one of the two wire protocols, or for Maelstrom's without changes to Go's runtime. */
+/**
+ * How a Go package is built. `maelstrom` and `sockets` patch Go's runtime for the wire protocol of that name.
+ * `unmodified` uses the Maelstrom protocol and leaves Go's runtime unchanged.
+ */
 export type GoBuild = 'maelstrom' | 'sockets' | 'unmodified';
 
 /** The source files of nodes that are async programs. Paths are relative to the file that lists them. */
 export interface AsyncPrograms {
   /** The program, or one program per role. */
   readonly main: string | Readonly<Record<string, string>>;
-  /** Substitutes for imported modules. Null stands for a module that is imported but never called. */
+  /** Substitutes for imported modules. Use null for a module that the program imports but never calls. */
   readonly replace: Readonly<Record<string, string | null>>;
 }
 
-/** The description of a protocol that the validator, runner, checkers, reports and `explain` rely on. */
+/** Describes a protocol to the validator, the runner, the checkers, the reports and `explain`. */
 export interface ProtocolDefinition {
   readonly name: string;
   readonly about: string;
@@ -107,11 +111,14 @@ export interface ProtocolDefinition {
   readonly appointingRole?: string;
   /** Names of options, roles, messages and coverage marks that `hunt` leaves out of the scenarios that it generates. */
   readonly notFuzzed?: readonly string[];
-  /** Like `notFuzzed`, but only for scenarios with one-off faults, whose seeds must keep their meaning across releases. */
+  /**
+   * Like `notFuzzed`, but applies only to generated scenarios with one-off faults. A stored seed must generate the same
+   * such scenario in every release.
+   */
   readonly notInGenerator1?: readonly string[];
   /**
-   * External services that nodes can find with `nodesOf(name)`. Clients do not call them, and faults do not affect
-   * them.
+   * External services that nodes can find with `nodesOf(name)`. Clients do not call these services, and faults do not
+   * affect them.
    */
   readonly services?: Readonly<Record<string, NodeClass>>;
   /**
@@ -167,8 +174,8 @@ export interface ProtocolDefinition {
   readonly promises?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /**
    * The names of the safety properties that can be checked only if nodes make optional reports. With `always: all`,
-   * these properties are checked, but a sweep without the reports is not inconclusive. If a scenario names one of these
-   * properties explicitly, the reports are required.
+   * these properties are checked, but missing reports do not make a sweep inconclusive. If a scenario names one of
+   * these properties explicitly, the reports are required.
    */
   readonly checkedIfReported?: readonly string[];
   /**
@@ -176,13 +183,19 @@ export interface ProtocolDefinition {
    * them.
    */
   readonly liveness: readonly string[];
-  /** Returns the liveness properties that hold under these options. If omitted, all of them apply. */
+  /**
+   * Returns the liveness properties that hold under these options. If the function is omitted, all liveness properties
+   * apply.
+   */
   readonly promisesEventually?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /** Returns warnings about options that conflict with each other or with the scenario's environment. */
   readonly warnings?: (options: Readonly<Record<string, unknown>>, surroundings: Surroundings) => readonly string[];
   /** The protocol's custom liveness properties, by name. */
   readonly monitors?: Readonly<Record<string, LivenessProperty>>;
-  /** The fault types that the protocol is designed to tolerate. Default: those of the crash-recovery model. */
+  /**
+   * The fault types that the protocol is designed to tolerate. The default is the fault types of the crash-recovery
+   * model.
+   */
   readonly survives: readonly string[];
   /** The fault types that `nemesis: default` and `nemesis: hostile` inject. Default: `survives`. */
   readonly nemesisFaults?: readonly string[];
@@ -258,9 +271,9 @@ export interface ProtocolDefinition {
   /** Returns true if every program gets its clock, randomness and scheduling from the simulator, as WebAssembly does. */
   readonly confinesPrograms?: () => boolean;
   /**
-   * Returns a function that converts a client's request to the message body that a program receives, and a reply to the
-   * body that the program sent. That function returns undefined for other messages. Traces and counterexamples show
-   * these bodies.
+   * Returns a function that gives the message body as a program sees it. For a client's request, this is the body that
+   * the program receives. For a reply, it is the body that the program sent. The function returns undefined for other
+   * messages. Traces and counterexamples show these bodies.
    */
   readonly clientBodies?: (
     options: Readonly<Record<string, unknown>>,
@@ -278,11 +291,11 @@ export interface ProtocolDefinition {
    * seed.
    */
   readonly keepsRealTime?: (options: Readonly<Record<string, unknown>>) => boolean;
-  /** True if the servers monitor each other. Detection times and false positives are then measured on all of them. */
+  /** True if the servers monitor each other. Detection times and false positives are then measured on every server. */
   readonly isDetector?: boolean;
   /**
-   * True if nodes report when they stop suspecting a peer, as failure detectors do. The peer then counts as suspected
-   * until that report.
+   * True if nodes report when they stop suspecting a peer, as failure detectors do. If true, a peer counts as suspected
+   * until the node makes that report.
    */
   readonly retractsSuspicions?: boolean;
   /** Protocol-specific metrics, created with `defineMetrics`. */

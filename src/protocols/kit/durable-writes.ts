@@ -3,7 +3,7 @@ import type { PicturedEvent } from './picture.js';
 const WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
 const NONE = { durable: [], lost: [] } as const;
 
-/** Follows a trace and reports when each disk write becomes durable or is lost in a crash. */
+/** Reads the events of a trace and reports when each disk write becomes durable or is lost in a crash. */
 export class DurableWrites {
   private readonly pending = new Map<string | null, PicturedEvent[]>();
 

@@ -12,7 +12,8 @@ export function fixedTimeoutWarnings(
   if (min !== max || nodes === 1) return [];
   const range = min % 1_000_000 === 0 ? `${min / 1e6}..${min / 5e5}s` : `${min / 1000}..${min / 500}ms`;
   return [
-    `'${option}' is a fixed value, so nodes time out together and elections can fail repeatedly. Write '${range}', as etcd ` +
-      "and Consul randomize between one and two times their setting, or use 'preset: etcd' or 'preset: consul'",
+    `'${option}' is a fixed value, so nodes time out together and elections can fail repeatedly. ` +
+      `Write '${range}', or use 'preset: etcd' or 'preset: consul'. ` +
+      'Both etcd and Consul choose a random timeout between one and two times their setting',
   ];
 }

@@ -6,7 +6,7 @@ export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }
 
-/** Lists a few names, such as `n1, n2`, and counts a longer list, such as `4 nodes`. */
+/** Formats a short list as names, such as `n1, n2`, and a longer list as a count, such as `4 nodes`. */
 export function listed(names: readonly string[], noun = 'nodes', most = 3): string {
   return names.length > most ? `${names.length} ${noun}` : names.join(', ');
 }

@@ -9,21 +9,24 @@ import type { Status } from '../../sim/world.js';
  */
 export interface PictureDefinition<State = Status> {
   /**
-   * `circle` has one circle per side of a partition. `columns` has one column per fixed role. `chain` has one row in the
-   * order that `cluster` returns. `ring` surrounds the key ranges that `cluster` returns. Except in `columns`, only the
-   * nodes of the first fixed role are arranged in this way, and the others are drawn beside them. Default: `columns` if
-   * the servers have different fixed roles, otherwise `circle`.
+   * `circle` has one circle per side of a partition. `columns` has one column per fixed role. `chain` has one row in
+   * the order that `cluster` returns. `ring` surrounds the key ranges that `cluster` returns. The layouts other than
+   * `columns` arrange only the nodes of the first fixed role, and draw the remaining nodes beside them. Default:
+   * `columns` if the servers have different fixed roles, otherwise `circle`.
    */
   readonly layout?: 'circle' | 'columns' | 'chain' | 'ring';
-  /** The timers to draw as a countdown around a node. The first one that is set is drawn. Default: none. */
+  /**
+   * The timers to draw as a countdown around a node. If several of these timers are running, the player draws the first
+   * in the list. Default: none.
+   */
   readonly timers?: readonly string[];
-  /** The protocol's name for the `epoch` of `becomes`, such as `term`. Default: `epoch`. */
+  /** The protocol's word for the `epoch` that nodes pass to `becomes`, such as `term`. Default: `epoch`. */
   readonly epochName?: string;
   /** Formats an epoch that is not a plain counter, such as an encoded ballot. */
   formatEpoch?(epoch: number, context: PictureContext): string;
   /** Formats an object that has its own notation, such as a ballot. Returns undefined for any other object. */
   formatValue?(value: Readonly<Record<string, unknown>>): string | undefined;
-  /** Labels a running server. Default: the role and epoch that it last announced. */
+  /** Labels a running server. Default: the role and epoch that the server last announced. */
   node?(node: PicturedNode<State>, context: PictureContext): NodeLabel;
   /** Labels a message when it is sent. Default: its type. */
   message?(message: PicturedMessage, context: PictureContext): MessageLabel;
@@ -33,7 +36,7 @@ export interface PictureDefinition<State = Status> {
   cluster?(context: PictureContext): ClusterPainter<State>;
 }
 
-/** The facts about a run that do not change. */
+/** The information that stays constant during a run. */
 export interface PictureContext {
   /** The server names, indexed by node ID. */
   readonly servers: readonly string[];
@@ -55,8 +58,9 @@ export interface PicturedNode<State = Status> {
   /** Returns true if the scenario or the protocol assigns this role to the node permanently. */
   plays(role: string): boolean;
   /**
-   * Returns what would survive a crash: the value of a cell, the value of a map at `key`, the entry of a log at index
-   * `key`, or without a key the length of a log. The result is undefined if there is no such data.
+   * Returns the stored data that would survive a crash. For a cell, the result is its value. For a map, it is the value
+   * at `key`. For a log, it is the entry at index `key`, or the log's length if `key` is omitted. The result is
+   * undefined if there is no such data.
    */
   durable(name: string, key?: string | number): unknown;
 }
@@ -77,13 +81,13 @@ export type PictureColour = PictureTone | number;
 export interface NodeLabel {
   /** The node's state in a few words. It also labels the node's lane in the diagram of messages. */
   readonly text?: string;
-  /** Further lines, which are left out if there is no room. */
+  /** Additional lines of the label. The player omits them if there is no room. */
   readonly details?: readonly string[];
   /** Default: the node's epoch. */
   readonly colour?: PictureColour;
   /** Fills the node and its lane with the colour. Default: true for a node in the `leaderRole`. */
   readonly isHighlighted?: boolean;
-  /** A bar beside the node that is filled to this fraction, between 0 and 1, such as the fill level of a queue. */
+  /** A fraction between 0 and 1, such as how full a queue is. The player draws it as a bar beside the node. */
   readonly gauge?: number;
 }
 
@@ -102,7 +106,10 @@ export interface LogPicture<State = Status> {
   readonly legend?: string;
   /** Labels an entry. Equal entries must have equal labels. */
   entry?(entry: unknown, context: PictureContext): EntryLabel;
-  /** Returns a running node's commit index. Default: the index of its latest `commit` observation since it started. */
+  /**
+   * Returns a running node's commit index. Default: the index in the latest `commit` observation since the node
+   * started.
+   */
   committed?(status: State): number;
 }
 
@@ -123,7 +130,7 @@ export interface PicturedEvent {
   readonly [field: string]: unknown;
 }
 
-/** Follows one run and describes the cluster as a whole. */
+/** Receives the events of one run and describes the state of the whole cluster. */
 export interface ClusterPainter<State = Status> {
   /** Receives every row of the trace. Returns true if the row changes the picture. */
   onEvent?(event: PicturedEvent): boolean;
@@ -137,7 +144,7 @@ export interface PictureText {
   readonly colour?: PictureColour;
 }
 
-/** The facts about a cluster at one moment. Nodes are identified by name. */
+/** The information that the player shows about the whole cluster at one moment. Nodes are identified by name. */
 export interface ClusterPicture {
   /** The most important fact, in a few words. Default: the current leader. */
   readonly headline?: PictureText;

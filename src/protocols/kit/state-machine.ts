@@ -41,7 +41,8 @@ export function fromJson(json: Json): ReplicatedState {
 export function earlierResult(state: ReplicatedState, { session, sequence }: Request): Result | undefined {
   const record = state.sessions.get(session);
   if (record === undefined || record.sequence < sequence) return undefined;
-  // The client has already moved past this older command, so any definite result is acceptable.
+  // If the client has already issued a later command, it does not matter whether the result of the older command is
+  // success or failure.
   return record.sequence === sequence ? record.result : { outcome: 'fail' };
 }
 
