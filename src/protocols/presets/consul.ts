@@ -9,7 +9,7 @@ const DEFAULT_MULTIPLIER = 5;
  */
 export const consul = definePreset({
   name: 'consul',
-  about: 'The servers of Consul 1.20 or later (earlier ones with raft_prevote_disabled: true), modelled by Raft.',
+  about: 'Consul 1.20 or later, modelled by Raft. For earlier versions, set raft_prevote_disabled: true.',
   protocol: 'raft',
   section: /^performance\./,
   irrelevant:

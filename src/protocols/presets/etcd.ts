@@ -3,7 +3,7 @@ import { definePreset } from './preset.js';
 /** Sources: `etcd --help`, `Validate` in etcd's embed/config.go, and `resetRandomizedElectionTimeout` in etcd-io/raft. */
 export const etcd = definePreset({
   name: 'etcd',
-  about: 'etcd 3.5 or later (3.4 with pre-vote: false), modelled by Raft.',
+  about: 'etcd 3.5 or later, modelled by Raft. For 3.4, set pre-vote: false.',
   protocol: 'raft',
   irrelevant:
     /^(name|(data|wal)-dir|(listen|advertise|initial-advertise|discovery|proxy|log|tls|auth|enable)\b.*|initial-cluster-(token|state)|(client|peer)-.*|.*-file|auto-tls|self-signed-cert-validity|cipher-suites|cors|metrics|logger|debug)$/,

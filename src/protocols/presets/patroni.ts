@@ -1,7 +1,7 @@
 import { definePreset } from './preset.js';
 
 const DAY = 86_400;
-/** A number of standbys that is larger than any scenario has, so that every standby receives updates. */
+/** This limit exceeds the number of standbys in any scenario, so every standby receives updates. */
 const ALL_STANDBYS = 1000;
 
 /**

@@ -8,13 +8,13 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly protocol: string;
   /** The settings, with the product's names, units and defaults. */
   readonly settings: Settings;
-  /** The part of a key in the product's configuration file that may precede a setting's name. */
+  /** Matches the optional prefix before a setting's name in a key of the product's configuration file. */
   readonly section?: RegExp;
-  /** Keys of the product that have no bearing on failover, such as addresses and credentials. */
+  /** Matches the configuration keys that do not affect failover, such as addresses and credentials. */
   readonly irrelevant: RegExp;
-  /** Keys of the product that affect failover or availability, but that the model lacks. */
+  /** Matches the configuration keys that affect failover or availability but are not modelled. */
   readonly notModelled: RegExp;
-  /** Returns the settings that the product uses instead, if it corrects invalid ones. */
+  /** Some products correct invalid settings instead of rejecting them. Returns the corrected values. */
   adjusted?(settings: ValuesOf<Settings>): Partial<ValuesOf<Settings>>;
   /** Options of the protocol, written as in a scenario file. */
   options(settings: ValuesOf<Settings>): Readonly<Record<string, string | number | boolean>>;
@@ -33,7 +33,7 @@ export function withoutSection({ section }: Preset, key: string): string {
   return section === undefined ? key : key.replace(section, '');
 }
 
-/** Returns the setting that a dotted key of the product's configuration stands for, or null. */
+/** Returns the name of the setting for a dotted configuration key, or null if the preset has no such setting. */
 export function settingAt(preset: Preset, key: string): string | null {
   const name = withoutSection(preset, key);
   return Object.hasOwn(preset.settings, name) ? name : null;
