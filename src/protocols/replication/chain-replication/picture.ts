@@ -20,7 +20,7 @@ function positionOf(name: string, chain: readonly string[]): string {
 export const chainPicture: PictureDefinition<State> = {
   layout: 'chain',
   epochName: 'configuration',
-  // Each node is labelled with the position that it believes it has, which may be outdated.
+  // Each node's label shows its position according to its own configuration, which may be out of date.
   node({ name, status }) {
     const { configuration, chain, isCaughtUp, suspected } = status!;
     const details = [`configuration ${configuration}`];

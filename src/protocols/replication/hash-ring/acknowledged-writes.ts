@@ -13,7 +13,7 @@ interface Command {
   readonly sequence: number;
 }
 
-/** A key, together with the last command with which a given client session wrote to that key. */
+/** A key and one client session's last write to that key. */
 export type Write = readonly [key: string, command: Command];
 
 /** Returns a node's current view of the cluster layout. */

@@ -32,7 +32,8 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
     [nodes !== null && replicas > nodes, "'replicas' exceeds the number of nodes, so every node stores every key"],
     [
       placement === 'ring' && nodes !== null && ranges < nodes * virtualNodes,
-      "there are fewer 'ranges' than virtual nodes, so some virtual nodes get no keys and adding more does not improve the balance",
+      "there are fewer 'ranges' than virtual nodes, so some virtual nodes get no keys. " +
+        'More virtual nodes will not improve the balance',
     ],
     [
       deadAfter <= pingInterval,

@@ -148,7 +148,8 @@ export const multiPrimaryBugs: readonly BugDefinition[] = [
   {
     name: 'skips-lost-updates',
     about:
-      "After an update is lost in transit, the receiver treats the sender's next update as proof that it has both, so it never fetches the lost update.",
+      "A replica that receives an update assumes that it has all the sender's earlier updates, " +
+      'so it never fetches one that was lost in transit.',
     source: 'Petersen et al., "Flexible Update Propagation for Weakly Consistent Replication", 1997',
     caughtBy: 'holds-what-it-claims',
     node: SkipsLostUpdates,

@@ -76,9 +76,9 @@ function lostOf(
 }
 
 /**
- * Counts lost increments as the sum of two amounts: the increments that no replica has received, and the smallest
- * amount by which a replica's value falls short of the increments that it has received. Recent updates may still be in
- * flight, so no replica is required to have all of them.
+ * Counts lost increments as the sum of two amounts. The first is the total of the increments that no replica has
+ * received. The second is the smallest shortfall of any replica, where the shortfall is the total that the replica has
+ * received minus its value. Recent updates may still be in flight, so no replica is required to have all of them.
  */
 function lostIncrements(updates: readonly LoggedUpdate[], isDone: IsDone, shown: readonly Shown[]): number {
   const isHeard = ({ vector }: Shown, { node, number }: LoggedUpdate) => number <= vector[node]!;
@@ -127,8 +127,9 @@ function lostWrites(
 }
 
 /**
- * Returns each write that last-writer-wins discards in favour of a write that had been accepted before the discarded
- * write was invoked. A write that loses to a concurrent or later write is simply overwritten and is not included.
+ * Returns the writes that last-writer-wins discards in favour of an earlier write. A write is earlier if it was
+ * accepted before the discarded write was invoked. A write that loses to a concurrent or later write is simply
+ * overwritten and is not included.
  */
 function discardedOf(updates: readonly LoggedUpdate[], invoked: Invocations): ReadonlySet<LoggedUpdate> {
   const invokedUs = (update: LoggedUpdate) => invoked.get(commandOf(update)) ?? update.atUs;

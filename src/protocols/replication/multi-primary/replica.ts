@@ -96,8 +96,8 @@ export class Replica
       content: this.type.update(before, { ...update, node: this.id }),
     };
     this.observe({ kind: 'takes:update', ...update, past: before.vector });
-    // Persist the timestamp first. If only the object survived a crash, a client that read it could overwrite it with a
-    // write that has an earlier timestamp.
+    // Persist the timestamp first. If only the object survived a crash, a client could read the object and then
+    // overwrite it with an earlier timestamp.
     this.learnTime(time);
     this.objects.set(key, object);
     this.vector.value = vector;

@@ -100,8 +100,8 @@ export abstract class Backup extends Node<PrimaryBackupMessage | Reply, PrimaryB
   }
 
   /**
-   * Drops entries that conflict with the primary's log. If any were already applied, which can happen in asynchronous
-   * mode, the state machine is rebuilt from scratch.
+   * Drops entries that conflict with the primary's log. In asynchronous mode, some of those entries may already have
+   * been applied. The state machine is then rebuilt from scratch.
    */
   protected truncateTo(length: number): void {
     if (this.log.length <= length) return;

@@ -2,7 +2,7 @@ import type { Microseconds, NodeId } from '../../../sim/message.js';
 import type { Host } from '../../../sim/node.js';
 import type { PrimaryBackupOptions } from './options.js';
 
-/** The primary's own knowledge of its replication connections, for `minReplicas` and `dropDisconnected`. */
+/** Tracks the primary's replication connections, to implement the options `minReplicas` and `dropDisconnected`. */
 export class Connections {
   private readonly host: Host;
   private readonly options: PrimaryBackupOptions;

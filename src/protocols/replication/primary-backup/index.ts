@@ -53,7 +53,7 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   const cases: readonly (readonly [boolean, string])[] = [
     [
       nodes != null && witnesses >= nodes,
-      "'witnesses' counts replicas, and the first replica must hold data. Raise 'nodes'",
+      "'witnesses' must be less than the number of replicas, because the first replica must hold data. Raise 'nodes'",
     ],
     [
       minReplicas > Math.min(backups, Math.max(0, (nodes ?? Number.POSITIVE_INFINITY) - witnesses - 1)),
@@ -160,7 +160,7 @@ export const primaryBackup = defineBuiltInProtocol<
     'primary-stepped-down': 'a primary learned that it had been deposed',
     'primary-demoted-itself': 'a primary stopped serving because the view service did not respond within `demoteAfter`',
     'too-few-in-sync': 'a primary rejected a request because of `minInSync` or `minReplicas`',
-    'too-few-votes': 'the view service suspected the primary, but no majority of the replicas had lost contact with it',
+    'too-few-votes': 'the view service suspected the primary, but too few replicas had lost contact with it',
     'too-far-behind': 'the best successor was not promoted because it was more than `maxLag` entries behind',
     'unclean-election':
       'the view service allowed out-of-date replicas to be promoted because no in-sync backup was available',

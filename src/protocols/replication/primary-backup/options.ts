@@ -120,7 +120,7 @@ export const primaryBackupOptions = {
     kind: 'count',
     default: null,
     atLeast: 0,
-    about: "never promote a replica that is more than this many entries behind the primary's last ping",
+    about: "never promote a replica more than this many entries behind the primary's last reported position",
   },
   voting: {
     kind: 'flag',
@@ -131,7 +131,7 @@ export const primaryBackupOptions = {
     kind: 'count',
     default: 0,
     atLeast: 0,
-    about: 'number of replicas, counted from the last, that vote but hold no data; implies `voting`',
+    about: 'number of replicas that vote but hold no data (the last ones); implies `voting`',
   },
   spareRole: {
     kind: 'flag',
@@ -141,7 +141,7 @@ export const primaryBackupOptions = {
   dropDisconnected: {
     kind: 'flag',
     default: false,
-    about: "remove a backup whose connection has closed at the primary's next regular ping",
+    about: "if a backup's connection closes, remove the backup at the primary's next regular ping",
   },
   uncleanElection: {
     kind: 'flag',
@@ -152,7 +152,7 @@ export const primaryBackupOptions = {
     kind: 'duration',
     default: null,
     positive: true,
-    about: 'the primary demotes itself this long after it sent the last ping that the view service acknowledged',
+    about: 'time after which the primary demotes itself, measured from when it sent its last acknowledged ping',
   },
   watch: {
     kind: 'flag',

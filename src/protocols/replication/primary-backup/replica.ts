@@ -17,7 +17,7 @@ export type Role = 'primary' | 'backup';
 
 /** The primary's replication state for one other replica. */
 interface Follower {
-  /** The index up to which the replica's log is known to match. */
+  /** The index up to which the replica's log is known to match the primary's log. */
   match: number;
   /** The index of the next entry to send. */
   next: number;
@@ -68,7 +68,7 @@ export class Replica
   private readonly switchover = new Switchover(this.host);
   private readonly connections = new Connections(this.host);
   private readonly voter = new Voter(this.host);
-  /** The role that faults see while this replica is not the primary. */
+  /** The role that this replica announces while it is not the primary. Faults select their targets by role. */
   private standingBy = isWitness(this.host, this.id) ? 'witness' : this.options.spareRole ? 'spare' : 'backup';
 
   override onStart(): void {
@@ -366,7 +366,10 @@ export class Replica
     if (received >= follower.transfer) this.finishTransfer(follower);
   }
 
-  /** The backup now has the log as of the start of the transfer. Updates that arrived since then are sent next. */
+  /**
+   * The backup now has every entry that was in the log when the transfer started. Updates that arrived since then are
+   * sent next.
+   */
   protected finishTransfer(follower: Follower): void {
     this.mark('transfer-finished');
     follower.agreed = true;

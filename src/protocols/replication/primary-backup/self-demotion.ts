@@ -16,8 +16,8 @@ export class SelfDemotion {
   private readonly host: Host;
   private readonly options: PrimaryBackupOptions;
   /**
-   * The send time of the latest ping that received a response. The view service received that ping later, so the
-   * primary's deadline expires before the view service's timeout.
+   * The send time of the latest ping that received a response. The view service received that ping after this time, so
+   * the primary's deadline expires before the view service's timeout.
    */
   private renewedAt: Microseconds = Number.NEGATIVE_INFINITY;
 

@@ -4,7 +4,8 @@ import type { PrimaryBackupOptions } from './options.js';
 
 /**
  * The primary's part of a planned switchover. The primary rejects new requests, waits until the successor has its whole
- * log, and then names the successor to the view service. It resumes if the view has not changed within `deadAfter`.
+ * log, and then asks the view service to promote the successor. If the view has not changed within `deadAfter`, the
+ * primary resumes serving requests.
  */
 export class Switchover {
   private readonly host: Host;
@@ -18,7 +19,7 @@ export class Switchover {
     return this.current !== null && this.host.now() < this.current.untilUs;
   }
 
-  /** The successor, once it has caught up. */
+  /** The successor if a switchover is in progress and the successor has caught up, otherwise null. */
   get successor(): NodeId | null {
     return this.isUnderWay && this.current!.isReady ? this.current!.to : null;
   }

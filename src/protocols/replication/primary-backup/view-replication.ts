@@ -8,8 +8,8 @@ import type { View, ViewCopy, ViewState, ViewSync, ViewSyncAck } from './message
 import type { PrimaryBackupOptions } from './options.js';
 
 /**
- * The view service logic on one member. The service makes decisions only while that member is the leader, from
- * `takeOver` until `standBy`.
+ * The part of the view service that makes decisions, as it runs on one member. The service makes decisions only while
+ * that member is the leader, from `takeOver` until `standBy`.
  */
 export interface ReplicatedService {
   readonly state: ViewState;

@@ -201,7 +201,9 @@ export class ViewService
     );
   }
 
-  /** Starts a view with no primary. Requests are not served until enough potential successors have seen this view. */
+  /**
+   * Starts a view with no primary. No replica serves requests until enough potential successors have seen this view.
+   */
   protected depose(primary: NodeId, successor?: NodeId): void {
     const { number } = this.view.value;
     const successors = this.successors(primary);
@@ -245,8 +247,8 @@ export class ViewService
     if (this.isHandover() && candidates.length <= backups.length && this.now() < this.handoverUntil) return;
     let best = candidates.find((replica) => replica === successor) ?? candidates[0]!;
     for (const candidate of candidates) if (this.isAhead(candidate, best)) best = candidate;
-    // `maxLag` applies only if the old primary has not reported. If it has reported, no other replica can have more
-    // entries than the best candidate.
+    // `maxLag` applies only if the old primary has not reported its log position. If the old primary has reported, no
+    // other replica can have more entries than the best candidate.
     if (!hasOld && primaryLength - this.reports.get(best)!.position.length > (this.options.maxLag ?? primaryLength)) {
       this.mark('too-far-behind');
       return;

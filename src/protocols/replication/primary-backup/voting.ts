@@ -22,7 +22,7 @@ export function isWitness(host: Host, replica: NodeId): boolean {
   return replicas.indexOf(replica) >= Math.max(1, replicas.length - optionsOf(host).witnesses);
 }
 
-/** A replica's contact with the primary. */
+/** Tracks when a replica last heard from the primary, and votes to replace a silent primary. */
 export class Voter {
   private readonly host: Host;
   private heardUs: Microseconds | null = null;
@@ -35,7 +35,10 @@ export class Voter {
     this.heardUs = this.host.now();
   }
 
-  /** Called once per ping. The primary announces itself, and a replica that has not heard from it votes against it. */
+  /**
+   * Called once per ping. The primary sends a Beacon to the other replicas. Any other replica votes to replace the
+   * primary if it has not heard from the primary for `deadAfter`.
+   */
   report(isPrimary: boolean, view: number): void {
     const { host } = this;
     if (!isVoting(host)) return;

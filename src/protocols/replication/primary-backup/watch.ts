@@ -5,7 +5,7 @@
 export class Watch {
   private reported = '';
 
-  /** Whether these values differ from those of the previous call. */
+  /** Returns true if these values differ from the values passed in the previous call. */
   hasChanged(...values: readonly unknown[]): boolean {
     const previous = this.reported;
     this.reported = JSON.stringify(values);

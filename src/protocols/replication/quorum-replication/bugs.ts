@@ -142,7 +142,8 @@ export const quorumBugs: readonly BugDefinition[] = [
   {
     name: 'chooses-too-soon',
     about:
-      'A coordinator chooses the version of a write before a majority of the replicas has granted it the right to do so. As a result, one write can get two versions.',
+      'A coordinator chooses the version of a write without permission from a majority of the replicas, ' +
+      'so one write can get two versions.',
     source: 'Lynch & Shvartsman 1997: a write has one tag',
     caughtBy: 'one-version-per-write',
     shownBy: 'impatient-clients',

@@ -29,7 +29,8 @@ export interface Held {
   readonly operation: number;
   readonly entry: Entry | null;
   /**
-   * The record of which coordinator may choose the version of the queried write, and the session that issued the write.
+   * `claim` names the coordinator that may choose the version of the queried write. `session` is the session that
+   * issued the write.
    */
   readonly claim: Claim | null;
   readonly session: number | null;

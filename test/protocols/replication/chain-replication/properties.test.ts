@@ -102,7 +102,7 @@ describe('held-by-all across reconfigurations', () => {
 
   it('is violated if a chain member, but not a spare, discards committed updates', () => {
     expect(drops(done(), 1, 1).messages).toEqual([
-      'n2 discarded all updates after 1, although 1 of them had committed.',
+      'n2 discarded all updates after update 1, although 1 of them had committed.',
     ]);
     expect(drops(done().enters(1, 2, 0, 2), 1, 1).messages).toEqual([]);
   });
@@ -110,7 +110,7 @@ describe('held-by-all across reconfigurations', () => {
   it('is violated if the current head, but not a stale one, lacks committed updates', () => {
     const lacks = () => drops(done().enters(1, 2, 0, 2), 1, 1);
     expect(lacks().enters(1, 3, 1).messages).toEqual([
-      'n2 became the head of the chain n2 without all 2 committed updates.',
+      'n2 became the head of the chain n2, but lacks some of the 2 committed updates.',
     ]);
     expect(lacks().enters(0, 4, 0, 2).enters(1, 3, 1).messages).toEqual([]);
   });
@@ -120,7 +120,9 @@ describe('one-chain', () => {
   it('is violated by two chains with the same number, and by a server that reverts', () => {
     const run = new Chain(oneChain).enters(0, 2, 0, 1).enters(1, 2, 0, 1);
     expect(run.messages).toEqual([]);
-    expect(run.enters(2, 2, 0, 2).messages).toEqual(['configuration 2 is the chain n1 n2 on n1, but n1 n3 on n3.']);
+    expect(run.enters(2, 2, 0, 2).messages).toEqual([
+      'in configuration 2, n1 has the chain n1 n2, but n3 has the chain n1 n3.',
+    ]);
     expect(run.enters(0, 1, 0, 1, 2).messages[1]).toBe('n1 reverted from configuration 2 to 1.');
   });
 

@@ -104,7 +104,7 @@ describe('causal', () => {
     expect(run.messages).toEqual([]);
     run.holds(2, [0, 1, 0], 1).tell('onEnd');
     expect(run.messages).toEqual([
-      'n3 applied update 1 from n2, which depends on update 1 from n1, but has seen only 0 from n1.',
+      'n3 applied update 1 from n2 before its dependency, update 1 from n1. n3 has seen only 0 of the updates from n1.',
     ]);
   });
 });

@@ -80,12 +80,14 @@ describe('held-by-quorum', () => {
 describe('one-version-per-write', () => {
   it('is violated by a write with two versions', () => {
     const run = new Replicas(oneVersionPerWrite).writes(0, 1, 7, 1).writes(1, 1, 7, 1).writes(2, 3, 7, 1);
-    expect(run.messages).toEqual(['command 1 of session 7 is version 1 of x, but n3 has it as version 3.']);
+    expect(run.messages).toEqual([
+      'command 1 of session 7 wrote version 1 of x, but n3 stored the same write as version 3.',
+    ]);
   });
 
   it('is violated by two writes with the same version', () => {
     const run = new Replicas(oneVersionPerWrite).writes(0, 1, 7, 1).writes(1, 1, 5, 1).writes(2, 1, 7, 2);
-    expect(run.messages).toEqual(['command 2 of session 7 and command 1 of session 7 are both version 1 of x.']);
+    expect(run.messages).toEqual(['command 2 of session 7 and command 1 of session 7 both wrote version 1 of x.']);
   });
 });
 
@@ -97,7 +99,7 @@ describe('answers-from-disk', () => {
 
   it('is violated by a replica that reports a stale or non-durable version', () => {
     expect(answer(asked(new Replicas(repliesAreDurable).durably(0, 2, 7, 1)), null)).toEqual([
-      'n1 reported no version of x, although it had version 2 (session 7).',
+      'n1 reported no version of x, although it already held version 2 (session 7).',
     ]);
     expect(answer(asked(new Replicas(repliesAreDurable).writes(0, 2, 7, 1)), entry)).toEqual([
       'n1 reported version 2 (session 7) of x, but its disk has no version.',

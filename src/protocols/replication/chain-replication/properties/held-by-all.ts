@@ -12,8 +12,8 @@ class HeldByAll extends Chains {
   private done = 0;
   private hashOfDone = 0;
   /**
-   * For each configuration in which an update was committed, this list records the first node to commit an update and
-   * the updates that were already committed at that time.
+   * This list records the first commit in each configuration: the node that committed, and the updates that were
+   * already committed at that time.
    */
   private readonly firstCommits: {
     readonly number: number;
@@ -59,7 +59,8 @@ class HeldByAll extends Chains {
     const { world } = this.context;
     this.context.violate(
       [node],
-      `${world.nameOf(node)} became the head of the chain ${this.namesOf(entered.chain)} without all ${this.done} committed updates.`,
+      `${world.nameOf(node)} became the head of the chain ${this.namesOf(entered.chain)}, ` +
+        `but lacks some of the ${this.done} committed updates.`,
     );
   }
 
@@ -86,7 +87,8 @@ class HeldByAll extends Chains {
     if (!this.entered.get(node)?.chain.includes(node)) return;
     this.context.violate(
       [node],
-      `${this.context.world.nameOf(node)} discarded all updates after ${length}, although ${held - length} of them had committed.`,
+      `${this.context.world.nameOf(node)} discarded all updates after update ${length}, ` +
+        `although ${held - length} of them had committed.`,
     );
   }
 
@@ -100,7 +102,8 @@ class HeldByAll extends Chains {
     if (this.isOutdated(own)) return;
     this.context.violate(
       [from],
-      `${this.context.world.nameOf(from)} reported that it had caught up, but ${this.done} updates were committed and its disk holds only ${survivingLength}.`,
+      `${this.context.world.nameOf(from)} reported that it had caught up, ` +
+        `but its disk holds only ${survivingLength} of the ${this.done} committed updates.`,
     );
   }
 

@@ -22,7 +22,8 @@ class OneChain extends Chains {
     } else if (known.chain.join() !== entered.chain.join()) {
       this.context.violate(
         [known.by, node],
-        `configuration ${entered.number} is the chain ${this.namesOf(known.chain)} on ${world.nameOf(known.by)}, but ${this.namesOf(entered.chain)} on ${world.nameOf(node)}.`,
+        `in configuration ${entered.number}, ${world.nameOf(known.by)} has the chain ${this.namesOf(known.chain)}, ` +
+          `but ${world.nameOf(node)} has the chain ${this.namesOf(entered.chain)}.`,
       );
     }
   }

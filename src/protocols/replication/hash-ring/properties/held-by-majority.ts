@@ -30,7 +30,8 @@ class HeldByMajority implements Listener {
     const names = holding.map((node) => world.nameOf(node)).join(' ') || 'no node';
     this.context.violate(
       [sender],
-      `${world.nameOf(sender)} acknowledged a write to ${key} that is durable on ${names}, which is not a majority of ${replicas} replicas.`,
+      `${world.nameOf(sender)} acknowledged a write to ${key} before it was durable on a majority of the ` +
+        `${replicas} replicas. The write is durable on ${names}.`,
     );
   }
 }

@@ -37,8 +37,8 @@ export function merged<Content>(type: ObjectType<Content>, one: Held<Content>, o
 }
 
 /**
- * Returns true if readers see the same value in both contents. The contents are compared first, because they are
- * usually equal and are much cheaper to compare than their values.
+ * Returns true if a read of `one` and a read of `other` return the same value. The contents are compared first, because
+ * they are usually equal and are much cheaper to compare than their values.
  */
 export function haveSameValue<Content>(type: ObjectType<Content>, one: Content, other: Content): boolean {
   return equalJson(one as Json, other as Json) || equalJson(type.value(one), type.value(other));

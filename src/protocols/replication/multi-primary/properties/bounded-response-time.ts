@@ -10,8 +10,8 @@ interface PendingRequest {
   readonly sequence: number;
   readonly atUs: Microseconds;
   /**
-   * The number of disk syncs that the node had completed at its first gossip round after the request, or null before
-   * that round.
+   * The node's count of completed disk syncs, recorded at the first gossip round after the request arrived. The field
+   * is null until that round.
    */
   syncs: number | null;
 }

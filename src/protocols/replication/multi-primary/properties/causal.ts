@@ -70,7 +70,8 @@ class Causal implements Listener {
         const [holder, by, of] = [node, maker, missing].map((each) => world.nameOf(each as NodeId));
         this.context.violate(
           [node, maker as NodeId],
-          `${holder} applied update ${number} from ${by}, which depends on update ${past[missing]} from ${of}, but has seen only ${own[missing] ?? 0} from ${of}.`,
+          `${holder} applied update ${number} from ${by} before its dependency, update ${past[missing]} from ${of}. ` +
+            `${holder} has seen only ${own[missing] ?? 0} of the updates from ${of}.`,
           atUs,
           () => [{ node, atUs }],
         );

@@ -9,8 +9,8 @@ import { type LoggedUpdate, UpdateLog } from '../update-log.js';
 import { joined, type Vector } from '../vectors.js';
 
 /**
- * At the end of a run, compares each replica's values with the values that a declarative specification computes from
- * the updates that the replica has seen.
+ * At the end of a run, compares each replica's values with the expected values. A declarative specification computes
+ * the expected values from the updates that the replica has seen.
  */
 class CrdtSemantics implements Listener {
   private readonly context: PropertyContext;

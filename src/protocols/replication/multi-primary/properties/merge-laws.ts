@@ -67,7 +67,8 @@ class MergeLaws implements Hears<'merges:versions', Merge> {
 export const mergeLaws: PropertyDefinition = {
   name: 'merge-laws',
   about:
-    'Merging is commutative, associative and idempotent, so the order and number of merges do not affect the result. After 500 merges in a run, the last two laws are checked on every 20th merge.',
+    'Merging is commutative, associative and idempotent, so the order and number of merges do not affect the result. ' +
+    'After 500 merges in a run, associativity and idempotence are checked on every 20th merge.',
   source: 'Shapiro, Preguiça, Baquero & Zawirski, "Conflict-free Replicated Data Types", 2011',
   create: (context) => new MergeLaws(context),
 };

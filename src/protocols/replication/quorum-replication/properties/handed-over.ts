@@ -51,7 +51,7 @@ class HandedOver implements LivenessMonitor {
     return {
       kind: 'late',
       nodes: [node, hint.replica],
-      message: `${holder} still holds a hint of ${hint.key} for ${replica}.`,
+      message: `${holder} has not yet delivered its hinted write of ${hint.key} to ${replica}.`,
     };
   }
 }

@@ -54,7 +54,8 @@ class HintedHandoffRetry implements Listener {
     const { key, replica } = hints.get(name!)!;
     this.context.violate(
       [to, replica],
-      `${world.nameOf(to)} holds a hint of ${key} for ${world.nameOf(replica)}, but has not tried to deliver it for ${waitedUs / 1000} ms.`,
+      `${world.nameOf(to)} holds a hinted write of ${key} for ${world.nameOf(replica)}, ` +
+        `but has not tried to deliver it in the last ${waitedUs / 1000} ms.`,
       world.now(),
       () => [{ node: to, atUs: world.now() }],
     );

@@ -43,7 +43,8 @@ class OneVersionPerWrite implements Listener {
     if (leaving.length >= needed) return;
     this.report(
       from,
-      `${world.nameOf(from)} chose version ${number} of ${key} for ${commandName({ session, sequence })} with claims from only ${leaving.length} of the required ${needed} replicas.`,
+      `${world.nameOf(from)} chose version ${number} of ${key} for ${commandName({ session, sequence })}, ` +
+        `but only ${leaving.length} of the required ${needed} replicas had granted it the right to choose.`,
     );
   }
 
@@ -62,12 +63,13 @@ class OneVersionPerWrite implements Listener {
     if (known !== number) {
       this.report(
         node,
-        `${write} is version ${known} of ${key}, but ${world.nameOf(node)} has it as version ${number}.`,
+        `${write} wrote version ${known} of ${key}, ` +
+          `but ${world.nameOf(node)} stored the same write as version ${number}.`,
       );
     }
     if (earlier !== sequence) {
       const other = commandName({ session, sequence: earlier });
-      this.report(node, `${write} and ${other} are both version ${number} of ${key}.`);
+      this.report(node, `${write} and ${other} both wrote version ${number} of ${key}.`);
     }
   }
 

@@ -60,7 +60,7 @@ class RepliesAreDurable implements Listener {
       if (compareVersions(entry, due.version) < 0) {
         this.report(
           from,
-          `reported ${formatVersion(entry)} of ${due.key}, although it had ${formatVersion(due.version)}.`,
+          `reported ${formatVersion(entry)} of ${due.key}, although it already held ${formatVersion(due.version)}.`,
         );
       } else this.checkDurable(from, { ...due, version: entry });
     } else if (type === 'Stored' || type === 'HandedOff') {
