@@ -34,7 +34,10 @@ interface Order {
   readonly amount: number;
 }
 
-/** Returns the process that owns an account. Consecutively numbered accounts are assigned round-robin. */
+/**
+ * Returns the process that owns an account. Accounts with consecutive numbers are assigned to the processes in
+ * round-robin order.
+ */
 export function processOf(account: string, processes: readonly NodeId[]): NodeId {
   let sum = 0;
   for (let index = 0; index < account.length; index += 1) sum += account.charCodeAt(index);

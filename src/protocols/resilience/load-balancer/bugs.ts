@@ -112,7 +112,7 @@ export const loadBalancerBugs: readonly BugDefinition[] = [
   {
     name: 'counts-refused',
     about: 'A rejected request stays in the count of outstanding requests, so the server appears busy forever',
-    source: 'none published; specific to this implementation',
+    source: 'no published source; this bug is specific to this implementation',
     caughtBy: 'as-the-policy-says',
     shownBy: 'retry-storm',
     node: { ...both, balancer: CountsRefused },

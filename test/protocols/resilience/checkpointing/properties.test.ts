@@ -146,7 +146,7 @@ describe('money-conserved', () => {
     const run = new Payments(moneyConserved, 'logging').pays(0, 5).receives(1, 5).restores(0, 0).pays(0, 5);
     expect(run.messages).toEqual([]);
     expect(run.restores(0, 0).pays(0, 0).messages).toEqual([
-      'During replay, n1 paid n2 0 as payment 1, but n2 had already received 5 for that payment.',
+      'During replay, n1 made payment 1 to n2 with the amount 0, but n2 had already received 5 for that payment.',
     ]);
   });
 });
@@ -165,13 +165,14 @@ describe('output-once', () => {
   it('is violated by a process that rolls back a reported payment', () => {
     expect(told(3).runs(0, { payments: { x1: 3 } }).messages).toEqual([]);
     expect(told(3).runs(0, { payments: { x1: 2 } }).messages).toEqual([
-      'n1 reported payment 3 from x1 to c1 too early: after recovery, its payment count is 2.',
+      "n1 told c1 about payment 3 from account x1 too early. After recovery, the account's payment count is 2.",
     ]);
   });
 
   it('is violated by a reply that is not yet covered by a checkpoint', () => {
     expect(told(3, 'coordinated').messages).toEqual([
-      'n1 reported payment 3 from x1 to c1 before all processes had saved a checkpoint that includes it.',
+      'n1 told c1 about payment 3 from account x1 ' +
+        'before all processes had saved a checkpoint that includes the payment.',
     ]);
   });
 
@@ -179,6 +180,8 @@ describe('output-once', () => {
     const asked = { process: 1, sequence: 1, f: 'pay', key: 'x1', value: null };
     const again = { type: 'Reply', session: 1, sequence: 1, result: { outcome: 'ok', value: 3 } } as never;
     const run = told(3).tell('onInvoke', id(3), asked).tell('onSend', process, id(3), again);
-    expect(run.messages).toEqual(['n1 gave c2 receipt 3 of x1, which was already issued for a different payment.']);
+    expect(run.messages).toEqual([
+      'n1 gave c2 receipt 3 for account x1, but that receipt was already issued for a different payment.',
+    ]);
   });
 });

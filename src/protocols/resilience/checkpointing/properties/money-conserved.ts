@@ -58,13 +58,14 @@ class MoneyConserved implements Listener {
     const [payer, payee] = [world.nameOf(node), world.nameOf(to)];
     this.context.violate(
       [node, to],
-      `During replay, ${payer} paid ${payee} ${amount} as payment ${count}, but ${payee} had already received ${before} for that payment.`,
+      `During replay, ${payer} made payment ${count} to ${payee} with the amount ${amount}, ` +
+        `but ${payee} had already received ${before} for that payment.`,
     );
   }
 
   /**
-   * Compares the received amount with the amount that was paid. `Books` has already counted this payment, so it is the
-   * last payment in that count.
+   * Compares the received amount with the amount that was paid. `Books` has already counted this payment, so the count
+   * is this payment's number.
    */
   onMoneyReceived(node: NodeId, { from, amount }: { readonly from: NodeId; readonly amount: number }): void {
     const count = this.books.received[node]![from]!;

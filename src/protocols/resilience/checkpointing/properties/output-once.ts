@@ -63,8 +63,12 @@ class OutputOnce implements Listener {
       const count = disks[node]!.durable(checkpoint)?.till.payments[account] ?? 0;
       if (count >= number && disks.every((disk) => disk.durable(checkpoint) !== undefined)) return;
     }
-    const told = `${world.nameOf(node)} reported payment ${number} from ${account} to ${world.nameOf(client)}`;
-    this.context.violate([node, client], `${told} before all processes had saved a checkpoint that includes it.`, atUs);
+    const told = `${world.nameOf(node)} told ${world.nameOf(client)} about payment ${number} from account ${account}`;
+    this.context.violate(
+      [node, client],
+      `${told} before all processes had saved a checkpoint that includes the payment.`,
+      atUs,
+    );
   }
 
   private checkReceipt(account: string, { node, atUs, client, number }: Output, request: string): void {
@@ -75,7 +79,8 @@ class OutputOnce implements Listener {
     if (given[number] === request) return;
     this.context.violate(
       [node, client],
-      `${world.nameOf(node)} gave ${world.nameOf(client)} receipt ${number} of ${account}, which was already issued for a different payment.`,
+      `${world.nameOf(node)} gave ${world.nameOf(client)} receipt ${number} for account ${account}, ` +
+        `but that receipt was already issued for a different payment.`,
       atUs,
     );
   }
@@ -92,7 +97,8 @@ class OutputOnce implements Listener {
       // The violation is reported at the time of the premature reply, because the crash only exposed the error.
       this.context.violate(
         [node, told.client],
-        `${name} reported payment ${told.number} from ${account} to ${client} too early: after recovery, its payment count is ${count}.`,
+        `${name} told ${client} about payment ${told.number} from account ${account} too early. ` +
+          `After recovery, the account's payment count is ${count}.`,
         told.atUs,
         () => [told, { node, atUs: world.now() }],
       );

@@ -24,7 +24,8 @@ class NeverAllEjected implements Listener {
     const left = serving.filter(({ node }) => !servers.includes(node)).map(({ node }) => node);
     this.context.violate(
       [balancer, ...left],
-      `${world.nameOf(balancer)} forwards requests to only ${servers.length} of ${serving.length} servers, having ejected ${left.map((node) => world.nameOf(node)).join(' ')}.`,
+      `${world.nameOf(balancer)} forwards requests to only ${servers.length} of ${serving.length} servers, ` +
+        `because it has ejected ${left.map((node) => world.nameOf(node)).join(' ')}.`,
     );
   }
 

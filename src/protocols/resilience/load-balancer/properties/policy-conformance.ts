@@ -97,10 +97,7 @@ class PolicyConformance implements Listener {
     else this.checkLoad(balancer, server, rotation, policy === 'least-loaded' ? rotation.length : choices);
   }
 
-  /**
-   * Under round robin, the number of requests that a server has received must exceed its expected number by less than
-   * two.
-   */
+  /** Under round robin, it is a violation if a server has received two or more requests above its expected number. */
   private checkRoundRobin(
     balancer: NodeId,
     server: NodeId,
@@ -132,12 +129,12 @@ class PolicyConformance implements Listener {
     const others = rotation.length - 1 - busier;
     const who = others === 1 ? 'another server had' : `${others} other servers had`;
     const open = `${passed.openOf(server)} outstanding${this.shareOf(chosen) < 1 ? ' during slow start' : ''}`;
-    this.report(balancer, server, `received a request with ${open}, although ${who} a lower load`);
+    this.report(balancer, server, `received a request while it had ${open}, although ${who} a lower load`);
   }
 
   private checkRandom(balancer: NodeId, rotation: readonly KnownServer[]): void {
     const passed = this.of(balancer);
-    // Requests are counted only once no server is in slow start.
+    // The request counts are reset as long as any server is in slow start.
     if (rotation.some((each) => this.shareOf(each) < 1)) passed.among = '';
     const { total, counts } = passed;
     if (total !== SAMPLE_SIZE * rotation.length) return;
@@ -160,7 +157,8 @@ class PolicyConformance implements Listener {
     this.report(
       balancer,
       server,
-      `received ${key}, which previously went to ${world.nameOf(before.server)}, although neither server joined or left`,
+      `received a request for ${key}. That key previously went to ${world.nameOf(before.server)}, ` +
+        `and neither server has joined or left since`,
     );
   }
 

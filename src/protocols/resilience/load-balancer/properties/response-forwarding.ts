@@ -75,7 +75,7 @@ class ResponseForwarding implements Listener {
       fresh.request.operation.f === operation.f &&
       fresh.request.operation.key === operation.key;
     if (isIt) desk.open.set(id, { ...fresh, server });
-    else this.report(balancer, server, 'a request that no client had just made');
+    else this.report(balancer, server, 'a request that does not match a newly received client request');
     desk.fresh = null;
   }
 

@@ -54,7 +54,7 @@ class ServedOnce implements Listener {
     else {
       this.context.violate(
         [...new Set([...nodes, before.server])],
-        `${what}; it had already gone to ${world.nameOf(before.server)}.`,
+        `${what}; the request had already been forwarded to ${world.nameOf(before.server)}.`,
         now.atUs,
         () => [before, now],
       );
