@@ -15,7 +15,7 @@ export const exitCode = {
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
-/** How a command that checks something ended. */
+/** The outcome of a command that gives a verdict. */
 export interface Outcome {
   /** Null if there was nothing to run. */
   readonly verdict: Verdict | null;
@@ -23,7 +23,7 @@ export interface Outcome {
   readonly isUnreliable?: boolean;
   /** False if an output could not be written. */
   readonly isWritten?: boolean;
-  /** True if an input is invalid, although the command went on to the others. */
+  /** True if the command skipped an invalid input and continued with the other inputs. */
   readonly hasInvalidInput?: boolean;
   /** True if an argument matched nothing. */
   readonly hasUnmatched?: boolean;

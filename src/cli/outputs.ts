@@ -50,7 +50,10 @@ export function checkWritable(files: readonly string[]): void {
 export function refuseOverwriting(inputs: readonly string[], outputs: readonly Destination[]): void {
   const input = inputs.find((path) => outputs.some(({ file }) => file !== null && resolve(file) === resolve(path)));
   if (input !== undefined)
-    throw new UsageError(`${input} is being compared, and would be overwritten.`, 'Write the report to another file.');
+    throw new UsageError(
+      `The output would overwrite ${input}, which is one of the reports being compared.`,
+      'Write the report to another file.',
+    );
 }
 
 /** Standard output or standard error, with backpressure. */

@@ -45,7 +45,7 @@ export interface ReportingPlan {
   readonly player: (results: readonly ScenarioResult[], stop: Stop) => Promise<PlayerAssets>;
 }
 
-/** The failure details per scenario. A scenario has no entry if none are available. */
+/** The failure details per scenario. Scenarios without such details have no entry. */
 export type Explanations = ReadonlyMap<ScenarioResult, FailureDetail>;
 
 interface Output extends ReporterChoice {

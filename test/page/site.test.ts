@@ -142,7 +142,10 @@ export default defineProtocol({ name: 'echo', about: 'Greets.', node: Echo, node
 
     writeFileSync(join(directory, 'public/playground.html'), 'mine');
     rmSync(join(directory, 'public/index.html'));
-    expect(write()).toMatchObject({ code: 2, stderr: expect.stringContaining('playground.html was not written by') });
+    expect(write()).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('playground.html, which this command did not create'),
+    });
     expect([read('playground.html'), existsSync(join(directory, 'public/index.html'))]).toEqual(['mine', false]);
   });
 

@@ -60,7 +60,8 @@ export async function completionCommand(
 /** @param words the command line after `splitbrain`, up to and including the word being completed */
 async function suggestions(program: Command, words: readonly string[]): Promise<readonly string[]> {
   const [last = '', second = '', third = ''] = words.toReversed();
-  // Bash splits `--flag=value` into three words. The other shells pass one word, and replace all of it.
+  // Bash splits `--flag=value` into three words. The other shells pass it as one word, and the completion replaces that
+  // whole word.
   const [, flag, value = ''] = /^(--[\w-]+)=(.*)$/.exec(last) ?? [];
   if (flag !== undefined) {
     const values = await suggestions(program, [...words.slice(0, -1), flag, value]);

@@ -88,7 +88,7 @@ export async function checkCommand(names: readonly string[], options: { readonly
     print(
       failed.length === 0
         ? `${painter.good('✔')} ${lesson.name}: ${findings.length} claims hold`
-        : `${painter.bad('✖')} ${lesson.name}: ${failed.length} of ${findings.length} do not hold`,
+        : `${painter.bad('✖')} ${lesson.name}: ${failed.length} of ${findings.length} claims do not hold`,
     );
   }
   if (wrong > 0) warn(wrong === 1 ? '1 problem found.' : `${wrong} problems found.`);

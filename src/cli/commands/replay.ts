@@ -127,7 +127,7 @@ function spanAround(
 ) {
   const [first] = violations;
   if (around === 'violation' && first === undefined) {
-    warn('The run has no violation, so all of it is shown.');
+    warn('The run has no violation, so the whole run is shown.');
     return {};
   }
   const moment = around === 'violation' ? first!.atUs : around;

@@ -27,7 +27,7 @@ export async function shrinkCommand(file: string, flags: ShrinkOptions & GlobalF
   if (lost !== null) warn(`✖ LOST  ${name}, seed ${seed}${shrunk === null ? '' : ', while shrinking'}: ${lost}`);
   if (shrunk === null) {
     const why = stopped === 'interrupt' ? 'Interrupted' : 'The time budget ran out';
-    if (stopped !== null) warn(`${why} before seed ${seed} of ${name} had finished: nothing was found.`);
+    if (stopped !== null) warn(`${why} before seed ${seed} of ${name} had finished, so nothing was shrunk.`);
     return exitCodeOf({ verdict: 'inconclusive', isUnreliable: lost !== null });
   }
   if (output === undefined) {

@@ -19,7 +19,7 @@ export function withImages(lesson: Lesson, file: string, onWarning: (text: strin
       return [[image.url, dataUrlOf(image, file)]];
     } catch (error) {
       onWarning(
-        `${file}:${image.line}: the page shows only the description of ${image.url}: ${(error as Error).message}`,
+        `${file}:${image.line}: cannot embed ${image.url}, so only its alt text is shown: ${(error as Error).message}`,
       );
       return [];
     }
@@ -30,7 +30,7 @@ export function withImages(lesson: Lesson, file: string, onWarning: (text: strin
 function dataUrlOf({ url }: Image, file: string): string {
   if (url.startsWith('data:image/')) return url;
   if (/^(https?:)?\/\//i.test(url))
-    throw new Error('a page loads nothing from the network; save the image next to the lesson');
+    throw new Error('a lesson page cannot load images from the network; save the image next to the lesson');
   const type = TYPES[extname(url).toLowerCase()];
   if (type === undefined) throw new Error(`expected one of ${Object.keys(TYPES).join(', ')}`);
   return `data:image/${type};base64,${readFileSync(resolve(dirname(file), decodeURI(url))).toString('base64')}`;

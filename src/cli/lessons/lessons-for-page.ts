@@ -4,7 +4,7 @@ import { carriedProtocol } from '../../platform/load/player.js';
 import { withImages } from './embed-images.js';
 import { lessonIn, protocolOf } from './lesson-files.js';
 
-/** Reads lessons as a page needs them: with their images and protocols, and without their solutions. */
+/** Reads lessons for an HTML page. The result includes their images and protocols, but not their solutions. */
 export async function lessonsForPage(files: readonly string[], onWarning: (text: string) => void): Promise<Lesson[]> {
   const lessons: Lesson[] = [];
   for (const file of files) {

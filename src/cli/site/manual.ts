@@ -30,7 +30,7 @@ function converted(path: string, addressOf: (href: string) => string | null): st
   const marked = new Marked({
     renderer: {
       heading({ tokens, depth, text }) {
-        // The same anchors as on GitHub, so that existing links work.
+        // Generate the same anchors as GitHub does, so that existing links work.
         const anchor = text
           .toLowerCase()
           .replace(/[^\p{L}\p{N} -]/gu, '')

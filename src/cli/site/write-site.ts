@@ -28,9 +28,9 @@ export interface Site {
 /**
  * Writes a static site with lessons, the playground and the manual. It deletes nothing, and replaces only its own pages.
  *
- * @param chosen lesson names, lesson files, scenario files and folders. If they include no lesson, or no scenario, the
- * site has the bundled ones.
- * @throws UsageError before anything is written, if an input is invalid or another file is in the way
+ * @param chosen lesson names, lesson files, scenario files and folders. If these include no lesson, the site uses the
+ * bundled lessons, and likewise for scenarios.
+ * @throws UsageError before anything is written, if an input is invalid or a page would overwrite an unrelated file
  */
 export async function writeSite(
   directory: string,
@@ -58,8 +58,8 @@ export async function writeSite(
   const foreign = [...pages.keys()].map((path) => join(directory, path)).filter(isForeign);
   if (foreign.length > 0) {
     throw new UsageError(
-      `${foreign[0]} was not written by this command, and would be replaced. Nothing was written.`,
-      'Move it, or choose another folder.',
+      `The site would overwrite ${foreign[0]}, which this command did not create. Nothing was written.`,
+      'Move that file, or choose another folder.',
     );
   }
   for (const [path, page] of pages) {

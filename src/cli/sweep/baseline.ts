@@ -39,8 +39,8 @@ export async function baselineOf(
   }
   if (shard !== undefined)
     throw new UsageError(
-      '--baseline and --shard exclude each other.',
-      'Give --baseline to merge, which has all seeds.',
+      '--baseline and --shard are mutually exclusive.',
+      'Pass --baseline to splitbrain merge instead, because that command reads the results of all seeds.',
     );
   refuseOverwriting([baseline], reporters);
   const { prepareComparison } = await import('../../platform/operations/compare.js');

@@ -24,19 +24,23 @@ export function resolveShard(flags: ShardFlags): {
   if (shard !== null)
     return { shard, reporter: reporter.map((text) => text.replaceAll(PLACEHOLDER, `${shard.index}`)) };
   if (!reporter.some((text) => text.includes(PLACEHOLDER))) return { shard, reporter };
-  throw new UsageError(`${PLACEHOLDER} in the name of a report needs --shard.`, 'For example: --shard auto');
+  throw new UsageError(
+    `A report file name can contain ${PLACEHOLDER} only if --shard is given.`,
+    'For example: --shard auto',
+  );
 }
 
 /** Rejects an empty `--run-id`, so that an unset shell variable cannot silently disable the run ID check. */
 export function checkRunId({ runId }: Pick<ShardFlags, 'runId'>): void {
-  if (runId?.trim() === '') throw new UsageError('--run-id is empty.', 'Is the variable that you passed set?');
+  if (runId?.trim() === '')
+    throw new UsageError('--run-id is empty.', 'If you passed a shell variable, check that it is set.');
 }
 
 /** Allows `--defer-verdict` only if `merge` will be able to compute the verdict later. */
 export function checkDeferral({ deferVerdict, shard }: ShardFlags, reporters: readonly ReporterChoice[]): void {
   if (!deferVerdict || (shard !== undefined && reporters.some(({ reporter }) => reporter.isStored))) return;
   throw new UsageError(
-    '--defer-verdict needs --shard and a JSON report, from which merge gives the verdict.',
+    '--defer-verdict needs --shard and a JSON report, because merge computes the verdict from that report.',
     `For example: --shard auto --reporter json=shard-${PLACEHOLDER}.json --defer-verdict`,
   );
 }
