@@ -48,7 +48,9 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
     class extends ProgramHost {
       protected launch(port: Port) {
         if (programs.launch !== null) return programs.launch(file, port);
-        throw new Error(`${file} has not been bundled. Run the scenario with the command or with splitbrain/node.`);
+        throw new Error(
+          `${file} has not been bundled. Run the scenario with splitbrain run or the splitbrain/node API.`,
+        );
       }
 
       protected settings() {

@@ -29,7 +29,7 @@ export class AttributeTable {
     if ('from' in change) this.set(change.from.directory, modified);
     if ('to' in change) this.set(change.to.directory, modified);
     if (change.op === 'write' || change.op === 'truncate') this.set(change.inode, modified);
-    // A crash can free an inode number, so a new file inherits nothing.
+    // An inode number can be reused after a crash, so discard any attributes that an earlier file left.
     if (change.op === 'create' || change.op === 'mkdir')
       this.#changed.set(change.inode, { ...modified, atime: now, birthtime: now });
   }

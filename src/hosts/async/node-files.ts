@@ -23,7 +23,10 @@ export class ProjectCopy {
 
 /** The state of a node's files that lasts until the node crashes. */
 export class FileCache extends PageCache {
-  /** The random stream of the running process. It is used only when a file changes, so reading changes no run. */
+  /**
+   * The random stream of the running process. Only changes to files draw from it, so reading a file does not affect the
+   * run.
+   */
   random!: () => number;
 }
 
@@ -72,7 +75,7 @@ export class NodeFiles {
     const { inode } = found;
     const isDirectory = found instanceof Directory;
     const path = typeof file === 'number' ? this.system.opened(file).path : file;
-    // A directory is also named by its own `.` and by the `..` of each subdirectory.
+    // A directory's link count includes its own `.` and the `..` of each subdirectory.
     const links = isDirectory ? 2 + [...this.#entriesOf(found, path).values()].filter(Boolean).length : found.links;
     return { inode, size: sizeOf(found), isDirectory, links, ...this.#copy.attributes.of(inode, isDirectory) };
   }
@@ -107,7 +110,7 @@ export class NodeFiles {
     this.#relink(from, () => this.system.rename(ROOT, this.#loadedTree(from), ROOT, this.#loadedTree(to)));
   }
 
-  /** Changing the names of a file changes its status time. */
+  /** Applies a change to a file's links, and updates the file's `ctime`. */
   #relink(path: string, change: () => void): void {
     const { inode } = this.#inodeOf(path);
     change();
@@ -127,7 +130,7 @@ export class NodeFiles {
     return typeof file === 'number' ? this.system.opened(file).inode : this.system.lookUp(ROOT, this.#loaded(file));
   }
 
-  /** Copies the project's file or directory at each prefix of the path to the node, unless that has been done. */
+  /** On first use of a path, copies the file or directory and its parent directories from the project to the node. */
   #loaded(path: string): string {
     const { seen, installed, attributes } = this.#copy;
     if (seen.has(path) || !isInProject(path)) return path;

@@ -25,14 +25,14 @@ export interface Write {
   readonly value?: unknown;
 }
 
-/** What programs can use of the machine on which the simulation runs. */
+/** The resources of the real machine that programs can use. */
 export interface Project {
   /**
    * Reads a path under /app, which stands for the project's directory. Returns a file's contents with one character per
    * byte, the names in a directory, or null if nothing has this path.
    */
   read(path: string): string | readonly string[] | null;
-  /** Returns what a path under /app is without reading it, or null if nothing has this path. */
+  /** Returns the type of the entry at a path under /app without reading it, or null if the path does not exist. */
   kindOf(path: string): 'directory' | 'executable' | 'file' | null;
   isBuiltin(module: string): boolean;
   /** Creates an empty PostgreSQL database. */
@@ -85,7 +85,7 @@ export interface Port {
   finishesMain(): void;
   /** Completes a graceful stop. */
   exit(): void;
-  /** Ends a process that no fault is stopping. The process has no further effects. */
+  /** Ends a process that exits by itself rather than because of a fault. The process has no further effects. */
   quit(): void;
 }
 

@@ -1,8 +1,8 @@
-/** The protocol option in which a scenario's settings for processes reach the nodes. Programs do not see it. */
+/** The protocol option that passes a scenario's process settings to the nodes. Programs do not see it. */
 export const PROCESS_OPTION = '$process';
 
 export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string>>;
-  /** `serial` accepts that a database runs one transaction at a time. */
+  /** `serial` means that the scenario allows a database to run only one transaction at a time. */
   readonly transactions?: 'serial';
 }

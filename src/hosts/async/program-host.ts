@@ -16,7 +16,7 @@ export interface HostSettings {
   readonly optionFields: Fields;
   readonly env: Readonly<Record<string, string>>;
   readonly project: Project | null;
-  /** What each node has read of the project, by the node's disk. */
+  /** Each node's copy of the project files that it has used, keyed by the node's disk. */
   readonly copies: WeakMap<object, ProjectCopy>;
 }
 
@@ -26,7 +26,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
   private readonly store = this.disk.log<Write>('store');
   #guest: GuestProcess | null = null;
   #files: NodeFiles | null = null;
-  /** The length that the log of file changes must have reached on the disk before the process has further effects. */
+  /** The process has no further effects until this many records in the log of file changes are durable. */
   #blockedUntil = 0;
 
   protected abstract launch(port: Port): GuestProcess;

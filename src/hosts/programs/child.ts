@@ -40,7 +40,7 @@ export type Launch = (node: string, command: readonly string[], time: Time) => C
 
 /** A launcher that never starts a program, for use during validation and in browsers. */
 export const startsNone: Launch = () => {
-  throw new ProgramError('Programs are started by the splitbrain command alone.');
+  throw new ProgramError('Only the splitbrain command can start external programs.');
 };
 
 /**

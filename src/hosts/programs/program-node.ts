@@ -32,7 +32,7 @@ const STARTUP_US = 2 * POLL_INTERVAL_US;
 /** The workload whose nodes receive a topology. */
 const BROADCAST = 'broadcast';
 
-/** The type under which faults and reports list a message whose body has none. Maelstrom delivers such messages. */
+/** Faults and reports use this type for a message whose body has no `type` field. Maelstrom delivers such messages. */
 const UNTYPED = 'untyped';
 
 /** A handshake that delays requests for longer than this gets a warning, because the run may end before it times out. */
@@ -145,7 +145,7 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
     else {
       this.deferred.push(line);
       if (this.now() - this.startedAt > SLOW_HANDSHAKE_US)
-        this.host.warn?.(`${this.name} received no client requests while it had not answered ${awaited}`);
+        this.host.warn?.(`client requests to ${this.name} were delayed, because it had not yet answered ${awaited}`);
     }
   }
 
@@ -195,8 +195,8 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
   }
 
   /**
-   * A program treats its writes as durable, so it may consider an entry committed that a crash can still undo. Its
-   * report therefore waits for those writes, as its messages do.
+   * A program treats its writes as durable, so it may report an entry as committed while a crash can still undo it.
+   * Like the program's messages, the report is therefore delayed until those writes are durable.
    */
   private report(line: Readonly<Record<string, unknown>>, text: string): void {
     const refuse = (why: string) => this.refuse(text, why);

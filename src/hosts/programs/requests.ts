@@ -21,8 +21,8 @@ const KEY_DOES_NOT_EXIST = 20;
 const PRECONDITION_FAILED = 22;
 
 /**
- * A crash gets a hint about key types if the program has received at most this many requests. In real time, a program
- * may receive several requests before its failure is noticed.
+ * If a program fails after at most this many requests, the error includes a hint about key types. In real time, a
+ * program may receive several requests before its failure is noticed.
  */
 const FIRST_REQUESTS = 3;
 
@@ -58,7 +58,8 @@ export class Requests {
   }
 
   /**
-   * Converts a program's response into a reply to the client. Returns null if it is equivalent to no response.
+   * Converts a program's response into a reply to the client. Returns null if the client should act as if no response
+   * had arrived.
    *
    * @throws ProgramError if the response has the wrong type
    */

@@ -1,4 +1,7 @@
-/** The most output of one event that a trace keeps, so that a program that logs in a loop cannot fill the memory. */
+/**
+ * A trace keeps at most this many bytes of standard error per event, so that a program that logs in a loop cannot fill
+ * the memory.
+ */
 export const STDERR_BYTES_PER_EVENT = 64 * 1024;
 
 /**

@@ -37,7 +37,7 @@ interface Jumps {
 }
 
 /**
- * Overwrites part of the body, unless it returns null.
+ * Rewrites a function's forward jumps as direct branches. Part of `body` is overwritten, unless the result is null.
  *
  * @param check the code that consumes fuel, which only functions with backward jumps need
  * @returns the pieces of the new body, or null if the function has no branch table or has an unknown form
@@ -70,7 +70,7 @@ export function withDirectJumps(body: Uint8Array, check: readonly number[]): Arr
   return [body.subarray(0, blocksAt), fuel, body.subarray(blocksAt, tableAt), entry, body.subarray(tableAt, end)];
 }
 
-/** Reads the instructions that follow the branch table. Returns null if it meets any that it does not know. */
+/** Reads the instructions that follow the branch table. Returns null if one of them is unknown. */
 function findJumps(body: Uint8Array, reader: Reader, segments: readonly number[], blocks: number): Jumps | null {
   const forward: Branch[] = [];
   const backwardTargets = new Set<number>();

@@ -28,7 +28,10 @@ export class Memory {
     return this.bytes.subarray(at, at + length);
   }
 
-  /** Returns the first buffer of an I/O vector. Go passes only one, and short reads and writes are allowed. */
+  /**
+   * Returns the first buffer of an I/O vector. Any other buffers are ignored, because Go passes only one, and short
+   * reads and writes are allowed.
+   */
   buffer(vector: number): Uint8Array {
     return this.slice(this.get32(vector), this.get32(vector + 4));
   }

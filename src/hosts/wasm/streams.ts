@@ -40,12 +40,12 @@ class Bytes {
 export class Streams {
   private readonly input: Uint8Array[] = [];
   private readonly output = new Bytes();
-  /** The beginning of the standard error of the current event, and its full length. */
+  /** The first bytes written to standard error during the current event, and the total number of bytes written. */
   private readonly errors = new Bytes();
   private errorBytes = 0;
-  /** The end of all standard error. */
+  /** The most recent bytes written to standard error, across all events. */
   private readonly tail = new Bytes();
-  /** The beginning of the report of a panic, which the runtime may spread over several events. */
+  /** The start of a panic report. The Go runtime may write the report over several events. */
   private panic: Bytes | null = null;
 
   beginEvent(): void {

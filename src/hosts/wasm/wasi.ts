@@ -91,7 +91,9 @@ export class Wasi {
     return hasTimer ? Math.ceil((wait.untilNs - BOOT_NS) / 1000) : null;
   }
 
-  /** False if the process waits for timers and descriptors, and resuming it would only suspend it again. */
+  /**
+   * False if the process is waiting for timers or descriptors and none is ready, so that resuming it would be useless.
+   */
   get canRun(): boolean {
     const { wait } = this;
     if (wait?.call !== 'poll_oneoff' || wait.untilNs <= this.nowNs) return true;

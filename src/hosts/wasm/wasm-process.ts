@@ -8,9 +8,9 @@ const TIMESTAMP = /^\{"now":(\d+),?/;
 const LINE_SHOWN = 300;
 
 /**
- * One process of a Go program. It does for an ordinary Maelstrom program what a client library does for a native one:
- * it takes the time from each input line, and reports the next wake-up time. A program that does use the client library
- * receives the lines unchanged.
+ * One process of a Go program. For an ordinary Maelstrom program, this class acts as the client library: it takes the
+ * time from each input line, and reports the next wake-up time. A program that does use the client library receives the
+ * lines unchanged.
  */
 export class WasmProcess implements Child {
   private readonly name: string;
@@ -80,7 +80,7 @@ export class WasmProcess implements Child {
 
   get hint(): string | null {
     if (!this.pool.module.mayListen || this.wasi.hasReadInput) return null;
-    return "It has not read Maelstrom's messages from standard input. If it is a server that listens on a socket, write 'speaks: sockets'.";
+    return "The program has not read standard input. If it listens on a socket instead, set 'speaks: sockets'.";
   }
 
   private get pendingSync() {

@@ -91,7 +91,7 @@ describe('a Go program', { timeout: 600_000 }, () => {
 
   it('that listens on a socket instead of reading its input gets a hint', async () => {
     const { result } = await library.replay(scenario(['listen']), { pool, seed: 1 });
-    expect(result!.violations[0]!.message).toContain("write 'speaks: sockets'");
+    expect(result!.violations[0]!.message).toContain("set 'speaks: sockets'");
   });
 
   it('is blocked while its disk stalls', async () => {

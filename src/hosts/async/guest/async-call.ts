@@ -14,7 +14,7 @@ export function callAsync(receiver: unknown, args: ArrayLike<unknown> | null, st
   return call.result;
 }
 
-/** Returns the `await` expressions at which a pending promise is held up, innermost first. */
+/** Returns the `await` expressions that are blocking a pending promise, innermost first. */
 export function sitesBlocking(promise: VirtualPromise): readonly AwaitSite[] {
   const calls = new Set<AsyncCall>();
   for (let call = callOf(promise); call?.awaited != null && !calls.has(call); call = callOf(call.awaited))
@@ -26,7 +26,7 @@ function callOf(promise: VirtualPromise): AsyncCall | null {
   return promises.sourceOf(promise) as AsyncCall | null;
 }
 
-/** One call of an async function. It queues the same promise jobs as a native call. */
+/** One call of an async function. It queues the same promise jobs (microtasks) as a call to a native async function. */
 class AsyncCall {
   readonly result = promises.pending(this);
   awaited: VirtualPromise | null = null;

@@ -18,7 +18,7 @@ Object.defineProperties(AsyncFunction, { name: { value: 'AsyncFunction' }, [Symb
 
 /**
  * Async functions are compiled to plain functions. Packages such as `async` inspect a function to decide whether to await
- * it or to pass it a callback, and would wait forever for that callback.
+ * it or to pass it a callback, and would wait forever for that callback if they took an async function for a plain one.
  */
 export function identifyAsyncFunctions(): void {
   inherit(Symbol.toStringTag, 'AsyncFunction', undefined);

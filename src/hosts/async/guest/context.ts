@@ -18,8 +18,8 @@ export function bindContext<Args extends unknown[], Result>(action: (...args: Ar
 }
 
 /**
- * Like `bindContext`, but for an event loop task. Such a task starts without a context, so it is returned unchanged if
- * there is no current context.
+ * Like `bindContext`, but for an event loop task. If there is no current context, the task is returned unchanged,
+ * because tasks start without a context anyway.
  */
 export function inContext(task: () => void): () => void {
   return current.context === undefined ? task : bindContext(task);

@@ -21,7 +21,9 @@ export class DOMException extends Error {
   }
 }
 
-/** The error of a timer that expired. Its stack would hold only the runtime's frames, which are slow to capture. */
+/**
+ * Creates a timeout error without a stack trace. Capturing one is slow, and it would show only the runtime's frames.
+ */
 export function timeoutError(message: string): DOMException {
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = 0;

@@ -35,12 +35,14 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
   if (module !== null) {
     const chain = program.chains[module];
     if (chain !== undefined) sentences.push(`Import chain: ${chain}.`);
-    sentences.push(`Substitute the module or a package that imports it, with replace: { '${module}': './fake.ts' }.`);
+    sentences.push(
+      `Provide a fake for the module or for a package that imports it, as in replace: { '${module}': './fake.ts' }.`,
+    );
   }
   return { kind: 'unsupported', text: sentences.join(' ') };
 }
 
-/** Returns the member of a later Node version that the program has read, if the error is about that member. */
+/** If the error mentions an API member that the program has read but Node 20 lacks, returns that member's full name. */
 function newerMemberIn(error: unknown): string | undefined {
   if (!(error instanceof TypeError)) return undefined;
   const words = error.message.split(/\W+/);
@@ -80,7 +82,7 @@ function framesOf(error: unknown, program: ProgramInfo): readonly Frame[] {
       return line === undefined ? [] : frameAt([Number(line), Number(column) - 1], program, shown);
     });
   const awaiting = awaitFrames(current.awaitSites.get(error as object) ?? [], program);
-  // A function that throws before its first `await` has its caller on the stack already.
+  // Remove duplicates: if a function throws before its first `await`, its caller is already on the stack.
   return [...called, ...awaiting.filter(({ line }) => !called.some((each) => each.line === line))].slice(0, MAX_FRAMES);
 }
 

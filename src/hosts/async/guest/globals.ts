@@ -28,7 +28,9 @@ export const STANDARD = new RegExp(
   ].join('|')})$`,
 );
 
-/** Globals that each process sets itself, and those by which packages recognise a browser. */
+/**
+ * These globals get no stub, because each process sets them itself or because packages use them to detect a browser.
+ */
 const NOT_STUBBED = /^(process|fetch|global|navigator|localStorage|sessionStorage)$/;
 
 const below = (bound: number) => Math.floor(current.port.random() * bound);

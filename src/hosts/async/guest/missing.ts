@@ -41,10 +41,11 @@ export function missing(feature: string, module: string | null): unknown {
 }
 
 /**
- * Adds what Node provides and this implementation lacks: a stub for each function or object, and the constants.
+ * Adds the members of Node's API that this implementation lacks. Functions and objects become stubs, and constants keep
+ * their values.
  *
- * Programs see Node 20, so newer members are undefined, and packages that test for them use their fallbacks. Reading
- * one is recorded, in case the program then fails because of it.
+ * Programs see Node 20, so newer members are undefined, and packages that test for them use their fallbacks. Each read
+ * of a newer member is recorded, so that a later failure can be attributed to that member.
  */
 export function complete<Members extends object>(
   members: Members,
@@ -92,7 +93,7 @@ export function refuseOptions(feature: keyof typeof REFUSED_OPTIONS, options: un
   }
 }
 
-/** Adds properties of which only the default value is simulated. Assigning another value ends the run. */
+/** Adds properties that support only their default values. Assigning another value ends the run. */
 export function refuseChanges(owner: object, feature: string, defaults: Readonly<Record<string, unknown>>): void {
   for (const [name, usual] of Object.entries(defaults)) {
     Object.defineProperty(owner, name, {

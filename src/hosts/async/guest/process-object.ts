@@ -87,7 +87,7 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
   };
   Object.assign(process, {
     [Symbol.toStringTag]: 'process',
-    // Node converts every value that is assigned to a string.
+    // As in Node, assigned values are converted to strings.
     env: new Proxy({ ...env }, { set: (target, name, value) => Reflect.set(target, name, String(value)) }),
     argv: ['node', script],
     argv0: 'node',
@@ -143,7 +143,7 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     shutDown() {
       isStopping = true;
       if (process.emit('SIGTERM', 'SIGTERM')) return;
-      // A process that a signal ends does not emit `exit`.
+      // A process that is terminated by a signal does not emit `exit`.
       isExiting = true;
       exit();
     },

@@ -154,7 +154,7 @@ export function createProcess(
     return true;
   }
 
-  /** Emits the events with which Node ends a script that has nothing left to do. Returns false if there are none. */
+  /** Emits `beforeExit` or `exit` when a script has no work left, as Node does. Returns false if no event is due. */
   function announceExit(): boolean {
     const isListening = process.listenerCount('beforeExit') + process.listenerCount('exit') > 0;
     if (!isListening || system.hasMainFunction || state.fatal !== null || state.unhandled.size > 0) return false;
@@ -164,7 +164,10 @@ export function createProcess(
     return true;
   }
 
-  /** Node exits when no event can reach the program: with code 13 if the main function still waits, or with `exitCode`. */
+  /**
+   * Node exits when no event can reach the program. The exit code is 13 if the main function is still waiting, and
+   * `exitCode` otherwise.
+   */
   function failureAtExit(): Failure | null {
     if (state.timers.size > 0 || main === null) return null;
     const isWaiting = promises.outcomeOf(main) === null;

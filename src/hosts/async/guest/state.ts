@@ -25,7 +25,7 @@ export class UnsupportedError extends Error {
   }
 }
 
-/** A queue of callbacks. It keeps its storage, because emptying and regrowing an array on every event is slow. */
+/** A queue of callbacks. Its array never shrinks, because emptying and regrowing an array on every event is slow. */
 class TaskQueue {
   readonly #tasks: ((() => void) | null)[] = [];
   length = 0;

@@ -32,7 +32,10 @@ export interface System {
   readonly refuseChanges: typeof refuseChanges;
   /** Whether the entry point exports a main function. This is known once the entry point has been evaluated. */
   hasMainFunction: boolean;
-  /** Replaces the entry point's default export. A test file sets it to the function of the node's host. */
+  /**
+   * Replaces the entry point's default export. A test file sets this field to the main function of the host that this
+   * node runs.
+   */
   main: ((node: AsyncNode) => unknown) | null;
   /** Returns the main function that a module exports, if it has one. */
   mainIn(module: unknown): System['main'];

@@ -10,15 +10,15 @@ const LARGEST_BYTES = 256 * 2 ** 20;
 interface Mapping {
   readonly file: RegularFile;
   readonly offset: number;
-  /** The length that the program asked for, and the part of it that has memory. */
+  /** `length` is the requested length, and `size` is the number of those bytes that are backed by memory. */
   readonly length: number;
   readonly size: number;
 }
 
 /**
- * The memory-mapped files of one process. A mapping is a copy that follows every change to its file. All of the file
- * that lies within a mapping has memory, so only an access beyond the end of the file, which is an error on Linux too,
- * can miss the copy.
+ * The memory-mapped files of one process. A mapping is a copy that is updated whenever its file changes. Memory backs
+ * every byte of the file within the mapping, so an access can fall outside the copy only if it is beyond the end of the
+ * file. Such an access is an error on Linux too.
  */
 export class Mappings {
   private readonly memory: Memory;

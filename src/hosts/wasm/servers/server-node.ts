@@ -31,7 +31,7 @@ export interface ServerOptions {
   readonly logs: readonly LogPattern[];
   readonly exitCodes: readonly number[];
   readonly fileSystem: Durability;
-  /** What async programs read as `node.options`. */
+  /** The options that async programs receive in `node.options`. */
   readonly options: Readonly<Record<string, unknown>>;
 }
 
@@ -76,7 +76,8 @@ export abstract class ServerNode extends Node<Message, ServerOptions> {
       ? (run as Command)
       : (run as Record<string, Command>)[this.fixedRole]!;
     const pool = resources.module(program!);
-    if (pool === null) throw new ProgramError(`${name} cannot run ${program}, because its role runs Go packages.`);
+    if (pool === null)
+      throw new ProgramError(`${name} cannot run ${program}, because nodes with its role can run only Go packages.`);
     const variables = Object.entries({ ...VARIABLES, HOSTNAME: name, ...env });
     const environment = {
       args: [program!, ...args.map((word) => this.expand(word))],
@@ -198,7 +199,10 @@ export abstract class ServerNode extends Node<Message, ServerOptions> {
   }
 }
 
-/** Returns a host through which a driver cannot reach the server's disk. Its own disk ends with the process. */
+/**
+ * Returns a host that gives a driver its own disk instead of the server's. That disk is discarded when the process
+ * ends.
+ */
 function driverHost(host: Host): Host {
   let system: unknown = null;
   const own: Record<PropertyKey, unknown> = {

@@ -15,15 +15,18 @@ import { Sockets } from './sockets.js';
 
 /** Segments are larger than Ethernet's, as with jumbo frames, because each one costs several events. */
 const STACK = { segmentBytes: 8192, sendBufferBytes: 2 ** 20 };
-/** How often a process may be resumed in one event. Its connections to itself take no time. */
+/**
+ * The maximum number of times that a process is resumed in one event. The limit is needed because messages from a
+ * process to itself take no virtual time.
+ */
 const MOST_ROUNDS = 100_000;
 const SIGTERM = 15;
 
-/** What distinguishes one process from another of the same program. */
+/** The settings that can differ between processes of the same program. */
 export interface ProcessPlan {
   readonly environment: Environment;
   readonly log: LogReader;
-  /** The exit codes other than 0 that are no failure. */
+  /** The non-zero exit codes that do not count as a failure. */
   readonly exitCodes: readonly number[];
 }
 

@@ -48,7 +48,7 @@ class Events implements Pollable {
 
 /**
  * The system calls of a server: WASI, and the calls for sockets, syncs, locks, mappings and signals that the Go overlay
- * adds. No call but `poll_oneoff` suspends the process, so anything that waits parks only its own goroutine.
+ * adds. Only `poll_oneoff` suspends the whole process. Any other wait blocks only the calling goroutine.
  */
 export class ServerWasi extends Wasi {
   private readonly sockets: Sockets;
@@ -145,7 +145,10 @@ export class ServerWasi extends Wasi {
     super.fd_fdstat_get(fd < FIRST_POLLABLE ? fd : STDIN, result);
   }
 
-  /** The log is not a terminal, as under a service manager. A server would colour its lines for a terminal. */
+  /**
+   * Reports the log streams as sockets, as under a service manager, because a server would colour its output on a
+   * terminal.
+   */
   override fd_filestat_get(fd: number, result: number): void {
     super.fd_filestat_get(fd, result);
     if (fd !== STDIN && fd <= STDERR) this.memory.bytes[result + STATUS_TYPE_AT] = STREAM_SOCKET;

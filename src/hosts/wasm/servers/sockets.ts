@@ -22,7 +22,7 @@ export interface Pollable {
 }
 
 const [ANY, LOOPBACK] = [0, 0x7f_00_00_01];
-/** A socket drops the datagrams that exceed this number of unread ones. */
+/** A socket queues at most this many unread datagrams, and drops any further ones. */
 const QUEUED_DATAGRAMS = 256;
 
 const isLoopback = (ip: number) => ip >>> 24 === 127;
@@ -60,7 +60,10 @@ export class Sockets {
     return ip === ANY || isLoopback(ip) ? LOOPBACK : this.ip;
   }
 
-  /** Tells the stack, which knows ports but no addresses, who may connect to a port. */
+  /**
+   * Registers a port's listener with the network stack, and records whether other nodes may connect. The stack cannot
+   * decide that itself, because it tracks ports but not addresses.
+   */
   updateListeners(port: number): void {
     const { servers, loopbackOnly } = this.net;
     const listeners = [...this.tcp].filter(({ local, backlog }) => backlog !== null && local.port === port);

@@ -12,7 +12,9 @@ import type { SentRequest, SentResponse } from './handler.js';
 import { isWhole } from './messages.js';
 import { type Head, HttpParser, pairsOf } from './parser.js';
 
-/** The timeouts of Node's `fetch`. The second applies to the head of a response and to each pause in its body. */
+/**
+ * The timeouts of Node's `fetch`. The response timeout applies to the head of a response and to each pause in its body.
+ */
 const CONNECT_TIMEOUT_US = 10_000_000;
 const RESPONSE_TIMEOUT_US = 300_000_000;
 /** How much of a body is taken from the socket before the program reads it. */

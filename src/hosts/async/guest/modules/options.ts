@@ -9,13 +9,16 @@ import type * as readline from 'node:readline';
 import type * as tls from 'node:tls';
 import type * as zlib from 'node:zlib';
 
-/** The options that are refused, each with the truthy values that are accepted. Later versions of Node may add some. */
+/**
+ * Maps each unsupported option to the truthy values that are nevertheless accepted. Other keys are allowed, because
+ * later versions of Node may add options.
+ */
 type Refused<Options, Simulated extends keyof Options, WithoutEffect extends keyof Options = never> = Readonly<
   Record<Exclude<keyof Options, Simulated | WithoutEffect>, readonly unknown[]> & Record<string, readonly unknown[]>
 >;
 
 type KeepAlive = 'keepAlive' | 'keepAliveInitialDelay';
-/** TLS is plain text, as the manual says, so certificates and sessions play no part. */
+/** Simulated TLS connections are not encrypted, so the options for certificates and sessions have no effect. */
 type Certificates =
   | keyof tls.SecureContextOptions
   | 'secureContext'

@@ -12,7 +12,7 @@ const BY_TAG =
   'Uint8Array Uint8ClampedArray Uint16Array Uint32Array Float32Array Float64Array BigInt64Array BigUint64Array';
 const BOXED = ['Number', 'String', 'Boolean', 'BigInt', 'Symbol'];
 
-/** `util.types`, as far as an object's tag reveals its type. */
+/** An implementation of `util.types` that infers an object's type from its tag. */
 export const types: Readonly<Record<string, Test>> = {
   ...Object.fromEntries(BY_TAG.split(' ').map((tag) => [`is${tag}`, (value: unknown) => tagOf(value) === tag])),
   ...Object.fromEntries(BOXED.map((tag) => [`is${tag}Object`, (value: unknown) => tagOf(value) === tag])),

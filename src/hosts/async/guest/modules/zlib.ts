@@ -15,7 +15,7 @@ const ERRORS: Readonly<Record<number, string>> = {
   '-5': 'Z_BUF_ERROR',
 };
 
-/** Whether each format compresses, and how zlib selects its header through the number of window bits. */
+/** For each format: whether it compresses, and a function that adjusts the window bits so that zlib uses its header. */
 const FORMATS = {
   Deflate: [true, (bits: number) => bits],
   Inflate: [false, (bits: number) => bits],

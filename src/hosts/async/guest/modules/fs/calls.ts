@@ -53,7 +53,9 @@ function decoded(bytes: Buffer, encoding: Options['encoding']): string | Buffer 
 const offsetOf = (position: unknown) =>
   position === null || position === undefined || Number(position) < 0 ? null : Number(position);
 
-/** Returns the part of a buffer and the file offset from `(offset, length, position)` or from an object with those. */
+/**
+ * Parses `(offset, length, position)`, or an object with these fields, into a slice of the buffer and a file offset.
+ */
 function rangeOf(buffer: Buffer, args: readonly unknown[]): readonly [Buffer, number | null] {
   const [first] = args;
   const named = typeof first === 'object' && first !== null ? (first as Record<string, unknown>) : null;

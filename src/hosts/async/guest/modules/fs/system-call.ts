@@ -19,8 +19,8 @@ export interface Options {
 }
 
 /**
- * Matches Linux's system directories, which are empty on a simulated node, as they nearly are in a minimal container.
- * If a program fails because a file there is missing, the run is inconclusive.
+ * Matches Linux's system directories, which are empty on a simulated node and nearly empty in a minimal container. If a
+ * program fails because a file there is missing, the run is inconclusive.
  */
 const SYSTEM_PATH = /^\/(bin|etc|lib|lib64|proc|sbin|sys|usr)(\/|$)/;
 

@@ -4,7 +4,7 @@ import type { Socket } from '../net/socket.js';
 
 type Fields = Record<string, string | string[] | undefined>;
 
-/** The fields of which Node keeps only the first value. */
+/** If one of these header fields is repeated, Node keeps only its first value. */
 const SINGLE = new RegExp(
   '^(age|authorization|content-(length|type)|etag|expires|from|host|if-(un)?modified-since|last-modified|location|' +
     'max-forwards|proxy-authorization|referer|retry-after|server|user-agent)$',

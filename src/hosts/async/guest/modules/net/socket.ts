@@ -12,7 +12,10 @@ const KEEP_ALIVE = { idleUs: 7_200_000_000, intervalUs: 1_000_000, probes: 10 };
 /** Set by `node:http`, so that traces also name the requests of clients that use sockets directly. */
 export const labelling: { create: (() => Labeller) | null } = { create: null };
 
-/** An option of `node:http`, whose clients must learn that a node has a `node.http` handler. */
+/**
+ * The `node:http` client sets this option, so that its socket connects to the peer's `node.http` handler if there is
+ * one.
+ */
 export const SPEAKS_HTTP = Symbol('speaks HTTP');
 
 export interface Options extends DuplexOptions {
@@ -61,7 +64,7 @@ export class Socket extends Duplex {
   #keepAliveUs: number | null = null;
   #wantsData = true;
   #hasEnded = false;
-  /** The peer has reset the connection after its end of stream. Only a write notices that. */
+  /** True if the peer ended its stream and then reset the connection. Only a write reports this reset. */
   #isBroken = false;
   #hadError = false;
 

@@ -29,7 +29,7 @@ const SERIAL =
 class Client implements Labeller {
   readonly socket: Socket;
   readonly prefix: string;
-  /** The SET statements that the session must have seen before it serves this client. */
+  /** The SET statements that the session must execute before it serves this client. */
   readonly settings: string[] = [];
   /** The text of each prepared statement, by name. */
   readonly #statements = new Map<string, string>();
@@ -68,7 +68,7 @@ class Client implements Labeller {
   }
 }
 
-/** Messages up to a Query, Sync or Flush. Null stands for the end of the connection. */
+/** A client's messages up to the next Query, Sync or Flush. Null stands for the end of the connection. */
 interface Batch {
   readonly client: Client;
   readonly messages: readonly WireMessage[] | null;

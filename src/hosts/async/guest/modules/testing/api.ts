@@ -6,11 +6,14 @@ export const TEST_ROLE = 'test';
 /** A node's program: a main function, or a function that imports a script or a file with a main function. */
 export type HostProgram = (node: AsyncNode) => unknown;
 
-/** What the body of a test can do to its hosts. A name stands for all nodes of a host, or for one, such as `api2`. */
+/**
+ * The operations with which a test controls its hosts. A host's name selects all of its nodes, and a node's name, such
+ * as `api2`, selects one node.
+ */
 export interface Simulated {
   /** The node that runs the test. */
   readonly node: AsyncNode;
-  /** Cuts the power. Unsynced writes are lost, and peers are not told. */
+  /** Cuts the power. Unsynced writes are lost, and peers are not notified. */
   crash(host: string): Promise<void>;
   /** Sends SIGKILL. Connections are closed, and files are kept. */
   kill(host: string): Promise<void>;

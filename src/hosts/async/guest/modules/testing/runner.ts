@@ -1,10 +1,13 @@
 // Stands in for `vitest` and `node:test` in the nodes of a test. Suites are entered, because they may contain the
-// simulation. Other tests and hooks are the test runner's business, and do nothing here.
+// simulation. Other tests and hooks do nothing here, because the real test runner runs them.
 import { system } from '../support.js';
 
 type Action = (...args: unknown[]) => unknown;
 
-/** Returns a function that also has any modifier, as in `it.skip`, `it.each(rows)` or `it.skipIf(condition)`. */
+/**
+ * Wraps a function so that it accepts any chained modifier, such as `it.skip`, `it.each(rows)` or
+ * `it.skipIf(condition)`.
+ */
 function chainable(action: Action): Action {
   const each = (rows: readonly unknown[]) => (name: unknown, body: Action) => {
     for (const row of rows) action(name, () => body(...[row].flat()));

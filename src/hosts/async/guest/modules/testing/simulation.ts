@@ -26,7 +26,7 @@ export const check = system.missing('check inside a simulation', null);
 async function runTest(node: AsyncNode, { hosts, within = DEFAULT_WITHIN_MS }: SimulationSetup, body: SimulationBody) {
   const sim = controlsOf(node, [...Object.keys(hosts), TEST_ROLE]);
   const late = sim.sleep(within).then(() => {
-    throw new Error(`The test did not finish within ${within} ms of virtual time. Raise 'within' if it needs longer.`);
+    throw new Error(`The test did not finish within ${within} ms of virtual time. To allow more time, raise 'within'.`);
   });
   // Wait for a millisecond, so that the hosts start before the body runs.
   await Promise.race([sim.sleep(1).then(() => body(sim)), late]);
