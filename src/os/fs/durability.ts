@@ -1,5 +1,5 @@
 /**
- * Decides what a crash leaves of the changes to files.
+ * Decides which changes to files survive a crash.
  *
  * - Syncing a file makes its own writes durable, but not the writes to other files.
  * - Of the changes that were not synced, each file and each directory keeps a prefix, which is often empty. The last

@@ -3,7 +3,7 @@
  * its page cache.
  *
  * The disk first discards the records that it had not persisted, as it does for any log. A sync persists the whole log,
- * so recovery drops more records to give each file only the guarantee of its own syncs.
+ * but should protect only the synced file, so recovery then drops further records.
  */
 import type { Log } from '../../sim/disk/disk-types.js';
 import { drawIndex, type RandomStream, randomStream } from '../../sim/random/random.js';
@@ -13,8 +13,8 @@ import { FILE_LIMITS } from './limits.js';
 import { type Change, FIRST_INODE, FileTree } from './tree.js';
 
 /**
- * The first record after each crash. Its seed decides which of the unsynced changes that follow survive the next crash,
- * so that every later recovery reaches the same result.
+ * The first record after each crash. Its seed selects the unsynced changes that will survive the next crash. The seed
+ * is stored so that every later recovery reaches the same result.
  */
 interface Start {
   readonly op: 'start';
@@ -109,8 +109,8 @@ export class Storage {
   }
 
   /**
-   * Flips one bit that a write left in an existing file. The write is the last one up to this index, or else the first
-   * one after it.
+   * Flips one bit in the data of a write to a file that still exists. It chooses the last such write at or before
+   * `index`, or else the first one after `index`.
    *
    * @returns false if no file has any data
    */

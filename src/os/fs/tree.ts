@@ -83,7 +83,7 @@ export type Change = { readonly path: string } & (DataChange | DirectoryChange);
 export const WORKING_DIRECTORY = 'home';
 /** The inode numbers below this one belong to the directories that exist from the start. */
 export const FIRST_INODE = 4;
-/** The inode numbers from this one belong to installed files. */
+/** Installed files have inode numbers that start at this value. */
 const FIRST_INSTALLED = 2 ** 30;
 
 export class FileTree {

@@ -19,7 +19,7 @@ export interface Segment {
   /** How often the receiver's buffer has filled up, and how often it has been drained. Absent until it first fills. */
   readonly $full?: number;
   readonly $drained?: number;
-  /** What the data means to the application, such as `POST /charges`. */
+  /** An application-level summary of the data, such as `POST /charges`. */
   readonly summary?: string;
   readonly data?: unknown;
 }

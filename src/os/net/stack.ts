@@ -102,8 +102,9 @@ export class NetStack {
   }
 
   /**
-   * Returns what the operating system still has to deliver when the process ends. The first call fixes the result, so
-   * anything that the process writes afterwards is discarded. This method sends nothing and starts no timer.
+   * Returns what the operating system still has to deliver when the process ends. The result is computed once, at the
+   * first call, so anything that the process writes afterwards is discarded. This method sends nothing and starts no
+   * timer.
    */
   orphans(): readonly OrphanedConnection[] {
     this.#orphans ??= [...this.#connections.values()].flatMap((connection) => connection.orphan() ?? []);

@@ -32,9 +32,9 @@ export interface ConnectionListener {
 
 /** Names the segments of an application protocol in traces and triggers. */
 export interface Labeller {
-  /** Sees the data of each segment that arrives, in order. */
+  /** Called with the data of each incoming segment, in order. */
   received(bytes: Uint8Array): void;
-  /** Sees the data of each new segment that leaves, in order. Returns null for a segment that starts no message. */
+  /** Called with the data of each new outgoing segment, in order. Returns null for a segment that starts no message. */
   label(bytes: Uint8Array): { readonly type: string; readonly summary: string } | null;
 }
 
