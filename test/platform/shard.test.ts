@@ -29,8 +29,8 @@ describe('--shard auto', () => {
     ['auto', { JOB_COMPLETION_INDEX: '0' }, 'how many shards'],
     ['auto', slurm(2, 2, 2), 'how many shards'],
     ['auto', slurm(1, 1, 5, 3), 'how many shards'],
-    ['auto/8', { JOB_COMPLETION_INDEX: '8' }, 'not one of 8 shards'],
-    ['auto/8', { JOB_COMPLETION_INDEX: 'x' }, 'not one of 8 shards'],
+    ['auto/8', { JOB_COMPLETION_INDEX: '8' }, 'not a valid index for 8 shards'],
+    ['auto/8', { JOB_COMPLETION_INDEX: 'x' }, 'not a valid index for 8 shards'],
     ['auto/0', gitlab, 'takes i/n, auto or auto/n'],
   ])('refuses %s in %j', (text, environment, message) => {
     expect(() => shardOf(text, environment)).toThrow(message);

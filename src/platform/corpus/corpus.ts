@@ -46,7 +46,7 @@ export class Corpus {
 
   /**
    * Returns true if a scenario will still run after it is saved in this directory. A scenario with external programs
-   * may not, because their paths are relative to the scenario file.
+   * may fail to run there, because the programs' paths are relative to the scenario file.
    */
   accepts({ scenario, source }: Subject): boolean {
     return !scenario.protocol.runsPrograms || this.holds(source.file);

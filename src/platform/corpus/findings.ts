@@ -161,8 +161,8 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
   const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
   if (!corpus?.accepts(subject)) return unsaved;
   const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
-  // Rerun the new finding without a time limit, so that its counterexample is not lost on a slow machine. Its run is
-  // known to end.
+  // Rerun the new finding without a time limit, so that its counterexample is not lost on a slow machine. The rerun
+  // cannot hang, because the same run has already finished once.
   const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
   try {
     const added = await corpus.add({ name: subject.scenario.name, property, text }, again);

@@ -19,7 +19,7 @@ export interface HuntPosition {
 export const START: HuntPosition = { next: 1, marks: [] };
 
 const FILE = 'hunts.json';
-const HINT = 'Remove it to start the hunts again.';
+const HINT = 'Delete the file to restart the hunts from the beginning.';
 /**
  * The lock is held only for one read and one write, so a lock older than this must have been left by a process that
  * died.

@@ -30,7 +30,7 @@ export function findHistories(paths: readonly string[]): readonly string[] {
 function historiesBehind(path: string): readonly string[] {
   if (path === '-') return [path];
   if (!isPattern(path) && !existsSync(path))
-    throw noSuchFile(path, 'A run writes a history with: splitbrain run FILE --seed N --history out.ndjson');
+    throw noSuchFile(path, 'To record a history, run: splitbrain run FILE --seed N --history out.ndjson');
   const found = expand(forwardSlashes(path), historyFile);
   if (found instanceof UsageError) throw found;
   if (found.length === 1 && found[0] === forwardSlashes(path)) return found;
@@ -38,7 +38,7 @@ function historiesBehind(path: string): readonly string[] {
   if (chosen.length === 0)
     throw new UsageError(
       `There is no history in ${path}.`,
-      'Histories end in .edn, .json, .jsonl, .ndjson, .log or .txt, also with .gz.',
+      'The name of a history file must end in .edn, .json, .jsonl, .ndjson, .log or .txt, optionally followed by .gz.',
     );
   return chosen;
 }

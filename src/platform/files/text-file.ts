@@ -42,7 +42,7 @@ export function readText(file: string): string {
 }
 
 function hintFor(missing: string): string | undefined {
-  return /\.json$/i.test(missing) ? 'A run writes a report with: splitbrain run --reporter json=FILE' : undefined;
+  return /\.json$/i.test(missing) ? 'To create a report, run: splitbrain run --reporter json=FILE' : undefined;
 }
 
 /** Decodes a stream of bytes incrementally. Its methods throw `EncodingProblem` on invalid input. */

@@ -61,7 +61,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
   };
 }
 
-/** The changes that select this scenario from its file. */
+/** Returns the overrides, variant and bug that produce this scenario from its file. */
 export function changesOf({ flags, variant, bug }: Scenario): Changes {
   const overrides = Object.entries(flags).map(([path, value]) => ({ path, value }));
   return { overrides, variant, bug: bug?.name ?? null };

@@ -75,7 +75,10 @@ function refuseOtherOrigin(shard: AnyShard, first: AnyShard, runId: string | und
   }
   if (shard.version !== first.version) {
     const message = `${shard.file} was written by splitbrain ${shard.version}, and ${first.file} by ${first.version}.`;
-    throw new UsageError(message, 'Runs of different versions may differ: run all shards with the same one.');
+    throw new UsageError(
+      message,
+      'Different versions may give different results. Run all shards with the same version.',
+    );
   }
   if (shard.build !== first.build) {
     throw new UsageError(
@@ -128,7 +131,7 @@ function differenceOf({ shard: a }: ShardReport, { shard: b }: ShardReport): str
   const files = (sources: typeof a.sources) => sources.map(({ file }) => file).join(', ');
   if (files(a.sources) !== files(b.sources)) return `one ran ${files(a.sources)}, the other ${files(b.sources)}`;
   const changed = a.sources.find(({ text }, index) => text !== b.sources[index]!.text);
-  return changed === undefined ? null : `${changed.file} had different content in each of them`;
+  return changed === undefined ? null : `${changed.file} had different contents in the two shards`;
 }
 
 function seedsFlag(seeds: string | null): string {

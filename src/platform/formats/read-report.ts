@@ -11,7 +11,7 @@ import { migrate, type Stored, storedFormats } from './stored-format.js';
 const HINTS = {
   shard: 'merge reads the files written by `splitbrain run --shard i/n --reporter json=FILE`.',
   hunt: 'merge reads the files written by `splitbrain hunt --shard i/n --reporter json=FILE`.',
-  sweep: 'Comparisons read the files written by `splitbrain run --reporter json=FILE`, or by `merge`.',
+  sweep: 'To create a report for comparison, use `splitbrain run --reporter json=FILE` or `merge`.',
 };
 
 /**
@@ -20,7 +20,7 @@ const HINTS = {
  * @throws UsageError if the file is missing, is not a report, or has a newer schema
  */
 export function readReport(file: string, hint = HINTS.shard): Stored {
-  const stored = readJson(file, 'It is empty: did that shard end early?');
+  const stored = readJson(file, 'The file is empty: did that shard end early?');
   if (!v.is(v.object({ tool: v.object({ name: v.literal('splitbrain') }) }), stored)) {
     throw new UsageError(`${file} is not a splitbrain report.`, hint);
   }

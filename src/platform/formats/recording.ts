@@ -12,7 +12,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { jsonLines } from './json-lines.js';
 import { readTrace, settingOfTrace } from './trace-file.js';
 
-/** The most bytes of JSON that a page unpacks. A browser's strings are limited to about 512 MB. */
+/** The maximum size of the JSON that a page unpacks, in bytes. A browser's strings are limited to about 512 MB. */
 const MOST_BYTES = 400 * 2 ** 20;
 const ROWS_PER_CHUNK = 10_000;
 
@@ -47,7 +47,8 @@ export function recordingOf(
     regions: scenario.regions ?? {},
     endUs: result.virtualTimeUs,
   };
-  // In real time, the host polls each program every millisecond. The polls are not events of the program.
+  // In real time, the host polls each program every millisecond. Omit these polls, because they are not events of the
+  // program.
   const trace = record!.trace.filter(({ kind, timer }) => !(runsPrograms && kind === 'timeout' && timer === 'Look'));
   return pack(run, trace, 'Shorten the run with --set run.for=DURATION.');
 }
@@ -71,7 +72,7 @@ export function orderOfTrace(file: string): Order {
   const recording = pack(
     run,
     trace,
-    `Save its beginning with: splitbrain replay ${file} --until DURATION --trace FILE`,
+    `To save only the start of the trace, run: splitbrain replay ${file} --until DURATION --trace FILE`,
   );
   return {
     file: '',

@@ -27,7 +27,7 @@ export function refuseChangingTrace(flags: { readonly [Name in 'seed' | 'set' | 
   const flag = (['seed', 'set', 'variant', 'bug'] as const).find((name) => flags[name] !== undefined);
   if (flag === undefined) return;
   throw new UsageError(
-    `A trace holds one finished run: --${flag} cannot change it.`,
+    `A trace records a run that has already finished, so --${flag} cannot change it.`,
     'Name the scenario file instead.',
   );
 }
@@ -96,7 +96,7 @@ function problemOf(value: unknown, previous: TraceRow | undefined): string | nul
 /** The leader roles of the built-in protocols. A saved trace does not name its protocol. */
 const LEADER_ROLES = ['leader', 'primary', 'head', 'coordinator'];
 
-/** Describes the run of a saved trace, as far as its events show. */
+/** Infers a description of the run from the events of a saved trace. */
 export function settingOfTrace(trace: readonly TraceRow[], file: string): TraceSetting {
   const roles = new Set(trace.flatMap(({ kind, role }) => (kind === 'role' ? [role] : [])));
   const names = new Set(

@@ -34,7 +34,7 @@ export function createLab(nameOrPath: string, options: CreateLabOptions = {}): C
   const { submit } = lab.languages[language]!;
   const missing = submit.find((file) => !files.has(file));
   if (missing !== undefined)
-    throw new UsageError(`The lab ${lab.lab} has no skeleton languages/${language}/${missing}.`);
+    throw new UsageError(`The lab ${lab.lab} is missing the skeleton file languages/${language}/${missing}.`);
   const taken = [...files.keys()].map((file) => join(directory, file)).find((file) => existsSync(file));
   if (taken !== undefined)
     throw new UsageError(`${taken} already exists.`, 'Choose a different directory with -o DIRECTORY.');

@@ -34,7 +34,7 @@ export interface GradingPlan extends Pick<CommonOptions, 'signal' | 'onWarning'>
 type Outcomes = ReadonlyMap<string, ScenarioOutcome>;
 
 /**
- * Grades one submission. Returns null if it has no mark, because grading was interrupted or kept being killed.
+ * Grades one submission. Returns null if grading was interrupted, or if the grader process was killed repeatedly.
  *
  * @param name the submission's folder in the output directory
  */
@@ -96,7 +96,7 @@ interface Places {
   readonly output: string | null;
 }
 
-/** Writes the page and the schedule of a failure, and returns the ways to see the failure again. */
+/** Writes the page and the schedule of a failure, and returns the command to reproduce it and the page's path. */
 async function writeFeedback(
   { seed, reproduction, order, artifact }: ScenarioOutcome,
   { stage, scenario, runnable, output }: Places,
@@ -159,7 +159,7 @@ async function runStages(grader: GraderProcess, language: string, plan: GradingP
       const outcome: ScenarioOutcome | null =
         blocker === null
           ? await grader.grade({ file: fileOf(name), seeds, labFiles: own, search })
-          : { reason: `Not run, because ${blocker} must pass first.`, isSkipped: true };
+          : { reason: `This scenario was skipped, because ${blocker} must pass first.`, isSkipped: true };
       if (outcome === null) return null;
       outcomes.set(name, outcome);
       if (outcome.isUnloadable || (outcome.reason !== null && lab.required.includes(name))) blocker ??= name;
@@ -169,7 +169,7 @@ async function runStages(grader: GraderProcess, language: string, plan: GradingP
   return outcomes;
 }
 
-/** Returns the path, or null if it could not be written. A mark does not depend on its feedback files. */
+/** Returns the path, or null if it could not be written. Failing to write a feedback file does not affect the grade. */
 async function written(path: string, write: (path: string) => unknown, plan: GradingPlan): Promise<string | null> {
   try {
     await write(path);

@@ -13,7 +13,9 @@ const WALL_CLOCK_FACTOR = 10;
 const OUTSIDE_SIGNALS: readonly (NodeJS.Signals | null)[] = ['SIGKILL', 'SIGTERM', 'SIGHUP', 'SIGINT'];
 const ATTEMPTS = 3;
 
-/** The machine killed every attempt to grade a scenario, so the submission has no mark. */
+/**
+ * Thrown if an outside signal killed the grader process in every attempt at a scenario. The submission gets no grade.
+ */
 export class KilledError extends Error {}
 
 export interface GraderSettings {
@@ -45,7 +47,7 @@ export class GraderProcess {
       if (this.settings.signal?.aborted) break;
       if (typeof end !== 'string') return end;
       if (attempt === ATTEMPTS)
-        throw new KilledError(`its process was killed by ${end} ${ATTEMPTS} times in ${request.file}`);
+        throw new KilledError(`${end} killed the grader process in all ${ATTEMPTS} attempts to run ${request.file}`);
     }
     return null;
   }

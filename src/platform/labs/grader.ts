@@ -1,6 +1,6 @@
 /**
- * The entry point of the process that grades one submission. Unlike the worker pool of a sweep, this process keeps even
- * the submission's top-level code out of the calling process.
+ * The entry point of the process that grades one submission. In contrast to a sweep, the calling process runs none of
+ * the user's code, not even its top-level statements.
  */
 import { UsageError } from '../../options/usage-error.js';
 import { resetResponseTimeout } from '../hosts/programs/launcher.js';

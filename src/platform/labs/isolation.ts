@@ -14,7 +14,7 @@ import { loadEsbuild } from '../hosts/async/tools.js';
 import { importUserFile } from '../load/custom-protocol.js';
 import { importsOf } from '../load/imports.js';
 
-/** The modules of Node through which a node cannot reach another node or an earlier incarnation. */
+/** The Node.js modules that a submission may import. They give no access to other nodes or to earlier incarnations. */
 const PURE_MODULES = ['assert', 'assert/strict', 'buffer', 'crypto', 'events', 'path', 'util'];
 
 /**
@@ -28,7 +28,7 @@ type Exports = Readonly<Record<string, unknown>>;
 /** The submission's modules that a protocol uses. */
 export interface CompiledSubmission {
   readonly files: readonly string[];
-  /** Evaluates the files anew, and returns the exports of each. */
+  /** Evaluates the files again, and returns the exports of each. */
   readonly evaluate: () => readonly Exports[];
 }
 

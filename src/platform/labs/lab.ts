@@ -39,7 +39,7 @@ const manifest = v.strictObject({
   stages: someOf(someOf(points)),
   /** Scenarios that a submission must pass before the later scenarios of the same stage are run. */
   required: v.optional(v.array(name), []),
-  /** For each scenario whose orders of events are searched too, the number of steps in each kind of search. */
+  /** The scenarios that also get a search of event orderings, with the number of steps for each kind of search. */
   search: v.optional(
     v.record(name, v.strictObject({ reorder: v.optional(points), partition: v.optional(points) })),
     {},
@@ -65,12 +65,15 @@ export function openLab(given: string): Lab {
   const lab = { ...readManifest(directory), directory };
   const names = Object.values(lab.stages).flatMap(Object.keys);
   const unknown = [...lab.required, ...Object.keys(lab.search)].find((each) => !names.includes(each));
-  if (unknown !== undefined) throw new UsageError(`${join(directory, MANIFEST)}: ${unknown} is in no stage.`);
+  if (unknown !== undefined)
+    throw new UsageError(`${join(directory, MANIFEST)}: the scenario ${unknown} is not listed in any stage.`);
   for (const language of Object.keys(lab.languages)) {
     const files = labFiles(lab, language);
     const missing = scenarioFiles(lab, language).find((file) => !files.has(file));
     if (missing !== undefined)
-      throw new UsageError(`${join(directory, MANIFEST)}: ${missing} does not exist for ${language}.`);
+      throw new UsageError(
+        `${join(directory, MANIFEST)}: the scenario file ${missing} is missing for the language ${language}.`,
+      );
   }
   return lab;
 }

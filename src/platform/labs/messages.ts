@@ -9,11 +9,11 @@ export interface GraderRequest {
   readonly seeds: string | undefined;
   /** The files in the workspace that belong to the lab and not to the submission. */
   readonly labFiles: readonly string[];
-  /** The lengths of the searches that follow if the seeds pass. */
+  /** The number of steps for each kind of search. The searches run only if the seeds pass. */
   readonly search: Lab['search'][string];
 }
 
-/** The command that shows a failure again, apart from the path of the scenario. */
+/** The command that reproduces a failure, without the scenario's path. */
 export interface Reproduction {
   readonly command: 'replay' | 'run';
   readonly flags: readonly string[];

@@ -4,7 +4,7 @@ import type { Host } from '../../sim/node.js';
 const BUILT_IN = { Array, console, Date, Function, JSON, Map, Math, Number, Object, process, Set, String, Symbol };
 
 /**
- * Watches the objects that all nodes can reach although each has its own variables: built-in objects, the library's
+ * Watches the objects that remain shared even though each node has its own variables: built-in objects, the library's
  * classes, and the options and node lists of a run.
  */
 export class SharedObjects {
@@ -30,8 +30,8 @@ export class SharedObjects {
   }
 
   /**
-   * Deletes the values that were added to the objects, and returns their names. Functions stay, because a helper such
-   * as `Array.prototype.last` holds no state.
+   * Deletes the values that were added to the objects, and returns their names. Added functions are kept, because a
+   * helper such as `Array.prototype.last` holds no state.
    */
   takeAdditions(): readonly string[] {
     const added: string[] = [];

@@ -12,7 +12,7 @@ import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
 
 /** One variant of a lab's scenario, loaded with a submission. */
 export interface Trial {
-  /** The scenario that decides the mark. Its nodes share no memory. */
+  /** The scenario that determines the grade. Its nodes share no memory. */
   readonly graded: Subject;
   /** The scenario as `run` and `replay` load it. Use it only inside `Submission.asOrdinary`. */
   readonly ordinary: Subject;
@@ -69,7 +69,7 @@ export class Submission {
     return { graded, ordinary, changedVariables: () => [...this.watchers.get(file)!(), ...this.globals.names] };
   }
 
-  /** Runs work in which the submission sees the process's own globals. */
+  /** Runs `work` while the submission uses the process's real globals instead of isolated ones. */
   asOrdinary<Result>(work: () => Promise<Result>): Promise<Result> {
     return this.globals.visibleIn(work);
   }

@@ -26,8 +26,8 @@ const EXHAUSTIVE_SHARE = 0.02;
 
 /**
  * Searches orders of events for a fixed number of steps: the shortest deviations exhaustively, and then random walks. If
- * it finds a counterexample, sends the outcome and returns false. Only a run that the kernel repeats on isolated nodes
- * with accurate clocks costs points.
+ * it finds a counterexample, sends the outcome and returns false. A counterexample costs points only if the kernel
+ * reproduces it on isolated nodes with accurate clocks.
  *
  * @param variants the number of trials that share the steps
  */
@@ -80,7 +80,7 @@ async function sendCounterexample(
   await send({ kind: 'outcome', outcome: { reason: reasonOf(violation), text, order, artifact } });
 }
 
-/** Returns null if the explorer cannot follow the design, for example because it sends timestamps. */
+/** Returns null if the explorer cannot handle the submission, for example because its messages contain timestamps. */
 async function finished(turns: Interruptible<Schedule | null>, { send }: Grading): Promise<Schedule | null> {
   try {
     for (;;) {

@@ -53,7 +53,7 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
   if (result.verdict === 'pass') return true;
   const failure = result.evidence.firstFailure;
   const reason = failure === null ? (firstReason(result) ?? result.verdict) : reasonOf(failure.violation);
-  // The mark is sent first, so that it does not depend on the reruns for the feedback.
+  // Send the outcome first, so that the grade does not depend on the reruns that produce the feedback.
   await send({ kind: 'outcome', outcome: { reason, ...(failure && { seed: failure.seed }) } });
   if (failure !== null) await sendFeedback(grading, result, failure.seed);
   submission.sharedObjects.takeAdditions();

@@ -60,7 +60,7 @@ function readBase(file: string, place: string): string {
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const hint = error.hint?.includes('list scenarios')
-      ? 'The path is relative to the file that contains it.'
+      ? 'A path in `extends` is relative to the file in which it is written.'
       : error.hint;
     throw new UsageError(`${place}: cannot extend this file. ${error.message}`, hint);
   }

@@ -50,7 +50,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   const flag = (['seed', 'set', 'variant', 'bug', 'strict'] as const).find((name) => options[name] !== undefined);
   if (flag !== undefined) {
     throw new UsageError(
-      `An artifact is self-contained: --${flag} cannot change it.`,
+      `An artifact describes one exact run, so --${flag} cannot change it.`,
       'Name the scenario file instead.',
     );
   }

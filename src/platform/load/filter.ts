@@ -49,7 +49,7 @@ export function applyFilter(
   if (matching.length === 0) {
     const flags = [...(grep === null ? [] : [`--grep '${grep}'`]), ...tag.map((each) => `--tag '${each}'`)];
     throw new NothingSelected(
-      [`No scenario matches ${flags.join(' ')} (${scenarios.length} found).`, ...unknown].join('\n'),
+      [`No scenario matches ${flags.join(' ')} (searched ${scenarios.length} in total).`, ...unknown].join('\n'),
     );
   }
   for (const text of unknown) onWarning?.(`warning: ${text}`);

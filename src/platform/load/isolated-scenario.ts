@@ -10,7 +10,7 @@ import { watchModuleState } from './module-state.js';
 
 const known = new WeakMap<Subject, Promise<Isolation | null>>();
 
-/** Returns null if the scenario has no user's classes, or if their file cannot be evaluated once per node. */
+/** Returns null if the scenario has no user-defined classes, or if their file cannot be evaluated once per node. */
 export function isolationOf(subject: Subject): Promise<Isolation | null> {
   if (!known.has(subject)) known.set(subject, isolate(subject));
   return known.get(subject)!;

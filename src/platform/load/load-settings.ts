@@ -9,7 +9,9 @@ export const userCode: {
   beforeLoad: ((path: string) => void) | null;
   /** The binary of each Go package that has been built in this revision. Workers receive these from their parent. */
   goBuilds: Record<string, string>;
-  /** Whether long builds report their progress on standard error. A library must not write there. */
+  /**
+   * Whether long builds report their progress on standard error. This is false when splitbrain is used as a library.
+   */
   showsBuilds: boolean;
   /** While this is positive, the process only validates scenarios with users' code, and its workers run them. */
   delegations: number;

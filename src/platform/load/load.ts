@@ -53,8 +53,8 @@ export async function loadSource(
     return loadScenarios({ file, text, registry, ...changes });
   };
   const first = read(await protocolsNamedIn([text, ...changes.overrides.map(({ value }) => value)]));
-  // If there are errors, retry with all protocols loaded. A suggestion may name any protocol, and unusual YAML may have
-  // hidden the protocol's name.
+  // If there are errors, retry with all protocols loaded. The error message may need to suggest any of them, and the
+  // text search may have missed a protocol's name in unusual YAML.
   const { scenarios, problems, warnings } = first.problems.length === 0 ? first : read(await allProtocols());
   const unlinked = problems.length === 0 && programs ? await linkProblem(programs.servers, source, changes) : null;
   if (unlinked !== null)

@@ -118,7 +118,7 @@ export function onlySubject({ subjects, sources }: Selection, command: string): 
   if (subjects.length === 1) return subjects[0]!;
   if (sources.length > 1) {
     throw new UsageError(
-      `${command} takes one scenario, not the ${subjects.length} of ${sources.length} files.`,
+      `${command} takes one scenario, but found ${subjects.length} scenarios in ${sources.length} files.`,
       'Name a file.',
     );
   }

@@ -6,7 +6,7 @@ import type * as Esbuild from 'esbuild';
 import { packageRoot } from '../files/package-root.js';
 
 // TypeScript is compiled with esbuild on every version of Node, because Node's own type stripping rejects enums and
-// parameter properties. A file that loads on one machine then loads on all.
+// parameter properties. As a result, the same files load on every version.
 
 /** Whether Node strips types itself (22.18 or later). Our Node type declarations predate this feature. */
 export function loadsTypeScript(): boolean {

@@ -6,7 +6,7 @@ import type { Problem } from '../../scenario/text/problem.js';
 import { problemWithPath } from '../hosts/programs/programs.js';
 import { loadSource, type ScenarioSource } from '../load/load.js';
 
-// Errors in the terms of the command line. The user has never seen the scenario that is generated from it.
+// Reports errors in terms of command-line flags, because the user never sees the scenario that is generated from them.
 
 /** The flag that sets each field of the generated scenario. */
 const flagsByField: Readonly<Record<string, string>> = {
@@ -24,7 +24,7 @@ const flagsByField: Readonly<Record<string, string>> = {
 };
 
 /**
- * Checks the value of `--bin`. A Go package is built.
+ * Checks the value of `--bin`. If it names a Go package, the check builds that package.
  *
  * @throws UsageError if the program cannot run
  */

@@ -8,16 +8,12 @@ export const testFlags: readonly (readonly [syntax: string, about: string, prese
   ['--nodes <names>', 'comma-separated node names, numbered from n0 or n1'],
   ['--concurrency <n>', 'number of clients; 2n means two per node', '1n'],
   ['--time-limit <seconds>', 'duration of the workload', '60'],
-  ['--rate <n>', 'requests per second of all clients together', '5'],
+  ['--rate <n>', 'total requests per second across all clients', '5'],
   ['--latency <ms>', 'mean latency between nodes', '0'],
   ['--latency-dist <name>', 'constant, uniform or exponential', 'constant'],
   ['--topology <name>', 'grid, line, total, tree, tree2, tree3 or tree4', 'grid'],
   ['--nemesis <faults>', 'faults to inject; the only one is partition'],
-  [
-    '--nemesis-interval <seconds>',
-    'mean time between the start and the end of a partition, and between partitions',
-    '10',
-  ],
+  ['--nemesis-interval <seconds>', 'mean duration of a partition, and of the interval between partitions', '10'],
   ['--availability <fraction>', 'the fraction of requests that must succeed, from 0 to 1, or total'],
   ['--consistency-models <names>', 'comma-separated isolation levels for transactions', 'strict-serializable'],
   ['--key-count <n>', 'number of keys in use at a time', '10'],
@@ -43,14 +39,14 @@ export const unsupportedFlags: Readonly<Record<string, string>> = {
   '--strict-host-key-checking': NO_SSH,
   '--no-ssh': NO_SSH,
   '--ssh-private-key <file>': NO_SSH,
-  '--leave-db-running': 'Nodes always stop with the run. To inspect the run, record it with --trace FILE.',
+  '--leave-db-running': 'Nodes always stop when the run ends. To inspect the run, record it with --trace FILE.',
   '--logging-json': 'Use --reporter json for the results, or --trace FILE for every event.',
 };
 
 /** Maelstrom's other commands, each with a remedy. */
 export const unsupportedCommands: Readonly<Record<string, string>> = {
   serve: 'To see a run in a browser, save its scenario with --print-scenario and open it with splitbrain view.',
-  demo: "Maelstrom's demo programs are not included. Run one with splitbrain maelstrom test --bin PATH.",
+  demo: "Maelstrom's demo programs are not included. To test one of them, run: splitbrain maelstrom test --bin PATH",
   doc: 'See docs/any-language.md.',
 };
 

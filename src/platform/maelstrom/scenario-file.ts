@@ -12,7 +12,7 @@ import { InvalidScenarioError } from '../load/select.js';
 import { checkBinary, errorInFlags } from './flag-errors.js';
 import type { ScenarioFields } from './translate.js';
 
-/** The program under test, as `--bin` and the remaining arguments give it. */
+/** The program under test, from `--bin` and the remaining arguments. */
 export interface Binary {
   readonly path: string;
   readonly args: readonly string[];

@@ -16,8 +16,8 @@ export interface ScenarioFields {
 }
 
 /**
- * The latency of a link that Maelstrom does not delay. Its pipes and threads still take time, and without any latency,
- * no two operations would overlap in virtual time.
+ * The latency of a link that Maelstrom does not delay. Maelstrom's pipes and threads still take some time. With zero
+ * latency, no two operations would overlap in virtual time.
  */
 const OVERHEAD = '50us..200us';
 

@@ -275,7 +275,7 @@ async function search(
         stopIfDue();
       },
     });
-    // If the hunt was stopped while the probe hung, no seed has run that could report the cause.
+    // If the hunt was stopped while the probe hung, report the hang here, because no seed has run.
     const lostInProbe =
       probed?.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
         ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]

@@ -83,7 +83,7 @@ export async function mergeShards(files: readonly string[], options: MergeOption
   if (revised.length > 0) {
     const names = [...new Set(revised)].join(', ');
     onWarning?.(
-      `The shards use different definitions of ${names} than this version. Run them again for current figures.`,
+      `The shards and this version use different definitions of ${names}. Rerun the shards to update the figures.`,
     );
   }
   const parts = shards.flatMap(({ scenarios }) => scenarios);

@@ -84,7 +84,7 @@ export async function shrinkRun(
   const { best, stopped, lost } = await search({ subject, seed, strict }, pool, options);
   if (best === null) {
     if (stopped !== null || lost !== null) return { name, seed, strict, shrunk: null, stopped, lost };
-    const what = expect.violated.length > 0 ? 'only what it is expected to' : 'nothing';
+    const what = expect.violated.length > 0 ? 'only properties that the scenario expects to be violated' : 'nothing';
     const hint = 'Use splitbrain run to see which seeds fail, then shrink one of them.';
     throw new UsageError(`Seed ${seed} of ${name} violates ${what}: there is nothing to shrink.`, hint);
   }
@@ -131,7 +131,7 @@ function refuseMovingPrograms({ scenario, source }: Subject, output: string): vo
   if (!scenario.protocol.runsPrograms || dirname(resolve(output)) === dirname(resolve(source.file))) return;
   throw new UsageError(
     `A scenario at ${output} would not find the programs that ${source.file} runs.`,
-    `Write it next to that file: -o ${forwardSlashes(join(dirname(source.file), basename(output)))}`,
+    `Save the shrunk scenario next to the original: -o ${forwardSlashes(join(dirname(source.file), basename(output)))}`,
   );
 }
 

@@ -81,7 +81,9 @@ function randomTargetsOf({ path, subject }: FaultEntry): readonly string[] {
   const groups = subject.kind === 'groups' && subject.groups.kind === 'groups' ? subject.groups.groups : [];
   const targets = subject.kind === 'target' ? [subject.target] : groups.flat();
   const roles = targets.flatMap(sharedRolesOf);
-  return [...new Set(roles)].map((role) => `${path}: '${role}' is one ${role}, chosen at random`);
+  return [...new Set(roles)].map(
+    (role) => `${path}: '${role}' selects only one random node with that role, not all of them`,
+  );
 }
 
 function sharedRolesOf(target: Target): readonly string[] {

@@ -51,7 +51,7 @@ export function tuneEngine(): void {
 
 /**
  * Call this function before compiling a Go server. On Node 20, optimising such a large module costs more than it gains.
- * Later versions gain from optimising it sooner than they would by default.
+ * Later versions of Node run the module faster if they optimise it earlier than they do by default.
  */
 export function tuneWebAssembly(): void {
   const flags = process.versions.node.startsWith('20.') ? BASELINE_WEB_ASSEMBLY : ['--wasm-tiering-budget=1000000'];
@@ -67,8 +67,8 @@ export function skipWebAssemblyOptimisation(): void {
 }
 
 /**
- * Call this function before running a large program. Every start evaluates its modules again, and they live long enough
- * to reach the old generation, which by default grows fourfold before V8 collects it.
+ * Call this function before running a large program. The program's modules are evaluated again at every start, and live
+ * long enough to reach the old generation. By default, V8 lets that generation grow fourfold before collecting it.
  */
 export function limitHeapGrowth(): void {
   if (owner !== null) setFlagsFromString('--heap-growing-percent=50');

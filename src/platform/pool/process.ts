@@ -117,8 +117,8 @@ export class WorkerProcess {
   private enforceStop(): void {
     if (this.stopping === null || this.isGone) return;
     const { suspicion, sample } = this.watchdog;
-    // No deadline applies to user code. Either its handler returns, or the watchdog soon reports that the handler is
-    // hung.
+    // No deadline applies to user code. The running handler will either return or soon be reported as hung by the
+    // watchdog.
     if (this.stopping.isUserCode && sample.phase === 'events') {
       if (suspicion !== null) this.lose(suspicion, true);
     } else if (performance.now() >= this.stopping.deadlineMs) {

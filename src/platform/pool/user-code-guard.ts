@@ -35,7 +35,10 @@ export function containUserCode(onStrayError: (reason: string) => void): void {
  */
 const DRAIN_MS = 50;
 
-/** Lets the real timers and promises of a run fire while their errors can still be attributed to its seed. */
+/**
+ * Waits for the real timers and promises that a run left pending, so that their errors are attributed to the right
+ * seed.
+ */
 export class StrayWork {
   private known = count();
 

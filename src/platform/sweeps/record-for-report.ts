@@ -32,13 +32,14 @@ export async function recordForReport(
       const skip = (why: string) =>
         onWarning?.(`warning: ${labelOf(scenario)}: the report cannot play seed ${seed}. ${why}`);
       if (scenario.protocol.keepsRealTime?.(scenario.options) === true) {
-        skip('A run in real time cannot be repeated. Save it with run --seed N --trace FILE, then use view FILE.');
+        skip('A run in real time cannot be repeated. Record one with run --seed N --trace FILE, then use view FILE.');
         continue;
       }
       const subject = subjects.find((each) => each.scenario === scenario)!;
       const end = await pool.run('record', subject, { seed, strict }, { signal, graceMs: 0 });
-      if (end.kind !== 'done') skip(`Its rerun did not finish${end.kind === 'lost' ? `: ${end.reason}` : ''}.`);
-      else if (end.result.result.hash !== hashOf(result, seed)) skip('Its rerun was a different run.');
+      if (end.kind !== 'done')
+        skip(`The rerun of that seed did not finish${end.kind === 'lost' ? `: ${end.reason}` : ''}.`);
+      else if (end.result.result.hash !== hashOf(result, seed)) skip('Rerunning that seed produced a different trace.');
       else {
         try {
           recordings.set(result, { seed, recording: recordingOf(scenario, end.result, strict) });

@@ -56,11 +56,13 @@ export interface Unended {
 
 /** The reason given for a recorded run that was abandoned. */
 export const NO_ROOM =
-  'out of memory while recording it; raise the limit with NODE_OPTIONS=--max-old-space-size=MEGABYTES';
+  'out of memory while recording the run; raise the limit with NODE_OPTIONS=--max-old-space-size=MEGABYTES';
 
 /** If a sweep has at least this many seeds, workers start immediately. */
 const MANY_SEEDS = 100;
-/** From about this many seeds per worker, a long-running worker's speed makes up for its slower start. */
+/**
+ * With at least about this many seeds per worker, a long-running worker saves more time than its slower start costs.
+ */
 const LONG_RUNNING_SEEDS = 150;
 /**
  * The time that a new worker spends on JIT compilation. A small sweep moves to workers only if they would save more

@@ -32,7 +32,7 @@ export class RunSpool {
       this.path = join(this.directory, 'runs.ndjson');
       this.file = openSync(this.path, 'w+');
     } catch (error) {
-      const message = `Cannot keep the runs for the report in ${tmpdir()}: ${(error as Error).message}.`;
+      const message = `Cannot create a temporary file for the report in ${tmpdir()}: ${(error as Error).message}.`;
       throw new UsageError(message, 'Set TMPDIR to a different directory.');
     }
     this.remove();
@@ -90,7 +90,7 @@ export class RunSpool {
     let rest = '';
     for (let position = from; position < to; ) {
       const read = readSync(this.file, buffer, 0, Math.min(CHUNK, to - position), position);
-      if (read === 0) throw new Error(`${this.path} ends at ${position}, and not at ${to}`);
+      if (read === 0) throw new Error(`${this.path} is truncated: it has ${position} bytes, expected at least ${to}`);
       position += read;
       const lines = (rest + decoder.decode(buffer.subarray(0, read), { stream: true })).split('\n');
       rest = lines.pop()!;

@@ -24,12 +24,12 @@ export function shardOf(text: string | undefined, environment: Environment = pro
   if (of === null) {
     throw new UsageError(
       `--shard auto found ${task.source}, but cannot tell how many shards there are.`,
-      'Give their number, for example: --shard auto/8',
+      'Give the number of shards, for example: --shard auto/8',
     );
   }
   if (Number.isInteger(task.index) && task.index >= 1 && task.index <= of) return { index: task.index, of };
   throw new UsageError(
-    `--shard ${text} found ${task.source}, which is not one of ${of} shards.`,
+    `--shard ${text} found ${task.source}, which is not a valid index for ${of} shards.`,
     'Start exactly one task per shard.',
   );
 }
@@ -53,6 +53,6 @@ function taskIn(environment: Environment): Task {
   if (environment.CI_NODE_TOTAL === '1') return { index: 1, of: 1, source: 'CI_NODE_TOTAL=1' };
   throw new UsageError(
     '--shard auto found none of JOB_COMPLETION_INDEX (Kubernetes), SLURM_ARRAY_TASK_ID and CI_NODE_INDEX (GitLab).',
-    'Outside an Indexed Job, a job array or a parallel job, give the shard yourself: --shard 2/8',
+    'Outside an Indexed Job, a job array or a parallel job, specify the shard explicitly: --shard 2/8',
   );
 }

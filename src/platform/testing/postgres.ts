@@ -13,7 +13,7 @@ export type { PostgresOptions } from '../../hosts/async/postgres-options.js';
 export function postgres(_options?: PostgresOptions): (node: AsyncNode) => void {
   return () => {
     throw new Error(
-      'postgres() runs only as a node of a simulation. Name its file under `protocol.main` in a scenario.',
+      'postgres() runs only as a node of a simulation. In a scenario, add the file that calls it to `protocol.main`.',
     );
   };
 }

@@ -24,7 +24,7 @@ export interface ScenarioOptions extends Omit<CheckOptions, 'signal'> {
 
 /**
  * Defines a test that runs its hosts and its body as simulated nodes, once per seed. Each node evaluates the test file
- * anew, so nodes share no variables.
+ * separately, so nodes share no variables.
  */
 export function simulation(name: string, setup: SimulationSetup, _body: SimulationBody): void {
   const file = callerOf(simulation);

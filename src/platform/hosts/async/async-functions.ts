@@ -50,7 +50,7 @@ export function reuseGenerator(call: CallExpression, ancestors: readonly AnyNode
   const ownerAt = ancestors.findLastIndex(({ type }) => type.includes('Function'));
   const owner = ancestors[ownerAt] as FunctionExpression;
   const isWholeBody = (owner.body as AnyNode) === call || owner.body.body?.length === 1;
-  // The variable that holds the generator must be as short-lived as every variable that the generator can see.
+  // The variable that holds the generator must not outlive any variable that the generator can access.
   const block = ancestors.slice(0, ownerAt).findLast(({ type }) => type === 'BlockStatement' || REPEATING.test(type));
   if (!isWholeBody || block?.type !== 'BlockStatement') return [];
   const passing = passArguments(owner, call);
@@ -69,7 +69,8 @@ export function reuseGenerator(call: CallExpression, ancestors: readonly AnyNode
  */
 function passArguments({ params }: FunctionExpression, call: CallExpression): readonly Edit[] | null {
   const [, args, generator] = call.arguments as unknown as [AnyNode, AnyNode, FunctionExpression];
-  // If the generator has parameters, the compiler has already moved them there, because their evaluation can throw.
+  // If the generator has parameters, the compiler has already moved the function's parameters to it, because evaluating
+  // them can throw.
   if (params.length === 0 || generator.params.length > 0) return [];
   const names = params.map(nameOf);
   if (args.type !== 'Literal' || names.includes(null)) return null;

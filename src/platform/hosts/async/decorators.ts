@@ -22,7 +22,9 @@ export function needsDecoratorMetadata(source: string, path: string): boolean {
   return settings !== undefined && emitsMetadata(settings) === true;
 }
 
-/** Returns undefined if neither the file nor those that it extends have the setting. */
+/**
+ * Reads `emitDecoratorMetadata` from a tsconfig file or the files that it extends. Returns undefined if none sets it.
+ */
 function emitsMetadata(file: string): boolean | undefined {
   // The file may contain comments, so it is searched with regular expressions instead of being parsed as JSON.
   const text = readFileSync(file, 'utf8').replace(/^\s*(\/\/.*|\/\*[\s\S]*?\*\/)/gm, '');

@@ -54,7 +54,8 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
 
 /**
  * While an async generator is being closed, the compiler's helper resumes every `await` with `return`, which skips the
- * rest of a `finally` block. Only `yield*`, for which `v[1]` is set, needs that.
+ * rest of a `finally` block. This edit restricts that behaviour to `yield*`, the only case that needs it. The helper
+ * sets `v[1]` for `yield*`.
  */
 function finishCleanup(code: string): readonly Edit[] {
   const condition = 'isAwait ? resume(k === "return"';
@@ -68,8 +69,8 @@ export function programStart(code: string): number {
 }
 
 /**
- * The bundler inserts calls that restore the names of renamed classes and functions. For closures, these calls are slow
- * and rarely matter.
+ * The bundler inserts calls that restore the names of renamed classes and functions. This function removes those calls
+ * for closures, where they are slow and rarely matter.
  */
 function withoutNaming({ callee, arguments: [target, name] }: CallExpression, code: string): readonly Edit[] {
   const isClosure = target?.type === 'ArrowFunctionExpression' || target?.type === 'FunctionExpression';

@@ -57,7 +57,9 @@ function databaseProgramIn(bundles: Bundles): string | undefined {
   return Object.keys(bundles).find((file) => POSTGRES in bundles[file]!.chains);
 }
 
-/** Boots PostgreSQL if a program imports it. That takes seconds, so a process whose workers run the seeds skips it. */
+/**
+ * Boots PostgreSQL if a program imports it. Booting takes seconds, so a process skips it if workers will run the seeds.
+ */
 async function databasesFor(bundles: Bundles, root: string): Promise<Project['openDatabase']> {
   const program = databaseProgramIn(bundles);
   const installation = program === undefined ? null : findPglite(root, program);

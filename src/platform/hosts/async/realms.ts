@@ -24,7 +24,7 @@ interface Realm {
 }
 
 function createRealm(runtime: vm.Script, program: vm.Script): Realm {
-  // A context without interceptors has much faster globals. Node 22 supports it from 22.8.
+  // A context without interceptors has much faster globals. Node 22 supports such contexts from version 22.8.
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY ?? {});
   Object.assign(context, { URL, URLSearchParams, TextDecoder, atob, btoa });
   const start = runtime.runInContext(context).inPrivateRealm();
@@ -61,7 +61,7 @@ function cacheBytecode(pool: Pool): void {
  * create and has no optimized code, so each context is reset and reused after its process stops.
  */
 export function launchInContexts(bundles: Readonly<Record<string, Bundle>>): Launch {
-  // Nothing is compiled before it runs, because a command whose workers run the seeds starts no program itself.
+  // Compile on first use, because this process starts no program if workers run the seeds.
   let runtime: vm.Script | undefined;
   const pools = new Map<string, Pool>();
   return (file, port) => {

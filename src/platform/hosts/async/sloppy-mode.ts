@@ -1,5 +1,5 @@
-// The bundle is in strict mode, as ES modules are. A CommonJS module without 'use strict' is not, so its code is moved
-// out of the bundle's function, and receives the bundle's variables that it uses as arguments.
+// The bundle is in strict mode, as ES modules are. A CommonJS module without 'use strict' must run in sloppy mode, so
+// its code is moved out of the bundle's function. Any variables that it needs from the bundle are passed as arguments.
 import type { AnyNode, FunctionExpression, Statement } from 'acorn';
 import type { ProgramInfo } from '../../../hosts/async/port.js';
 import { ASYNC_HELPER } from './async-functions.js';

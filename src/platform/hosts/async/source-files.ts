@@ -16,7 +16,10 @@ const IDIOMS: readonly (readonly [RegExp, string])[] = [
   [/async function ?\* ?\(\) ?\{\s*\}(?=,?\s*\))/g, '__system.emptyAsyncGenerator()'],
 ];
 
-/** Tells each file that asks for it where it is in /app, and whether it is the entry point. */
+/**
+ * Returns a bundler plugin that lets each source file find its own path under /app and test whether it is the entry
+ * point.
+ */
 export function sourceFiles(entry: string, root: string): Esbuild.Plugin {
   return {
     name: 'source-files',

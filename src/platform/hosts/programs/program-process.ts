@@ -255,7 +255,7 @@ export class ProgramProcess implements Child {
     if (printed.length > 0) return ['Standard output is for messages; print to standard error instead.'];
     if (what !== SILENT && what !== UNREADY) return [];
     const kept = this.keptBack();
-    if (kept.length > 0) return ['It buffers its output until it exits:', ...kept.map(indented), FLUSH];
+    if (kept.length > 0) return ['The program buffers its output until it exits:', ...kept.map(indented), FLUSH];
     return what === SILENT ? [NO_LIBRARY] : [];
   }
 

@@ -68,7 +68,9 @@ function compile(target: GoPackage, kind: GoBuild, output: string): void {
   }
 }
 
-/** The main thread waits for Go, so another thread prints the lines. Returns a function that stops them. */
+/**
+ * Prints progress from a second thread, because the main thread waits for Go. Returns a function that stops the output.
+ */
 function showProgress({ directory, name }: GoPackage): (() => void) | null {
   if (!userCode.showsBuilds) return null;
   const printer = `

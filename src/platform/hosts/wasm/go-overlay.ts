@@ -5,10 +5,10 @@ import type { GoBuild } from '../../../protocols/kit/definition.js';
 import { packageRoot } from '../../files/package-root.js';
 import { BuildError, type GoTool } from './go-tool.js';
 
-/** What the compiler reads instead of each path. Null hides a file. */
+/** Maps each path to the file or text that the compiler reads instead. Null hides a file. */
 export type Overlay = Record<string, { readonly file: string } | { readonly text: string } | null>;
 
-/** The minor versions of Go 1 whose library the changes fit. */
+/** The range of Go 1 minor versions to which these changes can be applied. */
 const OLDEST = { maelstrom: 22, sockets: 25 };
 const NEWEST = 26;
 
@@ -82,7 +82,7 @@ export function overlayForLibrary({ settings: { GOROOT, GOVERSION } }: GoTool, k
   const unsupported = (why: string) =>
     new BuildError(
       `cannot be built with ${GOVERSION}: ${why}. splitbrain supports Go 1.${oldest} to 1.${NEWEST}. ` +
-        `Install one of them, or let Go download it by setting GOTOOLCHAIN=go1.${NEWEST}.0` +
+        `Install one of these versions, or let Go download one by setting GOTOOLCHAIN=go1.${NEWEST}.0` +
         (kind === 'maelstrom' ? ". To build with this version, set 'goRuntime: unmodified' in 'protocol'" : ''),
     );
   // Only older versions are rejected here. A newer version is tried, because the edited files rarely change.
@@ -92,7 +92,7 @@ export function overlayForLibrary({ settings: { GOROOT, GOVERSION } }: GoTool, k
   const edited = new Map<string, string>();
   for (const [path, from, to] of edits) {
     const text = edited.get(path) ?? (existsSync(inLibrary(path)) ? readFileSync(inLibrary(path), 'utf8') : '');
-    if (text.search(from) < 0) throw unsupported(`its file ${path} is not as expected`);
+    if (text.search(from) < 0) throw unsupported(`splitbrain cannot patch Go's source file ${path}`);
     edited.set(path, text.replace(from, to));
   }
   return Object.fromEntries([

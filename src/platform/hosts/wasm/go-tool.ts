@@ -73,7 +73,7 @@ export class GoTool {
     throw new BuildError(['does not compile with GOOS=wasip1 GOARCH=wasm:', ...shown, ...advice].join('\n'));
   }
 
-  /** Names the cause of a failed build and the ways out, unless the error is in the user's own code. */
+  /** Returns the cause of a failed build and possible remedies, unless the error is in the user's own code. */
   private adviceFor(errors: readonly string[]): readonly string[] {
     const native =
       this.kind === 'sockets' ? [] : ["Or build the program natively, and run it in real time with 'time: real'."];

@@ -75,7 +75,8 @@ export class Servers implements ServerSupport {
   }
 
   /**
-   * Bundles the async programs. This follows the validation of the scenario, which is synchronous.
+   * Bundles the async programs. This is a separate step after the scenario has been validated, because validation is
+   * synchronous.
    *
    * @throws CustomProtocolError if a program does not compile
    */
@@ -84,7 +85,7 @@ export class Servers implements ServerSupport {
       const { linkPrograms } = await import('../async/load.js');
       const { localModules } = await import('../../load/imports.js');
       await linkPrograms(files, scenario);
-      // The hash covers only the user's sources, so that it outlasts a change to splitbrain's own modules.
+      // The hash covers only the user's sources, so that it stays the same when splitbrain's own modules change.
       const modules = await localModules(resolve(this.directory, program));
       const sources = modules
         .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile())
