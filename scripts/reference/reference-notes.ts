@@ -54,7 +54,7 @@ export const TARGET_NOTES: readonly string[] = [
   '### Targets',
   [
     '- A node (`n2`). The network faults `partition`, `isolate`, `block` and `link` also accept a client (`c1`).',
-    '- A role (`leader`). For the leader, primary and coordinator roles, this selects the live node that has the role and the highest term, ballot or epoch. For other roles, it selects ' +
+    '- A role (`leader`). For the leader, primary and coordinator roles, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
       'a random node that has the role. If no node holds the role, the fault waits until one does.',
     '- A selector: `any` (one random live node), `{ any: 2 }`, `{ any: 2, of: follower }`, `{ all: follower }`, `all`, `minority` ' +
       '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). Selectors choose among replicas and participants. To target a coordinator or view service, ' +
@@ -66,7 +66,7 @@ export const TARGET_NOTES: readonly string[] = [
   ].join('\n'),
   'A target is resolved once, when the fault starts. Each protocol declares the faults that it ' +
     'tolerates. A scenario that injects other faults gets a warning and must set `always` or `violated` explicitly. `heal` is always allowed. `restart` ' +
-    'and a failed or full disk count as a crash. A slow or stuck disk counts as a pause.',
+    'and a failed or full disk count as a crash. A slow or stalled disk counts as a pause.',
 ];
 
 /** The reference section on triggers. */
@@ -98,9 +98,9 @@ export const EXPECTATION_NOTES: readonly string[] = [
       'checks nothing.',
     '- `eventually: [{ progress: true, within: 1s, after: settle }]` lists liveness properties. `after: start` measures from the start of the run. ' +
       '`after: anytime` checks consecutive windows throughout the run, regardless of faults. `after: crash` opens a window whenever a crash starts, and ' +
-      '`after: crash.end` opens a window whenever a crash ends. A window is not checked if another fault starts during it. `within` defaults to 2 s or three times the longest timeout, whichever is longer. By default, ' +
-      '`progress` is not required if a coordinator that has no successor is down `forever`.',
-    '- `violated: [property, …]` makes the scenario a control, which passes only if each listed property is violated in at least one seed. `always` and ' +
+      '`after: crash.end` opens a window whenever a crash ends. A window is not checked if another fault starts during it. `within` defaults to 2 s or three times the longest timeout, whichever is longer. ' +
+      '[Properties](properties.md#liveness) describes the default checks.',
+    '- `violated: [property, …]` makes the scenario a negative control, which passes only if each listed property is violated in at least one seed. `always` and ' +
       '`eventually` then default to empty.',
     '- `metrics: { recovery-time.p99: { atMost: 900ms, atLeast: 1ms } }` sets bounds on metrics. A bound is inconclusive if there are no samples. ' +
       'With `{}`, a metric is reported but not checked.',
@@ -122,5 +122,5 @@ matrix: { nodes: [3, 5], protocol.heartbeat: [20ms, 50ms] }
   '`variants` and `matrix` both override fields by dotted path. Every combination runs as a separate scenario, such as `name[lossy,nodes=3,heartbeat=20ms]`, and the results are ' +
     'reported in one table. To also run the unmodified file, add a variant with `{}`. Setting a fault to `none` removes it without changing when the other faults ' +
     'fire. Setting `faults` or `nemesis` to `none` removes all entries. `--variant lossy` or `--variant nodes=3` selects the combinations whose ' +
-    'label contains that text. A setting that a later one replaces completely is refused. `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
+    'label contains that text. It is an error if a later variant or matrix setting completely replaces an earlier one. `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
 ];
