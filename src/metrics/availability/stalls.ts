@@ -124,11 +124,11 @@ export function stallsOf(waits: readonly Wait[]): readonly Period[] {
  * interval.
  */
 export function longestOf(periods: readonly Period[], fromUs: Microseconds, untilUs = Number.POSITIVE_INFINITY) {
-  return periods.reduce<Period>(
-    (longest, period) => {
-      const cut = { fromUs: Math.max(period.fromUs, fromUs), untilUs: Math.min(period.untilUs, untilUs) };
-      return lengthOf(cut) > lengthOf(longest) ? cut : longest;
-    },
-    { fromUs, untilUs: fromUs },
-  );
+  let longest: Period = { fromUs, untilUs: fromUs };
+  for (const period of periods) {
+    if (lengthOf(period) <= lengthOf(longest)) continue;
+    const cut = { fromUs: Math.max(period.fromUs, fromUs), untilUs: Math.min(period.untilUs, untilUs) };
+    if (lengthOf(cut) > lengthOf(longest)) longest = cut;
+  }
+  return longest;
 }

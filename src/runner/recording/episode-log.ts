@@ -11,6 +11,9 @@ import type { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import type { PermanentFailures } from '../liveness/permanent-failures.js';
 
+/** The field, and its deprecated alias. */
+const DISABLES_LEADER = { disablesLeader: true, hitsOffice: true };
+
 /** A fault that is being injected, and the state of the cluster just before it. */
 interface Strike {
   readonly episode: MeasuredEpisode;
@@ -81,9 +84,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
       holderEpoch: holder === null ? 0 : this.world.epochOf(holder),
       wasSuspected: holder !== null && this.isSuspected(holder, startUs),
       disablesLeader: false,
-      get hitsOffice() {
-        return this.disablesLeader === true;
-      },
+      hitsOffice: false,
       hitUs: startUs,
       hitAgainUs: null,
     };
@@ -142,7 +143,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     }
     // If the leader was already disabled, this fault counts as disabling the leader only if it would have been
     // sufficient on its own.
-    if (wasDisabled && !episode.disablesLeader) episode.disablesLeader = this.wouldSuffice(fault, episode.holder!);
+    if (wasDisabled && this.wouldSuffice(fault, episode.holder!)) Object.assign(episode, DISABLES_LEADER);
   }
 
   private wouldSuffice({ entry, nodes, cut }: Episode, holder: NodeId): boolean {
@@ -180,7 +181,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     }
     const episode = fault === null ? undefined : this.episodes[fault];
     if (episode === undefined || episode.disablesLeader) return;
-    episode.disablesLeader = true;
+    Object.assign(episode, DISABLES_LEADER);
     // The loss of leadership may appear to predate the fault if an earlier message was dropped for an unrelated reason.
     episode.hitUs = Math.max(timeUs, episode.startUs);
     episode.disrupts = true;

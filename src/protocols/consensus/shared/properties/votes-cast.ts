@@ -96,8 +96,13 @@ export class VotesCast implements Listener {
 
   /** Returns the acceptor's highest-ballot vote below the given ballot in the same instance. */
   latestBefore({ slot, ballot }: CastVote, acceptor: NodeId): CastVote | null {
-    const earlier = (this.slots[slot] ?? []).flat().filter((vote) => vote.acceptor === acceptor);
-    return highestVote(earlier.filter((vote) => compareBallots(vote.ballot, ballot) < 0));
+    const earlier: CastVote[] = [];
+    for (const votes of this.slots[slot] ?? []) {
+      for (const vote of votes) {
+        if (vote.acceptor === acceptor && compareBallots(vote.ballot, ballot) < 0) earlier.push(vote);
+      }
+    }
+    return highestVote(earlier);
   }
 
   /**

@@ -36,13 +36,14 @@ export abstract class AcknowledgedUpdates implements Listener {
   /** Returns the number of acknowledged updates that are missing from a replica's log, and the first such update. */
   protected missingOn(node: NodeId): { readonly first: Command; readonly count: number } | null {
     const log = this.context.world.diskOf(node).log<Entry>('log');
-    const held = new Map<number, Set<number>>();
+    const held = new Map<number, boolean[]>();
     for (let index = log.firstIndex; index <= log.length; index += 1) {
       const { session, sequence } = log.at(index)!.command;
-      if (!held.has(session)) held.set(session, new Set());
-      held.get(session)!.add(sequence);
+      const sequences = held.get(session) ?? [];
+      if (sequences.length === 0) held.set(session, sequences);
+      sequences[sequence] = true;
     }
-    const missing = this.acknowledged.filter(({ session, sequence }) => !held.get(session)?.has(sequence));
+    const missing = this.acknowledged.filter(({ session, sequence }) => !held.get(session)?.[sequence]);
     return missing.length === 0 ? null : { first: missing[0]!, count: missing.length };
   }
 }
