@@ -22,8 +22,8 @@ export function faultOf({ verb }: Pick<FaultEntry, 'verb'>): FaultDefinition {
 }
 
 /**
- * Returns the verb of the fault that is equivalent to a scenario section, such as `network`, whose settings apply to
- * the whole run.
+ * The `network` and `clocks` sections of a scenario act like faults that last for the whole run. Returns the verb of the
+ * corresponding fault.
  */
 export function verbOfSection(name: NonNullable<FaultDefinition['section']>): string {
   return faults.find(({ section }) => section === name)!.verb;

@@ -26,7 +26,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
   private readonly store = this.disk.log<Write>('store');
   #guest: GuestProcess | null = null;
   #files: NodeFiles | null = null;
-  /** The process has no further effects until this many records in the log of file changes are durable. */
+  /** The messages and observations of the process are delayed until the file-change log is durable up to this length. */
   #blockedUntil = 0;
 
   protected abstract launch(port: Port): GuestProcess;

@@ -10,7 +10,7 @@ export const lostWrites = defineMetrics(
     'lost-writes': {
       unit: 'count',
       about:
-        'The number of acknowledged writes in a run that no live replica holds, or that were overwritten by an earlier write.',
+        'Per run: the number of acknowledged writes that no live replica holds, or that were discarded in favour of an earlier write.',
       revision: 2,
       words: ['lost', 'loss', 'rpo'],
     },

@@ -11,8 +11,8 @@ import { migrate, storedFormats } from './stored-format.js';
 /**
  * Streams a history, which may be gzipped and larger than memory. `-` is standard input.
  *
- * @param choose creates the consumer of events, given the first ones
- * @param onBytes receives the bytes read and the size of the input, or null if that is unknown
+ * @param choose receives the first events of the history, and returns the consumer for all events
+ * @param onBytes receives the number of bytes read so far and the total size, which is null if unknown
  * @param stdin the contents of standard input, if another process has read them
  * @throws UsageError naming the file and line if the input is not a history
  */

@@ -5,12 +5,10 @@ import type { Host } from '../../sim/node.js';
 export type Numbered<Sent extends Message> = Sent & { readonly number: number };
 
 /**
- * Retransmits messages until they are acknowledged.
+ * Retransmits messages until they are acknowledged. The node sends through `send`, passes the number of each response
+ * to `answered`, and calls `sendAgain` from `onRetryTimeout`.
  *
  *     unanswered = new Retransmitter(this.host, 'Retry', this.options.retry);
- *
- * The node sends through `send`, passes the number of each response to `answered`, and calls `sendAgain` from
- * `onRetryTimeout`.
  */
 export class Retransmitter<Sent extends Message = Message> {
   private readonly host: Host;

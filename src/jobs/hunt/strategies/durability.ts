@@ -69,7 +69,7 @@ export const cascade: Strategy = {
   liveness: 'none',
 };
 
-/** Exposes decisions of a failover that are announced before they are durable, and are then made differently. */
+/** Exposes a node that announces a failover decision before it is durable, and decides differently after a crash. */
 export const unsyncedFailover: Strategy = {
   name: 'unsynced-failover',
   faults: [
@@ -81,7 +81,7 @@ export const unsyncedFailover: Strategy = {
   liveness: 'healed',
 };
 
-/** Exposes a restart that recovers an inconsistent state, such as the first of two writes that belong together. */
+/** Crashes nodes during disk writes, so that a node may restart with only the first of two related writes. */
 export const tornWrites: Strategy = {
   name: 'torn-writes',
   faults: [

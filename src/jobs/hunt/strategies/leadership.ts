@@ -138,7 +138,7 @@ export const staleVotes: Strategy = {
   liveness: 'none',
 };
 
-/** Exposes entries of earlier terms that count as committed: no leader gets further than its first response. */
+/** Deposes each leader after its first response, to expose entries of earlier terms that wrongly count as committed. */
 export const shortTerms: Strategy = {
   name: 'short-terms',
   disturbsNetwork: true,

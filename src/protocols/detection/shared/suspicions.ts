@@ -17,6 +17,10 @@ export class Suspicions {
     return this.suspected.has(node);
   }
 
+  get isEmpty(): boolean {
+    return this.suspected.size === 0;
+  }
+
   /** The suspected nodes, in the order in which they became suspected. */
   get all(): readonly NodeId[] {
     return [...this.suspected];

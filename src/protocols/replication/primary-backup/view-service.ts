@@ -281,7 +281,7 @@ export class ViewService
     const { number, backups } = this.view.value;
     const synced = this.reports.get(primary)?.view === number ? this.reports.get(primary)!.synced : [];
     // This runs on every ping, and usually has nothing to do.
-    if (backups.length <= this.options.backups && this.arrivals.suspicions.size === 0 && synced.length === 0) return;
+    if (backups.length <= this.options.backups && this.arrivals.suspicions.isEmpty && synced.length === 0) return;
     const staying = backups.filter((backup) => !this.arrivals.suspicions.has(backup));
     const coming = mayCome ? synced.filter((replica) => this.isAlive(replica) && !backups.includes(replica)) : [];
     const next = [...staying, ...coming].slice(0, this.options.backups);

@@ -46,7 +46,7 @@ class WritesFollowReads implements Pick<Listener, 'onInvoke' | 'onOk'>, Hears<'t
     const now = { node, atUs: world.now() };
     this.context.violate(
       [node],
-      `${world.nameOf(node)} gave a write to ${key} the timestamp ${time}, but the client had already seen timestamp ${known}, so the new write is treated as older.`,
+      `${world.nameOf(node)} assigned timestamp ${time} to a write of ${key}, but the client had already seen timestamp ${known}. The new write is therefore treated as older.`,
       now.atUs,
       () => [now],
     );

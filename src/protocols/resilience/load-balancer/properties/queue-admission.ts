@@ -73,7 +73,8 @@ class QueueAdmission implements Listener {
     for (const [server, load] of this.loads) {
       const open = world.statusOf(server)?.open as number | undefined;
       if (open === undefined || !world.isUp(server)) continue;
-      if (load.requests > open) this.report(server, load, `dropped requests without responding and holds only ${open}`);
+      if (load.requests > open)
+        this.report(server, load, `dropped requests without responding, and has only ${open} queued or in progress`);
     }
   }
 
