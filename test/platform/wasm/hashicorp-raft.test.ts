@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../cli/binary.js';
+import { root, splitbrain } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { library } from '../built.js';
 
@@ -12,11 +13,16 @@ describe('hashicorp/raft', { timeout: 600_000 }, () => {
     expect(verdict, text).toBe('pass');
   });
 
-  it.each(sized(['no-fsync'], ['no-fsync', 'leader-reads', 'no-barrier']))(
+  it.each(['no-fsync', 'leader-reads', 'no-barrier'])(
     'fails with the bug %s, and passes without it',
     async (bug) => {
       const { verdict, text } = await library.run(example(`${bug}.yaml`));
       expect(verdict, text).toBe('pass');
     },
   );
+
+  it('shows a stale read with the command in its README', () => {
+    const [, command] = /npx splitbrain (replay .*)/.exec(readFileSync(example('README.md'), 'utf8'))!;
+    expect(splitbrain(command!.split(' ')).stdout).toMatch(/✖ linearizable: c\d's read/);
+  });
 });
