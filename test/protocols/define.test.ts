@@ -172,7 +172,7 @@ describe('defineProtocol', () => {
     [
       'without roles',
       without(lock, 'roles'),
-      ["'node' has a class for each role, so 'roles' must say", "'countedRole' is 'client', which is not in 'roles'"],
+      ["'node' has a class for each role, so 'roles' must give", "'countedRole' is 'client', which is not in 'roles'"],
     ],
     [
       'without a counted role',
