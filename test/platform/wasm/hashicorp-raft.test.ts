@@ -13,13 +13,10 @@ describe('hashicorp/raft', { timeout: 600_000 }, () => {
     expect(verdict, text).toBe('pass');
   });
 
-  it.each(['no-fsync', 'leader-reads', 'no-barrier'])(
-    'fails with the bug %s, and passes without it',
-    async (bug) => {
-      const { verdict, text } = await library.run(example(`${bug}.yaml`));
-      expect(verdict, text).toBe('pass');
-    },
-  );
+  it.each(['no-fsync', 'leader-reads', 'no-barrier'])('fails with the bug %s, and passes without it', async (bug) => {
+    const { verdict, text } = await library.run(example(`${bug}.yaml`));
+    expect(verdict, text).toBe('pass');
+  });
 
   it('shows a stale read with the command in its README', () => {
     const [, command] = /npx splitbrain (replay .*)/.exec(readFileSync(example('README.md'), 'utf8'))!;
