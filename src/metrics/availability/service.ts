@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../sim/message.js';
 import { type ClientOperation, isAnswered } from '../../workloads/history-recorder.js';
 import { DeprecatedService } from './deprecated-service.js';
+import { sortByKey } from './sort-by-key.js';
 import { lengthOf, longestOf, type OutageRule, type Period, stallsOf, type Wait, waitsOf } from './stalls.js';
 
 /** Records which client operations completed, and when. */
@@ -20,8 +21,14 @@ export class Service extends DeprecatedService {
     this.operations = operations;
     this.endUs = endUs;
     this.rule = rule;
-    this.answered = operations.filter(isAnswered).sort((a, b) => a.endedUs! - b.endedUs!);
-    this.answers = this.answered.map(({ endedUs }) => endedUs!);
+    const answered = operations.filter(isAnswered);
+    const times = answered.map(({ endedUs }) => endedUs!);
+    const order = sortByKey(
+      answered.map((_, index) => index),
+      times,
+    );
+    this.answered = order.map((index) => answered[index]!);
+    this.answers = order.map((index) => times[index]!);
     this.usefulAnswers = this.answered.filter(rule.isAnswer);
   }
 

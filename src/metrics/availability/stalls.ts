@@ -1,5 +1,6 @@
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
+import { sortByKey } from './sort-by-key.js';
 
 // The outage rule of docs/reference/metrics.md.
 
@@ -66,17 +67,22 @@ export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule
 
 const [ENDS, SERVED, STARTS] = [0, 1, 2];
 
-/** Lists the events of the waits in chronological order. Event 3n + k is the event of kind k in wait n. */
-function eventsOf(waits: readonly Wait[]): { events: readonly number[]; times: readonly Microseconds[] } {
-  const times: Microseconds[] = [];
+/**
+ * Lists the events of the waits in chronological order. Event 3n + k is the event of kind k in wait n. Its key is
+ * 3t + k, where t is its time, so that simultaneous events are ordered by kind.
+ */
+function eventsOf(waits: readonly Wait[]): { events: readonly number[]; keys: readonly number[] } {
+  const keys = new Array<number>(3 * waits.length);
   const events: number[] = [];
-  for (const { fromUs, untilUs, servedUs } of waits) {
-    // The sort is fastest if the events are almost in order already.
-    events.push(times.length + STARTS, times.length + ENDS);
-    if (servedUs !== null) events.push(times.length + SERVED);
-    times.push(untilUs, servedUs ?? 0, fromUs);
+  for (let first = 0; first < keys.length; first += 3) {
+    const { fromUs, untilUs, servedUs } = waits[first / 3]!;
+    keys[first + ENDS] = 3 * untilUs + ENDS;
+    keys[first + SERVED] = 3 * (servedUs ?? 0) + SERVED;
+    keys[first + STARTS] = 3 * fromUs + STARTS;
+    events.push(first + STARTS, first + ENDS);
+    if (servedUs !== null) events.push(first + SERVED);
   }
-  return { events: events.sort((a, b) => times[a]! - times[b]! || (a % 3) - (b % 3)), times };
+  return { events: sortByKey(events, keys), keys };
 }
 
 /**
@@ -85,7 +91,8 @@ function eventsOf(waits: readonly Wait[]): { events: readonly number[]; times: r
  * part of a stall meets the same condition, so a sliding window finds all stalls.
  */
 export function stallsOf(waits: readonly Wait[]): readonly Period[] {
-  const { events, times } = eventsOf(waits);
+  const { events, keys } = eventsOf(waits);
+  const timeOf = (event: number) => Math.floor(keys[event]! / 3);
   const clients = waits.reduce((count, { client }) => Math.max(count, client + 1), 0);
   const [waiting, served] = [new Int32Array(clients), new Int32Array(clients)];
   const voteOf = (client: NodeId) => (waiting[client]! > 0 ? 1 : served[client]! > 0 ? -1 : 0);
@@ -97,7 +104,7 @@ export function stallsOf(waits: readonly Wait[]): readonly Period[] {
     lead += voteOf(client);
   };
   // `hasPassed` marks the start events before the sliding window, and the end events before or inside the window.
-  const hasPassed = new Uint8Array(times.length);
+  const hasPassed = new Uint8Array(keys.length);
   let right = 0;
   const widen = () => {
     const event = events[right++]!;
@@ -114,7 +121,7 @@ export function stallsOf(waits: readonly Wait[]): readonly Period[] {
     if (event % 3 === STARTS) hasPassed[event] = 1;
     if (lead <= 0) continue;
     while (lead > 0) widen();
-    stalls.push({ fromUs: times[event]!, untilUs: times[events[right - 1]!]! });
+    stalls.push({ fromUs: timeOf(event), untilUs: timeOf(events[right - 1]!) });
   }
   return stalls;
 }

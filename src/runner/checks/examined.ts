@@ -1,7 +1,8 @@
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { NameTable } from '../../sim/name-table.js';
 import type { Simulation } from '../../sim/simulation.js';
-import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult, SCRIPT_OF } from '../run-result.js';
 import type { Observers } from './observers.js';
 import { entering } from './running-property.js';
@@ -46,13 +47,15 @@ export function total(counts: Counts = {}): number {
 
 /** Counts the operations by type. */
 function countOperations(operations: readonly ClientOperation[]): { invoked: Counts; succeeded: Counts } {
-  const types = [...groupBy(operations, ({ f }) => f)];
-  const successes = (ofType: readonly ClientOperation[]) =>
-    ofType.reduce((count, { outcome }) => (outcome === 'ok' ? count + 1 : count), 0);
-  return {
-    invoked: Object.fromEntries(types.map(([f, ofType]) => [f, ofType.length])),
-    succeeded: Object.fromEntries(types.map(([f, ofType]) => [f, successes(ofType)])),
-  };
+  const types = new NameTable((name) => ({ name, invoked: 0, succeeded: 0 }));
+  for (const { f, outcome } of operations) {
+    const type = types.of(f);
+    type.invoked += 1;
+    if (outcome === 'ok') type.succeeded += 1;
+  }
+  const countsOf = (count: 'invoked' | 'succeeded') =>
+    Object.fromEntries([...types.items()].map((type) => [type.name, type[count]]));
+  return { invoked: countsOf('invoked'), succeeded: countsOf('succeeded') };
 }
 
 /** Counts the nodes whose main function finished, by role. */
