@@ -61,7 +61,6 @@ export class FeedTable implements Feeds {
   private readonly end: readonly Required<Pick<Listener, 'onEnd'>>[];
   private readonly cast: ListenerIndex;
   private readonly counts = {
-    onSend: 0,
     onDeliver: 0,
     onDrop: 0,
     onFaultEffect: 0,
@@ -73,7 +72,6 @@ export class FeedTable implements Feeds {
     onMap: 0,
     onDurable: 0,
     onStderr: 0,
-    onObservation: 0,
   };
   private readonly kinds = new NameTable((name) => new ObservationKind(name, this.cast));
 
@@ -101,7 +99,6 @@ export class FeedTable implements Feeds {
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type: string): void {
-    this.counts.onSend += 1;
     const { send } = this;
     for (let index = 0; index < send.length; index += 1) send[index]!.onSend(from, to, message, type);
   }
@@ -176,7 +173,6 @@ export class FeedTable implements Feeds {
   }
 
   onObservation(node: NodeId, observation: Observation): void {
-    this.counts.onObservation += 1;
     const { observation: listeners } = this;
     for (let index = 0; index < listeners.length; index += 1) listeners[index]!.onObservation(node, observation);
   }
@@ -185,10 +181,16 @@ export class FeedTable implements Feeds {
     for (const listener of this.end) listener.onEnd();
   }
 
-  /** Returns the number of events so far, keyed by the name of the listener callback that receives them. */
-  eventCounts(): ReadonlyMap<string, number> {
-    const counts = new Map(Object.entries(this.counts));
-    for (const { callback, count } of this.kinds.items()) counts.set(callback, (counts.get(callback) ?? 0) + count);
+  /**
+   * Returns the number of events so far, keyed by the name of the listener callback that receives them.
+   *
+   * @param sent the number of messages sent, which the transport counts
+   */
+  eventCounts(sent: number): ReadonlyMap<string, number> {
+    const kinds = [...this.kinds.items()];
+    const observed = kinds.reduce((sum, { count }) => sum + count, 0);
+    const counts = new Map(Object.entries({ onSend: sent, ...this.counts, onObservation: observed }));
+    for (const { callback, count } of kinds) counts.set(callback, (counts.get(callback) ?? 0) + count);
     return counts;
   }
 
