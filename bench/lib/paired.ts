@@ -14,7 +14,7 @@ export type Pair<Value = number> = readonly [baseline: Value, subject: Value];
 export interface Comparison {
   readonly name: string;
   readonly unit: string;
-  /** Returns one pair per round. */
+  /** Returns one pair per round. It is called again, in a new process, until there are enough rounds. */
   readonly measure: () => Promise<readonly Pair[]>;
   readonly target?: string;
 }
@@ -34,9 +34,9 @@ export interface Command {
   readonly args: readonly string[];
 }
 
-export const ROUNDS = 5;
-const ROUND_US = 800_000;
-const WARM_UP_US = 5_000_000;
+export const ROUNDS = 7;
+const ROUND_US = 2_000_000;
+const WARM_UP_US = 4_000_000;
 /** The time of a short command varies by 15%, so short commands get more rounds, until this much time has passed. */
 const COMMANDS_MS = 30_000;
 
@@ -45,7 +45,11 @@ function cpuUs(): number {
   return user + system;
 }
 
-/** Measures the CPU microseconds per event of warm sweeps, which alternate after each seed. */
+/**
+ * Measures the CPU microseconds per event of warm sweeps, which alternate after each seed. It returns a single round,
+ * because V8's optimisations differ between processes by about 5%, and further rounds in one process would share that
+ * error.
+ */
 export async function eventCosts(sweeps: Pair<Sweep>): Promise<readonly Pair[]> {
   const runners = [await runnerOf(sweeps[0]), await runnerOf(sweeps[1])];
   let seed = 0;
@@ -62,7 +66,7 @@ export async function eventCosts(sweeps: Pair<Sweep>): Promise<readonly Pair[]> 
     return [totals[0]!.us / totals[0]!.events, totals[1]!.us / totals[1]!.events];
   };
   round(WARM_UP_US);
-  return Array.from({ length: ROUNDS }, () => round(ROUND_US));
+  return [round(ROUND_US)];
 }
 
 async function runnerOf({ build, text, options, protocolFile }: Sweep): Promise<(seed: number) => number> {
@@ -107,8 +111,11 @@ export async function printComparisons(comparisons: readonly Comparison[], words
   for (const [index, { name, unit, target }] of comparisons.entries()) {
     if (words.length > 0 && !words.some((word) => name.includes(word))) continue;
     const args = [...process.execArgv, ...process.argv.slice(1), `--row=${index}`];
-    const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
-    const rounds = JSON.parse(stdout) as readonly Pair[];
+    const rounds: Pair[] = [];
+    while (rounds.length < ROUNDS) {
+      const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+      rounds.push(...(JSON.parse(stdout) as readonly Pair[]));
+    }
     const ratios = rounds.map(([baseline, subject]) => subject / baseline).sort((a, b) => a - b);
     const medians = [0, 1].map((side) => median(rounds.map((round) => round[side]!)));
     const figures = medians.map((value) => value.toFixed(value < 10 ? 2 : 0).padStart(8)).join('');
