@@ -1,5 +1,6 @@
-import { OF_KERNEL } from '../copy.js';
+import { type CopyWatcher, copyOf, OF_KERNEL } from '../copy.js';
 import type { Core } from '../core.js';
+import { CopyingDisk } from '../disk/copying-disk.js';
 import type { Disk } from '../disk/disk-types.js';
 import type { Observation } from '../listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
@@ -16,7 +17,7 @@ import { optionsOf } from './release.js';
  * The interface between one incarnation of a node and the kernel. The host can be used only while one of the node's
  * handlers is running.
  */
-export class LocalHost implements Host {
+export class LocalHost implements Host, CopyWatcher {
   readonly id: NodeId;
   readonly nodes: readonly NodeId[];
   readonly initialMembers: readonly NodeId[];
@@ -24,6 +25,7 @@ export class LocalHost implements Host {
   readonly options: unknown;
   /** True while one of the node's handlers is running and no fault has crashed the node. */
   isOpen = false;
+  private readonly copies: boolean;
   private readonly machine: Machine;
   private readonly simulation: Simulation;
   private readonly core: Core;
@@ -33,22 +35,31 @@ export class LocalHost implements Host {
   /** @param identity the node ID that the process believes it has */
   constructor(machine: Machine, simulation: Simulation, core: Core, identity = machine.id) {
     this.id = identity;
+    this.copies = machine.copies;
     this.machine = machine;
     this.simulation = simulation;
     this.core = core;
-    this.nodes = simulation.servers;
-    this.initialMembers = simulation.membership.initial;
-    this.disk = machine.disk;
-    this.options = optionsOf(machine.plan.options, machine.releases);
+    this.nodes = this.isolated(simulation.servers);
+    this.initialMembers = this.isolated(simulation.membership.initial);
+    this.disk = this.copies ? new CopyingDisk(machine.disk, this) : machine.disk;
+    const options = optionsOf(machine.plan.options, machine.releases);
+    this.options = this.copies ? ownOptions(options as object) : options;
   }
 
-  /** Returns a value that may enter or leave the node. Built-in nodes modify no such value, so they need no copy. */
+  /**
+   * Copies a value that enters or leaves the node, so that the node shares no object with other nodes or the kernel. If
+   * `copies` is false, the value is returned unchanged.
+   */
   isolated<T>(value: T): T {
-    return value;
+    return this.copies ? copyOf(value, this) : value;
   }
 
   get [OF_KERNEL](): true {
     return true;
+  }
+
+  cannotCopy(what: string): void {
+    this.warn(`${what} cannot be copied, so nodes and disks will refer to the same object. Send and store only data`);
   }
 
   nodesOf(role: string): readonly NodeId[] {
@@ -84,12 +95,12 @@ export class LocalHost implements Host {
     if (!this.isOpen && this.isMuted()) return;
     if (typeof message !== 'object' || message === null)
       throw new Error(invalidMessageError(this.machine.name, message));
-    this.simulation.outbox.send(this.machine, to, message);
+    this.simulation.outbox.send(this.machine, to, this.isolated(message));
   }
 
   sendUnforced(to: NodeId, message: Message): void {
     if (!this.isOpen && this.isMuted()) return;
-    this.simulation.transport.leave(this.machine.id, to, message);
+    this.simulation.transport.leave(this.machine.id, to, this.isolated(message));
   }
 
   setTimer(name: string, delayUs: Microseconds, about?: string | number): void {
@@ -150,14 +161,14 @@ export class LocalHost implements Host {
 
   observe(observation: Observation): void {
     if (!this.isOpen && this.isMuted()) return;
-    this.core.report(this.machine.id, observation);
+    this.core.report(this.machine.id, this.isolated(observation));
   }
 
   observeWhenDurable(observation: Observation): void {
     if (!this.isOpen && this.isMuted()) return;
     const { forced, durable } = this.machine.disk.journal;
-    if (forced <= durable) this.core.report(this.machine.id, observation);
-    else this.heldObservations.push({ observation, barrier: forced });
+    if (forced <= durable) this.core.report(this.machine.id, this.isolated(observation));
+    else this.heldObservations.push({ observation: this.isolated(observation), barrier: forced });
   }
 
   /** Reports the held observations whose writes are now durable. */
@@ -209,6 +220,16 @@ export class LocalHost implements Host {
   private refuse(): never {
     throw new Error(outsideHandlerError(this.machine.name));
   }
+}
+
+/**
+ * Copies the options, including any arrays. Other object values are shared, because they are distributions and models,
+ * which have no state.
+ */
+function ownOptions(options: object): object {
+  return Object.fromEntries(
+    Object.entries(options).map(([name, value]) => [name, Array.isArray(value) ? [...value] : value]),
+  );
 }
 
 function invalidMessageError(name: string, message: unknown): string {

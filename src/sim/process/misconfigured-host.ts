@@ -1,18 +1,17 @@
 import type { Core } from '../core.js';
 import type { Message, NodeId } from '../message.js';
 import type { Simulation } from '../simulation.js';
-import { CopyingHost } from './copying-host.js';
 import { LocalHost } from './local-host.js';
 import type { Machine } from './machine.js';
 
 /** Creates the host for a node's next process. */
 export function hostOf(machine: Machine, simulation: Simulation, core: Core): LocalHost {
   const isWrong = machine.releases.some(({ identity, addresses }) => identity !== null || addresses.size > 0);
-  return new (isWrong ? MisconfiguredHost : machine.copies ? CopyingHost : LocalHost)(machine, simulation, core);
+  return new (isWrong ? MisconfiguredHost : LocalHost)(machine, simulation, core);
 }
 
 /** The host of a misconfigured process, which has another node's identity or wrong addresses for its peers. */
-class MisconfiguredHost extends CopyingHost {
+class MisconfiguredHost extends LocalHost {
   private readonly addresses: ReadonlyMap<NodeId, NodeId>;
 
   constructor(machine: Machine, simulation: Simulation, core: Core) {
