@@ -1,6 +1,7 @@
 import { UsageError } from '../options/usage-error.js';
 import { type Painter, plainPainter, reporters } from '../report/index.js';
-import type { CommandReport, Reporter } from '../report/reporters/reporter.js';
+import type { CommandReport } from '../report/reporters/command-report.js';
+import type { Reporter } from '../report/reporters/reporter.js';
 import { version } from '../version.js';
 import { attempt, checkWritable, refuseOverwriting, sinkFor } from './outputs.js';
 import { parseReporters, type ReporterChoice } from './reporters.js';

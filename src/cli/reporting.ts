@@ -13,8 +13,8 @@ import {
   type ReportLines,
   type Summary,
 } from '../report/index.js';
+import type { CommandReport } from '../report/reporters/command-report.js';
 import { type Provenance, reportDocument } from '../report/reporters/json-report.js';
-import type { CommandReport } from '../report/reporters/reporter.js';
 import type { RunResult, ScenarioResult } from '../runner/result.js';
 import { hasCounterexample } from '../runner/verdict.js';
 import type { Scenario } from '../scenario/scenario.js';

@@ -1,6 +1,6 @@
 import type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
 import type { Painter } from './painter.js';
-import type { CommandReport, ReportCase, ReportSuite } from './reporters/reporter.js';
+import type { CommandReport, ReportCase, ReportSuite } from './reporters/command-report.js';
 import { quoted } from './reproduce.js';
 import { hang, left, plural, printable, stack, widest, wrap } from './terminal/text.js';
 import { diagnosticText, glyphOf } from './terminal/verdict.js';

@@ -1,7 +1,7 @@
 import type { Scenario } from '../scenario/scenario.js';
 import { labelOf } from './label.js';
 import type { Painter } from './painter.js';
-import type { ReportSuite } from './reporters/reporter.js';
+import type { ReportSuite } from './reporters/command-report.js';
 import { hang, printable, wrap } from './terminal/text.js';
 
 /** Returns `skipped`, followed by the reason if there is one. */

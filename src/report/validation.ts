@@ -1,7 +1,7 @@
 import type { Verdict } from '../runner/result.js';
 import type { Problem } from '../scenario/text/problem.js';
 import type { Painter } from './painter.js';
-import type { CommandReport, ReportCase } from './reporters/reporter.js';
+import type { CommandReport, ReportCase } from './reporters/command-report.js';
 import { plural, printable } from './terminal/text.js';
 
 /** An error or warning in a scenario file. */

@@ -16,7 +16,7 @@ afterAll(() => current.close());
 const CREATED_BY_SPLITBRAIN = [
   /^splitbrain\/(Scenario|\w+Plan|\w*Expectations?|\w+Result|Run\w+|Sweep|Problem|TraceRow|Observations)\b/,
   /^splitbrain\/(Node|TransactionLog|ReplicatedMachine|Unanswered|Suspicions|AccrualDetector|Tally|Outages|Service)\b/,
-  /^splitbrain\/(check\/CheckedScenario|node\/\w*(Report|Result|Summary|Progress|Finding))\b/,
+  /^splitbrain\/(check\/CheckedScenario|node\/\w*(Report|Result|Grade|Summary|Progress|Finding))\b/,
   // Exported values, and the results of exported functions.
   /^[^ ]+=( [^(].*| \(\).*)?$/,
   /^splitbrain\/ReportOptions \.\w+ \(\)/,

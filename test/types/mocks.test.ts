@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Host, LivenessMonitor, NodeId, Surroundings, World } from '../../src/api/index.js';
+import type { AsyncNode, Host, LivenessMonitor, NodeId, Surroundings, World } from '../../src/api/index.js';
 import {
   constant,
   defaultRegistry,
@@ -23,6 +23,9 @@ const _mocks = (world: World01, host: Host01): readonly [World, Host, World, Hos
   { ...host, openWork: () => 'none' },
   { nodes: 3, latency: { minUs: 1, maxUs: 2 }, isLossy: false, sync: constant(1) },
 ];
+
+const _node03 = (node: Omit<AsyncNode, 'applied'>): AsyncNode => node;
+const _applies = (node: AsyncNode) => node.applied(1, 'command');
 
 const _calls = (world: World, host: Host, { eventually }: Surroundings, node: NodeId): readonly number[] => [
   world.heldFor(node),

@@ -1,6 +1,6 @@
 import { type ExploreOptions, type ExploreProgress, exploreUnformatted } from '../../platform/operations/explore.js';
 import { plainPainter } from '../../report/painter.js';
-import type { CommandReport } from '../../report/reporters/reporter.js';
+import type { CommandReport } from '../../report/reporters/command-report.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 import { commandReporters, writeCommandReport } from '../command-output.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';

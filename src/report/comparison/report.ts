@@ -1,6 +1,6 @@
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../jobs/compare/result.js';
+import type { CommandReport, ReportCase, ReportSuite } from '../reporters/command-report.js';
 import { escaped, fenced, glyphs } from '../reporters/markdown.js';
-import type { CommandReport, ReportCase, ReportSuite } from '../reporters/reporter.js';
 import { plural } from '../terminal/text.js';
 import { comparisonPage } from './page.js';
 import { comparisonText } from './text.js';

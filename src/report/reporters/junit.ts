@@ -6,7 +6,8 @@ import { reproduceCommand } from '../reproduce.js';
 import { skipText, unmatchedSuite } from '../skipped.js';
 import { printable } from '../terminal/text.js';
 import { diagnosticText, reasonOf, seedsOf } from '../terminal/verdict.js';
-import type { CheckReport, ReportCase, Reporter, ReportSuite } from './reporter.js';
+import type { ReportCase, ReportSuite } from './command-report.js';
+import type { CheckReport, Reporter } from './reporter.js';
 
 export const junit: Reporter = {
   name: 'junit',

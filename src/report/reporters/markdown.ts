@@ -10,7 +10,8 @@ import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
-import type { CheckReport, CommandReport, ReportContext, Reporter } from './reporter.js';
+import type { CommandReport } from './command-report.js';
+import type { CheckReport, ReportContext, Reporter } from './reporter.js';
 
 export const markdown: Reporter = {
   name: 'markdown',

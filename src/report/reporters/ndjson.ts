@@ -1,8 +1,9 @@
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { jsonText } from '../../text/display.js';
+import type { CommandReport } from './command-report.js';
 import { commandDocument, headDocument, runDocument, scenarioDocument, skippedDocument } from './json-report.js';
-import type { CommandReport, Reporter, ReportLines } from './reporter.js';
+import type { Reporter, ReportLines } from './reporter.js';
 
 /**
  * Streams the report as JSON Lines: a header with the version, one line per finished run, and one line per finished

@@ -1,10 +1,10 @@
-import type { ExpectationResult, RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
+import type { RunResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { ComparisonPage } from '../comparison/page.js';
 import type { FailureDetail } from '../failure.js';
 import type { HistoryPicture } from '../histories/picture.js';
 import type { Choice, Source } from '../page/order.js';
 import type { Painter } from '../painter.js';
+import type { CommandReport } from './command-report.js';
 import type { JsonObject, JsonReportOptions } from './json-report.js';
 
 /** The context that a reporter receives with the results. */
@@ -78,39 +78,6 @@ export interface HistoryVerdict {
   readonly detail: string;
   /** The line of the history that decided the verdict, or null if there is none. */
   readonly line: number | null;
-}
-
-/** The result of a command that is not a sweep, such as `hunt` or `validate`, in a form that any reporter can write. */
-export interface CommandReport {
-  readonly command: string;
-  readonly verdict: Verdict;
-  readonly suites: readonly ReportSuite[];
-  /** The terminal report, ending with a line break unless it is empty. */
-  text(layout: Pick<ReportContext, 'painter' | 'columns'>): string;
-  /** The fields of the JSON report that are specific to the command. */
-  document(): object;
-  /** Markdown to use instead of the table of all cases, without a headline. */
-  markdown?(): string;
-  /** Returns the content of the HTML report. Only comparisons implement this method. */
-  page?(): ComparisonPage;
-}
-
-/** The checks that concern one file. */
-export interface ReportSuite {
-  readonly name: string;
-  readonly file: string;
-  readonly cases: readonly ReportCase[];
-}
-
-export interface ReportCase {
-  readonly name: string;
-  /** `not-judged` is for warnings and notes, which do not change the verdict. */
-  readonly verdict: ExpectationResult['verdict'];
-  /** The reason, in one sentence. */
-  readonly message: string;
-  /** Further lines, such as a code frame or the command that reproduces a failure. */
-  readonly text: string;
-  readonly line?: number | null;
 }
 
 /** A summary that is appended to a file provided by a CI service. Other commands may append to the same file. */

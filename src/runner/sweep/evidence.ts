@@ -95,6 +95,11 @@ export class Evidence {
     this.bounds = expect.metrics.map((bound) => new BoundWatch(bound, metricNamed(bound.metric, this.metrics)));
   }
 
+  /** @deprecated Use `examined`. */
+  get idle(): ExaminedTotals['idle'] {
+    return this.examined.idle;
+  }
+
   add(run: RunResult): void {
     const { seed } = run;
     this.runs += 1;

@@ -9,8 +9,9 @@ const MANY = 10;
 export class ExaminedTotals {
   /** The number of liveness windows that had an outcome. */
   windows = 0;
+  /** For each check, the seeds in which it examined nothing, and the reason that the first such seed gave. */
+  readonly idle = new Map<string, SeedTally & { readonly why: string }>();
   private readonly checks = new Map<string, { readonly counts: Record<string, number>; runs: number }>();
-  private readonly idle = new Map<string, SeedTally & { readonly why: string }>();
   private readonly invoked: Record<string, number> = {};
   private readonly succeeded: Record<string, number> = {};
   private readonly model: Model | undefined;

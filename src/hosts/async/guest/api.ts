@@ -1,4 +1,5 @@
 import type { Operation, Result } from '../../../models/client.js';
+import type { AddedMembers } from '../../../sim/added-members.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: programs without type arguments must accept any message and option
@@ -25,12 +26,18 @@ export interface CallOptions {
   readonly signal?: Global<'AbortSignal'>;
 }
 
+interface Applying {
+  /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
+  applied(index: number, command: unknown): void;
+}
+
 /**
  * The argument of an async program's default export.
  *
  * @typeParam Api maps each message type to its handler's signature, such as `{ Read(key: string): number }`
  */
-export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<string, (body: Any) => Any>, Options = Any> {
+export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<string, (body: Any) => Any>, Options = Any>
+  extends AddedMembers<Applying> {
   /** The node's name, which is also its host name. */
   readonly name: string;
   /** All servers, including this one. */
@@ -75,8 +82,6 @@ export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<strin
 
   /** Announces the node's role. Fault targets, properties and metrics depend on the announced roles. */
   becomes(role: string, epoch?: number): void;
-  /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
-  applied(index: number, command: unknown): void;
   /** Records that a coverage point was reached. */
   mark(name: string): void;
   observe(observation: Observation): void;

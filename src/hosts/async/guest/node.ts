@@ -106,7 +106,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     http,
     disk,
     becomes: (role, epoch = 0) => port.becomes(role, epoch),
-    applied(index, command = null) {
+    applied(index: number, command: unknown = null) {
       if (!Number.isSafeInteger(index) || index < 0)
         throw new TypeError(`node.applied takes a log index and a command, but the index is ${inspect(index, 1)}.`);
       const text = canonicalText(JSON.parse(JSON.stringify(encode(command))));
