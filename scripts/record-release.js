@@ -72,6 +72,7 @@ async function writeProtocolFiles() {
 }
 
 const protocolCommands = await writeProtocolFiles();
+writeFileSync(join(files, 'tsconfig.json'), readFileSync(join(root, 'test/released/0.1.0/files/tsconfig.json')));
 const example = 'raft/leader-crash.yaml';
 writeFileSync(join(files, 'leader-crash.yaml'), readFileSync(join(root, 'scenarios', example)));
 const unsafe = join(root, 'scenarios', 'primary-backup', 'paused-primary-unfenced.yaml');

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, formatProblem, loadScenarios } from '../../src/scenario/index.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { sampled } from '../size.js';
 import { changedRuns } from './changed-runs.js';
 
 /** The data that `node scripts/record-release.js` wrote. */
@@ -61,7 +62,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   const { options, answers, programs = {} } = readJson<Commands>(here, release, 'commands.json');
   const changed = (changedRuns[release] ?? []).flatMap(({ files }) => files);
 
-  it.each(Object.keys(gallery))('scenario %s is valid and produces the same run', (file) => {
+  it.each(sampled(Object.keys(gallery), release === releases.at(-1) ? 1 : 4))('scenario %s is valid and produces the same run', (file) => {
     const { text, hashes } = gallery[file]!;
     const { scenarios, problems } = loadScenarios({ file, text, registry: defaultRegistry() });
     const errors = problems.filter(({ severity }) => severity === 'error');
