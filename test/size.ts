@@ -1,4 +1,4 @@
-/** `TEST_SIZE=full` raises the number of seeds and cases in every test. No size skips a test. */
+/** `TEST_SIZE=full` raises the number of seeds and cases in every test. The small size runs at least one case. */
 const size = process.env.TEST_SIZE ?? 'small';
 if (size !== 'small' && size !== 'full') throw new Error(`TEST_SIZE is '${size}', but must be small or full.`);
 

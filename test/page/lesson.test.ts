@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { sized } from '../size.js';
+import { sampled } from '../size.js';
 import { missing, visit } from './browser.js';
 
 describe.skipIf(missing !== null)('a lesson in a page', () => {
@@ -89,7 +89,7 @@ describe.skipIf(missing !== null)('an answer', () => {
 describe.skipIf(missing !== null)('every lesson', () => {
   const directory = join(root, 'lessons');
   const names = readdirSync(directory).filter((name) => !name.includes('break-it'));
-  it.each(sized(['003-commit-basics.md'], names))('%s can be completed', async (name) => {
+  it.each(sampled(names, 5, 3))('%s can be completed', async (name) => {
     const file = join(temporaryDirectory(), 'lesson.html');
     splitbrain(['learn', name, '--html', '-o', file]);
     const { page, troubles, ready } = await visit(file);

@@ -7,27 +7,20 @@ import { library } from '../built.js';
 
 type Case = readonly [scenario: string, variant: string | undefined, seeds: string, violated: readonly string[]];
 
-const ETCD: readonly Case[] = [
+const CASES: readonly Case[] = [
   ['etcd/lost-write.yaml', 'v3.5.2', sized('1', '1..10'), ['linearizable']],
   ['etcd/lost-write.yaml', 'v3.7.5', sized('1..2', '1..10'), []],
-];
-
-/** A cluster is slow to simulate, and building NATS takes another CPU minute. */
-const MORE: readonly Case[] = [
-  ['etcd/cluster.yaml', undefined, '1..100', []],
-  ['nats/lost-writes.yaml', 'default', '1..6', ['nothing-lost']],
-  ['nats/lost-writes.yaml', 'sync-always', '1..6', []],
+  ['etcd/cluster.yaml', undefined, sized('1', '1..100'), []],
+  ['nats/lost-writes.yaml', 'default', sized('2', '1..6'), ['nothing-lost']],
+  ['nats/lost-writes.yaml', 'sync-always', sized('2', '1..6'), []],
 ];
 
 describe('a real server', { timeout: 1_800_000 }, () => {
-  it.each(sized(ETCD, [...ETCD, ...MORE]))(
-    'in %s %s with seeds %s violates %j',
-    async (file, variant, seeds, violated) => {
-      const runs: RunResult[] = [];
-      const options = { variant, seeds, jobs: 1, onRun: (run: RunResult) => runs.push(run) };
-      const { verdict, text } = await library.run(join(root, 'examples', file), options);
-      const properties = new Set(runs.flatMap(({ violations }) => violations.map(({ property }) => property)));
-      expect([verdict, [...properties]], text).toEqual([violated.length === 0 ? 'pass' : 'fail', violated]);
-    },
-  );
+  it.each(CASES)('in %s %s with seeds %s violates %j', async (file, variant, seeds, violated) => {
+    const runs: RunResult[] = [];
+    const options = { variant, seeds, jobs: 1, onRun: (run: RunResult) => runs.push(run) };
+    const { verdict, text } = await library.run(join(root, 'examples', file), options);
+    const properties = new Set(runs.flatMap(({ violations }) => violations.map(({ property }) => property)));
+    expect([verdict, [...properties]], text).toEqual([violated.length === 0 ? 'pass' : 'fail', violated]);
+  });
 });
