@@ -62,7 +62,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   const { options, answers, programs = {} } = readJson<Commands>(here, release, 'commands.json');
   const changed = (changedRuns[release] ?? []).flatMap(({ files }) => files);
 
-  it.each(sampled(Object.keys(gallery), release === releases.at(-1) ? 1 : 4))('scenario %s is valid and produces the same run', (file) => {
+  it.each(sampled(Object.keys(gallery), 4, releases.indexOf(release)))('scenario %s is valid and produces the same run', (file) => {
     const { text, hashes } = gallery[file]!;
     const { scenarios, problems } = loadScenarios({ file, text, registry: defaultRegistry() });
     const errors = problems.filter(({ severity }) => severity === 'error');

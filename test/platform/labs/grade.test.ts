@@ -30,7 +30,7 @@ describe('createLab', () => {
 
   it('names the place of an error in a manifest', () => {
     expect(() => createLab(teachersLab('{ a: { election-quiet: many } }'))).toThrow('stages.a.election-quiet');
-    expect(() => createLab(teachersLab('{ a: { absent: 1 } }'))).toThrow('scenarios/absent.yaml does not exist');
+    expect(() => createLab(teachersLab('{ a: { absent: 1 } }'))).toThrow('scenarios/absent.yaml is missing');
   });
 });
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { RunResult } from '../../../src/runner/result.js';
 import { root, splitbrain } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { library } from '../built.js';
@@ -13,9 +14,20 @@ describe('hashicorp/raft', { timeout: 600_000 }, () => {
     expect(verdict, text).toBe('pass');
   });
 
-  it.each(['no-fsync', 'leader-reads', 'no-barrier'])('fails with the bug %s, and passes without it', async (bug) => {
-    const { verdict, text } = await library.run(example(`${bug}.yaml`));
+  it.each([
+    ['no-fsync', '1'],
+    ['leader-reads', '1'],
+    ['no-barrier', '3'],
+  ])('fails with the bug %s, and passes without it', async (bug, seed) => {
+    const runs: RunResult[] = [];
+    const options = { seeds: sized(seed, undefined), jobs: 1, onRun: (run: RunResult) => runs.push(run) };
+    const { verdict, text } = await library.run(example(`${bug}.yaml`), options);
     expect(verdict, text).toBe('pass');
+    // A run of only some seeds does not check `expect.violated`.
+    expect(
+      runs.flatMap(({ violations }) => violations),
+      text,
+    ).not.toEqual([]);
   });
 
   it('shows a stale read with the command in its README', () => {
