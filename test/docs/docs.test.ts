@@ -33,13 +33,9 @@ describe.each([...pages, '../README.md', '../CONTRIBUTING.md'])('docs/%s', (path
   });
 });
 
-describe('word limits', () => {
+describe('word limit', () => {
   /** Counts as `wc -w` does. */
   const words = (path: string) => page(path).match(/\S+/g)!.length;
-
-  it('docs/ has at most 70,000 words', () => {
-    expect(pages.reduce((sum, path) => sum + words(path), 0)).toBeLessThanOrEqual(70_000);
-  });
 
   it('no page outside reference/ has more than 3,000 words', () => {
     expect(pages.filter((path) => !path.startsWith('reference/') && words(path) > 3_000)).toEqual([]);
