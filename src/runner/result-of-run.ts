@@ -1,0 +1,137 @@
+import { progress } from '../checkers/liveness/progress.js';
+import { usualWithinUs } from '../checkers/liveness/property.js';
+import type { Injector } from '../faults/injector.js';
+import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.js';
+import { Outages } from '../metrics/availability/outages.js';
+import { Service } from '../metrics/availability/service.js';
+import { recoveryAllowanceUs } from '../scenario/recovery-allowance.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Simulation } from '../sim/simulation.js';
+import type { Status } from '../sim/world.js';
+import { examinedIn } from './checks/examined.js';
+import { asksFor, type Observers } from './checks/observers.js';
+import type { PropertyChecker } from './checks/violations.js';
+import { NodeNames } from './recording/node-names.js';
+import { outageRuleOf } from './recording/outage-rule.js';
+import type { FaultEpisode, RunResult, RunViolation } from './result.js';
+import { seedVerdict } from './verdict.js';
+
+/** The number of time slices in which completed operations are counted. */
+const SLICES = 60;
+
+/** A run and everything that observed it. */
+export interface ObservedRun {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly simulation: Simulation;
+  readonly observers: Observers;
+  readonly episodes: Injector['episodes'];
+  readonly withoutMetrics: boolean;
+  readonly hashPayloads: boolean;
+}
+
+/** Converts what the observers of a run have collected to plain data. */
+export function resultOfRun(run: ObservedRun): RunResult {
+  const { scenario, simulation, seed, observers } = run;
+  const { judge, history, liveness } = observers;
+  const operations = history.operations;
+  const service = new Service(operations, Math.max(1, simulation.now()), outageRuleOf(scenario));
+  const outages = run.withoutMetrics ? null : new Outages({ service, episodes: observers.episodes.episodes });
+  const latencies = latenciesOf(service);
+  const metrics = outages === null ? {} : measure(run, service, outages);
+  const violations = judge.violations.map((each) => violationResult(run, each)).sort((a, b) => a.atUs - b.atUs);
+  // Only successful operations have a latency.
+  const ok = latencies.length;
+  const fail = service.answered.length - ok;
+  const problems = judge.ignoredVerdicts;
+  const evidence = examinedIn(scenario, simulation, observers, operations);
+  // Async programs are checked against built-in properties by default, but most programs never report the events that
+  // those properties need. If the run ended early, such unused properties are not listed as inconclusive.
+  const isUnused = (name: string) =>
+    scenario.protocol.asyncPrograms !== undefined &&
+    evidence.idle?.some(({ property }) => property === name) === true &&
+    judge.properties.some((each) => each.name === name && each.user === null);
+  const inconclusive = [
+    ...judge.inconclusive.filter(({ property }) => !(judge.isCutShort && isUnused(property))),
+    ...problems.flatMap(({ property, why, isDecisive }) => (isDecisive ? { property, why } : [])),
+  ];
+  const warnings = [
+    ...observers.definition.warnings(),
+    ...liveness.warnings,
+    ...problems.flatMap(({ property, why, isDecisive }) => (isDecisive ? [] : `the property ${property}: ${why}`)),
+    ...(simulation.warning === null ? [] : [simulation.warning]),
+  ];
+  // Marks that faults reach are listed only if the scenario asks for them.
+  const worldMarks = [...observers.worldMarks.names].filter((name) => asksFor(scenario, name));
+  return {
+    seed,
+    verdict: seedVerdict({ violations, inconclusive }),
+    hash: simulation.hash.toString(),
+    payloadHash: run.hashPayloads ? simulation.payloads.toString() : null,
+    events: simulation.events,
+    virtualTimeUs: simulation.now(),
+    operations: { ok, fail, info: operations.length - ok - fail },
+    faults: run.episodes.map((episode) => episodeResult(run, episode)),
+    violations,
+    inconclusive,
+    ...evidence,
+    metrics,
+    latencies,
+    latencyRange: rangeOf(latencies),
+    marks: [...observers.marks.names, ...worldMarks].sort(),
+    eventually: liveness.outcomes,
+    ...(warnings.length === 0 ? {} : { warnings }),
+    answers: service.slices(SLICES),
+    outages: (outages?.listed ?? []).map(({ client, ...outage }) => {
+      return { client: client === null ? null : simulation.nameOf(client), ...outage };
+    }),
+  };
+}
+
+function measure({ scenario, observers }: ObservedRun, service: Service, outages: Outages): RunResult['metrics'] {
+  const { measurement, episodes, redundancy, judge } = observers;
+  const bounds = scenario.expect.eventually.filter(({ property }) => property === progress.name);
+  return measurement.samples({
+    settleUs: scenario.run.forUs,
+    endUs: service.endUs,
+    episodes: episodes.episodes,
+    caughtUp: redundancy?.reached ?? null,
+    wholeAgain: redundancy?.reached ?? null,
+    service,
+    outages,
+    boundUs: bounds[0]?.withinUs ?? Math.max(usualWithinUs(progress), recoveryAllowanceUs(scenario)),
+    attemptUs: scenario.clients.timeoutUs,
+    unsafe: judge.violations.some(({ kind }) => kind !== 'liveness'),
+  });
+}
+
+function violationResult(
+  { simulation, scenario }: ObservedRun,
+  violation: PropertyChecker['violations'][number],
+): RunViolation {
+  const names = new NodeNames(simulation, scenario.protocol.nodeFields);
+  const { property, kind, nodes, atUs, message, status, evidence, logIndex, awaitsNoMessage } = violation;
+  const moments = evidence.map((each) => ({ node: simulation.nameOf(each.node), atUs: each.atUs }));
+  return {
+    property,
+    kind,
+    expected: scenario.expect.violated.some((expectation) => expectation.property === property),
+    atUs,
+    nodes: nodes.map((node) => simulation.nameOf(node)),
+    message,
+    status: Object.fromEntries(
+      status.map(({ name, status: fields }) => [name, fields && (names.within(fields) as Status)]),
+    ),
+    ...(moments.length === 0 ? {} : { evidence: moments }),
+    ...(Number.isSafeInteger(logIndex) ? { logIndex: logIndex! } : {}),
+    ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
+  };
+}
+
+function episodeResult({ simulation, observers }: ObservedRun, episode: Injector['episodes'][number]): FaultEpisode {
+  const { id, entry, nodes, startUs, endUs, waitedUs, match } = episode;
+  const names = nodes.map((node) => simulation.nameOf(node));
+  const effect = observers.effects.hadNoEffect(episode) ? ({ noEffect: true } as const) : {};
+  const common = { id, entry: entry.path, verb: entry.verb, nodes: names, startUs, endUs, waitedUs, ...effect };
+  return match === null || entry.timing.kind !== 'drawn' ? common : { ...common, match };
+}
