@@ -1,21 +1,29 @@
 /** The POSIX errors of the simulated operating system. Each host converts them to the form that its programs expect. */
 export type ErrorCode =
+  | 'EACCES'
   | 'EADDRINUSE'
   | 'EADDRNOTAVAIL'
   | 'EAGAIN'
+  | 'EALREADY'
   | 'EBADF'
+  | 'EBUSY'
   | 'ECONNREFUSED'
   | 'ECONNRESET'
+  | 'EDESTADDRREQ'
   | 'EEXIST'
   | 'EFBIG'
   | 'EHOSTUNREACH'
   | 'EINPROGRESS'
   | 'EINVAL'
+  | 'EIO'
+  | 'EISCONN'
   | 'EISDIR'
+  | 'ELOOP'
   | 'EMFILE'
   | 'EMSGSIZE'
   | 'ENAMETOOLONG'
   | 'ENOENT'
+  | 'ENOSPC'
   | 'ENOSYS'
   | 'ENOTCONN'
   | 'ENOTDIR'
@@ -24,7 +32,8 @@ export type ErrorCode =
   | 'EPERM'
   | 'EPIPE'
   | 'ESPIPE'
-  | 'ETIMEDOUT';
+  | 'ETIMEDOUT'
+  | 'EXDEV';
 
 /** Thrown to make a system call fail. It is not an Error, because a stack trace would cost time. */
 export class SystemError {

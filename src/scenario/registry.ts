@@ -1,5 +1,5 @@
 import type { FaultDefinition } from '../faults/definition.js';
-import type { ServerOptions } from '../hosts/wasm/servers/server-node.js';
+import type { ServerOptions } from '../hosts/servers/options.js';
 import type { Metric } from '../metrics/metric.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';

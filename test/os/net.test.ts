@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encode } from '../../src/os/data.js';
 import { HttpLabeller } from '../../src/os/net/http-labels.js';
-import { addressOf, resolveHost } from '../../src/os/net/names.js';
+import { addressOf, ipOf, resolveHost } from '../../src/os/net/names.js';
 import { orphansMessage, type Segment } from '../../src/os/net/segment.js';
 import { NetStack } from '../../src/os/net/stack.js';
 import { type Connection, RECEIVE_BUFFER_BYTES } from '../../src/os/net/tcp.js';
@@ -19,15 +18,28 @@ function connected(seed = 1, faultRate = 0) {
     events.set(++lastId, { at: link.now + delayUs, action });
     return lastId;
   };
-  const stacks = [0, 1].map((id) => {
+  const stacks = [0, 1].map((id): NetStack => {
+    const timers = new Map<number, number>();
+    return new NetStack({
+      id,
+      names: ['a', 'b'],
+      setTimer: (_, delayUs, timer) =>
+        timers.set(
+          timer,
+          startTimer(delayUs, () => stacks[id]!.onTimeout(timer)),
+        ),
+      cancelTimer: (_, timer) => events.delete(timers.get(timer)!),
+    });
+  }) as [NetStack, NetStack];
+  const [a, b] = stacks.map((stack, id) => {
     const send = (to: number, segment: Segment) => {
-      const copy = encode(segment) as Segment;
       const copies = random() < faultRate ? Math.floor(random() * 2) * 2 : 1;
       for (let at = 0; at < copies; at += 1)
-        startTimer(random() * 5000, () => link.isUp && stacks[to]!.receive(id, copy));
+        startTimer(random() * 5000, () => link.isUp && stacks[to]!.receive(id, segment));
     };
-    return new NetStack({ id, names: ['a', 'b'], random, send, startTimer, stopTimer: (each) => events.delete(each) });
-  }) as [NetStack, NetStack];
+    const sizes = { segmentBytes: 1460, sendBufferBytes: 0 };
+    return stack.attach({ ...sizes, timerName: '', hasDirectLoopback: false, random, send, enter: (input) => input() });
+  });
   const run = (seconds: number) => {
     const until = link.now + seconds * 1e6;
     for (;;) {
@@ -44,10 +56,10 @@ function connected(seed = 1, faultRate = 0) {
   const errors: string[] = [];
   const listener = () => ({ onError: (code: string) => errors.push(code) });
   let server!: Connection;
-  stacks[1].servers.set(80, (connection) => {
+  b!.bindTcp({ ip: 0, port: 80 }, (connection) => {
     server = Object.assign(connection, { listener: listener() });
   });
-  const client = stacks[0].connect(1, 80, listener());
+  const client = a!.connect({ ip: ipOf(1), port: 80 }, listener());
   run(200);
   /** Writes the data as the window allows, and then ends the stream. */
   const upload = (data: Uint8Array) => {

@@ -112,7 +112,8 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
     // Reports display verdicts, so they may call the functions that define them.
     if (directory === 'report' && specifier.endsWith('/runner/verdict.js')) continue;
     const advice = specifier.startsWith('.')
-      ? adviseDirectory(directory, directoryOf(join(dirname(path), specifier)), typeOnly, permissions)
+      ? (adviseDirectory(directory, directoryOf(join(dirname(path), specifier)), typeOnly, permissions) ??
+        adviseHost(path, join(dirname(path), specifier)))
       : advisePackage(directory, specifier, permissions);
     if (advice !== null) findings.push({ path, line, advice });
   }
@@ -159,6 +160,15 @@ function adviseDirectory(
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';
   return `${directory}/ must not import ${target || 'the public entry'}; it may import ${allowed}: move what both need further down`;
+}
+
+/** The folders of `hosts/` on which each other folder builds, apart from `shared`. */
+const hostBases: Readonly<Record<string, readonly string[]>> = { wasm: ['programs', 'servers'], native: ['servers'] };
+
+function adviseHost(path: string, target: string): string | null {
+  const [from, to] = [path, target].map((each) => /^(?:src\/)?hosts\/(\w+)\//.exec(each)?.[1]);
+  if (from === undefined || to === undefined || [from, 'shared', ...(hostBases[from] ?? [])].includes(to)) return null;
+  return `hosts/${from} must not import hosts/${to}: move what both need to hosts/shared or os`;
 }
 
 function advisePackage(directory: string, specifier: string, permissions: Permissions): string | null {

@@ -60,7 +60,7 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
   const roles = typeof main === 'string' ? [] : Object.entries(main);
   const byRole = <Value>(valueFor: (file: string) => Value) =>
     Object.fromEntries(roles.map(([role, file]) => [role, valueFor(file)]));
-  return defineProtocol<never, TimerName>({
+  return defineProtocol<never, TimerName | 'Retransmit' | 'Resume'>({
     nodes: 3,
     survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
     ...(rest.survives === undefined && { nemesisFaults: NEMESIS_FAULTS }),
@@ -68,7 +68,7 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
     ...rest,
     node: typeof main === 'string' ? classOf(main) : byRole(classOf),
     receives: {},
-    timers: { Timer: true, Call: true, Retransmit: true },
+    timers: { Timer: true, Call: true, Retransmit: true, Resume: true },
     disk: ['store', FILES],
     asyncPrograms: programs,
   });

@@ -1,7 +1,7 @@
 import { FileSystem, type OpenMode, ROOT, sizeOf } from '../../os/fs/file-system.js';
-import { PageCache } from '../../os/fs/page-cache.js';
 import { type FileRecord, Storage } from '../../os/fs/storage.js';
 import { Directory, type Inode } from '../../os/fs/tree.js';
+import type { Machine } from '../../os/machine.js';
 import type { Log } from '../../sim/disk/disk-types.js';
 import { type Attributes, AttributeTable } from './file-attributes.js';
 import type { Project } from './port.js';
@@ -19,15 +19,6 @@ export class ProjectCopy {
   /** The contents by path, in the order of their installation. The path of a directory ends with a slash. */
   readonly installed: Record<string, string> = {};
   readonly attributes = new AttributeTable();
-}
-
-/** The state of a node's files that lasts until the node crashes. */
-export class FileCache extends PageCache {
-  /**
-   * The random stream of the running process. Only changes to files draw from it, so reading a file does not affect the
-   * run.
-   */
-  random!: () => number;
 }
 
 export interface FileInfo extends Attributes {
@@ -48,7 +39,7 @@ export class NodeFiles {
   readonly #copy: ProjectCopy;
   readonly #project: Project | null;
 
-  constructor(cache: FileCache, log: Log<FileRecord>, copy: ProjectCopy, project: Project | null, nowMs: () => number) {
+  constructor(cache: Machine, log: Log<FileRecord>, copy: ProjectCopy, project: Project | null, nowMs: () => number) {
     cache.storage ??= new Storage(log, () => cache.random(), { durability: 'posix', installed: copy.installed });
     const { storage } = cache;
     storage.onChange = (change) => copy.attributes.follow(change, nowMs());

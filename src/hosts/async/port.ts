@@ -1,14 +1,11 @@
-import type { OrphanedConnection } from '../../os/net/segment.js';
-import type { Message, Microseconds } from '../../sim/message.js';
+import type { Endpoint } from '../../os/net/endpoint.js';
+import type { Microseconds } from '../../sim/message.js';
 import type { NodeFiles } from './node-files.js';
 
 // The boundary between the kernel and a program. The two sides run in different realms and exchange only plain data.
 
-/**
- * The kernel timers that a program uses: for the program's own timers, for `node.call` timeouts, and for TCP
- * retransmissions.
- */
-export type TimerName = 'Timer' | 'Call' | 'Retransmit';
+/** The kernel timers that a program uses: for the program's own timers, and for `node.call` timeouts. */
+export type TimerName = 'Timer' | 'Call';
 
 /**
  * A message in the form in which the kernel transmits it. Fields that start with `$` are internal, and timelines omit
@@ -60,6 +57,10 @@ export interface Port {
   readonly acceptsSerialTransactions: boolean;
   /** Null in a page, which has no access to the project. */
   readonly project: Project | null;
+  /** The program's sockets. What they deliver belongs to the kernel's realm, so the program copies it. */
+  readonly net: Endpoint;
+  /** The date on which the run started, in milliseconds since 1970. */
+  readonly epochMs: number;
   /** The node's files. They are recovered from the disk when this method is first called. */
   files(): NodeFiles;
   /** Delays all later messages and observations until the writes so far are durable, as if the process were blocked. */
@@ -100,7 +101,7 @@ export interface Failure {
 export type ProcessEvent =
   | readonly [kind: 'start' | 'durable' | 'shutdown']
   | readonly [kind: 'timer', id: number]
-  | readonly [kind: 'peer-ended', peer: number, notice: Message | undefined]
+  | readonly [kind: 'network', input: () => void]
   | readonly [kind: 'message', from: number, message: Envelope];
 
 /** One incarnation of a program. */
@@ -108,7 +109,6 @@ export interface GuestProcess {
   /** Handles one kernel event, and then runs ticks and promise jobs until none is left. */
   run(event: ProcessEvent): Failure | null;
   status(): unknown;
-  orphans(): readonly OrphanedConnection[];
   stop(): void;
 }
 

@@ -1,16 +1,19 @@
 import type { Fields } from '../../options/fields.js';
 import { encode } from '../../os/data.js';
 import { FILES, type FileRecord } from '../../os/fs/storage.js';
-import { orphansMessage } from '../../os/net/segment.js';
+import { EPOCH_US, Machine } from '../../os/machine.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
-import { Node } from '../../sim/node.js';
+import type { Host } from '../../sim/node.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import type { Status } from '../../sim/world.js';
-import { FileCache, NodeFiles, ProjectCopy } from './node-files.js';
-import { NotSimulatedError } from './not-simulated.js';
+import { NotSimulatedError } from '../shared/errors.js';
+import { MachineNode } from '../shared/machine-node.js';
+import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
+import { NodeFiles, ProjectCopy } from './node-files.js';
 import type { Envelope, GuestProcess, Port, ProcessEvent, Project, Write } from './port.js';
-import { PROCESS_OPTION, type ProcessOptions } from './process-options.js';
+
+const ETHERNET_SEGMENT_BYTES = 1460;
 
 export interface HostSettings {
   readonly optionFields: Fields;
@@ -21,13 +24,31 @@ export interface HostSettings {
 }
 
 /** The kernel node that hosts an async program. Each handler runs the program until the program has to wait. */
-export abstract class ProgramHost extends Node<Message, Readonly<Record<string, unknown>>> {
+export abstract class ProgramHost extends MachineNode<Readonly<Record<string, unknown>>> {
   /** Writes are stored in a log, because the log's `durableLength` shows which writes have been synced. */
   private readonly store = this.disk.log<Write>('store');
   #guest: GuestProcess | null = null;
   #files: NodeFiles | null = null;
   /** The messages and observations of the process are delayed until the file-change log is durable up to this length. */
   #blockedUntil = 0;
+
+  #machine: Machine | null = null;
+  readonly #beside: Machine | undefined;
+
+  /** @param beside the machine of a server, if the program is its driver and shares its network stack */
+  constructor(host: Host, beside?: Machine) {
+    super(host);
+    this.#beside = beside;
+  }
+
+  protected get machine(): Machine {
+    this.#machine ??= Machine.of(this.host, this.processOptions.epochUs ?? EPOCH_US.async);
+    return this.#machine;
+  }
+
+  private get processOptions(): ProcessOptions {
+    return this.options[PROCESS_OPTION] ?? {};
+  }
 
   protected abstract launch(port: Port): GuestProcess;
   protected abstract settings(): HostSettings;
@@ -37,7 +58,7 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
     this.dispatch(['start']);
   }
 
-  override onAnyMessage(from: NodeId, message: Message): void {
+  protected onOtherMessage(from: NodeId, message: Message): void {
     this.dispatch(['message', from, message as Envelope]);
   }
 
@@ -49,20 +70,8 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
     this.onTimerTimeout(id);
   }
 
-  onRetransmitTimeout(id?: unknown): void {
-    this.onTimerTimeout(id);
-  }
-
   override onDurable(): void {
     this.dispatch(['durable']);
-  }
-
-  override onConnectionReset(peer: NodeId, notice?: Message): void {
-    this.dispatch(['peer-ended', peer, notice]);
-  }
-
-  orphanedSockets(): Message {
-    return orphansMessage(this.#guest?.orphans() ?? []);
   }
 
   override onShutdownSignal(): void {
@@ -90,15 +99,13 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
     const copy = copies.get(this.disk) ?? new ProjectCopy();
     copies.set(this.disk, copy);
     const log = this.disk.log<FileRecord>(FILES);
-    const cache = this.host.operatingSystem!(() => new FileCache());
-    cache.random = () => this.host.random();
-    return new NodeFiles(cache, log, copy, project, () => Math.floor(this.host.wallClock() / 1000));
+    return new NodeFiles(this.machine, log, copy, project, () => Math.floor(this.host.wallClock() / 1000));
   }
 
   private createPort(): Port {
     const { host, store } = this;
     const { env, project } = this.settings();
-    const { env: scenarioEnv, transactions } = (this.options[PROCESS_OPTION] ?? {}) as ProcessOptions;
+    const { env: scenarioEnv, transactions } = this.processOptions;
     const variables = Object.entries({ ...env, ...scenarioEnv });
     const isBlocked = () => this.#blockedUntil > 0 && !this.#files!.storage.hasSynced(this.#blockedUntil);
     const observe = (observation: Observation) =>
@@ -117,6 +124,16 @@ export abstract class ProgramHost extends Node<Message, Readonly<Record<string, 
       ),
       acceptsSerialTransactions: transactions === 'serial',
       project,
+      net: (this.#beside ?? this.machine).net.attach({
+        timerName: 'Retransmit',
+        segmentBytes: ETHERNET_SEGMENT_BYTES,
+        sendBufferBytes: 0,
+        hasDirectLoopback: false,
+        random: () => host.random(),
+        send: (to, segment) => send(to, segment as Message as Envelope),
+        enter: (input) => this.dispatch(['network', input]),
+      }),
+      epochMs: this.machine.epochUs / 1000,
       files: () => {
         this.#files ??= this.openFiles();
         return this.#files;

@@ -1,3 +1,5 @@
+import { ProgramError } from '../shared/errors.js';
+
 /** An external process that exchanges lines of text with the simulation. */
 export interface Child {
   /**
@@ -42,18 +44,6 @@ export type Launch = (node: string, command: readonly string[], time: Time) => C
 export const startsNone: Launch = () => {
   throw new ProgramError('Only the splitbrain command can start external programs.');
 };
-
-/**
- * An error raised when a program crashes or violates the wire protocol. The stack trace is omitted, because it would
- * show only splitbrain's code.
- */
-export class ProgramError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = 'ProgramError';
-    this.stack = message;
-  }
-}
 
 /** The prefix of the line that a program prints when it becomes idle. */
 const IDLE = '{"idle"';

@@ -1,4 +1,4 @@
-import { ProgramError } from './child.js';
+import { ProgramError } from '../shared/errors.js';
 import { type Topology, topologyOf } from './topologies.js';
 import type { Body } from './words.js';
 

@@ -1,7 +1,7 @@
 import type { Reply, Request, Result } from '../../models/client.js';
 import type { Model } from '../../models/model.js';
 import type { Message } from '../../sim/message.js';
-import { ProgramError } from './child.js';
+import { ProgramError } from '../shared/errors.js';
 import type { Conventions } from './conventions.js';
 import { type Body, Language } from './words.js';
 

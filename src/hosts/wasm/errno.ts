@@ -1,23 +1,31 @@
 import type { ErrorCode } from '../../os/errno.js';
 
 /** The error numbers of WASI preview 1. */
-export const ERRNO: Readonly<Record<ErrorCode, number>> = {
+export const ERRNO: Readonly<Partial<Record<ErrorCode, number>>> = {
+  EACCES: 2,
   EADDRINUSE: 3,
   EADDRNOTAVAIL: 4,
   EAGAIN: 6,
+  EALREADY: 7,
   EBADF: 8,
+  EBUSY: 10,
   ECONNREFUSED: 14,
   ECONNRESET: 15,
+  EDESTADDRREQ: 17,
   EEXIST: 20,
   EFBIG: 22,
   EHOSTUNREACH: 23,
   EINPROGRESS: 26,
   EINVAL: 28,
+  EIO: 29,
+  EISCONN: 30,
   EISDIR: 31,
+  ELOOP: 32,
   EMFILE: 33,
   EMSGSIZE: 35,
   ENAMETOOLONG: 37,
   ENOENT: 44,
+  ENOSPC: 51,
   ENOSYS: 52,
   ENOTCONN: 53,
   ENOTDIR: 54,
@@ -27,4 +35,5 @@ export const ERRNO: Readonly<Record<ErrorCode, number>> = {
   EPIPE: 64,
   ESPIPE: 70,
   ETIMEDOUT: 73,
+  EXDEV: 75,
 };

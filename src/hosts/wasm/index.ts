@@ -1,14 +1,14 @@
-import { PageCache } from '../../os/fs/page-cache.js';
 import { FILES, type FileRecord, Storage } from '../../os/fs/storage.js';
 import { WORKING_DIRECTORY } from '../../os/fs/tree.js';
+import { EPOCH_US, Machine, processIdOf } from '../../os/machine.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { DiskDamage } from '../../sim/disk/disk-health.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Launch } from '../programs/child.js';
 import { programs } from '../programs/index.js';
 import { ProgramNode } from '../programs/program-node.js';
+import { LogCapture } from '../shared/log-capture.js';
 import type { InstancePool } from './instance.js';
-import { processIdOf } from './wasi.js';
 import { WasmProcess } from './wasm-process.js';
 
 /** Returns the instances of the module that a command names, or null if it names a native program. */
@@ -36,9 +36,11 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
         variables: VARIABLES,
         processId: processIdOf(this.host),
         random: this.processRandom,
-        storage: this.storage,
-        wallClockOffset: () => this.wallClock() - this.now(),
+        host: this.host,
+        machine: Machine.of(this.host, EPOCH_US.compiled),
+        log: new LogCapture(),
       };
+      void this.storage;
       this.#process = new WasmProcess(name, pool, environment, this.now());
       return this.#process;
     };
@@ -49,7 +51,7 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
     }
 
     private get storage(): Storage {
-      const cache = this.host.operatingSystem!(() => new PageCache());
+      const cache = Machine.of(this.host, EPOCH_US.compiled);
       // Do not change the durability model, because stored seeds would then produce different runs.
       cache.storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom, { durability: 'ext4' });
       return cache.storage;

@@ -1,9 +1,9 @@
 import { LimitExceeded, SystemError } from '../../os/errno.js';
-import { NotSimulatedError } from '../async/not-simulated.js';
+import { GuestFailure, NotSimulatedError } from '../shared/errors.js';
 import { engine } from './engine.js';
 import { ERRNO } from './errno.js';
 import { type GoExports, type GoModule, WASI } from './go-module.js';
-import { GuestFailure, LIMITS, megabytes } from './limits.js';
+import { LIMITS, megabytes } from './limits.js';
 import { Memory } from './memory.js';
 import { SUSPEND, type Wasi } from './wasi.js';
 
@@ -57,21 +57,21 @@ export class Instance {
       if (this.calls > LIMITS.calls)
         throw new GuestFailure(`made ${LIMITS.calls / 1e6} million system calls without blocking, as in a busy wait`);
       const call = isCall ? (this.wasi as unknown as Record<string, unknown>)[name] : undefined;
-      if (typeof call !== 'function') return ERRNO.ENOSYS;
+      if (typeof call !== 'function') return ERRNO.ENOSYS!;
       try {
         call.apply(this.wasi, args);
         return 0;
       } catch (thrown) {
-        if (thrown instanceof SystemError) return ERRNO[thrown.code];
+        if (thrown instanceof SystemError) return ERRNO[thrown.code]!;
         throw thrown;
       }
     };
   }
 
-  private failureOf(error: Error, { streams }: Wasi): GuestFailure {
+  private failureOf(error: Error, { log }: Wasi): GuestFailure {
     const place = placeOf(error);
     if (this.calls > LIMITS.calls) return new GuestFailure(`${error.message}${place}`, NO_PREEMPTION);
-    if (streams.excerpt()[0]?.startsWith('fatal error: out of memory'))
+    if (log.excerpt()[0]?.startsWith('fatal error: out of memory'))
       return new GuestFailure(`ran out of memory (the limit is ${megabytes(LIMITS.memory)})`);
     if (error instanceof GuestFailure) return error;
     if (error instanceof LimitExceeded) return new GuestFailure(error.message, null, error);

@@ -9,30 +9,8 @@ export const LIMITS = {
   calls: 2_000_000,
   /** The bytes that a program may write to standard output in one event. */
   stdout: 16 * 2 ** 20,
-  /** The bytes that a program may write to standard error in one event. */
-  stderr: 64 * 2 ** 20,
   memory: 512 * 2 ** 20,
 } as const;
-
-/** Ends a program's run. The message completes a sentence whose subject is the node. */
-export class GuestFailure extends Error {
-  readonly hint: string | null;
-
-  constructor(message: string, hint: string | null = null, cause?: Error) {
-    super(message, { cause });
-    this.hint = hint;
-  }
-}
-
-/** A program has called `exit`. */
-export class GuestExit extends GuestFailure {
-  readonly code: number;
-
-  constructor(code: number) {
-    super(`exited with code ${code}`);
-    this.code = code;
-  }
-}
 
 export function megabytes(bytes: number): string {
   return `${bytes / 2 ** 20} MB`;

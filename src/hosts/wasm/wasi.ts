@@ -1,13 +1,14 @@
 import { fail } from '../../os/errno.js';
 import type { Sync } from '../../os/fs/durability.js';
 import { FileSystem, ROOT, sizeOf, textOf } from '../../os/fs/file-system.js';
-import type { Storage } from '../../os/fs/storage.js';
 import { Directory, type Inode } from '../../os/fs/tree.js';
+import type { Machine } from '../../os/machine.js';
 import type { Host } from '../../sim/node.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import { GuestExit } from '../shared/errors.js';
+import type { LogCapture } from '../shared/log-capture.js';
 import { concat } from './binary.js';
 import type { BlockingCall } from './go-module.js';
-import { GuestExit } from './limits.js';
 import type { Memory } from './memory.js';
 import { Streams } from './streams.js';
 
@@ -18,14 +19,9 @@ export interface Environment {
   readonly variables: readonly string[];
   readonly processId: number;
   readonly random: RandomStream;
-  readonly storage: Storage;
-  /** The node's wall clock minus its monotonic clock, in microseconds. */
-  wallClockOffset(): number;
-}
-
-/** Gives every process of a run its own ID, as on one machine. */
-export function processIdOf({ id, incarnation = 1 }: Pick<Host, 'id' | 'incarnation'>): number {
-  return 1000 * incarnation + id;
+  readonly host: Pick<Host, 'now'>;
+  readonly machine: Machine;
+  readonly log: LogCapture;
 }
 
 /** The system call in which a process is suspended. */
@@ -38,8 +34,6 @@ export const SUSPEND = {};
 
 /** Go treats a monotonic time of 0 as an error. */
 const BOOT_NS = 1e9;
-/** The wall-clock time at the start of a run: 2026-01-01T00:00:00Z. */
-const EPOCH_NS = 1_767_225_600_000_000_000n;
 
 const [STDIN, STDOUT, STDERR] = [0, 1, 2];
 /** The descriptor of the root directory, which is open from the start. */
@@ -61,6 +55,7 @@ const encoder = new TextEncoder();
  */
 export class Wasi {
   readonly streams = new Streams();
+  readonly log: LogCapture;
   /** The monotonic time. Every reading advances it by a nanosecond, so that no two readings are equal. */
   nowNs = BOOT_NS;
   /** Null while the process is running. A resumed process repeats the call, which then clears this field. */
@@ -74,8 +69,9 @@ export class Wasi {
 
   constructor(memory: Memory, environment: Environment) {
     this.memory = memory;
+    this.log = environment.log;
     this.environment = environment;
-    this.files = new FileSystem(environment.storage);
+    this.files = new FileSystem(environment.machine.storage!);
     this.files.open(ROOT, '', { read: true });
     this.skewNs = drawIndex(environment.random, 1e6);
   }
@@ -124,8 +120,9 @@ export class Wasi {
       this.memory.set64(result, this.nowNs);
       return;
     }
-    const offsetNs = BigInt(Math.round(this.environment.wallClockOffset())) * 1000n;
-    this.memory.view.setBigUint64(result, EPOCH_NS + offsetNs + BigInt(this.nowNs - BOOT_NS + this.skewNs), true);
+    const { machine, host } = this.environment;
+    const offsetNs = BigInt(Math.round(machine.dateUs() - host.now())) * 1000n;
+    this.memory.view.setBigUint64(result, offsetNs + BigInt(this.nowNs - BOOT_NS + this.skewNs), true);
   }
 
   random_get(at: number, length: number): void {
@@ -214,7 +211,7 @@ export class Wasi {
   fd_write(fd: number, vector: number, _length: number, result: number): void {
     const bytes = this.memory.buffer(vector);
     if (fd === STDOUT) this.streams.writeOutput(bytes);
-    else if (fd === STDERR) this.streams.writeError(bytes);
+    else if (fd === STDERR) this.log.write(bytes);
     else this.writeFile('fd_write', fd, bytes, null, result);
     this.memory.set32(result, bytes.length);
   }
@@ -242,7 +239,7 @@ export class Wasi {
 
   protected sync(call: Exclude<BlockingCall, 'poll_oneoff'>, fd: number): void {
     const { path, inode } = this.files.opened(fd);
-    this.environment.storage.checkRoom();
+    this.environment.machine.storage!.checkRoom();
     if (this.wait === null) this.suspend({ call, sync: { op: 'sync', path, inode: inode.inode } });
     this.wait = null;
   }

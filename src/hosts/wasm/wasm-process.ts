@@ -1,6 +1,6 @@
-import { type Child, isIdle, ProgramError } from '../programs/child.js';
+import { type Child, isIdle } from '../programs/child.js';
+import { GuestFailure, ProgramError } from '../shared/errors.js';
 import type { Instance, InstancePool } from './instance.js';
-import { GuestFailure } from './limits.js';
 import { type Environment, Wasi } from './wasi.js';
 
 /** The start of every input line of the wire protocol. */
@@ -32,9 +32,9 @@ export class WasmProcess implements Child {
   }
 
   exchange(line: string | null): readonly string[] {
-    const { streams } = this.wasi;
-    streams.beginEvent();
-    this.environment.storage.beginEvent();
+    const { streams, log } = this.wasi;
+    log.beginEvent();
+    this.environment.machine.storage!.beginEvent();
     const message = line === null ? null : this.receive(line);
     if (!this.waitsForDisk || this.isSynced) this.run(message);
     const lines = streams.takeOutput();
@@ -67,7 +67,7 @@ export class WasmProcess implements Child {
   }
 
   private describe({ message: what, hint }: GuestFailure, message: string | null): ProgramError {
-    const logged = this.wasi.streams.excerpt().map((line) => `  ${line}`);
+    const logged = this.wasi.log.excerpt().map((line) => `  ${line}`);
     return new ProgramError(
       [
         `${this.name} ${what}.`,
@@ -97,16 +97,16 @@ export class WasmProcess implements Child {
     const sync = this.pendingSync;
     if (sync === null || this.isSyncing) return;
     this.isSyncing = true;
-    this.environment.storage.sync(sync);
+    this.environment.machine.storage!.sync(sync);
   }
 
   /** Whether the process is blocked in a sync that has completed, so that the next exchange resumes it. */
   get isSynced(): boolean {
-    return this.isSyncing && this.environment.storage.isDurable;
+    return this.isSyncing && this.environment.machine.storage!.isDurable;
   }
 
   stderr(): readonly string[] {
-    return this.wasi.streams.errorLines();
+    return this.wasi.log.lines();
   }
 
   kill(): void {

@@ -2,6 +2,14 @@
 
 export const LOOPBACK_ADDRESS = '127.0.0.1';
 
+/** The wildcard address and 127.0.0.1, as 32-bit numbers. */
+export const [ANY_IP, LOOPBACK_IP] = [0, 0x7f_00_00_01];
+
+export interface Address<Port = number> {
+  readonly ip: number;
+  readonly port: Port;
+}
+
 const FIRST_ADDRESS = 0x0a_00_00_01;
 const LOOPBACK = /^(localhost|127(\.\d+){3}|0\.0\.0\.0|::1?|\[::1?\]|::ffff:127\.0\.0\.1)$/;
 
@@ -12,7 +20,15 @@ export function ipOf(node: number): number {
 
 /** Returns a node's IPv4 address in dotted notation. */
 export function addressOf(node: number): string {
-  return [24, 16, 8, 0].map((shift) => (ipOf(node) >>> shift) & 0xff).join('.');
+  return dotted(ipOf(node));
+}
+
+export function dotted(ip: number): string {
+  return [24, 16, 8, 0].map((shift) => (ip >>> shift) & 0xff).join('.');
+}
+
+export function isLoopbackIp(ip: number): boolean {
+  return ip >>> 24 === 127;
 }
 
 /** Whether a name or an address always refers to the node that uses it. */
@@ -33,6 +49,16 @@ export function resolveHost(host: string, self: number, names: readonly string[]
   const id = names.findIndex((name, node) => name.toLowerCase() === wanted || addressOf(node) === address);
   const first = names.indexOf(`${wanted}1`);
   return id >= 0 ? id : first >= 0 ? first : null;
+}
+
+/** Like `resolveHost`, but returns the address, which tells a node's loopback addresses from its own. */
+export function resolveIp(host: string, self: number, names: readonly string[]): number | null {
+  const node = resolveHost(host, self, names);
+  if (node === null) return null;
+  if (names[node] === host || !isLoopback(host.toLowerCase().replace(/\.$/, ''))) return ipOf(node);
+  return host.startsWith('127.')
+    ? host.split('.').reduce((ip, part) => 256 * ip + (Number(part) & 0xff), 0)
+    : LOOPBACK_IP;
 }
 
 /** Returns the contents of /etc/hosts. */

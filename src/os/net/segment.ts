@@ -1,5 +1,8 @@
-import type { Message, Microseconds } from '../../sim/message.js';
+import type { Message } from '../../sim/message.js';
 import { encode } from '../data.js';
+
+/** The largest payload of a UDP datagram over IPv4. */
+export const MAX_DATAGRAM_BYTES = 65_507;
 
 /** A port number, or the service `http`, which accepts whole requests for every port. */
 export type Service = number | 'http';
@@ -14,6 +17,9 @@ export interface Segment {
   /** The source and destination ports of a new connection. */
   readonly $port?: number;
   readonly port?: Service;
+  /** The destination and source addresses of a new connection or a datagram within one node. Default: 127.0.0.1. */
+  readonly $ip?: number;
+  readonly $source?: number;
   /** The port to use if the node has no service `http`. Default: 80. */
   readonly $tcp?: number;
   /** How often the receiver's buffer has filled up, and how often it has been drained. Absent until it first fills. */
@@ -39,17 +45,4 @@ export function orphansMessage(connections: readonly OrphanedConnection[]): Mess
 
 export function orphansIn(message: Message | undefined): readonly OrphanedConnection[] | undefined {
   return (message as { readonly connections?: readonly OrphanedConnection[] } | undefined)?.connections;
-}
-
-/** What the network stack needs from its host. */
-export interface NetEnvironment {
-  readonly id: number;
-  /** The host names of all nodes, by ID. */
-  readonly names: readonly string[];
-  random(): number;
-  /** Sends an unreliable message. The host must copy the segment with `encode`. */
-  send(to: number, segment: Segment): void;
-  /** Starts a timer and returns its ID. */
-  startTimer(delayUs: Microseconds, callback: () => void): number;
-  stopTimer(id: number): void;
 }

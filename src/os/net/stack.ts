@@ -1,145 +1,137 @@
-import type { Message } from '../../sim/message.js';
-import type { ResetNotice } from '../../sim/node.js';
-import { resolveHost } from './names.js';
-import { type NetEnvironment, type OrphanedConnection, orphansIn, type Segment, type Service } from './segment.js';
-import { Connection, type ConnectionListener, type ConnectionOwner, HTTP_PORT } from './tcp.js';
-import { Udp } from './udp.js';
+import type { Message, Microseconds } from '../../sim/message.js';
+import { Endpoint, type NetProgram } from './endpoint.js';
+import { type Address, ipOf, LOOPBACK_IP } from './names.js';
+import { EphemeralPorts, Ports } from './ports.js';
+import type { OrphanedConnection, Segment, Service } from './segment.js';
+import { type Connection, HTTP_PORT } from './tcp.js';
 
-const FIRST_EPHEMERAL_PORT = 49_152;
-
-export interface StackOptions {
-  /** The size at which writes are split. Default: 1460, as on Ethernet. */
-  readonly segmentBytes?: number;
-  /** How much data `Connection.write` accepts in addition to what it can send at once. Default: 0. */
-  readonly sendBufferBytes?: number;
+/** What the network stack needs from its node. */
+export interface NetEnvironment {
+  readonly id: number;
+  /** The host names of all nodes, by ID. */
+  readonly names: readonly string[];
+  setTimer(name: string, delayUs: Microseconds, id: number): void;
+  cancelTimer(name: string, id: number): void;
 }
+
+/** Takes a new connection, and must either set its listener or close it. */
+export type Acceptor = (connection: Connection) => void;
+export type DatagramListener = (data: Uint8Array, from: Address) => void;
 
 /** Whether a kernel message belongs to the network stack. */
 export function isSegment(message: object): message is Segment {
   return (message as Partial<Segment>).$from !== undefined;
 }
 
-/** The TCP and UDP stack of one process, on top of the kernel's unreliable messages. */
+/**
+ * The TCP and UDP stack of one node, on top of the kernel's unreliable messages. Each program on the node uses it through
+ * an `Endpoint`. The stack keeps running while the programs are paused.
+ */
 export class NetStack {
   readonly environment: NetEnvironment;
-  readonly udp: Udp;
-  /** The listening ports. The function must set the listener of each connection that it receives. */
-  readonly servers = new Map<Service, (connection: Connection) => void>();
-  /** The listening ports that refuse connections from other nodes. */
-  readonly loopbackOnly = new Set<Service>();
-  readonly #connections = new Map<number, Connection>();
-  /** Accepted connections by peer and the peer's connection ID, so that a duplicated TcpOpen is accepted only once. */
-  readonly #accepted = new Map<string, Connection>();
-  readonly #owner: ConnectionOwner;
-  #lastId: number | null = null;
-  #lastPort = FIRST_EPHEMERAL_PORT - 1;
-  #orphans: readonly OrphanedConnection[] | null = null;
+  readonly tcp = new Ports<Acceptor>();
+  readonly udp = new Ports<DatagramListener>();
+  readonly ephemeralPorts = new EphemeralPorts();
+  /** The program that accepts whole HTTP requests for every port, if there is one. */
+  http: { readonly owner: Endpoint; readonly receiver: Acceptor } | null = null;
+  readonly #endpoints: Endpoint[] = [];
+  readonly #timers = new Map<number, { readonly owner: Endpoint; readonly callback: () => void }>();
+  #lastTimer = 0;
 
-  constructor(environment: NetEnvironment, { segmentBytes = 1460, sendBufferBytes = 0 }: StackOptions = {}) {
+  constructor(environment: NetEnvironment) {
     this.environment = environment;
-    this.udp = new Udp(environment);
-    this.#owner = {
-      environment,
-      segmentBytes,
-      sendBufferBytes,
-      accept: (connection) => this.servers.get(connection.localPort)?.(connection),
-      forget: (connection, peerId) => {
-        this.#connections.delete(connection.id);
-        const key = `${connection.peer}/${peerId}`;
-        if (this.#accepted.get(key) === connection) this.#accepted.delete(key);
-      },
-    };
   }
 
-  get hostName(): string {
-    return this.environment.names[this.environment.id]!;
+  attach(program: NetProgram): Endpoint {
+    const endpoint = new Endpoint(this, program);
+    this.#endpoints.push(endpoint);
+    return endpoint;
   }
 
-  /** Whether any socket is open. */
-  expectsEvents(): boolean {
-    return this.#connections.size + this.servers.size + this.udp.sockets.size > 0;
+  startTimer(owner: Endpoint, delayUs: Microseconds, callback: () => void): number {
+    this.#timers.set(++this.#lastTimer, { owner, callback });
+    this.environment.setTimer(owner.program.timerName, delayUs, this.#lastTimer);
+    return this.#lastTimer;
   }
 
-  /** Returns the ID of the node with this host name or address, or null. */
-  resolve(host: string): number | null {
-    return resolveHost(host, this.environment.id, this.environment.names);
+  stopTimer(owner: Endpoint, id: number): void {
+    if (this.#timers.delete(id)) this.environment.cancelTimer(owner.program.timerName, id);
   }
 
-  hasConnection(id: number): boolean {
-    return this.#connections.has(id);
-  }
-
-  ephemeralPort(): number {
-    this.#lastPort = this.#lastPort === 65_535 ? FIRST_EPHEMERAL_PORT : this.#lastPort + 1;
-    return this.#lastPort;
-  }
-
-  connect(peer: number, service: Service, listener: ConnectionListener): Connection {
-    const connection = this.#create(peer, this.ephemeralPort(), service);
-    connection.listener = listener;
-    connection.open();
-    return connection;
-  }
-
-  /** Connects to the peer's service `http` if it has one, and to the port otherwise. `remotePort` then says which. */
-  connectHttp(peer: number, port: number, listener: ConnectionListener): Connection {
-    const connection = this.#create(peer, this.ephemeralPort(), 'http');
-    connection.listener = listener;
-    connection.open(port);
-    return connection;
+  onTimeout(id: number): void {
+    const timer = this.#timers.get(id);
+    this.#timers.delete(id);
+    timer?.owner.handle(timer.callback);
   }
 
   receive(peer: number, segment: Segment): void {
-    const { type, $to, $from } = segment;
-    if (type === 'Udp') {
-      this.udp.receive(peer, segment);
-      return;
-    }
-    const connection = type === 'TcpOpen' ? this.#accept(peer, segment) : this.#connections.get($to!);
-    if (connection !== undefined) connection.receive(segment);
-    else if (type !== 'TcpReset' && type !== 'TcpAck')
-      this.environment.send(peer, { type: 'TcpReset', $to: $from, $from: 0 });
+    const owner = this.ownerOf(peer, segment);
+    owner?.handle(() => owner.receive(peer, segment));
   }
 
-  /**
-   * Returns what the operating system still has to deliver when the process ends. The result is computed once, at the
-   * first call, so anything that the process writes afterwards is discarded. This method sends nothing and starts no
-   * timer.
-   */
-  orphans(): readonly OrphanedConnection[] {
-    this.#orphans ??= [...this.#connections.values()].flatMap((connection) => connection.orphan() ?? []);
-    return this.#orphans;
+  /** Returns the program whose socket receives a segment. If there is no such socket, any program refuses it. */
+  ownerOf(peer: number, segment: Segment): Endpoint | undefined {
+    const endpoints = this.#endpoints;
+    const { $to, $from, type } = segment;
+    if (endpoints.length === 1) return endpoints[0];
+    if ($to !== undefined) return endpoints.find((each) => each.hasConnection($to)) ?? endpoints.at(-1);
+    const ip = this.destinationOf(peer, segment);
+    const found =
+      type === 'Udp'
+        ? this.udp.find({ ip, port: segment.port as number }, $from)
+        : this.listenerAt(ip, this.serviceFor(segment), segment.$port!);
+    return found?.owner ?? endpoints[0];
   }
 
-  /**
-   * Handles the kernel's notice that a peer's process has ended. The kernel repeats the notice for every later segment
-   * to that peer. Once the peer has restarted, a connection may belong to its new process, so this method then ends
-   * only the connections that the notice names.
-   */
+  /** Returns the address of this node to which a TcpOpen segment or a datagram was sent. */
+  destinationOf(peer: number, { $ip = LOOPBACK_IP }: Segment): number {
+    return peer === this.environment.id ? $ip : ipOf(this.environment.id);
+  }
+
+  /** Returns the service that a TcpOpen segment reaches. */
+  serviceFor({ port, $tcp = HTTP_PORT }: Segment): Service {
+    return port === 'http' && this.http === null ? $tcp : port!;
+  }
+
+  listenerAt(
+    ip: number,
+    port: Service,
+    sourcePort: number,
+  ): Pick<NonNullable<NetStack['http']>, 'owner' | 'receiver'> | undefined {
+    return port === 'http'
+      ? (this.http ?? undefined)
+      : ((this.tcp.find({ ip, port }, sourcePort) as NetStack['http']) ?? undefined);
+  }
+
+  isConnectedTo(peer: number): boolean {
+    return this.#endpoints.some((endpoint) => endpoint.isConnectedTo(peer));
+  }
+
+  /** Handles the kernel's notice that the process of a peer has ended. */
   peerEnded(peer: number, notice?: Message): void {
-    const { refused, hasRestarted } = (notice ?? {}) as Partial<ResetNotice>;
-    for (const connection of [...this.#connections.values()]) {
-      if (connection.peer !== peer) continue;
-      const orphan = orphansIn(notice)?.find((each) => each.peer === this.environment.id && each.$to === connection.id);
-      const wasRefused = refused !== undefined && isSegment(refused) && refused.$from === connection.id;
-      if (orphan?.segments) connection.receiveLast(orphan.segments);
-      else if (orphan !== undefined || wasRefused || !hasRestarted) connection.onReset();
-    }
+    for (const endpoint of this.#endpoints) endpoint.handle(() => endpoint.peerEnded(peer, notice));
   }
 
-  #accept(peer: number, { $from, $port, $tcp = HTTP_PORT, port: wanted }: Segment): Connection | undefined {
-    const port = wanted === 'http' && !this.servers.has(wanted) ? $tcp : wanted;
-    const isReachable = this.servers.has(port!) && (peer === this.environment.id || !this.loopbackOnly.has(port!));
-    const key = `${peer}/${$from}`;
-    if (!this.#accepted.has(key) && isReachable) this.#accepted.set(key, this.#create(peer, port!, $port!));
-    return this.#accepted.get(key);
+  /** Closes the sockets of every program, and returns what the node still has to deliver. */
+  orphans(): readonly OrphanedConnection[] {
+    return this.#endpoints.flatMap((endpoint) => endpoint.orphans());
   }
 
-  #create(peer: number, localPort: Service, remotePort: Service): Connection {
-    // IDs start at a random value, so that a segment addressed to an earlier incarnation matches no connection.
-    this.#lastId = (this.#lastId ?? Math.floor(this.environment.random() * 2 ** 30)) + 1;
-    const connection = new Connection(this.#owner, this.#lastId, peer, localPort, remotePort);
-    this.#connections.set(connection.id, connection);
-    return connection;
+  /** Stops telling the programs what happens to their sockets, until `resume` and `catchUp`. */
+  pause(): void {
+    for (const endpoint of this.#endpoints) endpoint.pause();
+  }
+
+  resume(): void {
+    for (const endpoint of this.#endpoints) endpoint.resume();
+  }
+
+  /** Whether a program has yet to learn what happened while it was paused. */
+  get hasMissedInput(): boolean {
+    return this.#endpoints.some((endpoint) => endpoint.hasMissedInput);
+  }
+
+  catchUp(): void {
+    for (const endpoint of this.#endpoints) endpoint.catchUp();
   }
 }

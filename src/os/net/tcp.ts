@@ -1,7 +1,8 @@
 import type { Microseconds } from '../../sim/message.js';
 import { decode } from '../data.js';
 import { ByteQueue } from './byte-queue.js';
-import type { NetEnvironment, OrphanedConnection, Segment, Service } from './segment.js';
+import type { Address } from './names.js';
+import type { OrphanedConnection, Segment, Service } from './segment.js';
 
 // The Linux defaults: the initial retransmission timeouts for SYN and data segments, the maximum timeout, and the retry
 // counts.
@@ -23,7 +24,7 @@ export interface ConnectionListener {
   onOpen?(): void;
   /** Called when bytes or the end of the stream have arrived. */
   onReadable?(): void;
-  /** Receives a value that the peer passed to `send`. */
+  /** Receives a value that the peer passed to `send`. The listener must copy it with `decode`. */
   onValue?(value: unknown): void;
   /** Called when the peer has acknowledged a segment or has reopened its window. */
   onWritable?(): void;
@@ -49,10 +50,16 @@ export const DEFAULT_KEEP_ALIVE: KeepAlive = { idleUs: 7_200_000_000, intervalUs
 
 /** What a connection needs from its stack. */
 export interface ConnectionOwner {
-  readonly environment: NetEnvironment;
   readonly segmentBytes: number;
   readonly sendBufferBytes: number;
+  send(to: number, segment: Segment): void;
+  /** Starts a timer and returns its ID. */
+  startTimer(delayUs: Microseconds, callback: () => void): number;
+  stopTimer(id: number): void;
+  /** Calls a function that calls the listener: at once, or when a paused program has resumed. */
+  notify(callListener: () => void): void;
   accept(connection: Connection): void;
+  hasConnection(id: number): boolean;
   forget(connection: Connection, peerId: number | undefined): void;
 }
 
@@ -62,12 +69,15 @@ type Outgoing = Omit<Segment, '$to' | '$from'>;
 export class Connection {
   readonly id: number;
   readonly peer: number;
+  readonly localIp: number;
+  readonly remoteIp: number;
   readonly localPort: Service;
   remotePort: Service;
   /** Null until the server has accepted the connection, and after the application has closed it. */
   listener: ConnectionListener | null = null;
-  labeller: Labeller | null = null;
   readonly #owner: ConnectionOwner;
+  #labeller: Labeller | null = null;
+  #isClosedByProgram = false;
   #peerId: number | undefined;
   #state: 'connecting' | 'half-open' | 'open' | 'closed' = 'half-open';
 
@@ -90,12 +100,20 @@ export class Connection {
   #keepAlive: KeepAlive | null = null;
   #probeTimer: number | null = null;
 
-  constructor(owner: ConnectionOwner, id: number, peer: number, localPort: Service, remotePort: Service) {
+  constructor(owner: ConnectionOwner, id: number, peer: number, local: Address<Service>, remote: Address<Service>) {
     this.#owner = owner;
     this.id = id;
     this.peer = peer;
-    this.localPort = localPort;
-    this.remotePort = remotePort;
+    this.localIp = local.ip;
+    this.localPort = local.port;
+    this.remoteIp = remote.ip;
+    this.remotePort = remote.port;
+  }
+
+  /** The labeller also sees the data that arrived before a paused program accepted the connection. */
+  set labeller(labeller: Labeller | null) {
+    this.#labeller = labeller;
+    if (this.#inbox.length > 0) labeller?.received(this.#inbox.peek());
   }
 
   get unreadBytes(): number {
@@ -119,10 +137,14 @@ export class Connection {
   }
 
   /** @param fallback the port to use if the peer has no service `http` */
-  open(fallback = HTTP_PORT): void {
+  open(fallback = HTTP_PORT, addresses: Pick<Segment, '$ip' | '$source'> = {}): void {
     const $tcp = fallback === HTTP_PORT ? undefined : fallback;
     this.#state = 'connecting';
-    this.#transmit(0, { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort, $tcp }, OPEN);
+    this.#transmit(
+      0,
+      { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort, $tcp, ...addresses },
+      OPEN,
+    );
   }
 
   /** Copies as many bytes as fit into the send buffer, and returns their number. `flush` sends them. */
@@ -137,7 +159,7 @@ export class Connection {
     if (this.#state !== 'open') return;
     while (this.#outbox.length > 0 && this.#freeSegments > 0) {
       const data = this.#outbox.take(this.#owner.segmentBytes);
-      this.#sendNext({ type: 'TcpData', ...this.labeller?.label(data), $seq: this.#sent + 1, data });
+      this.#sendNext({ type: 'TcpData', ...this.#labeller?.label(data), $seq: this.#sent + 1, data });
     }
     if (this.#end !== 'queued' || this.#outbox.length > 0) return;
     this.#end = 'sent';
@@ -151,6 +173,11 @@ export class Connection {
    */
   send(type: string, value: unknown): void {
     if (this.#state === 'open') this.#sendNext({ type, $seq: this.#sent + 1, data: value });
+  }
+
+  /** Returns the receive buffer without emptying it. */
+  peek(): Uint8Array {
+    return this.#inbox.peek();
   }
 
   /** Removes up to `limit` bytes from the receive buffer. */
@@ -176,6 +203,7 @@ export class Connection {
    */
   close(): void {
     this.listener = null;
+    this.#isClosedByProgram = true;
     if (this.#state === 'open' && this.#inbox.length === 0) this.end();
     else this.reset();
   }
@@ -188,7 +216,7 @@ export class Connection {
   /** Discards the connection without notifying the peer. */
   forget(): void {
     this.#state = 'closed';
-    for (const { timer } of this.#unacked.values()) this.#owner.environment.stopTimer(timer);
+    for (const { timer } of this.#unacked.values()) this.#owner.stopTimer(timer);
     this.#unacked.clear();
     this.#stopProbing();
     this.#owner.forget(this, this.#peerId);
@@ -214,7 +242,7 @@ export class Connection {
     else if (type === 'TcpProbe') this.#acknowledge();
     else if (this.#admits([segment])) {
       this.#acknowledge(segment.$seq);
-      if (this.#reassemble([segment])) this.listener?.onReadable?.();
+      if (this.#reassemble([segment])) this.#owner.notify(() => this.listener?.onReadable?.());
     }
     this.#afterReceiving();
   }
@@ -248,7 +276,8 @@ export class Connection {
     this.#hasPeerEnded = true;
     if (!this.#admits(segments)) return;
     const hasData = this.#reassemble(segments);
-    if (this.#reassemble([{ type: 'TcpEnd', $seq: this.#received + 1 }]) || hasData) this.listener?.onReadable?.();
+    if (this.#reassemble([{ type: 'TcpEnd', $seq: this.#received + 1 }]) || hasData)
+      this.#owner.notify(() => this.listener?.onReadable?.());
     this.#afterReceiving();
   }
 
@@ -268,7 +297,7 @@ export class Connection {
     // The service `http` needs no TcpEstablished segment, because the request follows immediately and completes the
     // handshake.
     if (this.remotePort !== 'http') this.#sendNext({ type: 'TcpEstablished', $seq: 1 });
-    this.listener?.onOpen?.();
+    this.#owner.notify(() => this.listener?.onOpen?.());
     this.flush();
   }
 
@@ -280,7 +309,7 @@ export class Connection {
     const isNew = $seq !== undefined && this.#stopRetransmitting($seq);
     const hasReopened = wasClosed && this.#freeSegments > 0;
     this.flush();
-    if (isNew || hasReopened) this.listener?.onWritable?.();
+    if (isNew || hasReopened) this.#owner.notify(() => this.listener?.onWritable?.());
   }
 
   /** Resets the connection and returns false if the segments have new data that no application will read. */
@@ -289,9 +318,10 @@ export class Connection {
     if (this.#state === 'half-open') {
       this.#state = 'open';
       this.#owner.accept(this);
+      if (!this.#owner.hasConnection(this.id)) return false;
     }
     const isRefused =
-      this.listener === null && segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
+      this.#isClosedByProgram && segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
     if (isRefused) this.reset();
     return !isRefused;
   }
@@ -304,12 +334,12 @@ export class Connection {
       const { type, data } = this.#early.get(++this.#received)!;
       this.#early.delete(this.#received);
       this.#hasReceivedEnd = type === 'TcpEnd';
-      const value = decode(data);
-      if (value instanceof Uint8Array) {
-        this.labeller?.received(value);
-        this.#inbox.push(value);
-      } else if (value !== undefined) this.listener?.onValue?.(value);
-      isReadable ||= value instanceof Uint8Array || this.#hasReceivedEnd;
+      const bytes = bytesIn(data);
+      if (bytes !== null) {
+        this.#labeller?.received(bytes);
+        this.#inbox.push(bytes);
+      } else if (data !== undefined) this.#owner.notify(() => this.listener?.onValue?.(data));
+      isReadable ||= bytes !== null || this.#hasReceivedEnd;
     }
     return isReadable;
   }
@@ -327,7 +357,7 @@ export class Connection {
 
   #transmit(sequence: number, segment: Outgoing, { waitUs, retries }: typeof DATA): void {
     this.#post(segment);
-    const timer = this.#owner.environment.startTimer(waitUs, () => {
+    const timer = this.#owner.startTimer(waitUs, () => {
       if (retries === 0) this.#fail('ETIMEDOUT');
       else this.#transmit(sequence, segment, { waitUs: doubled(waitUs), retries: retries - 1 });
     });
@@ -336,7 +366,7 @@ export class Connection {
 
   #stopRetransmitting(sequence: number): boolean {
     const timer = this.#unacked.get(sequence)?.timer;
-    if (timer !== undefined) this.#owner.environment.stopTimer(timer);
+    if (timer !== undefined) this.#owner.stopTimer(timer);
     return this.#unacked.delete(sequence);
   }
 
@@ -352,7 +382,7 @@ export class Connection {
   }
 
   #probeAfter(waitUs: Microseconds, probes: number, nextWait: (waitUs: Microseconds) => Microseconds): void {
-    this.#probeTimer = this.#owner.environment.startTimer(waitUs, () => {
+    this.#probeTimer = this.#owner.startTimer(waitUs, () => {
       this.#probeTimer = null;
       // While data is unacknowledged, its retransmissions decide when the connection fails.
       if (this.#unacked.size > 0) return;
@@ -365,18 +395,22 @@ export class Connection {
   }
 
   #stopProbing(): void {
-    if (this.#probeTimer !== null) this.#owner.environment.stopTimer(this.#probeTimer);
+    if (this.#probeTimer !== null) this.#owner.stopTimer(this.#probeTimer);
     this.#probeTimer = null;
   }
 
   #post(segment: Outgoing): void {
-    this.#owner.environment.send(this.peer, { ...segment, $to: this.#peerId, $from: this.id });
+    this.#owner.send(this.peer, { ...segment, $to: this.#peerId, $from: this.id });
   }
 
   #fail(code: TcpErrorCode): void {
     this.forget();
-    this.listener?.onError(code);
+    this.#owner.notify(() => this.listener?.onError(code));
   }
+}
+
+function bytesIn(data: unknown): Uint8Array | null {
+  return typeof data === 'object' && data !== null && '$bytes' in data ? (decode(data) as Uint8Array) : null;
 }
 
 function doubled(waitUs: Microseconds): Microseconds {

@@ -1,5 +1,5 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
-import { NOT_SIMULATED } from '../../hosts/async/not-simulated.js';
+import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';

@@ -1,7 +1,7 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
-import { isAsyncProgram } from '../../hosts/wasm/servers/index.js';
-import type { LogPattern } from '../../hosts/wasm/servers/log-patterns.js';
-import type { ServerOptions } from '../../hosts/wasm/servers/server-node.js';
+import { isAsyncProgram } from '../../hosts/servers/index.js';
+import type { LogPattern } from '../../hosts/servers/log-patterns.js';
+import type { ServerOptions } from '../../hosts/servers/options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import { readLeaf } from '../fields/leaf.js';
 import type { ServerSupport } from '../registry.js';

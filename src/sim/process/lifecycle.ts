@@ -87,7 +87,7 @@ export class Lifecycle {
     else this.core.push(new SimulationEvent(this.core.time + delay, 0, START, node, -1, 0, false, null, null, null));
   }
 
-  /** Pauses the process. Disk syncs still complete, but all other events are queued until it resumes. */
+  /** Pauses the process. Its disk and its operating system keep working, and other events wait until it resumes. */
   pause(node: NodeId): void {
     const machine = this.core.machines[node]!;
     machine.pauseHolds += 1;
@@ -114,7 +114,9 @@ export class Lifecycle {
     }
     const { backlog } = machine;
     machine.backlog = [];
-    if (backlog.some(({ type }) => type !== null)) this.core.tookEffect('inbox-filled');
+    const hasMissedInput = machine.system?.hasMissedInput === true;
+    if (hasMissedInput) this.timers.set(machine, 'Resume', 0);
+    if (hasMissedInput || backlog.some(({ type }) => type !== null)) this.core.tookEffect('inbox-filled');
     if (machine.missedSync) {
       machine.missedSync = false;
       this.outbox.release(machine);

@@ -143,6 +143,11 @@ export class Machine {
     return this.slowFactors.reduce((product, factor) => product * factor, 1);
   }
 
+  /** Whether a message, or the timer of this name, has to wait until the process resumes. */
+  postpones(input: Message | string): boolean {
+    return this.pauseHolds > 0 && this.system?.handlesWhilePaused?.(input) !== true;
+  }
+
   get isUp(): boolean {
     return this.process !== null && this.pauseHolds === 0;
   }

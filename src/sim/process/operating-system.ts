@@ -1,3 +1,5 @@
+import type { Message, NodeId } from '../message.js';
+
 /** How a process ended. Only a crash also ends the node's operating system. */
 export type ProcessEnd = 'crash' | 'killed' | 'stopped' | 'exited';
 
@@ -7,4 +9,10 @@ export interface OperatingSystem {
   readonly keepsWrites: boolean;
   /** Called if the disk has discarded the unsynced writes of a process, although the node has not crashed. */
   onWritesLost?(): void;
+  /** Whether a message, or the timer of this name, reaches the node's handler even while the process is paused. */
+  handlesWhilePaused?(input: Message | string): boolean;
+  /** Whether the node has a TCP connection to a peer. */
+  isConnectedTo?(peer: NodeId): boolean;
+  /** If true when the process resumes, its timer `Resume` expires after the events that the pause has delayed. */
+  readonly hasMissedInput?: boolean;
 }

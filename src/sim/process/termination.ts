@@ -11,6 +11,9 @@ import type { Machine } from './machine.js';
 /** How often an exiting process checks whether its last writes are durable. */
 const FLUSH_POLL: Microseconds = 1000;
 
+/** Linux retransmits the FIN of a closed socket with a timeout that doubles, as often as tcp_orphan_retries says. */
+const FIN = { firstWaitUs: 200_000, retries: 8 };
+
 /** A graceful stop in progress. */
 export interface Shutdown {
   /** The time at which the process is killed if it has not yet exited. */
@@ -30,6 +33,8 @@ export class Termination {
   private readonly lifecycle: Lifecycle;
   private readonly network: Network;
   private readonly connections: Connections | null;
+  /** The resets that may still be sent again. A crash of the sender replaces its `system`, which ends the attempts. */
+  private readonly unacknowledged = new WeakMap<SimulationEvent, { system: Machine['system']; retries: number }>();
 
   constructor(core: Core, executor: Executor, lifecycle: Lifecycle, network: Network, connections: Connections | null) {
     this.core = core;
@@ -81,24 +86,38 @@ export class Termination {
 
   /**
    * Sends a connection reset. The reset is lost only if the link is blocked, because TCP retransmission hides other
-   * packet loss.
+   * packet loss. If the reset closes a TCP connection, it is then sent again.
    *
    * @param refused the message to which the reset responds, if any
    */
   sendReset(from: Machine, to: NodeId, refused?: Message): void {
-    const { process, incarnation } = this.core.machines[to]!;
-    if (process === null || this.isBlocked(from.id, to)) return;
+    const { process, incarnation, system } = this.core.machines[to]!;
+    const isRetried = refused === undefined && system?.isConnectedTo?.(from.id) === true;
+    const isBlocked = this.isBlocked(from.id, to);
+    if (process === null || (isBlocked && !isRetried)) return;
     const link = this.network.link(from.id, to);
     const at = link.arrival(this.core.time + link.latency.quantile(from.faultRandom()));
     const notice = from.orphanedSockets && { ...from.orphanedSockets, refused, incarnation: from.incarnation };
-    this.core.push(new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, notice, null, null));
+    const event = new SimulationEvent(at, 0, RESET, to, from.id, incarnation, false, notice, null, null);
+    if (isRetried) this.unacknowledged.set(event, { system: from.system, retries: 0 });
+    if (isBlocked) this.retransmit(event);
+    else this.core.push(event);
+  }
+
+  private retransmit(event: SimulationEvent): void {
+    const attempts = this.unacknowledged.get(event);
+    if (attempts === undefined || attempts.retries === FIN.retries) return;
+    event.time += FIN.firstWaitUs << attempts.retries;
+    attempts.retries += 1;
+    this.core.push(event);
   }
 
   deliver(event: SimulationEvent): void {
     const machine = this.core.machines[event.node]!;
     if (machine.process === null || machine.incarnation !== event.incarnation) return;
     if (event.kind === EXIT) this.tryExit(event, machine, machine.shutdown!);
-    else if (machine.pauseHolds > 0) machine.backlog.push(event);
+    else if (machine.pauseHolds > 0 && !(event.kind === RESET && machine.system?.isConnectedTo?.(event.from as NodeId)))
+      machine.backlog.push(event);
     else if (event.kind === SHUTDOWN) this.signal(event, machine);
     else if (machine.eventLoop?.defers(event) !== true) this.reset(event, machine);
   }
@@ -130,7 +149,12 @@ export class Termination {
 
   private reset(event: SimulationEvent, machine: Machine): void {
     const peer = event.from as NodeId;
-    if (this.isBlocked(peer, machine.id)) return;
+    const attempts = this.unacknowledged.get(event);
+    if (attempts !== undefined && attempts.retries > 0 && attempts.system !== this.core.machines[peer]!.system) return;
+    if (this.isBlocked(peer, machine.id)) {
+      this.retransmit(event);
+      return;
+    }
     this.core.count(event, 0);
     const handler = machine.process!.onConnectionReset as Handler | undefined;
     const sent = event.message as (Message & { readonly incarnation: number }) | null;

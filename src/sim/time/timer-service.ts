@@ -89,7 +89,7 @@ export class TimerService {
     const { core } = this;
     const machine = core.machines[event.node]!;
     const timer = event.timer!;
-    if (machine.pauseHolds > 0) {
+    if (machine.pauseHolds > 0 && machine.postpones(timer.name)) {
       machine.backlog.push(event);
       return;
     }

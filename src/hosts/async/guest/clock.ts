@@ -2,12 +2,11 @@ import { countStep, current } from './state.js';
 
 const NativeDate = Date;
 const nativeParse = Date.parse;
-const EPOCH_MS = NativeDate.UTC(2025, 0, 1);
 const LOCALE = 'en-US';
 
 function now(): number {
   countStep();
-  return EPOCH_MS + Math.floor(current.port.wallClock() / 1000);
+  return current.port.epochMs + Math.floor(current.port.wallClock() / 1000);
 }
 
 /** The monotonic time since the process started. */
@@ -24,7 +23,7 @@ export const performance = {
   markResourceTiming() {},
   now: () => uptimeUs() / 1000,
   get timeOrigin() {
-    return EPOCH_MS + current.startUs / 1000;
+    return current.port.epochMs + current.startUs / 1000;
   },
 };
 

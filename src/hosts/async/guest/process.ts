@@ -1,5 +1,4 @@
 import * as webStreams from 'web-streams-polyfill';
-import { isSegment, NetStack } from '../../../os/net/stack.js';
 import type { Failure, GuestProcess, Port, ProcessEvent, ProgramInfo } from '../port.js';
 import { callAsync, sitesBlocking } from './async-call.js';
 import { emptyAsyncGenerator } from './async-function.js';
@@ -18,24 +17,9 @@ import { promises, type VirtualPromise } from './promise.js';
 import { createRequire } from './require.js';
 import { attributeToGap, countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
-import { startTimer, stopTimer, timers } from './timers.js';
+import { timers } from './timers.js';
 
 const EXIT_EVENTS = ['beforeExit', 'exit'];
-
-function createStack({ port, unreferenced }: ProcessState): NetStack {
-  return new NetStack({
-    id: port.id,
-    names: [...port.names],
-    random: () => port.random(),
-    send: (to, segment) => port.send(to, segment as never),
-    startTimer(delayUs, callback) {
-      // Retransmission timers belong to the operating system, so they do not keep the process alive.
-      unreferenced.add(callback);
-      return startTimer('Retransmit', delayUs, callback);
-    },
-    stopTimer: (id) => stopTimer('Retransmit', id),
-  });
-}
 
 /**
  * Returns a module's main function, or null if the module is a script, which starts while it loads. A script may export
@@ -54,7 +38,7 @@ export function createProcess(
   global: Record<PropertyKey, unknown>,
 ): Omit<GuestProcess, 'stop'> {
   const state = new ProcessState(port);
-  const net = createStack(state);
+  const { net } = port;
   const endpoint = createNode(port, (handler) => serveHttp(net, handler as never));
   const { process, shutDown, isStopping, exit } = createProcessObject({
     env: port.env,
@@ -96,8 +80,7 @@ export function createProcess(
   function handle(event: ProcessEvent): void {
     switch (event[0]) {
       case 'message':
-        if (isSegment(event[2])) net.receive(event[1], event[2]);
-        else endpoint.onMessage(event[1], event[2]);
+        endpoint.onMessage(event[1], event[2]);
         break;
       case 'timer': {
         const callback = state.timers.get(event[1]);
@@ -109,8 +92,8 @@ export function createProcess(
         endpoint.onDurable();
         for (const sync of syncs) if (sync.isDone() && syncs.delete(sync)) state.ticks.push(sync.callback);
         break;
-      case 'peer-ended':
-        net.peerEnded(event[1], event[2]);
+      case 'network':
+        event[1]();
         break;
       case 'shutdown':
         shutDown();
@@ -142,7 +125,7 @@ export function createProcess(
 
   /** Whether Node's event loop would continue. */
   function isKeptAlive(): boolean {
-    if (syncs.size > 0 || endpoint.expectsEvents() || net.servers.has('http')) return true;
+    if (syncs.size > 0 || endpoint.expectsEvents() || net.servesHttp) return true;
     return [...state.handles, ...state.timers.values()].some((each) => !state.unreferenced.has(each));
   }
 
@@ -221,5 +204,5 @@ export function createProcess(
     }
   }
 
-  return { run, status, orphans: () => net.orphans() };
+  return { run, status };
 }

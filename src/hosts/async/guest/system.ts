@@ -1,4 +1,4 @@
-import type { NetStack } from '../../../os/net/stack.js';
+import type { Endpoint } from '../../../os/net/endpoint.js';
 import type { Port } from '../port.js';
 import type { AsyncNode } from './api.js';
 import type { callAsync } from './async-call.js';
@@ -15,7 +15,7 @@ import type { ProcessState } from './state.js';
  */
 export interface System {
   readonly port: Port;
-  readonly net: NetStack;
+  readonly net: Endpoint;
   readonly handles: ProcessState['handles'];
   readonly unreferenced: ProcessState['unreferenced'];
   readonly buffer: object;

@@ -1,10 +1,11 @@
 import { fail } from '../../../os/errno.js';
 import { RegularFile } from '../../../os/fs/tree.js';
-import { NotSimulatedError } from '../../async/not-simulated.js';
+import type { Address } from '../../../os/net/names.js';
+import { type Pollable, type Sockets, TcpSocket, UdpSocket } from '../../../os/net/sockets.js';
+import { NotSimulatedError } from '../../shared/errors.js';
 import type { Memory } from '../memory.js';
 import { type Environment, Wasi } from '../wasi.js';
 import { Mappings } from './mappings.js';
-import { type Address, type Pollable, type Sockets, TcpSocket, UdpSocket } from './sockets.js';
 
 /** Files have lower descriptors. */
 const FIRST_POLLABLE = 2000;
@@ -22,6 +23,7 @@ const SIGNAL_ACTIONS = ['terminate', 'notify', 'ignore'] as const;
 
 /** A descriptor that yields one byte for each event. */
 class Events implements Pollable {
+  references = 0;
   readonly isWritable = false;
   /** Returns the next event, and consumes it unless `peeks` is true. */
   private readonly next: (peeks: boolean) => number | undefined;
@@ -52,7 +54,6 @@ class Events implements Pollable {
  */
 export class ServerWasi extends Wasi {
   private readonly sockets: Sockets;
-  private readonly onLog: (bytes: Uint8Array) => void;
   private readonly mappings: Mappings;
   private readonly pollables = new Map<number, Pollable>();
   private nextFd = FIRST_POLLABLE;
@@ -60,12 +61,11 @@ export class ServerWasi extends Wasi {
   private readonly signalActions = new Map<number, (typeof SIGNAL_ACTIONS)[number]>();
   private readonly signals: number[] = [];
 
-  constructor(memory: Memory, environment: Environment, sockets: Sockets, onLog: (bytes: Uint8Array) => void) {
+  constructor(memory: Memory, environment: Environment & { readonly sockets: Sockets }) {
     super(memory, environment);
-    this.sockets = sockets;
-    this.onLog = onLog;
+    this.sockets = environment.sockets;
     this.mappings = new Mappings(memory);
-    environment.storage.onChange = (change) => this.mappings.follow(change);
+    environment.machine.storage!.onChange = (change) => this.mappings.follow(change);
   }
 
   /** Returns false if the program does not handle or ignore the signal, which then ends it. */
@@ -122,11 +122,7 @@ export class ServerWasi extends Wasi {
   /** Both standard streams are the log. */
   override fd_write(fd: number, vector: number, length: number, result: number): void {
     if (fd >= FIRST_POLLABLE) this.memory.set32(result, this.pollable(fd).write(this.memory.buffer(vector)));
-    else if (fd > STDERR) super.fd_write(fd, vector, length, result);
-    else {
-      super.fd_write(STDERR, vector, length, result);
-      this.onLog(this.memory.buffer(vector));
-    }
+    else super.fd_write(Math.max(fd, STDERR), vector, length, result);
   }
 
   /** Fails with EINPROGRESS instead of blocking the process. The Go overlay handles that error by syncing the file. */
@@ -173,12 +169,12 @@ export class ServerWasi extends Wasi {
   }
 
   sock_accept(fd: number, _flags: number, result: number): void {
-    this.add((this.tcp(fd).backlog ?? fail('EINVAL')).shift() ?? fail('EAGAIN'), result);
+    this.add(this.tcp(fd).accept(), result);
   }
 
   /** A negative descriptor asks for the address of the node. */
   sock_name(fd: number, ofPeer: number, ip: number, port: number): void {
-    const { local, remote } = fd < 0 ? { local: { ip: this.sockets.ip, port: 0 }, remote: null } : this.socket(fd);
+    const { local, remote } = fd < 0 ? { local: { ip: this.sockets.net.ip, port: 0 }, remote: null } : this.socket(fd);
     this.setAddress(ofPeer ? (remote ?? fail('ENOTCONN')) : local, ip, port);
   }
 
@@ -221,7 +217,7 @@ export class ServerWasi extends Wasi {
   file_sync_start(fd: number, result: number): void {
     if (fd <= STDERR || fd >= FIRST_POLLABLE) fail('EINVAL');
     const sync = this.files.sync(fd);
-    this.add(new Events(() => (this.environment.storage.hasSynced(sync) ? 0 : undefined)), result);
+    this.add(new Events(() => (this.environment.machine.storage!.hasSynced(sync) ? 0 : undefined)), result);
   }
 
   file_lock(fd: number, how: number): void {

@@ -1,8 +1,8 @@
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { defineAsync, type LinkedPrograms, sourceWithoutFile } from '../../../hosts/async/define.js';
-import { NotSimulatedError } from '../../../hosts/async/not-simulated.js';
 import { PROGRAM_SCRIPT, type Project } from '../../../hosts/async/port.js';
+import { NotSimulatedError } from '../../../hosts/shared/errors.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { ProtocolSourceError } from '../../../protocols/kit/check-source.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';

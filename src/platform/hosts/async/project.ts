@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'nod
 import module from 'node:module';
 import { dirname, join, posix, relative } from 'node:path';
 import { APP, isInProject } from '../../../hosts/async/node-files.js';
-import { NotSimulatedError } from '../../../hosts/async/not-simulated.js';
 import type { Project } from '../../../hosts/async/port.js';
+import { NotSimulatedError } from '../../../hosts/shared/errors.js';
 import { FILE_LIMITS } from '../../../os/fs/limits.js';
 import { forwardSlashes } from '../../files/files.js';
 

@@ -1,7 +1,8 @@
 import { accessSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { type Launch, ProgramError } from '../../../hosts/programs/child.js';
+import type { Launch } from '../../../hosts/programs/child.js';
 import { programs } from '../../../hosts/programs/index.js';
+import { ProgramError } from '../../../hosts/shared/errors.js';
 import { wasmPrograms } from '../../../hosts/wasm/index.js';
 import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Programs } from '../../../scenario/registry.js';

@@ -1,8 +1,10 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { defineAsync, sourceWithoutFile } from '../../../hosts/async/define.js';
-import { defineServers, isAsyncProgram, withOwnOptions } from '../../../hosts/wasm/servers/index.js';
-import type { AsyncClass, Resources } from '../../../hosts/wasm/servers/server-node.js';
+import { type AsyncClass, withOwnOptions } from '../../../hosts/servers/driver.js';
+import { defineServers, isAsyncProgram } from '../../../hosts/servers/index.js';
+import type { Resources } from '../../../hosts/servers/resources.js';
+import { goServer } from '../../../hosts/wasm/servers/go-server.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { ServerSupport } from '../../../scenario/registry.js';
 import { registerBinaries } from './binaries.js';
@@ -23,7 +25,7 @@ export class Servers implements ServerSupport {
   private readonly digests: Record<string, string> = {};
 
   private readonly resources: Resources = {
-    module: (path) => this.modules.get(path)?.pool() ?? null,
+    program: (path) => (this.modules.has(path) ? goServer(this.modules.get(path)!.pool()) : null),
     asyncProgram: (path) => this.programs.get(path)!.node,
     file: (path) => this.files.get(path)!,
   };
@@ -46,7 +48,7 @@ export class Servers implements ServerSupport {
     if (isAsyncProgram(program)) {
       if (this.programs.has(program)) return null;
       const { node, asyncPrograms } = defineAsync(sourceWithoutFile({ main: program, replace: {} }));
-      this.programs.set(program, { files: asyncPrograms!, node: withOwnOptions(node as AsyncClass) });
+      this.programs.set(program, { files: asyncPrograms!, node: withOwnOptions(node as unknown as AsyncClass) });
       return null;
     }
     if (!isGoPackage(path)) {

@@ -1,7 +1,8 @@
 import { ReadableStream, type ReadableStreamDefaultController } from 'web-streams-polyfill';
+import { decode } from '../../../../os/data.js';
+import type { Endpoint } from '../../../../os/net/endpoint.js';
 import { HttpLabeller } from '../../../../os/net/http-labels.js';
-import { addressOf, LOOPBACK_ADDRESS } from '../../../../os/net/names.js';
-import type { NetStack } from '../../../../os/net/stack.js';
+import { dotted } from '../../../../os/net/names.js';
 import type { Connection } from '../../../../os/net/tcp.js';
 import { Buffer } from '../buffer.js';
 import type { AbortSignal } from '../events.js';
@@ -71,33 +72,35 @@ export class Exchange {
     this.#reject = reject;
   }
 
-  start(net: NetStack): void {
+  start(net: Endpoint): void {
     const { hostname, port, protocol } = this.#url;
-    const peer = net.resolve(hostname);
-    if (peer === null) {
+    const ip = net.resolveIp(hostname);
+    if (ip === null) {
       const fields = { code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname };
       const cause = errorWith(`getaddrinfo ENOTFOUND ${hostname}: no node has this name`, fields);
       throw new TypeError('fetch failed', { cause });
     }
-    const address = peer === net.environment.id ? LOOPBACK_ADDRESS : addressOf(peer);
-    this.#target = { address, port: Number(port || (protocol === 'https:' ? 443 : 80)) };
+    this.#target = { address: dotted(ip), port: Number(port || (protocol === 'https:' ? 443 : 80)) };
     this.#failAfter(CONNECT_TIMEOUT_US, 'UND_ERR_CONNECT_TIMEOUT');
     this.#signal.addEventListener('abort', this.#onAbort);
-    this.#connection = net.connectHttp(peer, this.#target.port, {
-      onOpen: () => {
-        this.#failAfter(RESPONSE_TIMEOUT_US, 'UND_ERR_HEADERS_TIMEOUT');
-        const sent = this.#connection.remotePort === 'http' ? this.#sendWhole() : this.#sendBytes();
-        sent.catch((cause) => this.#fail(new TypeError('fetch failed', { cause })));
+    this.#connection = net.connectHttp(
+      { ip, port: this.#target.port },
+      {
+        onOpen: () => {
+          this.#failAfter(RESPONSE_TIMEOUT_US, 'UND_ERR_HEADERS_TIMEOUT');
+          const sent = this.#connection.remotePort === 'http' ? this.#sendWhole() : this.#sendBytes();
+          sent.catch((cause) => this.#fail(new TypeError('fetch failed', { cause })));
+        },
+        onValue: (response) => {
+          this.#finish();
+          this.#connection.forget();
+          this.#resolve(decode(response) as SentResponse);
+        },
+        onReadable: () => this.#receive(),
+        onWritable: () => this.#onWritable?.(),
+        onError: (code) => this.#failWith(code),
       },
-      onValue: (response) => {
-        this.#finish();
-        this.#connection.forget();
-        this.#resolve(response as SentResponse);
-      },
-      onReadable: () => this.#receive(),
-      onWritable: () => this.#onWritable?.(),
-      onError: (code) => this.#failWith(code),
-    });
+    );
   }
 
   async #sendWhole(): Promise<void> {
@@ -143,7 +146,7 @@ export class Exchange {
   #receive(): void {
     const connection = this.#connection;
     if (this.#isDone || (this.#body !== null && this.#body.desiredSize! <= 0)) return;
-    if (connection.unreadBytes > 0) this.#parser.push(connection.read());
+    if (connection.unreadBytes > 0) this.#parser.push(new Uint8Array(connection.read()));
     if (connection.isAtEnd) this.#parser.finish();
     if (this.#isDone) return;
     if (connection.isAtEnd) this.#failWith('UND_ERR_SOCKET');

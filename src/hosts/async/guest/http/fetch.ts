@@ -1,4 +1,4 @@
-import type { NetStack } from '../../../../os/net/stack.js';
+import type { Endpoint } from '../../../../os/net/endpoint.js';
 import type { AbortSignal } from '../events.js';
 import { refuseOptions } from '../missing.js';
 import { unsupported } from '../state.js';
@@ -8,7 +8,7 @@ import { isWhole, Request, type RequestInit, Response, sourceOf, takeBody } from
 /** The limit of Node's `fetch`. */
 const MAX_REDIRECTS = 20;
 
-export async function fetchOver(net: NetStack, input: unknown, init?: RequestInit): Promise<Response> {
+export async function fetchOver(net: Endpoint, input: unknown, init?: RequestInit): Promise<Response> {
   const request = new Request(input, init);
   refuseOptions('fetch', init);
   refuseOptions('fetch', request);
@@ -49,7 +49,7 @@ function redirected(request: Outgoing, status: number, location: string): Outgoi
   return { method: 'GET', url, body: null, $headers: $headers.filter(([name]) => !/^content-/.test(name)) };
 }
 
-function exchange(net: NetStack, request: Outgoing, signal: AbortSignal): Promise<Incoming> {
+function exchange(net: Endpoint, request: Outgoing, signal: AbortSignal): Promise<Incoming> {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const { protocol } = new URL(request.url);

@@ -1,5 +1,6 @@
 // `node.http` receives each request, and returns each response, as a single segment.
-import type { NetStack } from '../../../../os/net/stack.js';
+import { decode } from '../../../../os/data.js';
+import type { Endpoint } from '../../../../os/net/endpoint.js';
 import { inspect } from '../console.js';
 import { type Content, readAll } from './body.js';
 import { type HeaderList, Headers, isWhole, Request, Response, sourceOf, takeBody } from './messages.js';
@@ -18,7 +19,7 @@ export interface SentResponse {
   readonly $headers: HeaderList;
 }
 
-export function serveHttp(net: NetStack, handler: (request: Request) => unknown): void {
+export function serveHttp(net: Endpoint, handler: (request: Request) => unknown): void {
   const respond = async ({ method, url, body, $headers }: SentRequest): Promise<SentResponse> => {
     const headers = new Headers($headers);
     headers.set('host', new URL(url).host);
@@ -34,9 +35,10 @@ export function serveHttp(net: NetStack, handler: (request: Request) => unknown)
       $headers: [...response.headers],
     };
   };
-  net.servers.set('http', (connection) => {
+  net.serveHttp((connection) => {
     connection.listener = {
-      onValue: (request) => void respond(request as SentRequest).then((sent) => connection.send('HttpResponse', sent)),
+      onValue: (request) =>
+        void respond(decode(request) as SentRequest).then((sent) => connection.send('HttpResponse', sent)),
       onWritable: () => connection.forget(),
       onError() {},
     };

@@ -1,8 +1,9 @@
 import type { FileInfo } from '../../../node-files.js';
+import { system } from '../support.js';
 
 export const USER_ID = 1000;
 /** The start of virtual time, which is also the time of files that the node has not changed. */
-export const EPOCH_MS = Date.UTC(2025, 0, 1);
+export const EPOCH_MS = system.port.epochMs;
 const BLOCK_BYTES = 4096;
 const [S_IFDIR, S_IFREG] = [0o40000, 0o100000];
 

@@ -1,10 +1,11 @@
 import type { BindOptions, SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
-import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
-import { MAX_DATAGRAM_BYTES } from '../../../../../os/net/udp.js';
-import { codedError, destroyOnAbort } from '../errors.js';
+import { type Address, ANY_IP, dotted, isLoopbackIp } from '../../../../../os/net/names.js';
+import type { Binding } from '../../../../../os/net/ports.js';
+import { MAX_DATAGRAM_BYTES } from '../../../../../os/net/segment.js';
+import { codedError, destroyOnAbort, systemError } from '../errors.js';
 import { bufferOf, type Data, system } from '../support.js';
-import { ANY_ADDRESS, boundAddress } from './address.js';
+import { bindError, boundIp } from './address.js';
 
 const { net } = system;
 
@@ -14,17 +15,15 @@ const callbackIn = (args: readonly unknown[]) =>
   args.find((each) => typeof each === 'function') as Callback | undefined;
 
 /** A program that receives `node` sees node names as addresses, so that it can compare them with `node.peers`. */
-function shownAddress(peer: number): string {
-  const { id, names } = net.environment;
-  return system.hasMainFunction ? names[peer]! : peer === id ? LOOPBACK_ADDRESS : addressOf(peer);
+function shownAddress(ip: number): string {
+  return system.hasMainFunction ? net.names[net.nodeAt(ip)]! : dotted(ip);
 }
 
 /** A UDP socket. */
 class Socket extends EventEmitter {
   readonly type: string;
   readonly #reusesAddress: boolean;
-  #port: number | null = null;
-  #address = ANY_ADDRESS;
+  #bound: Binding<unknown> | null = null;
   #remote: { readonly port: number; readonly address: string } | null = null;
   #isClosed = false;
 
@@ -41,26 +40,18 @@ class Socket extends EventEmitter {
   bind(...args: unknown[]): this {
     this.#requireOpen();
     system.refuseOptions('socket.bind', args[0]);
-    if (this.#port !== null) throw codedError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
-    const port = Number((args[0] as { port?: number } | undefined)?.port ?? args[0]) || net.ephemeralPort();
-    if (net.udp.sockets.has(port)) {
-      if (this.#reusesAddress) system.unsupported('Sharing a UDP port with reuseAddr');
-      process.nextTick(() => this.emit('error', codedError('EADDRINUSE', `bind EADDRINUSE :${port}`)));
+    if (this.#bound !== null) throw codedError('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
+    const port = Number((args[0] as { port?: number } | undefined)?.port ?? args[0]) || 0;
+    const ip = boundIp(typeof args[1] === 'string' ? args[1] : (args[0] as BindOptions | undefined)?.address) ?? ANY_IP;
+    try {
+      this.#bound = net.bindUdp({ ip, port }, (data, from) => this.#receive(data, from), this.#reusesAddress);
+    } catch (thrown) {
+      process.nextTick(() => this.emit('error', bindError('bind', thrown, dotted(ip), port)));
       return this;
     }
     const callback = callbackIn(args);
     if (callback) this.once('listening', callback);
-    const host = typeof args[1] === 'string' ? args[1] : (args[0] as BindOptions | undefined)?.address;
-    this.#address = boundAddress(host) ?? this.#address;
-    this.#port = port;
     system.handles.add(this);
-    net.udp.sockets.set(port, (data, peer, from) => {
-      if (this.#address === LOOPBACK_ADDRESS && peer !== net.environment.id) return;
-      const address = shownAddress(peer);
-      const remote = this.#remote;
-      if (remote !== null && (remote.port !== from || net.resolve(remote.address) !== net.resolve(address))) return;
-      this.emit('message', Buffer.from(data), { address, family: 'IPv4', port: from, size: data.length });
-    });
     process.nextTick(() => {
       // A program that receives `node` sees names instead of addresses, so the family does not matter to it.
       if (this.type === 'udp6' && !system.hasMainFunction) system.unsupported('A udp6 socket');
@@ -69,8 +60,14 @@ class Socket extends EventEmitter {
     return this;
   }
 
+  #receive(data: Uint8Array, { ip, port }: Address): void {
+    const remote = this.#remote;
+    if (remote !== null && (remote.port !== port || net.resolve(remote.address) !== net.nodeAt(ip))) return;
+    this.emit('message', Buffer.from(data), { address: shownAddress(ip), family: 'IPv4', port, size: data.length });
+  }
+
   connect(port: number, ...args: unknown[]): void {
-    if (this.#port === null) this.bind();
+    if (this.#bound === null) this.bind();
     this.#remote = { port: Number(port), address: typeof args[0] === 'string' ? args[0] : 'localhost' };
     const callback = callbackIn(args);
     if (callback) this.once('connect', callback);
@@ -84,7 +81,7 @@ class Socket extends EventEmitter {
   /** `send(data[, offset, length][, port][, address][, callback])` */
   send(message: Data | readonly Data[], ...args: unknown[]): void {
     this.#requireOpen();
-    if (this.#port === null) this.bind();
+    if (this.#bound === null) this.bind();
     const callback = callbackIn(args);
     const rest = args.filter((each) => each !== callback);
     let data = Buffer.concat([message].flat().map((part) => bufferOf(part)));
@@ -95,14 +92,19 @@ class Socket extends EventEmitter {
     const { port, address } = this.#remote ?? { port: Number(rest[0]), address: String(rest[1] || 'localhost') };
     if (!(port > 0 && port < 65_536))
       throw Object.assign(new RangeError('Port should be > 0 and < 65536.'), { code: 'ERR_SOCKET_BAD_PORT' });
-    const peer = net.resolve(address);
-    if (peer === null) {
+    const ip = net.resolveIp(address);
+    if (ip === null) {
       const error = codedError('ENOTFOUND', `getaddrinfo ENOTFOUND ${address}`);
       setImmediate(() => (callback ? callback(error) : this.emit('error', error)));
     } else if (data.length > MAX_DATAGRAM_BYTES) {
       if (callback) process.nextTick(callback, codedError('EMSGSIZE', `send EMSGSIZE ${address}:${port}`));
+    } else if (isLoopbackIp(this.#bound!.ip) && net.nodeAt(ip) !== net.id) {
+      if (callback) process.nextTick(callback, codedError('EINVAL', `send EINVAL ${address}:${port}`));
     } else {
-      net.udp.send(peer, port, this.#port!, data);
+      if (!net.sendDatagram(this.#bound!, { ip, port }, data) && this.#remote !== null)
+        setImmediate(
+          () => this.#isClosed || this.emit('error', systemError('recvmsg', 'ECONNREFUSED', 'recvmsg ECONNREFUSED')),
+        );
       // Use `setImmediate` instead of `nextTick`, so that virtual time advances even if the program sends again from
       // the callback.
       if (callback) setImmediate(callback, null, data.length);
@@ -111,15 +113,19 @@ class Socket extends EventEmitter {
 
   address(): object {
     this.#requireOpen();
-    if (this.#port === null) throw codedError('EBADF', 'getsockname EBADF');
-    return { address: system.hasMainFunction ? net.hostName : this.#address, family: 'IPv4', port: this.#port };
+    if (this.#bound === null) throw codedError('EBADF', 'getsockname EBADF');
+    return {
+      address: system.hasMainFunction ? net.hostName : dotted(this.#bound.ip),
+      family: 'IPv4',
+      port: this.#bound.port,
+    };
   }
 
   close(callback?: Callback): this {
     this.#requireOpen();
     this.#isClosed = true;
     system.handles.delete(this);
-    if (this.#port !== null) net.udp.sockets.delete(this.#port);
+    if (this.#bound !== null) net.unbind(this.#bound);
     if (callback) this.once('close', callback);
     process.nextTick(() => this.emit('close'));
     return this;

@@ -38,7 +38,7 @@ const queries = {
     type === 'A' ? queries.resolve4(host) : noData(host, `query${type}`),
   reverse(address: string) {
     addressFor(address, 'getHostByAddr');
-    return [isLoopback(address) ? 'localhost' : system.net.environment.names[system.net.resolve(address)!]];
+    return [isLoopback(address) ? 'localhost' : system.net.names[system.net.resolve(address)!]];
   },
 };
 

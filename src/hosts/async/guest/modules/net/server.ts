@@ -1,10 +1,11 @@
 import { EventEmitter } from 'node:events';
 import type { ServerOpts } from 'node:net';
-import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
+import { dotted } from '../../../../../os/net/names.js';
+import type { Binding } from '../../../../../os/net/ports.js';
 import type { Connection } from '../../../../../os/net/tcp.js';
-import { type Callback, codedError, describeCode, destroyOnAbort, systemError } from '../errors.js';
+import { type Callback, codedError, destroyOnAbort } from '../errors.js';
 import { popCallback, system } from '../support.js';
-import { ANY_ADDRESS, boundAddress } from './address.js';
+import { bindError, boundIp } from './address.js';
 import { notFound, parseAddress, Socket } from './socket.js';
 
 const { net, bindContext } = system;
@@ -18,7 +19,7 @@ export class Server extends EventEmitter {
   /** In seconds, unlike the option. */
   keepAliveInitialDelay: number;
   highWaterMark: number;
-  #bound: { readonly address: string; readonly family: string; readonly port: number } | null = null;
+  #bound: Binding<unknown> | null = null;
   #connections = 0;
   #isClosing = false;
 
@@ -45,24 +46,27 @@ export class Server extends EventEmitter {
     system.refuseOptions('server.listen', options);
     if (this.listening)
       throw codedError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
-    const port = Number(options.port ?? 0) || net.ephemeralPort();
-    const address = boundAddress(options.host);
+    const [ip, port] = [boundIp(options.host), Number(options.port ?? 0)];
     if (callback) this.once('listening', callback);
-    const error = address === null ? notFound(options.host!) : bindError(address, port);
+    const error = ip === null ? notFound(options.host!) : this.#bind(ip, port);
     if (error !== null) {
       process.nextTick(() => this.emit('error', error));
       return this;
     }
-    this.#bound = { address: address!, family: 'IPv4', port };
     system.handles.add(this);
-    if (address === LOOPBACK_ADDRESS) net.loopbackOnly.add(port);
-    net.servers.set(
-      port,
-      bindContext((connection) => this.#accept(connection)),
-    );
     destroyOnAbort(this, options.signal, () => this.close());
     process.nextTick(() => this.emit('listening'));
     return this;
+  }
+
+  #bind(ip: number, port: number): Error | null {
+    const accept = bindContext((connection: Connection) => this.#accept(connection));
+    try {
+      this.#bound = net.bindTcp({ ip, port }, accept);
+      return null;
+    } catch (thrown) {
+      return bindError('listen', thrown, dotted(ip), port);
+    }
   }
 
   #accept(connection: Connection): void {
@@ -85,7 +89,7 @@ export class Server extends EventEmitter {
   close(callback?: Callback): this {
     const error = this.listening ? undefined : codedError('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
     if (callback) this.once('close', () => callback(error));
-    if (this.#bound !== null) for (const ports of [net.servers, net.loopbackOnly]) ports.delete(this.#bound.port);
+    if (this.#bound !== null) net.unbind(this.#bound);
     this.#bound = null;
     system.handles.delete(this);
     this.#isClosing = true;
@@ -100,7 +104,7 @@ export class Server extends EventEmitter {
   }
 
   address(): object | null {
-    return this.#bound && { ...this.#bound };
+    return this.#bound && { address: dotted(this.#bound.ip), family: 'IPv4', port: this.#bound.port };
   }
 
   getConnections(callback: (error: null, count: number) => void): this {
@@ -117,12 +121,4 @@ export class Server extends EventEmitter {
     system.unreferenced.add(this);
     return this;
   }
-}
-
-function bindError(address: string, port: number): Error | null {
-  const isOwn = [ANY_ADDRESS, LOOPBACK_ADDRESS, addressOf(net.environment.id)].includes(address);
-  const code = !isOwn ? 'EADDRNOTAVAIL' : net.servers.has(port) ? 'EADDRINUSE' : null;
-  return (
-    code && systemError('listen', code, `listen ${code}: ${describeCode(code)} ${address}:${port}`, { address, port })
-  );
 }

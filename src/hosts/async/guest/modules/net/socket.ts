@@ -1,5 +1,5 @@
 import { Duplex, type DuplexOptions } from 'node:stream';
-import { addressOf, LOOPBACK_ADDRESS } from '../../../../../os/net/names.js';
+import { dotted } from '../../../../../os/net/names.js';
 import type { Connection, ConnectionListener, Labeller, TcpErrorCode } from '../../../../../os/net/tcp.js';
 import { type Callback, codedError, destroyOnAbort, systemError } from '../errors.js';
 import { popCallback, system } from '../support.js';
@@ -111,10 +111,10 @@ export class Socket extends Duplex {
     if (options.keepAlive) this.setKeepAlive(true, options.keepAliveInitialDelay);
     this.connecting = true;
     const [hostname, port] = [options.host || 'localhost', Number(options.port)];
-    const peer = net.resolve(hostname);
-    if (peer === null) setImmediate(() => this.destroy(notFound(hostname)));
-    else if (options[SPEAKS_HTTP]) this.#attach(net.connectHttp(peer, port, this.#listener()), port);
-    else this.#attach(net.connect(peer, port, this.#listener()), port);
+    const ip = net.resolveIp(hostname);
+    if (ip === null) setImmediate(() => this.destroy(notFound(hostname)));
+    else if (options[SPEAKS_HTTP]) this.#attach(net.connectHttp({ ip, port }, this.#listener()), port);
+    else this.#attach(net.connect({ ip, port }, this.#listener()), port);
     return this;
   }
 
@@ -124,12 +124,14 @@ export class Socket extends Duplex {
   }
 
   #attach(connection: Connection, remotePort: number): void {
-    const { id } = net.environment;
-    const addressFor = (node: number) => (connection.peer === id ? LOOPBACK_ADDRESS : addressOf(node));
     this.#connection = connection;
     system.handles.add(this);
-    Object.assign(this, { remoteAddress: addressFor(connection.peer), remotePort, remoteFamily: 'IPv4' });
-    Object.assign(this, { localAddress: addressFor(id), localPort: connection.localPort, localFamily: 'IPv4' });
+    Object.assign(this, { remoteAddress: dotted(connection.remoteIp), remotePort, remoteFamily: 'IPv4' });
+    Object.assign(this, {
+      localAddress: dotted(connection.localIp),
+      localPort: connection.localPort,
+      localFamily: 'IPv4',
+    });
     connection.labeller = labelling.create?.() ?? null;
     this.#applyKeepAlive();
   }

@@ -1,5 +1,5 @@
-import { parseExact, stringifyExact } from '../../../models/exact-json.js';
-import type { Host } from '../../../sim/node.js';
+import { parseExact, stringifyExact } from '../../models/exact-json.js';
+import type { Host } from '../../sim/node.js';
 
 /** What a log line means. The groups `role` and `epoch` of the expression give a role and its epoch. */
 export interface LogPattern {

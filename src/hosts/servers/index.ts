@@ -1,11 +1,11 @@
-import { progress } from '../../../checkers/liveness/progress.js';
-import { FILES } from '../../../os/fs/storage.js';
-import { crashRecovery } from '../../../protocols/kit/crash-recovery.js';
-import { defineProtocol } from '../../../protocols/kit/define.js';
-import type { NodeClass, ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import type { Host } from '../../../sim/node.js';
-import { PROCESS_OPTION } from '../../async/process-options.js';
-import { type AsyncClass, type Resources, ServerNode, type ServerOptions } from './server-node.js';
+import { progress } from '../../checkers/liveness/progress.js';
+import { FILES } from '../../os/fs/storage.js';
+import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
+import { defineProtocol } from '../../protocols/kit/define.js';
+import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { ServerOptions } from './options.js';
+import type { Resources } from './resources.js';
+import { ServerNode } from './server-node.js';
 
 /** The faults that a named nemesis injects by default. */
 const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block'];
@@ -15,19 +15,8 @@ export function isAsyncProgram(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path);
 }
 
-/** Makes an async program read `protocol.options` and `protocol.env`, instead of all fields of `protocol`. */
-export function withOwnOptions(base: AsyncClass): AsyncClass {
-  return class extends (base as unknown as new (host: Host) => object) {
-    constructor(host: Host) {
-      super(host);
-      const { options, env } = host.options as ServerOptions;
-      Object.assign(this, { options: { ...options, [PROCESS_OPTION]: { env } } });
-    }
-  } as unknown as AsyncClass;
-}
-
 /**
- * Defines the protocol whose nodes are Go servers and async programs that share the simulated TCP and UDP. With one
+ * Defines the protocol whose nodes are servers and async programs that share the simulated TCP and UDP. With one
  * command per role, each role has one node by default, and clients contact the first role.
  */
 export function defineServers(run: ServerOptions['run'], resources: Resources): ProtocolDefinition {
@@ -35,7 +24,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
   const first = roles[0]?.[0] ?? '';
   const classOf = (role: string, [program = '']: readonly string[]): NodeClass =>
     isAsyncProgram(program)
-      ? resources.asyncProgram(program)
+      ? (resources.asyncProgram(program) as unknown as NodeClass)
       : class extends ServerNode {
           protected get resources() {
             return resources;
@@ -51,7 +40,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
         };
   const byRole = <Value>(valueFor: (role: string, command: readonly string[]) => Value) =>
     Object.fromEntries(roles.map(([role, command]) => [role, valueFor(role, command)]));
-  return defineProtocol<never, 'Wake' | 'Socket' | 'Timer' | 'Call' | 'Retransmit'>({
+  return defineProtocol<never, 'Wake' | 'Resume' | 'Socket' | 'Timer' | 'Call' | 'Retransmit'>({
     name: 'server',
     about: 'Nodes are Go programs that use sockets and files.',
     nodes: 3,
@@ -68,7 +57,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
     confinesPrograms: () => true,
     blocksInSyncs: true,
     receives: {},
-    timers: { Wake: true, Socket: true, Timer: true, Call: true, Retransmit: true },
+    timers: { Wake: true, Resume: true, Socket: true, Timer: true, Call: true, Retransmit: true },
     disk: [FILES, 'store'],
     survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
     nemesisFaults: NEMESIS_FAULTS,

@@ -1,0 +1,55 @@
+import type { Machine } from '../../os/machine.js';
+import type { Sockets } from '../../os/net/sockets.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Host } from '../../sim/node.js';
+import type { RandomStream } from '../../sim/random/random.js';
+import type { LogCapture } from '../shared/log-capture.js';
+import type { ServerOptions } from './options.js';
+
+/** A running server, with all its threads and child processes. Each host of servers implements this interface. */
+export interface Guest {
+  /**
+   * Runs the program until all of it waits. This method is called after every input, and never during a pause.
+   *
+   * @param nowUs the node's monotonic time
+   * @returns the time at which the program must run again even without input, or null
+   * @throws GuestExit, GuestFailure, LimitExceeded or NotSimulatedError, with a message whose subject is the node
+   */
+  run(nowUs: Microseconds): Microseconds | null;
+  /** Queues a signal for the next `run`. Returns false if the signal ends the program at once. */
+  signal(signal: number): boolean;
+  /** SIGSTOP and SIGCONT. These methods may change only the guest's own state. A `run` follows `onResume`. */
+  onPause?(): void;
+  onResume?(): void;
+  /** Frees the guest's resources, after an exit, a kill, a crash or the end of the run. */
+  release(): void;
+}
+
+/** Everything that a guest can observe and affect. */
+export interface GuestContext {
+  /** The name of the node. */
+  readonly name: string;
+  readonly host: Host;
+  readonly machine: Machine;
+  readonly options: ServerOptions;
+  readonly args: readonly string[];
+  /** Entries of the form `NAME=value`. */
+  readonly variables: readonly string[];
+  readonly processId: number;
+  readonly random: RandomStream;
+  readonly sockets: Sockets;
+  /** Receives standard output and standard error. */
+  readonly log: LogCapture;
+  /** Reports what the new log lines mean, and sends what has been written to sockets. Every `run` ends with this. */
+  flush(): void;
+  /** Delivers what the program has sent to itself. Returns false if there was nothing. */
+  deliverLoopback(): boolean;
+}
+
+/** A program that a scenario names in `run`. */
+export interface ServerProgram {
+  /** Default environment variables, which `protocol.env` overrides. */
+  readonly variables?: Readonly<Record<string, string>>;
+  /** Creates a process. It must not run before the first call of `Guest.run`. */
+  start(context: GuestContext): Guest;
+}

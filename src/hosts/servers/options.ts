@@ -1,0 +1,25 @@
+import type { Durability } from '../../os/fs/durability.js';
+import { addressOf } from '../../os/net/names.js';
+import type { Host } from '../../sim/node.js';
+import type { LogPattern } from './log-patterns.js';
+
+export type Command = readonly string[];
+
+/** The fields of `protocol` in a scenario with `speaks: sockets`. */
+export interface ServerOptions {
+  readonly run: Command | Readonly<Record<string, Command>>;
+  readonly driver: string | null;
+  readonly env: Readonly<Record<string, string>>;
+  /** The contents of each file by its absolute path, as text or as a file next to the scenario. */
+  readonly files: Readonly<Record<string, string | { readonly from: string }>>;
+  readonly logs: readonly LogPattern[];
+  readonly exitCodes: readonly number[];
+  readonly fileSystem: Durability;
+  /** The options that async programs receive in `node.options`. */
+  readonly options: Readonly<Record<string, unknown>>;
+}
+
+/** Replaces `{name}` and `{ip}` in an argument, a variable or a file. */
+export function expand(text: string, host: Pick<Host, 'id' | 'nodeName'>): string {
+  return text.replaceAll('{name}', host.nodeName!(host.id)).replaceAll('{ip}', addressOf(host.id));
+}

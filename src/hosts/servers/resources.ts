@@ -1,0 +1,11 @@
+import type { AsyncClass } from './driver.js';
+import type { ServerProgram } from './guest.js';
+
+/** The programs and files that a scenario names. */
+export interface Resources {
+  /** Returns null if the path names no server. */
+  program(path: string): ServerProgram | null;
+  asyncProgram(path: string): AsyncClass;
+  /** Returns the contents of a file, with one character per byte. */
+  file(path: string): string;
+}

@@ -1,0 +1,127 @@
+import { FILES, type FileRecord, Storage } from '../../os/fs/storage.js';
+import { WORKING_DIRECTORY } from '../../os/fs/tree.js';
+import { EPOCH_US, Machine } from '../../os/machine.js';
+import type { DiskDamage } from '../../sim/disk/disk-health.js';
+import type { Message, NodeId } from '../../sim/message.js';
+import { type RandomStream, randomStream } from '../../sim/random/random.js';
+import type { Status } from '../../sim/world.js';
+import { ProgramError } from '../shared/errors.js';
+import { MachineNode } from '../shared/machine-node.js';
+import { createDriver, type Driver } from './driver.js';
+import { installedFiles } from './installed-files.js';
+import { type Command, expand, type ServerOptions } from './options.js';
+import type { Resources } from './resources.js';
+import { ServerProcess } from './server-process.js';
+
+const HOME = `/${WORKING_DIRECTORY}`;
+
+/**
+ * A node that runs a server. If it has a driver, that async program runs beside the server, starts and ends with it,
+ * and handles the requests of the scenario's clients.
+ */
+export abstract class ServerNode extends MachineNode<ServerOptions> {
+  // Reports serialize a node's fields, and these are not plain data.
+  #process: ServerProcess | null = null;
+  #driver: Driver | null = null;
+  #random: RandomStream | null = null;
+  readonly #machine = Machine.of(this.host, EPOCH_US.compiled);
+
+  protected abstract get resources(): Resources;
+  /** The key of this node's command, if `run` has one per role. */
+  protected abstract get fixedRole(): string;
+  protected abstract get hasDriver(): boolean;
+
+  protected get machine(): Machine {
+    return this.#machine;
+  }
+
+  override onStart(): void {
+    const { host, resources, options, machine } = this;
+    const { run, driver, env } = options;
+    const name = host.nodeName!(this.id);
+    const [path, ...args] = Array.isArray(run) ? (run as Command) : (run as Record<string, Command>)[this.fixedRole]!;
+    const program = resources.program(path!);
+    if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
+    const variables = Object.entries({ PWD: HOME, HOME, ...program.variables, HOSTNAME: name, ...env });
+    void this.storage;
+    this.#process = new ServerProcess(program, {
+      ...{ name, host, machine, options, random: this.processRandom },
+      args: [path!, ...args.map((word) => expand(word, host))],
+      variables: variables.map(([key, value]) => `${key}=${expand(value, host)}`),
+    });
+    this.#process.run();
+    if (driver === null || !this.hasDriver || this.#process.hasEnded) return;
+    this.#driver = createDriver(resources.asyncProgram(driver), host, machine);
+    this.#driver.onStart();
+  }
+
+  private get processRandom(): RandomStream {
+    this.#random ??= randomStream(`${this.random()} ${this.random()}`, 'process');
+    return this.#random;
+  }
+
+  private get storage(): Storage {
+    this.machine.storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom, {
+      durability: this.options.fileSystem,
+      installed: installedFiles(this.host, this.options, this.resources),
+    });
+    return this.machine.storage;
+  }
+
+  private get driver(): Driver | null {
+    return this.#process!.hasEnded ? null : this.#driver;
+  }
+
+  protected onOtherMessage(from: NodeId, message: Message): void {
+    this.driver?.onAnyMessage(from, message);
+  }
+
+  onWakeTimeout(): void {
+    this.#process!.onWakeTimeout();
+  }
+
+  onSocketTimeout(id?: unknown): void {
+    this.onRetransmitTimeout(id);
+  }
+
+  onTimerTimeout(id?: unknown): void {
+    this.driver?.onTimerTimeout(id);
+  }
+
+  onCallTimeout(id?: unknown): void {
+    this.onTimerTimeout(id);
+  }
+
+  override onDurable(): void {
+    this.#process?.run();
+  }
+
+  override onShutdownSignal(): void {
+    this.#process!.terminate();
+  }
+
+  override onPause(): void {
+    super.onPause();
+    this.#process?.onPause();
+  }
+
+  override onResume(): void {
+    this.#process?.onResume();
+    super.onResume();
+  }
+
+  /** Files have no checksums of their own, so the server starts and must detect the corruption itself. */
+  override onCorruption({ index }: DiskDamage): void {
+    if (!this.storage.corrupt(index ?? Number.MAX_SAFE_INTEGER))
+      this.host.warn?.('a disk fault corrupted nothing, because the server had no data in files');
+  }
+
+  override onStop(): void {
+    this.#process?.release();
+    this.#driver?.onStop();
+  }
+
+  override status(): Status {
+    return { ...this.#process?.heldRole, ...this.#driver?.status() };
+  }
+}

@@ -1,0 +1,147 @@
+import { LimitExceeded } from '../../os/errno.js';
+import { processIdOf } from '../../os/machine.js';
+import { Sockets } from '../../os/net/sockets.js';
+import type { Message, Microseconds, NodeId } from '../../sim/message.js';
+import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
+import { LogCapture } from '../shared/log-capture.js';
+import type { Guest, GuestContext, ServerProgram } from './guest.js';
+import { LogReader, readableLine } from './log-patterns.js';
+
+const SIGTERM = 15;
+
+/** The settings that can differ between processes of the same program. */
+export type ProcessPlan = Pick<GuestContext, 'name' | 'host' | 'machine' | 'options' | 'args' | 'variables' | 'random'>;
+
+/** Runs one guest after each input, and turns its log, its timers and its end into events of the simulation. */
+export class ServerProcess {
+  hasEnded = false;
+  private readonly context: GuestContext;
+  private readonly guest: Guest;
+  private readonly reader: LogReader;
+  private wakesAt: Microseconds | null = null;
+  /** With clock drift, the clock may read one microsecond less than the time for which a timer was set. */
+  private reachedUs = 0;
+  private isStopping = false;
+
+  constructor(program: ServerProgram, plan: ProcessPlan) {
+    const { host, machine, options, random } = plan;
+    const reader = new LogReader(options.logs);
+    const net = machine.net.attach({
+      timerName: 'Socket',
+      // Segments are larger than Ethernet's, as with jumbo frames, because each one costs several events.
+      segmentBytes: 8192,
+      sendBufferBytes: 2 ** 20,
+      hasDirectLoopback: true,
+      random,
+      // Segments do not wait for the disk, so that a server that responds before its sync completes is exposed.
+      send: (to, segment) => host.sendUnforced(to as NodeId, segment as Message),
+      enter: (input) => {
+        input();
+        this.run();
+      },
+    });
+    const sockets = new Sockets(net);
+    this.reader = reader;
+    this.context = {
+      ...plan,
+      sockets,
+      processId: processIdOf(host),
+      log: new LogCapture((bytes) => reader.add(bytes)),
+      flush() {
+        reader.report(host);
+        sockets.flush();
+      },
+      deliverLoopback: () => net.deliverLoopback(),
+    };
+    this.guest = program.start(this.context);
+  }
+
+  /** The role that the log has last reported, if any. */
+  get heldRole(): LogReader['held'] {
+    return this.reader.held;
+  }
+
+  onWakeTimeout(): void {
+    this.reachedUs = this.wakesAt ?? this.reachedUs;
+    this.wakesAt = null;
+    this.run();
+  }
+
+  terminate(): void {
+    if (this.hasEnded) return;
+    this.isStopping = true;
+    if (this.guest.signal(SIGTERM)) this.run();
+    else this.end();
+  }
+
+  onPause(): void {
+    this.guest.onPause?.();
+  }
+
+  onResume(): void {
+    if (this.guest.onResume !== undefined) this.context.sockets.net.notify(() => this.guest.onResume!());
+  }
+
+  /**
+   * Runs the program until it waits.
+   *
+   * @throws ProgramError if the program fails
+   */
+  run(): void {
+    if (this.hasEnded) return;
+    const { host, log, machine } = this.context;
+    log.beginEvent();
+    machine.storage!.beginEvent();
+    try {
+      const wakesAt = this.guest.run(Math.max(host.now(), this.reachedUs));
+      this.context.flush();
+      this.scheduleWake(wakesAt);
+    } catch (error) {
+      this.onFailure(error);
+    } finally {
+      host.stderr?.(() => log.lines().map(readableLine));
+    }
+  }
+
+  private scheduleWake(wakesAt: Microseconds | null): void {
+    const { host } = this.context;
+    if (wakesAt === this.wakesAt) return;
+    this.wakesAt = wakesAt;
+    if (wakesAt === null) host.cancelTimer('Wake');
+    else host.setTimer('Wake', Math.max(0, wakesAt - host.now()));
+  }
+
+  private onFailure(error: unknown): void {
+    const { name, log } = this.context;
+    if (error instanceof GuestExit && this.isExpected(error)) {
+      this.context.flush();
+      this.end();
+      return;
+    }
+    if (error instanceof NotSimulatedError) throw new NotSimulatedError(`${name} ${error.message}`);
+    if (error instanceof LimitExceeded || (error instanceof GuestFailure && error.cause instanceof LimitExceeded))
+      throw new NotSimulatedError(`${name} exceeded a limit of the simulator: it ${error.message}`);
+    if (!(error instanceof GuestFailure)) throw error;
+    const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
+    const lines = [`${name} ${error.message}.`, ...(logged.length === 0 ? [] : ['From its log:', ...logged])];
+    throw new ProgramError([...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'));
+  }
+
+  /**
+   * Whether an exit is not a failure. During a stop, this includes an end by SIGTERM, because some servers finish their
+   * shutdown by raising that signal again.
+   */
+  private isExpected({ code }: GuestExit): boolean {
+    return code === 0 || this.context.options.exitCodes.includes(code) || (this.isStopping && code === 128 + SIGTERM);
+  }
+
+  private end(): void {
+    this.hasEnded = true;
+    this.context.machine.net.orphans();
+    this.context.host.quit!();
+  }
+
+  release(): void {
+    this.guest.release();
+  }
+}

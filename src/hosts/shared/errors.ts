@@ -1,0 +1,41 @@
+/** A program used a feature that the simulator lacks. The run ends as inconclusive. */
+export class NotSimulatedError extends Error {}
+
+/**
+ * The property name that reports use when a program calls an unsimulated feature. It applies even if the scenario
+ * checks no properties.
+ */
+export const NOT_SIMULATED = 'program';
+
+/**
+ * An error raised when a program crashes or violates the wire protocol. The stack trace is omitted, because it would
+ * show only splitbrain's code.
+ */
+export class ProgramError extends Error {
+  constructor(message: string) {
+    super(message);
+    this.name = 'ProgramError';
+    this.stack = message;
+  }
+}
+
+/** Ends a program's run. The message completes a sentence whose subject is the node. */
+export class GuestFailure extends Error {
+  readonly hint: string | null;
+
+  constructor(message: string, hint: string | null = null, cause?: Error) {
+    super(message, { cause });
+    this.hint = hint;
+  }
+}
+
+/** A program has called `exit`, or a signal has ended it. */
+export class GuestExit extends GuestFailure {
+  /** After a signal, the code is 128 plus the number of the signal, as in a shell. */
+  readonly code: number;
+
+  constructor(code: number, signal: number | null = null) {
+    super(signal === null ? `exited with code ${code}` : `was ended by signal ${signal}`);
+    this.code = signal === null ? code : 128 + signal;
+  }
+}

@@ -1,0 +1,60 @@
+import { Bytes } from './bytes.js';
+import { GuestFailure } from './errors.js';
+import { STDERR_BYTES_PER_EVENT, stderrLines } from './stderr.js';
+
+/** The bytes that a program may log in one event. */
+const MOST_BYTES = 64 * 2 ** 20;
+/** Limits on the log that an error message quotes. */
+const TAIL_BYTES = 16384;
+const LINES_SHOWN = 8;
+const CHARACTERS_SHOWN = 200;
+/** The Go runtime begins a fatal report with a separate write of one of these strings. */
+const PANICS = ['panic: ', 'fatal error: '];
+
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** Keeps the parts of a program's log that traces and error messages show. */
+export class LogCapture {
+  /** The first bytes written during the current event, and the total number of bytes written. */
+  private readonly recent = new Bytes();
+  private recentBytes = 0;
+  /** The most recent bytes, across all events. */
+  private readonly tail = new Bytes();
+  /** The start of a panic report. The Go runtime may write the report over several events. */
+  private panic: Bytes | null = null;
+  private readonly onWrite: ((bytes: Uint8Array) => void) | null;
+
+  constructor(onWrite: LogCapture['onWrite'] = null) {
+    this.onWrite = onWrite;
+  }
+
+  beginEvent(): void {
+    this.recent.length = 0;
+    this.recentBytes = 0;
+  }
+
+  write(bytes: Uint8Array): void {
+    this.recentBytes += bytes.length;
+    if (this.recentBytes > MOST_BYTES)
+      throw new GuestFailure(`flooded standard error with more than ${MOST_BYTES / 2 ** 20} MB at once`);
+    this.recent.append(bytes.subarray(0, STDERR_BYTES_PER_EVENT - this.recent.length));
+    if (this.panic === null && bytes.length < 16 && PANICS.includes(decoder.decode(bytes))) this.panic = new Bytes();
+    this.panic?.append(bytes.subarray(0, TAIL_BYTES - this.panic.length));
+    this.tail.append(bytes.subarray(-TAIL_BYTES));
+    if (this.tail.length > 2 * TAIL_BYTES) this.tail.drop(this.tail.length - TAIL_BYTES);
+    this.onWrite?.(bytes);
+  }
+
+  /** Returns the lines that the program wrote while it handled the current event. */
+  lines(): readonly string[] {
+    return stderrLines(decoder.decode(this.recent.content), this.recentBytes - this.recent.length);
+  }
+
+  /** The lines that best explain a failure: the start of a Go panic, or else the last lines. */
+  excerpt(format = (line: string) => line): readonly string[] {
+    const linesOf = ({ content }: Bytes) => stderrLines(decoder.decode(content));
+    const lines =
+      this.panic === null ? linesOf(this.tail).slice(-LINES_SHOWN) : linesOf(this.panic).slice(0, LINES_SHOWN);
+    return lines.map((line) => format(line).slice(0, CHARACTERS_SHOWN));
+  }
+}

@@ -1,0 +1,60 @@
+import type { Microseconds } from '../../../sim/message.js';
+import type { Guest, GuestContext, ServerProgram } from '../../servers/guest.js';
+import { GuestExit, GuestFailure } from '../../shared/errors.js';
+import type { Instance, InstancePool } from '../instance.js';
+import { ServerWasi } from './server-wasi.js';
+
+/**
+ * The maximum number of times that a process is resumed in one event. The limit is needed because messages from a
+ * process to itself take no virtual time.
+ */
+const MOST_ROUNDS = 100_000;
+/** Collecting garbage less often saves time, and the limit keeps the heap within the memory of a node. */
+const VARIABLES = { GOGC: '400', GOMEMLIMIT: '400MiB' };
+
+/** A Go server that has been compiled to WebAssembly. */
+export function goServer(pool: InstancePool): ServerProgram {
+  return { variables: VARIABLES, start: (context) => new GoProcess(pool, context) };
+}
+
+class GoProcess implements Guest {
+  private readonly pool: InstancePool;
+  private readonly context: GuestContext;
+  private readonly wasi: ServerWasi;
+  private instance: Instance | null;
+
+  constructor(pool: InstancePool, context: GuestContext) {
+    this.pool = pool;
+    this.context = context;
+    this.instance = pool.take();
+    this.wasi = new ServerWasi(this.instance.memory, context);
+  }
+
+  run(nowUs: Microseconds): Microseconds | null {
+    const { wasi, context } = this;
+    wasi.advanceTo(nowUs);
+    for (let round = 0; round < MOST_ROUNDS; round += 1) {
+      context.deliverLoopback();
+      if (!wasi.canRun) return wasi.wakesAtUs;
+      try {
+        this.instance!.run(wasi);
+      } catch (error) {
+        // A trap may leave the instance in any state, so it is not reused.
+        if (!(error instanceof GuestExit)) this.instance = null;
+        throw error;
+      }
+      context.flush();
+    }
+    throw new GuestFailure(`exchanged ${MOST_ROUNDS} messages with itself without waiting`);
+  }
+
+  signal(signal: number): boolean {
+    return this.wasi.signal(signal);
+  }
+
+  release(): void {
+    if (this.instance !== null) this.pool.release(this.instance);
+    this.instance = null;
+    this.context.machine.storage!.onChange = null;
+  }
+}

@@ -1,0 +1,85 @@
+import type { Message, Microseconds } from '../sim/message.js';
+import type { Host } from '../sim/node.js';
+import type { OperatingSystem } from '../sim/process/operating-system.js';
+import type { Storage } from './fs/storage.js';
+import { isSegment, NetStack } from './net/stack.js';
+
+/**
+ * The dates on which runs start, in microseconds since 1970. A scenario that has a Go or native program starts on
+ * 2026-01-01, and any other on 2025-01-01. Stored seeds depend on both dates.
+ */
+export const EPOCH_US = { compiled: 1_767_225_600_000_000, async: 1_735_689_600_000_000 } as const;
+
+/** The kernel timers of the network stack. */
+const STACK_TIMERS: readonly string[] = ['Socket', 'Retransmit'];
+
+/**
+ * What all programs on a node share: the network stack, the storage and the date. A machine outlives its processes and
+ * keeps running while they are paused. Only a crash ends it.
+ */
+export class Machine implements OperatingSystem {
+  readonly epochUs: number;
+  storage: Storage | null = null;
+  #host!: Host;
+  #net!: NetStack;
+
+  private constructor(epochUs: number) {
+    this.epochUs = epochUs;
+  }
+
+  /** Returns the machine on which a new process runs, and boots one if the node has just started or crashed. */
+  static of(host: Host, epochUs: number): Machine {
+    const machine = host.operatingSystem!(() => new Machine(epochUs));
+    if (machine.#host !== host) machine.#admit(host);
+    return machine;
+  }
+
+  /** The sockets of the previous process are closed. The kernel delivers what they had left to send. */
+  #admit(host: Host): void {
+    this.#host = host;
+    this.#net = new NetStack({
+      id: host.id,
+      names: host.nodes.map((node) => host.nodeName!(node)),
+      setTimer: (name, delayUs, id) => host.setTimer(name, delayUs, id),
+      cancelTimer: (name, id) => host.cancelTimer(name, id),
+    });
+  }
+
+  get net(): NetStack {
+    return this.#net;
+  }
+
+  /** Returns the node's wall-clock time in microseconds since 1970. */
+  dateUs(): Microseconds {
+    return this.epochUs + this.#host.wallClock();
+  }
+
+  random(): number {
+    return this.#host.random();
+  }
+
+  get keepsWrites(): boolean {
+    return this.storage?.isUsed === true;
+  }
+
+  onWritesLost(): void {
+    this.storage = null;
+  }
+
+  handlesWhilePaused(input: Message | string): boolean {
+    return typeof input === 'string' ? STACK_TIMERS.includes(input) : isSegment(input);
+  }
+
+  isConnectedTo(peer: number): boolean {
+    return this.#net.isConnectedTo(peer);
+  }
+
+  get hasMissedInput(): boolean {
+    return this.#net.hasMissedInput;
+  }
+}
+
+/** Gives every process of a run its own ID, as on one machine. */
+export function processIdOf({ id, incarnation = 1 }: Pick<Host, 'id' | 'incarnation'>): number {
+  return 1000 * incarnation + id;
+}
