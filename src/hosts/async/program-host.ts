@@ -42,7 +42,7 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
   }
 
   protected get machine(): Machine {
-    this.#machine ??= Machine.of(this.host, this.processOptions.epochUs ?? EPOCH_US.async);
+    this.#machine ??= Machine.of(this.host, this.processOptions.epochUs ?? EPOCH_US.scripts);
     return this.#machine;
   }
 
