@@ -57,12 +57,12 @@ export const TARGET_NOTES: readonly string[] = [
     '- A role (`leader`). For the leader, primary and coordinator roles, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
       'a random node that has the role. If no node holds the role, the fault waits until one does.',
     '- A selector: `any` (one random live node), `{ any: 2 }`, `{ any: 2, of: follower }`, `{ all: follower }`, `all`, `minority` ' +
-      '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). Selectors choose among replicas and participants. To target a coordinator or view service, ' +
-      'use its name or role.',
-    '- For the endpoints of `block` and `link`, write `{ any: 1 }` for one random node and `all` for every node. A plain `any` causes a warning, because it means one ' +
+      '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). These selectors choose among replicas and participants, and leave out a coordinator or view service.',
+    '- `all-servers`: every server, including a coordinator or view service.',
+    '- For the endpoints of `block` and `link`, write `{ any: 1 }` for one random node and `all` or `all-servers` for the other end. A plain `any` causes a warning, because it means one ' +
       'node in these faults, but every node in `when` and `network.links`.',
     '- A list of targets. Random choices exclude nodes that are already listed, so `[leader, any]` selects two nodes. The same applies to the groups ' +
-      'of a partition, in which `all` means the remaining nodes: `[[leader, any], [all]]`.',
+      'of a partition, in which `all` and `all-servers` skip the nodes of other groups: `[[leader, any], [all]]`. A server that is in no group stays connected to every group.',
   ].join('\n'),
   'A target is resolved once, when the fault starts. Each protocol declares the faults that it ' +
     'tolerates. A scenario that injects other faults gets a warning and must set `always` or `violated` explicitly. `heal` is always allowed. `restart` ' +

@@ -36,10 +36,13 @@ function describeTarget(target: Target): string {
       return `the ${target.party}`;
     case 'region':
       return `region ${target.region}`;
-    case 'any':
-      return target.count === 1 ? `a random ${target.of ?? 'node'}` : `${target.count} random ${target.of ?? 'node'}s`;
+    case 'any': {
+      const role = target.of ?? target.among?.role ?? 'node';
+      return target.count === 1 ? `a random ${role}` : `${target.count} random ${role}s`;
+    }
     case 'all':
-      return `all ${target.of ?? 'node'}s`;
+      if (target.among !== undefined) return `all ${target.among.role}s (not ${target.among.without.join(', ')})`;
+      return `all ${target.of ?? (target.isEveryServer ? 'server' : 'node')}s`;
     case 'list':
       return target.targets.map(describeTarget).join(' and ');
     default:

@@ -3,6 +3,12 @@ import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import type { groupShapes } from './groups.js';
 
+/** Set if a selector chooses only among the servers of one role. `without` names the other servers. */
+interface Among {
+  readonly role: string;
+  readonly without: readonly string[];
+}
+
 /** The target of a fault as written in the scenario. The target is resolved to nodes when the fault starts. */
 export type Target =
   | { readonly kind: 'node'; readonly name: string }
@@ -10,8 +16,9 @@ export type Target =
   | { readonly kind: 'role'; readonly role: string; readonly isShared?: true }
   /** All nodes in the region, including clients if the fault can target them. */
   | { readonly kind: 'region'; readonly region: string; readonly clients: boolean }
-  | { readonly kind: 'any'; readonly count: number; readonly of: string | null }
-  | { readonly kind: 'all'; readonly of: string | null }
+  | { readonly kind: 'any'; readonly count: number; readonly of: string | null; readonly among?: Among }
+  /** With `isEveryServer`, the target also includes servers such as a coordinator or a view service. */
+  | { readonly kind: 'all'; readonly of: string | null; readonly among?: Among; readonly isEveryServer?: true }
   | { readonly kind: 'minority' }
   | { readonly kind: 'majority' }
   | { readonly kind: 'party'; readonly party: 'sender' | 'receiver' }

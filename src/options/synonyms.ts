@@ -180,13 +180,41 @@ function folded(word: string): string {
   return word.toLowerCase().replace(/[-_: ]/g, '');
 }
 
+/** The names that each word can mean, in order of preference. */
+const MEANINGS: ReadonlyMap<string, readonly string[]> = Object.entries(SYNONYMS).reduce((meanings, [name, words]) => {
+  for (const word of words.split(' ').map(folded)) meanings.set(word, [...(meanings.get(word) ?? []), name]);
+  return meanings;
+}, new Map<string, readonly string[]>());
+
 /** The name among `names` that is a synonym of the word, if any. */
 export function synonymOf(word: string, names: readonly string[]): string | null {
-  const plain = folded(word);
-  const meaning = Object.entries(SYNONYMS).find(
-    ([name, words]) => names.includes(name) && words.split(' ').some((each) => folded(each) === plain),
-  );
-  return meaning?.[0] ?? null;
+  return synonymsOf(word, names)[0] ?? null;
+}
+
+/** All names among `names` that are synonyms of the word. */
+export function synonymsOf(word: string, names: readonly string[]): readonly string[] {
+  return (MEANINGS.get(folded(word)) ?? []).filter((name) => names.includes(name));
+}
+
+/** Words whose value would mean something else under the suggested name, such as a round trip as a one-way latency. */
+const INEXACT: Readonly<Record<string, string>> = {
+  for: 'until timeout ttl',
+  latency: 'rtt ping jitter',
+  delay: 'rtt',
+  fifo: 'reorder',
+  attempts: 'retries max-retries',
+  rate: 'throughput qps rps tps ops ops-per-second bandwidth limit',
+  mix: 'read-ratio reads writes',
+  drift: 'rate speed',
+  shift: 'timeout',
+  heartbeat: 'heartbeat-timeout failure-detector',
+  reconfigure: 'join leave add remove add-node remove-node grow shrink scale',
+  deploy: 'rolling-restart',
+};
+
+/** Returns true if replacing the word by its synonym may change what the user meant. */
+export function isInexact(word: string, name: string): boolean {
+  return Object.hasOwn(INEXACT, name) && INEXACT[name]!.split(' ').some((each) => folded(each) === folded(word));
 }
 
 /**

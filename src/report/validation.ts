@@ -19,6 +19,8 @@ export interface ValidatedFile {
   readonly verdict: Verdict;
   readonly errors: readonly ValidationProblem[];
   readonly warnings: readonly ValidationProblem[];
+  /** The lines that `--fix` removed and added, each starting with `-` or `+`. */
+  readonly changes?: readonly string[];
   /** One entry per variant. Empty if there are errors. */
   readonly scenarios: readonly {
     readonly name: string;
@@ -59,7 +61,7 @@ export function validationReport(result: ValidationResult, quiet: boolean): Comm
     ],
     text: ({ painter }) =>
       result.files
-        .flatMap((each) => linesOf(each, painter, quiet))
+        .flatMap((each) => [...changeLines(each, painter), ...linesOf(each, painter, quiet)])
         .map((line) => `${line}\n`)
         .join(''),
     document: () => result,
@@ -75,6 +77,12 @@ function casesOf({ verdict, errors, warnings, scenarios }: ValidatedFile): reado
       (warning): ReportCase => ({ name: 'no warnings', verdict: isDenied ? 'fail' : 'not-judged', ...warning }),
     ),
   ];
+}
+
+function changeLines({ file, changes }: ValidatedFile, painter: Painter): readonly string[] {
+  if (changes === undefined) return [];
+  const painted = changes.map((line) => `  ${(line.startsWith('-') ? painter.bad : painter.good)(printable(line))}`);
+  return [`${painter.bold('Fixed')} ${printable(file)}`, ...painted];
 }
 
 function linesOf({ file, verdict, errors, scenarios }: ValidatedFile, painter: Painter, quiet: boolean) {

@@ -34,6 +34,14 @@ export function checkModel(
       reading.problems.error(keySpan, message, {
         expected:
           "'expect.always' or 'expect.violated', to list the properties to check anyway ('always: all' is accepted)",
+        fixes: [
+          {
+            edits: [{ kind: 'set', path: ['expect', 'always'], text: 'all' }],
+            words: "Add 'expect: { always: all }'.",
+            isGuess: true,
+            isPartial: true,
+          },
+        ],
       });
     }
   }

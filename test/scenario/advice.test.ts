@@ -189,3 +189,10 @@ it('no duration may exceed the longest run', () => {
   expect(said('{ use: swim, period: 24000h, timeout: 1s }').errors).toEqual([]);
   expect(said('{ use: swim, period: 24001h, timeout: 1s }').errors).toEqual(["'24001h' is too large"]);
 });
+
+it("a partition with 'all' gets a warning if it leaves the view service in no group", () => {
+  const cut = (rest: string) => said('primary-backup', `faults: [{ at: 1s, partition: [[primary], ${rest}] }]\n`);
+  expect(cut('[all]').warnings).toEqual([expect.stringMatching(/only the replicas.*still reach view1/)]);
+  for (const rest of ['[all-servers]', '[all, view-service]', '[{ all: replica }]'])
+    expect(cut(rest)).toEqual({ errors: [], warnings: [] });
+});

@@ -132,7 +132,7 @@ export const registry: Registry = {
   metrics: [
     { name: 'recovery-time', unit: 'ms', about: 'until an answer' },
     { name: 'recovery-time.leader', unit: 'ms', about: 'until an answer, leader hit' },
-    { name: 'availability', unit: 'share', about: 'answered of invoked' },
+    { name: 'availability', unit: 'share', about: 'answered of invoked', moreIsBetter: true },
     { name: 'lost-writes', unit: 'count', about: 'acknowledged and gone' },
     { name: 'mistake-rate', unit: '1/s', about: 'wrong suspicions' },
   ],

@@ -12,8 +12,11 @@ describe('validation', () => {
       'run: { for: 5s, start: 0..6s }',
       "3:24  a node could start after the fault phase has ended. Expected a time within 'run.for'.",
     ],
-    ['seeds: 10', "3:1  unknown field 'seeds'. It belongs under 'run'."],
-    ['clients: { backoff: 2ms }', "3:12  unknown field 'backoff' in clients. It belongs under 'retry'."],
+    ['seeds: 10', "3:1  unknown field 'seeds'. Did you mean 'run: { seeds: 10 }'?"],
+    [
+      'clients: { backoff: 2ms }',
+      "3:12  unknown field 'backoff' in clients. Did you mean 'clients: { retry: { backoff: 2ms } }'?",
+    ],
     ['network: { los: 1% }', "3:12  unknown field 'los' in network. Did you mean 'loss'?"],
     ['faults: [{ at: 2s, crahs: leader }]', "3:20  unknown fault 'crahs'. Did you mean 'crash'?"],
     ['faults: [{ at: 2s, crash: leadr }]', "3:27  unknown node or role 'leadr'. Did you mean 'leader'?"],
@@ -29,8 +32,8 @@ describe('validation', () => {
       "3:27  there is no sender here. Expected a 'when' trigger, because 'sender' and 'receiver' refer to its event.",
     ],
     [
-      'faults: [{ at: 11s, crash: n1 }]',
-      "3:16  this fault starts after the run's fault phase, which ends at 10s. Start it earlier, or raise 'run.for'.",
+      'faults: [{ at: 11s, crash: n1 }]\nrun: { for: 10s }',
+      "3:16  this fault starts after the run's fault phase, which ends at 10s. Start it earlier, or raise 'run.for' to 21s.",
     ],
     [
       'faults: [{ at: 2s, crash: n1, pause: n2 }]',
@@ -71,7 +74,7 @@ describe('validation', () => {
     ],
     [
       'nemesis: [{ restart: any, every: 1s, for: 1s }]',
-      "3:38  'restart' is instantaneous here and does not accept 'for'",
+      "3:38  'restart' is instantaneous here and does not accept 'for'. Did you mean 'crash' or 'stop'?",
     ],
     [
       'faults: [{ at: 2s, byzantine: n1, lie: true }]',
@@ -83,21 +86,24 @@ describe('validation', () => {
     ],
     [
       'expect: { metrics: { availability: 95% } }',
-      "3:36  '95%' is not a map. Expected a bound such as { atMost: … } or { atLeast: … }.",
+      "3:36  '95%' is not a map. Expected a bound such as { atMost: … } or { atLeast: … }. Did you mean '{ atLeast: 95% }'?",
     ],
     [
       'faults: [{ crash: n1 }]',
       "3:12  this entry has no timing. Expected 'at: 2s' or a 'when' trigger in the same entry.",
     ],
     ['clients: { rate: 0/s }', '3:18  this value must be greater than 0. Expected a rate such as 40/s.'],
-    ['faults: [{ at: 2s, restart: n1, for: 1s }]', "3:33  'restart' is instantaneous here and does not accept 'for'"],
+    [
+      'faults: [{ at: 2s, restart: n1, for: 1s }]',
+      "3:33  'restart' is instantaneous here and does not accept 'for'. Did you mean 'crash' or 'stop'?",
+    ],
     [
       'faults: [{ at: 2s, clock: n1, jump: 1s, for: 1s }]\nexpect: { always: all }',
       "3:41  'clock' is instantaneous here and does not accept 'for'",
     ],
     [
       'faults: [{ when: { observe: leader }, node: n1, crash: leader }]',
-      "3:39  'node' describes the event, but is outside 'when'. Move it into 'when', as in 'when: { …, node: … }'.",
+      "3:39  'node' describes the event, but is outside 'when'. Did you mean 'when: { observe: leader, node: n1 }'?",
     ],
     [
       'faults: [{ at: 2s, crash: n1, clients: true }]',
@@ -202,7 +208,7 @@ describe('triggers', () => {
     ],
     [
       '{ when: { send: RequestVote, delay: 5ms }, message: drop }',
-      "4:34  the trigger of a 'message' fault cannot have a delay. Did you mean 'message: { delay: 300ms }'?",
+      "4:34  the trigger of a 'message' fault cannot have a delay. To delay the message, write 'message: { delay: 300ms }' and remove this field.",
     ],
   ])('%s', (entry, heading) => {
     expect(problemsOf(`faults:\n  - ${entry}`)).toEqual([heading]);

@@ -68,5 +68,7 @@ it('accepts a duration for a slow disk', () => {
 });
 
 it("explains how to select several nodes if a fault has a 'count'", () => {
-  expect(errorsOf('raft', 'faults: [{ at: 1s, crash: follower, count: 2 }]').join()).toContain('crash: { any: 2 }');
+  expect(errorsOf('raft', 'faults: [{ at: 1s, crash: follower, count: 2 }]').join()).toContain(
+    'crash: { any: 2, of: follower }',
+  );
 });

@@ -51,7 +51,7 @@ describe('files that are not scenarios', () => {
     ['nodes 5', "this line has no colon. Did you mean 'nodes: 5'?"],
     ['nodes:5', "a space is missing after the colon. Did you mean 'nodes: 5'?"],
     ['faults\n  - at: 2s\n    crash: n1', "this line has no colon. Did you mean 'faults:'?"],
-    ['about: Two: one', 'this line has two colons. Quote a string that contains a colon: about: "Two: one"'],
+    ['about: Two: one', 'this line has two colons. Did you mean \'about: "Two: one"\'?'],
   ])('%s gets a hint about its colon', (line, told) => {
     const [heading] = headings(load(`${MINIMAL}${line}\n`));
     expect(heading?.replace(/^3:\d+ +/, '')).toBe(`not valid YAML: ${told}`);

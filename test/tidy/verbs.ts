@@ -15,6 +15,9 @@ const observations = [
 /** The files that describe the next step of a schedule. */
 const schedules = ['src/explorer/', 'src/report/explored.ts'];
 
+/** The files that write corrected fault entries, which have to spell out a verb. */
+const suggestions = ['fixes', 'hints'].map((name) => `src/scenario/sections/faults/fault-${name}.ts`);
+
 /** Verbs that also have other meanings, and the files that use those meanings. */
 const homonyms: Readonly<Record<string, readonly string[]>> = {
   // In a Kafka history, it is the crash of a client.
@@ -41,7 +44,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
  * treatment. Protocols are exempt, because they list the faults that they tolerate.
  */
 export function checkVerbs({ path, text }: Source): readonly Finding[] {
-  if (['faults', 'protocols', 'hosts'].includes(directoryOf(path))) return [];
+  if (['faults', 'protocols', 'hosts'].includes(directoryOf(path)) || suggestions.includes(path)) return [];
   const code = blank(text, { strings: 'keep' });
   const lines = code.split('\n');
   return faults.flatMap(({ verb }) =>

@@ -9,6 +9,7 @@ import { formatProblem } from '../../scenario/text/frame.js';
 import { visibleLines } from '../../text/display.js';
 import { findFiles, nothingIn } from '../files/files.js';
 import { parseChanges } from '../load/changes.js';
+import { fixFile } from '../load/fix-file.js';
 import { loadSource, readSources } from '../load/load.js';
 import { pathOrSource, type ScenarioInput } from '../load/select.js';
 import type { CommonOptions } from './options.js';
@@ -17,6 +18,8 @@ import type { CommonOptions } from './options.js';
 export interface ValidateOptions extends Omit<CommonOptions, 'signal' | 'pool'> {
   /** Fails a file that has warnings. */
   readonly denyWarnings?: boolean | undefined;
+  /** Rewrites each file with the corrections that are unambiguous, and then validates the result. */
+  readonly fix?: boolean | undefined;
 }
 
 /**
@@ -35,9 +38,11 @@ export async function validate(
   const files = found.mistakes.map((error, index) => unreadable(found.missing[index]!, error, options));
   for (const place of found.emptyPaths) options.onWarning?.(`warning: ${nothingIn(place)}`);
   for (const { file, source } of readSources([...found.files, ...all.filter((each) => typeof each !== 'string')])) {
-    files.push(
-      source instanceof UsageError ? unreadable(file, source, options) : await validateSource(source, options),
-    );
+    if (source instanceof UsageError) files.push(unreadable(file, source, options));
+    else if (options.fix && found.files.includes(file)) {
+      const { fixed, changes } = await fixFile(source, parseChanges(options));
+      files.push({ ...(await validateSource(fixed, options)), ...(changes.length > 0 && { changes }) });
+    } else files.push(await validateSource(source, options));
   }
   const verdicts = [...files.map(({ verdict }) => verdict), ...found.emptyPaths.map(() => 'inconclusive' as const)];
   return { verdict: worstVerdict(verdicts), files, unmatched: found.emptyPaths };

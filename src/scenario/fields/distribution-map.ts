@@ -1,7 +1,7 @@
-import { nearest } from '../../options/nearest.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import { constant, exponential, lognormal, normal } from '../../sim/random/distributions.js';
-import { didYouMean, type Problems } from '../text/problem.js';
+import { renames } from '../fixes/fix.js';
+import type { Problems } from '../text/problem.js';
 import { described, type MapEntry, type MapTree, type Tree } from '../text/tree.js';
 import { advised, type Parsed, parseQuantity, type Quantity } from './quantity.js';
 import { distributionOf, parseRange, type Range } from './range.js';
@@ -64,9 +64,9 @@ function fromMap(map: MapTree, quantity: Quantity, problems: Problems): Distribu
     return null;
   }
   if (!Object.hasOwn(DISTRIBUTION_MAPS, entry.key)) {
-    const suggestion = didYouMean(nearest(entry.key, names));
+    const fixes = renames(entry.keySpan, entry.key, names);
     const expected = `one of ${names.join(', ')}`;
-    problems.error(entry.keySpan, `unknown distribution '${entry.key}'`, { expected, suggestion });
+    problems.error(entry.keySpan, `unknown distribution '${entry.key}'`, { expected, fixes });
     return null;
   }
   if (entry.key === 'constant') return fromConstant(entry.value, quantity, problems);
@@ -109,10 +109,9 @@ function fromParameters(entry: MapEntry, quantity: Quantity, problems: Problems)
     if (number !== null) values.set(key, number);
     else whole = false;
     if (!parameters.includes(key)) {
-      const suggestion = didYouMean(nearest(key, parameters));
       problems.error(keySpan, `${entry.key} has no parameter '${key}'`, {
         expected: parameters.join(' and '),
-        suggestion,
+        fixes: renames(keySpan, key, parameters),
       });
     }
   }

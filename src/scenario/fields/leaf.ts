@@ -1,7 +1,7 @@
 import type { Field } from '../../options/fields.js';
-import { suggestName } from '../../options/synonyms.js';
 import { constant } from '../../sim/random/distributions.js';
-import { didYouMean, type Problems } from '../text/problem.js';
+import { renames } from '../fixes/fix.js';
+import type { Problems } from '../text/problem.js';
 import { described, type Span, type Tree } from '../text/tree.js';
 import { readDistribution } from './distribution-map.js';
 import {
@@ -39,13 +39,20 @@ export function readLeaf(tree: Tree, leaf: Leaf, problems: Problems): unknown {
   if (leaf.kind === 'durations' || leaf.kind === 'drifts') return readSpread(tree, leaf, problems);
   const parsed = advised(parsedLeaf(tree, leaf), (text) => parsedLeaf(written(text, tree.span), leaf));
   if (parsed.ok) return parsed.value;
-  problems.error(tree.span, parsed.message, parsed);
+  const names = leaf.kind === 'choice' && tree.kind === 'scalar' ? renames(tree.span, tree.text, leaf.of) : [];
+  problems.error(tree.span, parsed.message, { ...parsed, fixes: names });
   return undefined;
 }
 
 /** Builds the scalar that the parser would produce for this text. */
 function written(text: string, span: Span): Tree {
-  return { kind: 'scalar', value: /^\d+$/.test(text) ? Number(text) : text, text, span, size: 1 };
+  return {
+    kind: 'scalar',
+    value: /^(\d+|true|false)$/.test(text) ? JSON.parse(text.replace(/^0+(?=.)/, '')) : text,
+    text,
+    span,
+    size: 1,
+  };
 }
 
 /** Returns the parsed default of a field, or null if it has none. */
@@ -172,14 +179,17 @@ function parseChoice(text: string, choices: readonly string[]): Parsed<string> {
     ok: false,
     message: `unknown choice '${text}'`,
     expected,
-    suggestion: didYouMean(suggestName(text, choices)),
   };
 }
 
 function flagAdvice(text: string): Parsed<boolean> {
   const meant = /^(yes|on|y)$/i.test(text) ? 'true' : /^(no|off|n)$/i.test(text) ? 'false' : null;
-  const suggestion = meant === null ? null : `Did you mean ${meant}?`;
-  return { ok: false, message: `'${text}' is neither true nor false`, expected: 'true or false', suggestion };
+  return {
+    ok: false,
+    message: `'${text}' is neither true nor false`,
+    expected: 'true or false',
+    meant: meant === null ? [] : [meant],
+  };
 }
 
 /** Reads a scalar as a quantity. Reports an error and returns null if it is invalid. */

@@ -41,7 +41,7 @@ export type Parsed<T> =
 export function advised<T>(parsed: Parsed<T>, read: (text: string) => Parsed<unknown>): Parsed<T> {
   if (parsed.ok || parsed.meant === undefined) return parsed;
   const right = [...new Set(rightOnes(parsed.meant, read, 2))];
-  return { ...parsed, suggestion: right.length === 0 ? null : `Did you mean ${right.join(' or ')}?` };
+  return { ...parsed, meant: right, suggestion: right.length === 0 ? null : `Did you mean ${right.join(' or ')}?` };
 }
 
 /** Corrects invalid candidates recursively: `5ms-10` becomes `5ms..10`, and then `5ms..10ms`. */

@@ -2,14 +2,15 @@ import { type Metric, metricsIn } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { nearest } from '../../options/nearest.js';
-import { suggestName, synonymOf } from '../../options/synonyms.js';
+import { synonymOf } from '../../options/synonyms.js';
 import { displayName, keyFor } from '../../text/names.js';
 import { readLeaf, readQuantity } from '../fields/leaf.js';
 import { DURATION, RATE, SHARE } from '../fields/quantity.js';
+import { type Fix, renamedTo, renames, renaming, replacing } from '../fixes/fix.js';
 import type { MetricExpectation, Scenario } from '../scenario.js';
-import { didYouMean, positionOf } from '../text/problem.js';
+import { positionOf } from '../text/problem.js';
 import { asMap, listed } from '../text/section.js';
-import { described, type MapEntry, shortened, type Tree, valueAt } from '../text/tree.js';
+import { described, type MapEntry, shortened, type Tree, textOf, valueAt } from '../text/tree.js';
 import { warnAboutBound } from '../warnings/bounds.js';
 import type { Cast, Reading } from './cast.js';
 import { nameMeant } from './metric-words.js';
@@ -30,7 +31,7 @@ export function readMetrics(
   reading: Reading,
 ): readonly MetricExpectation[] {
   const known = [...reading.registry.metrics, ...metricsIn(cast?.protocol.metrics ?? [])];
-  const map = asMap(tree, 'metrics', reading.problems);
+  const map = asMap(tree, 'metrics', reading.problems, undefined, asReported(tree));
   return (map?.entries ?? []).flatMap((entry) => readMetric(entry, known, cast, run, reading) ?? []);
 }
 
@@ -47,12 +48,19 @@ function readMetric(
     known.map((metric) => metric.name),
   );
   const found = findMetric({ ...entry, key: name }, known, cast, reading);
-  const map = asMap(entry.value, entry.key, problems, 'a bound such as { atMost: … } or { atLeast: … }');
+  const map = asMap(
+    entry.value,
+    entry.key,
+    problems,
+    'a bound such as { atMost: … } or { atLeast: … }',
+    asBound(entry.value, found?.metric),
+  );
   if (found === null || map === null) return null;
   for (const { key, keySpan } of map.entries) {
     if (key === 'atMost' || key === 'atLeast') continue;
-    const suggestion = didYouMean(alikeBound(key));
-    problems.error(keySpan, `unknown bound '${shortened(key)}'`, { expected: 'atMost or atLeast', suggestion });
+    const bound = alikeBound(key);
+    const fixes = bound === null ? [] : [{ edits: [renaming(keySpan, key, bound)], words: `'${bound}'` }];
+    problems.error(keySpan, `unknown bound '${shortened(key)}'`, { expected: 'atMost or atLeast', fixes });
   }
   const [most, least] = [valueAt(map, 'atMost'), valueAt(map, 'atLeast')];
   const atMost = most === null ? null : readBound(most, found.metric, reading);
@@ -64,6 +72,22 @@ function readMetric(
   const bound = { name, metric: metric.name, stat, atMost, atLeast, position: positionOf(entry.keySpan) };
   warnAboutBound(bound, metric, run, entry.keySpan, problems);
   return bound;
+}
+
+/** A list of names asks for metrics that are reported without a bound. */
+function asReported(tree: Tree | null): readonly Fix[] {
+  const names = tree?.kind === 'list' ? tree.items.map(textOf) : [];
+  if (tree === null || names.length === 0 || names.includes(null)) return [];
+  const text = `{ ${names.map((name) => `${name}: {}`).join(', ')} }`;
+  return [{ edits: [replacing(tree.span, text)], words: `'${text}'`, isPartial: true }];
+}
+
+/** A plain value, such as `2s` or `"< 2s"`, is a bound on the side on which the metric is worse. */
+function asBound(tree: Tree, metric: Metric | undefined): readonly Fix[] {
+  const [, sign, value] = (tree.kind === 'scalar' && /^([<>]?)=?\s*(\d.*)$/.exec(tree.text)) || [];
+  if (value === undefined) return [];
+  const text = `{ ${sign === '>' || (sign === '' && metric?.moreIsBetter) ? 'atLeast' : 'atMost'}: ${value} }`;
+  return [{ edits: [replacing(tree.span, text)], words: `'${text}'` }];
 }
 
 function alikeBound(key: string): string | null {
@@ -97,20 +121,22 @@ function findMetric(
           ];
     const names = [...new Set(own.map((entry) => entry.name))];
     const close = synonymOf(name, names) ?? nameMeant(key, metrics) ?? nameMeant(name, metrics);
-    const expected = close === null ? listed(names.map(displayName)) : null;
+    const isWhole = close !== null && last !== null && !new RegExp(`^${STATISTIC_PATTERN}$`).test(last);
+    const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, displayName(close))];
     const isBuiltIn = cast !== null && registry.protocols.some((each) => each.name === cast.protocol.name);
     const list = `See: splitbrain list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
-      expected,
-      suggestion: didYouMean(close && displayName(close)) ?? list,
+      choices: listed(names.map(displayName)),
+      fixes,
+      suggestion: list,
     });
     return null;
   }
   const stat = new RegExp(`^${STATISTIC_PATTERN}$`).test(last ?? '') ? (last as Statistic) : null;
   if (stat === null) {
     const expected = 'min, mean, max, or a percentile such as p95 or p99.9';
-    const suggestion = didYouMean(suggestName(last ?? '', STATISTICS));
-    problems.error(keySpan, `unknown statistic '${shortened(last ?? '')}' of ${name}`, { expected, suggestion });
+    const fixes = renames(keySpan, last ?? '', STATISTICS);
+    problems.error(keySpan, `unknown statistic '${shortened(last ?? '')}' of ${name}`, { expected, fixes });
   }
   return { metric, stat };
 }

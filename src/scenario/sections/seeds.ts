@@ -12,7 +12,7 @@ export function parseSeeds(text: string): Parsed<SeedRange> {
       ok: false,
       message: `'${shortened(text)}' is not a seed range`,
       expected: EXPECTED,
-      suggestion: fix(text),
+      ...meaning(rangeIn(text)),
     };
   }
   const [, left = '', right] = match;
@@ -34,7 +34,7 @@ export function parseSeeds(text: string): Parsed<SeedRange> {
       ok: false,
       message: `'${text.trim()}' is a reversed range`,
       expected: 'LOW..HIGH',
-      suggestion: `Did you mean ${last}..${first}?`,
+      ...meaning(`${last}..${first}`),
     };
   }
   return { ok: true, value: { first, last } };
@@ -55,9 +55,13 @@ export function countSeeds(ranges: readonly SeedRange[]): number {
   return ranges.reduce((count, { first, last }) => count + (last - first + 1), 0);
 }
 
-function fix(text: string): string | null {
+function meaning(range: string | null) {
+  return range === null ? { suggestion: null } : { suggestion: `Did you mean ${range}?`, meant: [range] };
+}
+
+function rangeIn(text: string): string | null {
   const dash = /^\s*(\d{1,16})\s*(?:-|–|to|\.\.\.)\s*(\d{1,16})\s*$/.exec(text);
   if (dash === null) return null;
   const ends = [Number(dash[1]), Number(dash[2])].sort((a, b) => a - b);
-  return ends.every(Number.isSafeInteger) ? `Did you mean ${ends.join('..')}?` : null;
+  return ends.every(Number.isSafeInteger) ? ends.join('..') : null;
 }

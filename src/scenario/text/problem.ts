@@ -1,3 +1,4 @@
+import { type Edit, type Fix, replacing, suggestionOf } from '../fixes/fix.js';
 import type { BasePosition, Span } from './tree.js';
 
 /** An error or warning in a scenario, with its position and a suggested fix. */
@@ -24,6 +25,20 @@ export interface Problem {
   readonly isNote?: true;
   /** Set if `file` is a file that the scenario extends. */
   readonly base?: BasePosition;
+  /** The edits that `validate --fix` makes. They are set only if exactly one correction works. */
+  readonly edits?: readonly Edit[];
+}
+
+/** A problem whose candidate fixes have not been tried yet. */
+export interface Reported extends Problem {
+  readonly isSyntax?: true;
+  readonly remedy?: {
+    readonly fixes: readonly Fix[];
+    /** What the message expects if a fix works. */
+    readonly expected: string | null;
+    /** The advice if no fix works. */
+    readonly otherwise: Pick<Problem, 'expected' | 'suggestion'>;
+  };
 }
 
 const MOST_ERRORS = 500;
@@ -31,13 +46,20 @@ const MOST_ERRORS = 500;
 /** Optional details that accompany a message. */
 export interface Advice {
   readonly expected?: string | null;
+  /** Advice that no edit expresses. If there are candidate fixes, it is shown only if none of them works. */
   readonly suggestion?: string | null;
+  readonly fixes?: readonly Fix[];
+  /** Values that could replace the erroneous value. They take the place of `fixes` and `suggestion`. */
+  readonly meant?: readonly string[];
+  /** The valid names, which are listed as the expected value if no fix works. */
+  readonly choices?: string | null;
   readonly isNote?: true;
+  readonly isSyntax?: true;
 }
 
 /** Collects the problems of one file and removes duplicates. */
 export class Problems {
-  private readonly found = new Map<string, Problem>();
+  private readonly found = new Map<string, Reported>();
 
   error(span: Span, message: string, advice: Advice = {}): void {
     this.add('error', span, message, advice);
@@ -51,12 +73,13 @@ export class Problems {
    * Returns the errors in file order. A very long list is truncated, and its last item says how many errors were
    * omitted.
    */
-  get errors(): readonly Problem[] {
+  get errors(): readonly Reported[] {
     const errors = this.sorted('error');
     const next = errors[MOST_ERRORS];
     if (next === undefined) return errors;
     const message = `${errors.length - MOST_ERRORS} more problems are not shown`;
-    return [...errors.slice(0, MOST_ERRORS), { ...next, message, expected: null, suggestion: null }];
+    const { remedy: _, ...place } = next;
+    return [...errors.slice(0, MOST_ERRORS), { ...place, message, expected: null, suggestion: null }];
   }
 
   get warnings(): readonly Problem[] {
@@ -66,16 +89,22 @@ export class Problems {
   private add(severity: Problem['severity'], span: Span, message: string, advice: Advice): void {
     const { source } = span;
     const { line, column, length } = placeOf(span);
-    const { expected = null, suggestion = null } = advice;
-    const problem: Problem = {
+    const { expected = null, choices = null, meant } = advice;
+    const fixes = meant?.map((text): Fix => ({ edits: [replacing(span, text)], words: text })) ?? advice.fixes ?? [];
+    const otherwise = { expected: expected ?? choices, suggestion: meant ? null : (advice.suggestion ?? null) };
+    // Text that is not a scenario, such as a flag, cannot be validated again. Only names and values are suggested for it.
+    const simple = fixes.filter(({ edits }) => edits.every(({ kind }) => kind === 'replace'));
+    const plain = simple.filter(({ rank }) => rank === simple[0]!.rank);
+    const problem: Reported = {
       severity,
       file: source.file,
       line,
       column,
       length,
       message,
-      expected,
-      suggestion,
+      ...(plain.length === 0 ? otherwise : { expected, suggestion: suggestionOf(plain.map(({ words }) => words)) }),
+      ...(fixes.length > 0 && severity === 'error' && { remedy: { fixes, expected, otherwise } }),
+      ...(advice.isSyntax && { isSyntax: true }),
       flag: source.flag,
       ...(advice.isNote && { isNote: true }),
       ...(source.base && { base: source.base }),
@@ -88,13 +117,13 @@ export class Problems {
     for (const problem of other.found.values()) this.keep(problem);
   }
 
-  private keep(problem: Problem): void {
+  private keep(problem: Reported): void {
     const { severity, flag, file, line, column, message } = problem;
     const identity = JSON.stringify([severity, flag, file, line, column, message]);
     if (!this.found.has(identity)) this.found.set(identity, problem);
   }
 
-  private sorted(severity: Problem['severity']): readonly Problem[] {
+  private sorted(severity: Problem['severity']): readonly Reported[] {
     const some = [...this.found.values()].filter((problem) => problem.severity === severity);
     const lineOf = ({ line, base }: Problem) => line + (base?.linesBefore ?? 0);
     return some.sort(

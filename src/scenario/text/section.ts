@@ -2,8 +2,15 @@ import { currentName, withAliasedValues } from '../../options/aliases.js';
 import { differenceBetween, suggestName } from '../../options/synonyms.js';
 import { defaultOf, type Leaf, readLeaf } from '../fields/leaf.js';
 import type { Shape, Shapes, ValuesOfShapes } from '../fields/shape.js';
-import { didYouMean, type Problems } from './problem.js';
-import { described, isNothing, type MapTree, type Span, shortened, type Tree } from './tree.js';
+import { SCENARIO_FIELDS } from '../fields/table.js';
+import { onOneLine } from '../fixes/apply.js';
+import { type Fix, renames, replacing } from '../fixes/fix.js';
+import { otherPlaces } from '../fixes/misplaced.js';
+import type { Problems } from './problem.js';
+import { described, isNothing, type MapEntry, type MapTree, type Span, shortened, type Tree } from './tree.js';
+
+/** Returns candidate fixes for an unknown field, apart from renaming it. */
+type Elsewhere = (entry: MapEntry) => readonly Fix[];
 
 /**
  * Reads a map according to its field table. Unknown fields are reported, simple fields are parsed or given their
@@ -15,8 +22,10 @@ export function readSection<S extends Shapes>(
   shapes: S,
   what: string,
   problems: Problems,
+  elsewhere?: Elsewhere,
 ): ValuesOfShapes<S> {
-  const given: Readonly<Record<string, unknown>> = map === null ? {} : readGiven(map, shapes, what, problems);
+  const given: Readonly<Record<string, unknown>> =
+    map === null ? {} : readGiven(map, shapes, what, problems, elsewhere);
   const values = Object.entries(shapes).map(([name, shape]) => {
     const value = Object.hasOwn(given, name) ? given[name] : undefined;
     return [name, value ?? (isLeaf(shape) ? defaultOf(shape) : null)] as const;
@@ -30,13 +39,15 @@ export function readGiven<S extends Shapes>(
   shapes: S,
   what: string,
   problems: Problems,
+  elsewhere: Elsewhere = (entry) =>
+    what === '' || Object.hasOwn(SCENARIO_FIELDS, what) ? otherPlaces(entry, what) : [],
 ): Partial<ValuesOfShapes<S>> {
   // If a field appears under both its name and its alias, the later occurrence wins, because overrides are appended to
   // the map.
   const entries = map.entries.map((entry) => ({ ...entry, key: fieldSetBy(entry, shapes) }));
-  for (const { key, keySpan } of entries) {
-    if (!Object.hasOwn(shapes, key))
-      unknownField(key, keySpan, Object.keys(shapes), what, problems, homeOf(key, shapes));
+  for (const entry of entries) {
+    if (!Object.hasOwn(shapes, entry.key))
+      unknownField(entry.key, entry.keySpan, Object.keys(shapes), what, problems, elsewhere(entry));
   }
   const values: [string, unknown][] = [];
   for (const { key, value } of entries) {
@@ -59,12 +70,6 @@ export function isLeaf(shape: Shape): shape is Leaf {
   return shape.kind !== 'section' && shape.kind !== 'list' && shape.kind !== 'special';
 }
 
-/** Finds the section that contains a field, such as `run` for `seeds`. */
-function homeOf(key: string, shapes: Shapes): string | null {
-  const home = Object.entries(shapes).find(([, shape]) => shape.kind === 'section' && Object.hasOwn(shape.fields, key));
-  return home?.[0] ?? null;
-}
-
 /** Reports every key that is not in `names`. `what` names the map in error messages. */
 export function checkKeys(map: MapTree, names: readonly string[], what: string, problems: Problems): void {
   for (const { key, keySpan } of map.entries) {
@@ -78,23 +83,24 @@ export function unknownField(
   names: readonly string[],
   what: string,
   problems: Problems,
-  home: string | null = null,
+  others: readonly Fix[] = [],
 ): void {
-  const close = suggestName(key, names);
+  const difference = differenceBetween(key, suggestName(key, names));
   const where = what === '' ? '' : ` in ${what}`;
-  problems.error(span, `unknown field '${shortened(key)}'${where}`, {
-    expected: close === null && home === null ? listed(names) : null,
-    suggestion: home === null ? (differenceBetween(key, close) ?? didYouMean(close)) : `It belongs under '${home}'.`,
-  });
+  const advice = { choices: listed(names), fixes: [...renames(span, key, names), ...others] };
+  problems.error(
+    span,
+    `unknown field '${shortened(key)}'${where}`,
+    difference === null ? advice : { suggestion: difference },
+  );
 }
 
 /** Reports an unknown name, and suggests the closest known name or lists the valid ones. */
 export function unknownName(kind: string, name: string, span: Span, names: Iterable<string>, problems: Problems): void {
   const known = [...names];
-  const close = suggestName(name, known);
   problems.error(span, `unknown ${kind} '${shortened(name)}'`, {
-    expected: close === null && known.length > 0 ? listed(known) : null,
-    suggestion: didYouMean(close),
+    choices: known.length > 0 ? listed(known) : null,
+    fixes: renames(span, name, known),
   });
 }
 
@@ -106,11 +112,18 @@ export function listed(names: readonly string[]): string {
 }
 
 /** Returns the value if it is a map, and otherwise null. A value of another type is reported as an error. */
-export function asMap(tree: Tree | null, what: string, problems: Problems, expected?: string): MapTree | null {
+export function asMap(
+  tree: Tree | null,
+  what: string,
+  problems: Problems,
+  expected?: string,
+  fixes: readonly Fix[] = [],
+): MapTree | null {
   if (tree === null || tree.kind === 'map') return tree;
   const message = isNothing(tree) ? `'${what}' has no value` : `${described(tree)} is not a map`;
   problems.error(tree.span, message, {
     expected: expected ?? `fields of ${what}, as in '${what}: { field: value }'`,
+    fixes,
   });
   return null;
 }
@@ -120,6 +133,8 @@ export function asList(tree: Tree | null, what: string, problems: Problems): rea
   if (tree === null) return [];
   if (tree.kind === 'list') return tree.items;
   const message = isNothing(tree) ? `'${what}' has no value` : `${described(tree)} is not a list`;
-  problems.error(tree.span, message, { expected: `a list, as in '${what}: [ … ]'` });
+  const list = `[${onOneLine(tree)}]`;
+  const fixes = isNothing(tree) ? [] : [{ edits: [replacing(tree.span, list)], words: `'${shortened(list)}'` }];
+  problems.error(tree.span, message, { expected: `a list, as in '${what}: [ … ]'`, fixes });
   return [];
 }

@@ -4,6 +4,8 @@ import type { YAMLError } from 'yaml';
 interface Slip {
   readonly message: string;
   readonly suggestion: string | null;
+  /** The corrected line, without its indentation. */
+  readonly line?: string;
 }
 
 /** Translates the YAML library's grammar errors into messages about common typos, such as a missing colon. */
@@ -26,14 +28,16 @@ function colonIn(code: string, message: string, line: string): Slip | null {
     if (key === undefined) return null;
     return {
       message: 'this line has two colons',
-      suggestion: `Quote a string that contains a colon: ${key}: "${text}"`,
+      suggestion: 'Quote a string that contains a colon.',
+      line: `${key}: "${text}"`,
     };
   }
   const [, key, glued, value] = /^\s*(?:- +)*([A-Za-z][\w-]*)(?:(:)(?=\S)| +|$)(.*)$/.exec(line) ?? [];
   if (!message.startsWith('Implicit') || key === undefined || /:(\s|$)/.test(line)) return null;
   return {
     message: glued === undefined ? 'this line has no colon' : 'a space is missing after the colon',
-    suggestion: `Did you mean '${`${key}: ${value}`.trimEnd()}'?`,
+    suggestion: null,
+    line: `${key}: ${value}`.trimEnd(),
   };
 }
 

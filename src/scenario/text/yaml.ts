@@ -9,9 +9,9 @@ import {
   type Scalar,
   type Node as YamlNode,
 } from 'yaml';
-import { nearest } from '../../options/nearest.js';
+import { renames, replacing, textAt } from '../fixes/fix.js';
 import { parseCompactJson } from './json.js';
-import { didYouMean, type Problems, placeOf } from './problem.js';
+import { type Problems, placeOf } from './problem.js';
 import { type MapEntry, type ScalarTree, type Source, type Span, shortened, type Tree } from './tree.js';
 import { DEEPEST, refusalOf } from './yaml-limits.js';
 import { slipOf } from './yaml-slips.js';
@@ -36,9 +36,13 @@ export function parseYaml(source: Source, problems: Problems): Tree | null {
 function parsed(source: Source, problems: Problems): Tree | null {
   const document = parseDocument(source.text, { prettyErrors: false, uniqueKeys: false });
   for (const { pos, message, code } of [...document.errors, ...document.warnings].slice(0, MOST_SYNTAX_ERRORS)) {
-    const slip = slipOf({ code, message }, lineAround(source.text, pos[0]));
+    const line = lineAround(source, pos[0]);
+    const slip = slipOf({ code, message }, textAt(line));
     const span = { source, start: pos[0], end: pos[1] };
-    problems.error(span, `not valid YAML: ${slip.message}`, slip);
+    const fixed = slip.line === undefined ? [] : [`${/^\s*(?:- +)*/.exec(textAt(line))![0]}${slip.line}`];
+    const words = `'${slip.line}'`;
+    const fixes = fixed.map((text) => ({ edits: [replacing(line, text)], words, isPartial: true as const }));
+    problems.error(span, `not valid YAML: ${slip.message}`, { suggestion: slip.suggestion, fixes, isSyntax: true });
   }
   if (document.errors.length > 0) return null;
   // `--set bug=null` is meaningful, but a file that contains only null is treated as empty.
@@ -52,9 +56,10 @@ function parsed(source: Source, problems: Problems): Tree | null {
   return new Converter(source, problems).convert(document.contents, 0);
 }
 
-function lineAround(text: string, offset: number): string {
+function lineAround(source: Source, offset: number): Span {
+  const { text } = source;
   const end = text.indexOf('\n', offset);
-  return text.slice(text.lastIndexOf('\n', offset - 1) + 1, end < 0 ? text.length : end);
+  return { source, start: text.lastIndexOf('\n', offset - 1) + 1, end: end < 0 ? text.length : end };
 }
 
 /** Converts the YAML library's nodes into trees. An alias shares the tree of its anchor. */
@@ -132,7 +137,7 @@ class Converter {
     if (target !== undefined && target !== 'open') return target;
     const message =
       target === 'open' ? `'*${node.source}' would contain itself` : `there is no anchor '&${node.source}' above`;
-    this.problems.error(span, message, { suggestion: didYouMean(nearest(node.source, this.anchors.keys())) });
+    this.problems.error(span, message, { fixes: renames(span, node.source, this.anchors.keys()) });
     return this.nothing(span);
   }
 

@@ -84,7 +84,7 @@ function sizeOf(target: Target, scenario: Scenario): number {
       );
     case 'all': {
       const { of } = target;
-      if (of === null) return members;
+      if (of === null) return target.isEveryServer ? servers.length : members;
       if (of === protocol.leaderRole) return 1;
       return servers.filter(({ role }) => role === of).length || inRegion(of) || members - 1;
     }

@@ -1,20 +1,22 @@
 import type { FaultDefinition } from '../../../faults/definition.js';
 import type { FaultEntry, FaultSubject } from '../../../faults/fault.js';
 import { isMomentary } from '../../../faults/traits.js';
-import { suggestName, synonymOf } from '../../../options/synonyms.js';
+import { suggestName, synonymsOf } from '../../../options/synonyms.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Distribution } from '../../../sim/random/distribution.js';
 import { constant } from '../../../sim/random/distributions.js';
 import { readLeaf } from '../../fields/leaf.js';
+import { renamedTo, renames } from '../../fixes/fix.js';
 import { findFault } from '../../registry.js';
-import { didYouMean } from '../../text/problem.js';
 import { asMap, listed, readGiven, unknownField, unknownName } from '../../text/section.js';
 import { entryOf, type MapEntry, type MapTree, type Tree, textOf, valueAt, withEntry } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
 import type { ChangedNodes } from './changed-nodes.js';
+import { countInTarget, intoTrigger, lastingRestart, slowByDuration, triggersFor } from './fault-fixes.js';
 import { exampleFor, isMisplaced } from './fault-hints.js';
 import { readSubject } from './fault-subject.js';
 import { MATCH_FIELDS, TIMING_FIELDS, TRIGGER_FIELDS } from './fault-table.js';
+import { latest } from './late-faults.js';
 import { readPart } from './release.js';
 import type { TargetContext } from './target.js';
 import { partiesOf, readTrigger } from './trigger.js';
@@ -112,7 +114,7 @@ export function readVerb(map: MapTree, timing: readonly string[], context: Entry
     });
   const delay = subject.kind === 'message' && when?.kind === 'map' ? entryOf(when, 'delay') : null;
   if (delay !== null) {
-    const suggestion = "Did you mean 'message: { delay: 300ms }'?";
+    const suggestion = "To delay the message, write 'message: { delay: 300ms }' and remove this field.";
     problems.error(delay.keySpan, `the trigger of a '${definition.verb}' fault cannot have a delay`, { suggestion });
   }
   const modifiers = readModifiers(map, verbEntry, definition, timing, context);
@@ -183,13 +185,13 @@ function lackOf(
 }
 
 /** Reports an entry that names no fault type. An unknown key in such an entry is probably a misspelled fault type. */
-function missingVerb(map: MapTree, timing: readonly string[], { problems, registry }: EntryContext): void {
+function missingVerb(map: MapTree, timing: readonly string[], { problems, registry, cast }: EntryContext): void {
   const verbs = registry.faults.map(({ verb }) => verb);
   const modifiers = registry.faults.flatMap((fault) => Object.keys(fault.modifiers));
   const unknown = map.entries.filter(({ key }) => !timing.includes(key) && !modifiers.includes(key));
-  const example = exampleFor(map, timing, verbs);
+  const example = exampleFor(map, timing, verbs, cast);
   if (example !== null) {
-    problems.error(example.span, example.message, { suggestion: `Did you mean '${example.entry}'?` });
+    problems.error(example.span, example.message, { fixes: example.fixes, choices: listed(verbs) });
     return;
   }
   if (unknown.length === 0) {
@@ -197,9 +199,10 @@ function missingVerb(map: MapTree, timing: readonly string[], { problems, regist
     return;
   }
   const meant = unknown.find(({ key }) => suggestName(key, verbs) !== null) ?? unknown[0];
-  for (const { key, keySpan } of unknown) {
+  for (const entry of unknown) {
+    const { key, keySpan } = entry;
     if (key === meant?.key) unknownName('fault', key, keySpan, verbs, problems);
-    else if (!isMisplaced(key, keySpan, timing, problems)) unknownField(key, keySpan, timing, 'this entry', problems);
+    else if (!isMisplaced(map, entry, timing, problems)) unknownField(key, keySpan, timing, 'this entry', problems);
   }
 }
 
@@ -212,29 +215,40 @@ function checkEntryKeys(
   const { problems, registry } = context;
   const own = Object.keys(definition.modifiers);
   const isTriggered = valueAt(map, 'when') !== null;
-  for (const { key, keySpan } of map.entries) {
+  for (const entry of map.entries) {
+    const { key, keySpan } = entry;
     if (timing.includes(key) || own.includes(key) || findFault(registry, key) !== null) continue;
     if (isTriggered && Object.hasOwn(TRIGGER_FIELDS, key)) {
       problems.error(keySpan, `'${key}' describes the event, but is outside 'when'`, {
+        fixes: intoTrigger(map, entry),
         suggestion: `Move it into 'when', as in 'when: { …, ${key}: … }'.`,
       });
       continue;
     }
-    if (isMisplaced(key, keySpan, timing, problems)) continue;
+    if (isMisplaced(map, entry, timing, problems)) continue;
     if (key === 'count' && definition.subject === 'target') {
       problems.error(keySpan, `unknown field 'count' in an entry with '${definition.verb}'`, {
+        fixes: countInTarget(map, definition.verb, entry, context.cast),
         suggestion: `The target selects the number of nodes, as in '${definition.verb}: { any: 2 }' or '{ any: 2, of: ROLE }'.`,
       });
       continue;
     }
     const owners = registry.faults.filter(({ modifiers }) => Object.hasOwn(modifiers, key)).map(({ verb }) => verb);
     if (owners.length === 0) {
-      unknownField(key, keySpan, [...own, ...timing], `an entry with '${definition.verb}'`, problems);
+      unknownField(
+        key,
+        keySpan,
+        [...own, ...timing],
+        `an entry with '${definition.verb}'`,
+        problems,
+        triggersFor(entry, context.cast),
+      );
       continue;
     }
     const expected = own.length === 0 ? null : listed(own);
     const message = `'${key}' does not apply to '${definition.verb}'; it applies to ${owners.join(', ')}`;
-    problems.error(keySpan, message, { expected, suggestion: didYouMean(synonymOf(key, [...own, ...timing])) });
+    const fixes = synonymsOf(key, [...own, ...timing]).map((name) => renamedTo(keySpan, key, name));
+    problems.error(keySpan, message, { expected, fixes });
   }
 }
 
@@ -249,6 +263,12 @@ function readModifiers(
   const { problems } = context;
   const names = Object.keys(definition.modifiers).filter((name) => !timing.includes(name));
   const mine = { ...map, entries: map.entries.filter(({ key }) => names.includes(key)) };
+  const asDelay = names.includes('by') ? slowByDuration(map, context.cast) : [];
+  if (asDelay.length > 0) {
+    const message = "'by' multiplies the node's processing time, so it cannot be a duration";
+    problems.error(valueAt(map, 'by')!.span, message, { expected: 'a factor such as 10x', fixes: asDelay });
+    return {};
+  }
   const given: Readonly<Record<string, unknown>> = readGiven(mine, definition.modifiers, definition.verb, problems);
   const set = mine.entries.filter(({ value }) => !(value.kind === 'scalar' && value.value === false));
   if (definition.needs !== undefined && set.length === 0) {
@@ -282,20 +302,17 @@ function readTiming(map: MapTree, verb: VerbPart | null, context: EntryContext):
   const start = at === null ? null : readDistributionLeaf(at.value, TIMING_FIELDS.at, context);
   if (at !== null && start !== null && latest(start) > forUs) {
     const message = `this fault starts after the run's fault phase, which ends at ${seconds(forUs)}`;
-    problems.error(at.value.span, message, { suggestion: "Start it earlier, or raise 'run.for'." });
+    const text = seconds(latest(start) + forUs);
+    const edits = [{ kind: 'set', path: ['run', 'for'], text } as const];
+    const fixes = [{ edits, words: `Start it earlier, or raise 'run.for' to ${text}.`, isGuess: true as const }];
+    problems.error(at.value.span, message, { fixes, suggestion: "Start it earlier, or raise 'run.for'." });
   } else if (at !== null && start !== null && start.min >= forUs) {
-    problems.warning(at.value.span, 'this fault starts at the end of the fault phase, so it ends immediately');
+    problems.warning(at.value.span, 'this fault starts at the end of the fault phase, so it ends immediately', {
+      suggestion: `Set 'run: { for: ${seconds(2 * forUs)} }'.`,
+    });
   }
   if (trigger !== null) return { kind: 'when', trigger };
   return start === null ? NO_TIMING : { kind: 'at', at: start };
-}
-
-/**
- * Returns the maximum of a distribution. For an unbounded distribution, the minimum is returned instead, because some
- * samples may still fall within the run.
- */
-export function latest({ min, max }: Distribution): number {
-  return Number.isFinite(max) ? max : min;
 }
 
 function seconds(durationUs: number): string {
@@ -311,14 +328,16 @@ export function readLasts(
   const lasts = entryOf(map, 'for');
   if (lasts === null) return null;
   if (momentary) {
-    context.problems.error(lasts.keySpan, `'${verbEntry.key}' is instantaneous here and does not accept 'for'`);
+    context.problems.error(lasts.keySpan, `'${verbEntry.key}' is instantaneous here and does not accept 'for'`, {
+      fixes: lastingRestart(verbEntry),
+    });
     return null;
   }
   if (lasts.value.kind === 'scalar' && typeof lasts.value.value === 'string' && /^[a-z]{3,}$/i.test(lasts.value.text)) {
     if (lasts.value.text === 'forever') return 'forever';
     context.problems.error(lasts.value.span, `'${lasts.value.text}' is not a duration`, {
       expected: 'a duration such as 4s, or forever',
-      suggestion: didYouMean(suggestName(lasts.value.text, ['forever'])),
+      fixes: renames(lasts.value.span, lasts.value.text, ['forever']),
     });
     return null;
   }

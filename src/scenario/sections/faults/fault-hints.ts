@@ -1,57 +1,86 @@
-import { synonymOf } from '../../../options/synonyms.js';
+import { suggestName, synonymOf } from '../../../options/synonyms.js';
+import { onOneLine } from '../../fixes/apply.js';
+import { type Fix, removing, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
-import { type MapTree, type Span, textOf } from '../../text/tree.js';
+import { type MapEntry, type MapTree, type Span, textOf } from '../../text/tree.js';
+import type { Cast } from '../cast.js';
+import { intoOtherList, linkFrom } from './fault-fixes.js';
 
 // Hints for fault entries that use Jepsen, Chaos Mesh or Toxiproxy syntax and cannot be fixed by renaming one word.
 
-const LINK = 'link: { from: leader, to: all }';
-
-/** Faults in other tools that splitbrain expresses as a modifier of another fault. */
-const FORMS: readonly (readonly [RegExp, string])[] = [
-  [/^(network-?|packet-?|net-?)?(delay|latency|lag|jitter)$|^slow-?(network|link)$/, `${LINK}, delay: 100ms`],
-  [/^(network-?|packet-?|message-?)?(loss|drop|lose)$|^omission$/, `${LINK}, loss: 10%`],
-  [/^(network-?|packet-?)?(duplicate|duplication|dup)$/, `${LINK}, duplicate: 10%`],
-  [/^(network-?|packet-?)?reorder(ing)?$/, `${LINK}, reorder: 10%`],
-  [/^(network-?|packet-?)corrupt(ion)?$/, `${LINK}, corrupt: 10%`],
-  [/^(bandwidth|limit-?data)$/, `${LINK}, rate: 100KB/s`],
-  [/^(slow-?disk|disk-?(slow|latency|delay)|io-?(chaos|latency|delay))$/, 'disk: leader, slow: 10x'],
-  [/^(disk-?(full|fill)|fill-?disk|enospc)$/, 'disk: leader, full: true'],
-  [/^(bit-?flip|truncate|(disk|file)-?corrupt(ion)?|corrupt-?(disk|file))$/, 'disk: any, corrupt: random'],
-  [/^(wipe|wipe-?disk|amnesia|disk-?loss)$/, 'restore: any, empty: true'],
+/** Faults in other tools that splitbrain expresses as a modifier of another fault: the fault, the modifier and an example. */
+const FORMS: readonly (readonly [RegExp, string, string, string])[] = [
+  [/^(network-?|packet-?|net-?)?(delay|latency|lag|jitter)$|^slow-?(network|link)$/, 'link', 'delay', '100ms'],
+  [/^(network-?|packet-?|message-?)?(loss|drop|lose)$|^omission$/, 'link', 'loss', '10%'],
+  [/^(network-?|packet-?)?(duplicate|duplication|dup)$/, 'link', 'duplicate', '10%'],
+  [/^(network-?|packet-?)?reorder(ing)?$/, 'link', 'reorder', '10%'],
+  [/^(network-?|packet-?)corrupt(ion)?$/, 'link', 'corrupt', '10%'],
+  [/^(bandwidth|limit-?data)$/, 'link', 'rate', '100KB/s'],
+  [/^(slow-?disk|disk-?(slow|latency|delay)|io-?(chaos|latency|delay))$/, 'disk', 'slow', '10x'],
+  [/^(disk-?(full|fill)|fill-?disk|enospc)$/, 'disk', 'full', 'true'],
+  [/^(bit-?flip|truncate|(disk|file)-?corrupt(ion)?|corrupt-?(disk|file))$/, 'disk', 'corrupt', 'random'],
+  [/^(wipe|wipe-?disk|amnesia|disk-?loss)$/, 'restore', 'empty', 'true'],
 ];
 
-/** Suggests a complete example for an entry that names no fault type. */
+function formOf(word: string) {
+  return FORMS.find(([pattern]) => pattern.test(word.toLowerCase().replaceAll('_', '-')));
+}
+
+/** Suggests a complete fault for an entry that names no fault type. */
 export function exampleFor(
   { entries }: MapTree,
   timing: readonly string[],
   verbs: readonly string[],
-): { readonly span: Span; readonly message: string; readonly entry: string } | null {
-  const formOf = (word: string) =>
-    FORMS.find(([pattern]) => pattern.test(word.toLowerCase().replaceAll('_', '-')))?.[1];
+  cast: Cast | null,
+): { readonly span: Span; readonly message: string; readonly fixes: readonly Fix[] } | null {
+  const others = entries.filter(({ key }) => !timing.includes(key));
+  const named = entries.find(({ key }) => /^(target|node|selector|on)$/.test(key));
+  const someNode = cast?.protocol.leaderRole ?? cast?.servers[0]?.name ?? 'n1';
+  /** Replaces one entry by the fields of a fault, and drops the entry that named its target. */
+  const fix = (entry: MapEntry, fields: readonly string[], rank: number, isGuess: boolean): Fix => {
+    const edits = [rewriting(entry, fields), ...(named === undefined ? [] : [removing(named)])];
+    if (named !== undefined && named.keySpan.start > entry.keySpan.start) edits.reverse();
+    return { edits, words: `'${fields.join(', ')}'`, rank, ...(isGuess && { isGuess }) };
+  };
+  // The value of the entry may be the amount or the target. Validation decides which.
+  const inForm = (entry: MapEntry, word: string, given: string | null): readonly Fix[] => {
+    const [, verb, modifier, example] = formOf(word)!;
+    const fields = (node: string, amount: string) => [
+      verb === 'link' ? linkFrom(node, cast) : `${verb}: ${node}`,
+      ...(others.some((other) => other !== entry && other.key === modifier) ? [] : [`${modifier}: ${amount}`]),
+    ];
+    const node = named === undefined ? someNode : onOneLine(named.value);
+    const readings = given === null ? [] : [fields(node, given), fields(given, example)];
+    const fixes = [...readings, fields(node, example)].map((each, rank) => fix(entry, each, rank, true));
+    // If the protocol does not tolerate the fault, the example needs a further step.
+    return [...fixes, { ...fixes.at(-1)!, rank: fixes.length, isPartial: true }];
+  };
   const typed = entries.find(({ key }) => /^(type|kind|action|fault|f|toxic)$/.test(key));
   const word = textOf(typed?.value ?? null);
   if (typed !== undefined && word !== null) {
     const verb = verbs.includes(word) ? word : synonymOf(word, verbs);
-    const target = textOf(entries.find(({ key }) => /^(target|node|selector|on)$/.test(key))?.value ?? null);
-    const subject = { partition: 'halves', heal: 'all', link: '{ from: leader, to: all }' }[verb ?? ''] ?? target;
-    const entry = formOf(word) ?? `${verb ?? verbs[0]}: ${subject ?? 'any'}`;
+    const target = named === undefined ? null : onOneLine(named.value);
+    const subject = { partition: 'halves', heal: 'all' }[verb ?? ''] ?? target;
+    const field = verb === 'link' ? linkFrom(target ?? someNode, cast) : `${verb ?? verbs[0]}: ${subject ?? 'any'}`;
     return {
       span: typed.keySpan,
       message: `there is no field '${typed.key}': write the fault's name as the key and its target as the value`,
-      entry,
+      fixes: formOf(word)
+        ? inForm(typed, word, null)
+        : [fix(typed, [field], 0, verb === null || subject !== target || target === null)],
     };
   }
-  const others = entries.filter(({ key }) => !timing.includes(key));
   // In `netem: n1, delay: 1s`, the correction should apply to the name of the fault.
-  if (others.some(({ key }) => formOf(key) === undefined && synonymOf(key, verbs) !== null)) return null;
+  if (others.some(({ key }) => formOf(key) === undefined && suggestName(key, verbs) !== null)) return null;
   const known = others.find(({ key }) => formOf(key) !== undefined);
-  return known === undefined
-    ? null
-    : { span: known.keySpan, message: `'${known.key}' is not a fault`, entry: formOf(known.key)! };
+  if (known === undefined) return null;
+  const fixes = inForm(known, known.key, onOneLine(known.value));
+  return { span: known.keySpan, message: `'${known.key}' is not a fault`, fixes };
 }
 
 /** Reports a `nemesis` timing field that is used in `faults`, or vice versa. Returns true if it reported an error. */
-export function isMisplaced(key: string, span: Span, timing: readonly string[], problems: Problems): boolean {
+export function isMisplaced(map: MapTree, entry: MapEntry, timing: readonly string[], problems: Problems): boolean {
+  const { key, keySpan } = entry;
   const isScripted = timing.includes('at');
   const others = isScripted ? ['chance', 'every', 'times'] : ['at'];
   const meant = others.includes(key)
@@ -61,8 +90,9 @@ export function isMisplaced(key: string, span: Span, timing: readonly string[], 
       : null;
   if (meant === null) return false;
   const [kind, section] = isScripted ? ['random or repeated', 'nemesis'] : ['scheduled', 'faults'];
-  problems.error(span, `'${key}' is for ${kind} faults`, {
-    suggestion: `Did you mean an entry of '${section}' with '${meant}'?`,
+  problems.error(keySpan, `'${key}' is for ${kind} faults`, {
+    fixes: intoOtherList(map, entry, meant, section),
+    suggestion: `Only entries of '${section}' have '${meant}'.`,
   });
   return true;
 }

@@ -33,6 +33,7 @@ export function readGroups(tree: Tree, context: TargetContext): Groups {
   const groups = tree.items.map((item) => readGroup(item, context));
   checkOnce(tree.items, context);
   warnOfLoners(tree, context);
+  warnOfLeftOut(tree, groups.flat(), context);
   return { kind: 'groups', groups };
 }
 
@@ -51,6 +52,26 @@ function warnOfLoners(tree: ListTree, { problems, cast }: TargetContext): void {
   if (names.length < tree.items.length || cast === null || cast.servers.length <= names.length) return;
   const message = 'these nodes are partitioned only from each other, because unlisted nodes stay connected';
   const suggestion = `To partition them from all other nodes, write [[${names.join(', ')}], [all]].`;
+  problems.warning(tree.span, message, { suggestion });
+}
+
+/** Warns if `all` looks like the rest of the cluster, but leaves a server such as a view service in no group. */
+function warnOfLeftOut(tree: ListTree, targets: readonly Target[], { problems, cast }: TargetContext): void {
+  const among = targets.flatMap((target) => (target.kind === 'all' && target.among) || [])[0];
+  if (cast === null || among === undefined) return;
+  const isListed = (name: string) => {
+    const { role } = cast.servers.find((server) => server.name === name)!;
+    return targets.some((target) => {
+      if (target.kind === 'node') return target.name === name;
+      if (target.kind === 'region') return cast.regions[target.region]!.includes(name);
+      if (target.kind === 'all' || target.kind === 'any') return target.of === role || 'isEveryServer' in target;
+      return target.kind === 'party' || (target.kind === 'role' && target.role === role);
+    });
+  };
+  const left = among.without.filter((name) => !isListed(name));
+  if (left.length === 0) return;
+  const message = `'all' selects only the ${among.role}s, so every group can still reach ${left.join(', ')}`;
+  const suggestion = `Write 'all-servers' to include every server, or '{ all: ${among.role} }' if you mean this.`;
   problems.warning(tree.span, message, { suggestion });
 }
 

@@ -3,6 +3,7 @@ import { verbOfSection } from '../../../faults/traits.js';
 import { readLeaf, readQuantity } from '../../fields/leaf.js';
 import { DURATION } from '../../fields/quantity.js';
 import type { ValuesOfShapes } from '../../fields/shape.js';
+import { replacing } from '../../fixes/fix.js';
 import { findFault } from '../../registry.js';
 import type { NemesisEntry, NemesisPlan } from '../../scenario.js';
 import { asList, asMap, checkKeys, readGiven, readSection } from '../../text/section.js';
@@ -183,6 +184,14 @@ function readBetween(tree: Tree | null, { problems, forUs }: EntryContext): Neme
   if (first > forUs) problems.error(tree.items[0]!.span, tooLate, { suggestion: "Start earlier, or raise 'run.for'." });
   else if (first > last) problems.error(tree.span, 'this is a reversed range', { expected: '[START, END]' });
   else if (last > forUs)
-    problems.error(tree.items[1]!.span, tooLate, { suggestion: "Write 'end' for the end of that phase." });
+    problems.error(tree.items[1]!.span, tooLate, {
+      fixes: [
+        {
+          edits: [replacing(tree.items[1]!.span, 'end')],
+          words: "Write 'end' for the end of that phase.",
+          isGuess: true,
+        },
+      ],
+    });
   return { firstUs: first, lastUs: last };
 }

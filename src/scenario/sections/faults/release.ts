@@ -1,4 +1,5 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
+import { suggestName } from '../../../options/synonyms.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type Tree, valueAt } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
@@ -71,10 +72,21 @@ export function readNodeOptions(
       const expected =
         `a node name, as in '${names[0]}: { ${key}: … }'; ` +
         `to set the option for all nodes, put it under 'protocol'`;
-      problems.error(keySpan, `'${key}' is an option of ${cast.protocol.name}`, { expected });
+      const edits = [{ kind: 'move', at: keySpan.start, path: ['protocol', key] } as const];
+      const fixes = [{ edits, words: "It belongs under 'protocol'.", shows: 'protocol', isPartial: true as const }];
+      problems.error(keySpan, `'${key}' is an option of ${cast.protocol.name}`, { choices: expected, fixes });
       continue;
     }
     const members = names.includes(key) ? [key] : (groups[key]?.filter((name) => names.includes(name)) ?? []);
+    const option =
+      members.length === 0 && value.kind === 'scalar' ? suggestName(key, Object.keys(cast.protocol.options)) : null;
+    if (option !== null) {
+      const edits = [{ kind: 'move', at: keySpan.start, path: ['protocol', key] } as const];
+      problems.error(keySpan, `'${key}' is not a node, and 'options' sets options for single nodes`, {
+        fixes: [{ edits, words: "It belongs under 'protocol'.", shows: 'protocol', isPartial: true }],
+      });
+      continue;
+    }
     if (members.length === 0) unknownName('node', key, keySpan, [...names, ...Object.keys(groups)], problems);
     const options = readOptions(value, cast, reading);
     for (const name of members) nodes[name] = { ...nodes[name], ...options };

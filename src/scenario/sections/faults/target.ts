@@ -1,7 +1,8 @@
 import type { Target } from '../../../faults/fault.js';
 import { suggestName } from '../../../options/synonyms.js';
 import { readLeaf } from '../../fields/leaf.js';
-import { didYouMean, type Problems } from '../../text/problem.js';
+import { renamedTo, replacing } from '../../fixes/fix.js';
+import type { Problems } from '../../text/problem.js';
 import { checkKeys, listed, unknownName } from '../../text/section.js';
 import { described, type MapTree, type ScalarTree, shortened, type Tree, valueAt } from '../../text/tree.js';
 import { type Cast, drawnFrom, kindsOf, rolesOf, rolesPlayed } from '../cast.js';
@@ -39,6 +40,7 @@ export interface TargetContext {
 const SELECTORS: Readonly<Record<string, Target>> = {
   any: { kind: 'any', count: 1, of: null },
   all: { kind: 'all', of: null },
+  'all-servers': { kind: 'all', of: null, isEveryServer: true },
   minority: { kind: 'minority' },
   majority: { kind: 'majority' },
 };
@@ -57,7 +59,7 @@ export function readTarget(tree: Tree, context: TargetContext): Target {
   return { kind: 'list', targets: tree.items.map((item) => readTarget(item, context)) };
 }
 
-const WANTED = 'a node, a role, a region, any, all, minority, majority, { any: 2 }, or a list of these';
+const WANTED = 'a node, a role, a region, any, all, all-servers, minority, majority, { any: 2 }, or a list of these';
 
 function readWord(tree: ScalarTree, context: TargetContext): Target {
   const { cast, problems, parties, joining } = context;
@@ -70,7 +72,8 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
   if (joining.includes(word) || cast === null || cast.servers.some(({ name }) => name === word)) {
     return Object.hasOwn(SELECTORS, word) ? SELECTORS[word]! : { kind: 'node', name: word };
   }
-  if (Object.hasOwn(SELECTORS, word)) {
+  // Roles and regions named `all-servers` are older than the selector.
+  if (Object.hasOwn(SELECTORS, word) && !(word === 'all-servers' && kindsOf(cast).includes(word))) {
     if (word === 'minority' && joining.length === 0 && drawnFrom(cast).length < 3) {
       problems.warning(tree.span, `a minority of ${drawnFrom(cast).length} nodes is empty, so this fault never fires`);
     }
@@ -79,7 +82,7 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
         "'any' selects one random node here, although in 'when' and 'network.links' it matches every node";
       problems.warning(tree.span, message, { suggestion: "Write '{ any: 1 }' for one node, or 'all' for every node." });
     }
-    return SELECTORS[word]!;
+    return narrowed(SELECTORS[word]!, cast);
   }
   if (rolesOf(cast).includes(word))
     return { kind: 'role', role: word, ...(context.verb !== 'when' && isShared(word, cast) && { isShared: true }) };
@@ -89,6 +92,15 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
   const every = parties !== null ? [...names, 'sender', 'receiver'] : names;
   unknownTarget(tree, context.clients ? [...every, ...cast.clients] : every, cast, problems);
   return SOME_TARGET;
+}
+
+/** Records which servers a selector leaves out, such as a coordinator, so that reports can say so. */
+function narrowed(target: Target, cast: Cast | null): Target {
+  const isOpen = (target.kind === 'any' || (target.kind === 'all' && !target.isEveryServer)) && target.of === null;
+  if (cast === null || !isOpen) return target;
+  const members = drawnFrom(cast);
+  const without = cast.servers.filter((server) => !members.includes(server)).map(({ name }) => name);
+  return without.length === 0 ? target : { ...target, among: { role: cast.protocol.countedRole!, without } };
 }
 
 /** Whether several nodes can hold a role at the same time. */
@@ -103,8 +115,9 @@ function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, p
   const [, count, noun] = /^(\d+) +(\S+)$/.exec(tree.text) ?? [];
   if (noun !== undefined) {
     const role = suggestName(noun, kindsOf(cast));
-    const suggestion = didYouMean(`{ any: ${count}${role === null ? '' : `, of: ${role}`} }`);
-    problems.error(tree.span, `unknown node or role '${shortened(tree.text)}'`, { suggestion });
+    const selector = `{ any: ${count}${role === null ? '' : `, of: ${role}`} }`;
+    const fixes = [{ edits: [replacing(tree.span, selector)], words: `'${selector}'` }];
+    problems.error(tree.span, `unknown node or role '${shortened(tree.text)}'`, { fixes });
     return;
   }
   const close = suggestName(tree.text, names);
@@ -115,8 +128,8 @@ function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, p
   }
   const servers = cast.servers.map(({ name }) => name);
   const expected = `one of ${kindsOf(cast).join(', ')} or a node: ${rangeOf(servers)}`;
-  const suggestion = didYouMean(close !== null && !/\d$/.test(close) ? close : null);
-  problems.error(tree.span, `unknown node '${shortened(tree.text)}'`, { expected, suggestion });
+  const fixes = close !== null && !/\d$/.test(close) ? [renamedTo(tree.span, tree.text, close)] : [];
+  problems.error(tree.span, `unknown node '${shortened(tree.text)}'`, { expected, fixes });
 }
 
 function rangeOf(names: readonly string[]): string {
@@ -149,7 +162,7 @@ function readSelectorMap(map: MapTree, context: TargetContext): Target {
     checkKeys(map, ['any', 'of'], 'this target', problems);
     const of = valueAt(map, 'of');
     const role = of === null ? null : readRole(of, context);
-    return { kind: 'any', count: readAnyCount(any, role, context), of: role };
+    return narrowed({ kind: 'any', count: readAnyCount(any, role, context), of: role }, context.cast);
   }
   if (all !== null && any === null) {
     checkKeys(map, ['all'], 'this target', problems);

@@ -1,7 +1,6 @@
 import type { Target, Trigger } from '../../../faults/fault.js';
-import { suggestName } from '../../../options/synonyms.js';
+import { renames } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
-import { didYouMean } from '../../text/problem.js';
 import { asMap, listed, readSection, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
 import type { Cast } from '../cast.js';
@@ -102,8 +101,8 @@ function eventOf(map: MapTree, problems: Problems): (MapEntry & { readonly key: 
   }
   if (events[0] === undefined) {
     const unknown = map.entries.filter(({ key }) => !Object.hasOwn(TRIGGER_FIELDS, key));
-    const [meant = null] = unknown.flatMap(({ key }) => suggestName(key, EVENTS) ?? []);
-    problems.error(map.span, "this 'when' has no event", { expected: listed(EVENTS), suggestion: didYouMean(meant) });
+    const fixes = unknown.flatMap(({ key, keySpan }) => renames(keySpan, key, EVENTS));
+    problems.error(map.span, "this 'when' has no event", { expected: listed(EVENTS), fixes });
   }
   return events[0] ?? null;
 }

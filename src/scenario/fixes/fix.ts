@@ -1,0 +1,87 @@
+import { editDistance, nearest } from '../../options/nearest.js';
+import { isInexact, suggestName, synonymsOf } from '../../options/synonyms.js';
+import type { MapEntry, Span } from '../text/tree.js';
+
+/** A change to the text of a scenario file. `at` is the offset of a map entry's key, or of a list item. */
+export type Edit =
+  | { readonly kind: 'replace'; readonly start: number; readonly was: string; readonly text: string }
+  | { readonly kind: 'remove'; readonly at: number }
+  /** Sets a field, creating the maps on its path. The last step `-` appends to a list. */
+  | { readonly kind: 'set'; readonly path: readonly string[]; readonly text: string }
+  /** Moves a value to a field that is not set. With `isSpread`, each field of the value moves into the map at `path`. */
+  | { readonly kind: 'move'; readonly at: number; readonly path: readonly string[]; readonly isSpread?: true };
+
+/** A candidate correction of an error. It is suggested only if the file validates better with it. */
+export interface Fix {
+  readonly edits: readonly Edit[];
+  /** Completes the question "Did you mean …?", or is a whole sentence if it ends with a full stop. */
+  readonly words: string;
+  /** A top-level field. If it is short and valid after the edits, the suggestion shows it instead of `words`. */
+  readonly shows?: string;
+  /** A fix is tried only if no fix of a lower rank works. The default is 0. */
+  readonly rank?: number;
+  /** Set if the fix is right even if the edited lines have other errors, as the correction of a misspelling is. */
+  readonly isPartial?: true;
+  /** Set if the user must confirm the fix, because it invents a value or may change the meaning. */
+  readonly isGuess?: true;
+}
+
+/** The text of a span as it is written. */
+export function textAt({ source, start, end }: Span): string {
+  return source.text.slice(start, end).trimEnd();
+}
+
+export function replacing(span: Span, text: string): Edit {
+  return { kind: 'replace', start: span.start, was: textAt(span), text };
+}
+
+export function removing({ keySpan }: MapEntry): Edit {
+  return { kind: 'remove', at: keySpan.start };
+}
+
+/** Replaces the key and the value of an entry. A line break in a map is replaced too. */
+export function rewriting({ keySpan, value }: MapEntry, fields: readonly string[]): Edit {
+  const { source, start } = keySpan;
+  const before = source.text.slice(source.text.lastIndexOf('\n', start - 1) + 1, start);
+  const separator = /[{,]/.test(before) ? ', ' : `\n${' '.repeat(before.length)}`;
+  return replacing({ ...keySpan, end: value.span.end }, fields.join(separator));
+}
+
+/** Replaces one word of a span, which may also hold quotes or the other steps of a dotted path. */
+export function renaming(span: Span, word: string, name: string): Edit {
+  return { kind: 'replace', start: span.start + Math.max(0, textAt(span).lastIndexOf(word)), was: word, text: name };
+}
+
+/** The most edits that a misspelling may need. A name that is further away is only a guess. */
+const MISSPELT = 2;
+
+/** Replaces a word by a name, which is a synonym of it unless the spellings are close. */
+export function renamedTo(span: Span, word: string, name: string): Fix {
+  const fix = { edits: [renaming(span, word, name)], words: `'${name}'` };
+  if (synonymsOf(word, [name]).length > 0) return isInexact(word, name) ? { ...fix, isGuess: true } : fix;
+  const isMisspelt = distance(word, name) <= Math.min(MISSPELT, Math.ceil(word.length / 4));
+  return isMisspelt ? { ...fix, isPartial: true } : { ...fix, isGuess: true, rank: 2 };
+}
+
+/** Returns a fix for each name that the user may have meant. */
+export function renames(span: Span, word: string, known: Iterable<string>): readonly Fix[] {
+  const names = [...known];
+  const best = suggestName(word, names);
+  if (best === null) return [];
+  const synonyms = synonymsOf(word, names);
+  if (synonyms.includes(best))
+    return synonyms.map((name, index) => ({ ...renamedTo(span, word, name), rank: index / 10 }));
+  const isAsClose = (name: string) => distance(word, name) === distance(word, best) && nearest(word, [name]) !== null;
+  return [...new Set([best, ...names.filter(isAsClose)])].slice(0, 3).map((name) => renamedTo(span, word, name));
+}
+
+function distance(a: string, b: string): number {
+  const folded = (word: string) => word.slice(0, 100).toLowerCase().replace(/[-_]/g, '');
+  return editDistance(folded(a), folded(b));
+}
+
+/** Words the suggestion for fixes that are equally likely. */
+export function suggestionOf(words: readonly string[]): string | null {
+  if (words.length === 0) return null;
+  return words.find((each) => each.endsWith('.')) ?? `Did you mean ${words.join(' or ')}?`;
+}

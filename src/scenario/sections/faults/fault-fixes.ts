@@ -1,0 +1,89 @@
+import { suggestName } from '../../../options/synonyms.js';
+import { onOneLine } from '../../fixes/apply.js';
+import { type Fix, removing, renaming, replacing, rewriting } from '../../fixes/fix.js';
+import { entryOf, type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
+import { type Cast, rolesOf } from '../cast.js';
+import { subjectsOf } from './trigger.js';
+
+// Candidate fixes that rewrite a fault entry.
+
+/** Rewrites a whole entry. Fields keep their order; a field that `changes` maps to no text is dropped. */
+function rewritten(map: MapTree, changes: Readonly<Record<string, readonly string[]>>): string {
+  const fields = map.entries.flatMap(({ key, value }) =>
+    Object.hasOwn(changes, key) ? changes[key]! : [`${key}: ${onOneLine(value)}`],
+  );
+  return `{ ${fields.join(', ')} }`;
+}
+
+/** A restart takes no time. With a duration, the user means a node that is down for that long. */
+export function lastingRestart({ key, keySpan }: MapEntry): readonly Fix[] {
+  const verbs = key === 'restart' ? ['crash', 'stop'] : [];
+  return verbs.map((verb) => ({ edits: [renaming(keySpan, key, verb)], words: `'${verb}'` }));
+}
+
+/** `slow` multiplies processing times. A node that is slower by a duration has a delay on its links. */
+export function slowByDuration(map: MapTree, cast: Cast | null): readonly Fix[] {
+  const [slow, by] = [entryOf(map, 'slow'), entryOf(map, 'by')];
+  if (slow === null || by === null || !/\d\s*(us|ms|s)$/.test(textOf(by.value) ?? '')) return [];
+  const link = linkFrom(onOneLine(slow.value), cast);
+  const edits = [rewriting(slow, [link]), renaming(by.keySpan, 'by', 'delay')];
+  const words = `'${link}, delay: ${onOneLine(by.value)}'`;
+  return [{ edits: slow.keySpan.start < by.keySpan.start ? edits.reverse() : edits, words }];
+}
+
+/** The links from a target to every other server. */
+export function linkFrom(target: string, cast: Cast | null): string {
+  const isShared = cast !== null && rolesOf(cast).includes(target) && target !== cast.protocol.leaderRole;
+  const everybody = cast?.protocol.countedRole === undefined ? 'all' : 'all-servers';
+  return `link: { from: ${isShared ? `{ any: 1, of: ${target} }` : target}, to: ${everybody} }`;
+}
+
+/** `after: prepare` names a message, and so means a trigger. */
+export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] {
+  const word = /^(after|before|on|upon|during)$/.test(entry.key) ? textOf(entry.value) : null;
+  const type = word === null || cast === null ? null : suggestName(word, subjectsOf('send', cast).names);
+  if (type === null) return [];
+  return ['send', 'deliver'].map((event) => {
+    const field = `when: { ${event}: ${type} }`;
+    return { edits: [rewriting(entry, [field])], words: `'${field}'` };
+  });
+}
+
+/** `crash: follower, count: 2` selects the number of nodes in the wrong place. */
+export function countInTarget(map: MapTree, verb: string, count: MapEntry, cast: Cast | null): readonly Fix[] {
+  const target = valueAt(map, verb)!;
+  const role = textOf(target) ?? '';
+  const isRole = cast !== null && rolesOf(cast).includes(role);
+  if (!isRole && role !== 'any') return [];
+  const selector = `{ any: ${onOneLine(count.value)}${isRole ? `, of: ${role}` : ''} }`;
+  const edits = [removing(count), replacing(target.span, selector)];
+  return [
+    { edits: target.span.start < count.keySpan.start ? edits : edits.reverse(), words: `'${verb}: ${selector}'` },
+  ];
+}
+
+/** Moves a field of the trigger into `when`. */
+export function intoTrigger(map: MapTree, entry: MapEntry): readonly Fix[] {
+  const when = entryOf(map, 'when');
+  if (when?.value.kind !== 'map') return [];
+  const trigger = onOneLine({ ...when.value, entries: [...when.value.entries, entry] });
+  const edits = [removing(entry), rewriting(when, [`when: ${trigger}`])];
+  return [{ edits: when.keySpan.start < entry.keySpan.start ? edits : edits.reverse(), words: `'when: ${trigger}'` }];
+}
+
+/** Moves an entry from `faults` to `nemesis`, or back. `field` is the timing field that belongs to the other list. */
+export function intoOtherList(map: MapTree, { key, value }: MapEntry, field: string, list: string): readonly Fix[] {
+  const at = valueAt(map, 'at');
+  const start: Record<string, string[]> =
+    list === 'nemesis' && at !== null ? { at: [`between: [${onOneLine(at)}, end]`] } : {};
+  const text = rewritten(map, { ...start, [key]: [`${field}: ${onOneLine(value)}`] });
+  // The offset of an entry in block style is that of its first key, so it is put in flow style before it is removed.
+  const end = map.entries.at(-1)!.value.span.end;
+  const isBlock = map.span.source.text[map.span.start] !== '{';
+  const edits = [
+    ...(isBlock ? [replacing({ ...map.span, end }, '{}')] : []),
+    { kind: 'remove', at: map.span.start } as const,
+    { kind: 'set', path: [list, '-'], text } as const,
+  ];
+  return [{ edits, words: `Move the entry to '${list}', as '${text}'.` }];
+}

@@ -1,0 +1,156 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { edited } from '../../src/scenario/fixes/apply.js';
+import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { sentences } from '../../src/scenario/text/frame.js';
+import { sized } from '../size.js';
+
+const registry = defaultRegistry();
+const load = (text: string) => loadScenarios({ file: 'a.yaml', text, registry });
+
+/** Applies the unambiguous fixes, as `validate --fix` does. */
+function fixed(text: string): string {
+  const edits = load(text).problems.find((problem) => problem.edits)?.edits;
+  return edits === undefined ? text : fixed(edited(text, edits)!);
+}
+
+const advice = (rest: string) => load(`scenario: a\n${rest}\n`).problems.map(sentences).join('\n');
+
+describe('an unambiguous fix', () => {
+  it.each([
+    ['protocol: raft\nparams: { heartbeatInterval: 20ms }', 'protocol: { use: raft, heartbeat: 20ms }'],
+    ['protocol: raft\nconfig:\n  heartbeat: 20ms # fast', 'protocol: { use: raft, heartbeat: 20ms }\n# fast'],
+    ['protocol:\n  use: raft # ours\nsettings: { preVote: no }', 'protocol:\n  use: raft # ours\n  preVote: false'],
+    ['protocol: raft\nparams: { nodes: [3, 5] }', 'protocol: raft\nmatrix: { nodes: [3, 5] }'],
+    ['protocol: raft\noptions: { preVote: false }', 'protocol: { use: raft, preVote: false }'],
+    ['protocol: raft\nelectionTimeout: 1..2s', 'protocol: { use: raft, electionTimeout: 1..2s }'],
+    ['protocol: { use: raft, nodes: 3 }', 'protocol: { use: raft }\nnodes: 3'],
+    ['protocol: raft\nduration: 30s\nseeds: 5', 'protocol: raft\nrun: { for: 30s, seeds: 5 }'],
+    ['protocol: etcd', 'protocol: { preset: etcd }'],
+    ['protocol raft', 'protocol: raft'],
+    ['protocol: { use: heartbeat, detector: phi-accrual }', 'protocol: { use: phi-accrual }'],
+    [
+      'protocol: 2pc\nfaults:\n  - at: 2s\n    slow: participant\n    by: 300ms',
+      'protocol: two-phase-commit\nfaults:\n  - at: 2s\n    link: { from: { any: 1, of: participant }, to: all-servers }\n    delay: 300ms',
+    ],
+    [
+      'protocol: raft\nfaults:\n  - at: 2s\n    isolate: follower\n    every: 3s\n  - { at: 1s, crash: n1 }',
+      'protocol: raft\nfaults:\n  - { at: 1s, crash: n1 }\nnemesis: [{ between: [2s, end], isolate: follower, every: 3s }]',
+    ],
+    [
+      'protocol: raft\nfaults: [{ at: 1s, crash: follower, count: 2 }]',
+      'protocol: raft\nfaults: [{ at: 1s, crash: { any: 2, of: follower } }]',
+    ],
+    [
+      'protocol: raft\nexpect: { metrics: { recovery-time: 2s, availability: 99% } }',
+      'protocol: raft\nexpect: { metrics: { recovery-time: { atMost: 2s }, availability: { atLeast: 99% } } }',
+    ],
+  ])('corrects %j', (wrong, right) => {
+    expect(fixed(`scenario: a\n${wrong}\n`)).toBe(`scenario: a\n${right}\n`);
+    expect(advice(right)).toBe('');
+    expect(fixed(`scenario: a\n${wrong}\n`.replaceAll('\n', '\r\n'))).toBe(
+      `scenario: a\n${right}\n`.replaceAll('\n', '\r\n'),
+    );
+  });
+});
+
+it.each([
+  ['protocol: raft\nfaults: [{ at: 1s, restart: n1, for: 3s }]', "Did you mean 'crash' or 'stop'?"],
+  ['protocol: raft\nfaults: [{ at: 2s, crash: n1, until: 3s }]', "Did you mean 'for'?"],
+  ['protocol: raft\nnetwork: { latency: 5 }', 'Did you mean 5ms'],
+  ['protocol: heartbeat\nfaults: [{ at: 1s, latency: 50ms }]', "'link: { from: n1, to: all }, delay: 50ms'"],
+  ['protocol: two-phase-commit\nfaults: [{ after: prepare, crash: coordinator }]', "'when: { send: Prepare }' or"],
+])('%j gets a suggestion, but is not changed', (rest, suggestion) => {
+  expect(advice(rest)).toContain(suggestion);
+  expect(fixed(`scenario: a\n${rest}\n`)).toBe(`scenario: a\n${rest}\n`);
+});
+
+it('does not suggest a synonym that rejects the value', () => {
+  expect(advice('protocol: raft\nfaults: [{ at: 1s, crash: n1, after: lunch }]')).not.toContain('Did you mean');
+});
+
+it('never moves a field out of a variant', () => {
+  const text = 'scenario: a\nprotocol: raft\nvariants: { long: { duration: 30s }, short: {} }\n';
+  expect(fixed(text)).toBe(text);
+});
+
+describe('a damaged bundled scenario', () => {
+  const texts = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.yaml'))
+    .sort()
+    .map((file) => readFileSync(`scenarios/${file}`, 'utf8'))
+    .filter((text) => load(text).scenarios.length > 0 && load(text).scenarios.length <= 4);
+  /** Each kind of damage is a pattern and its replacement. One of the matches outside comments is replaced. */
+  const DAMAGES: readonly (readonly [RegExp, string])[] = [
+    [/\b([a-z]{2})([a-z])([a-z])([a-zA-Z-]*):/g, '$1$3$2$4:'],
+    [/(: \[?[a-z]{3})[a-z]([a-z-]+)/g, '$1$2'],
+    [/(\d)(ms|s)\b/g, '$1'],
+    [/(\d)s\b/g, '$1sec'],
+    [/(\d)\.\.(\d)/g, '$1-$2'],
+    [/\bfor:/g, 'duration:'],
+    [/\bcrash:/g, 'restart:'],
+    [/\batMost:/g, 'max:'],
+    [/^protocol: \{ use: ([\w-]+), (.*) \}$/gm, 'protocol: $1\nparams: { $2 }'],
+    [/^run: \{ for: (\w+), /gm, 'duration: $1\nrun: { '],
+    [/^(expect|faults|nodes): /gm, '$1 '],
+  ];
+  const damaged = fc
+    .tuple(fc.constantFrom(...texts), fc.constantFrom(...DAMAGES), fc.nat())
+    .map(([text, [pattern, by], pick]) => {
+      const matches = [...text.matchAll(pattern)].filter(({ index }) => !/#[^\n]*$/.test(text.slice(0, index)));
+      const match = matches[pick % matches.length];
+      if (match === undefined) return { text, broken: text };
+      const changed = by.replace(/\$(\d)/g, (_, group) => match[Number(group)]!);
+      return { text, broken: text.slice(0, match.index) + changed + text.slice(match.index + match[0].length) };
+    });
+  const countOf = (text: string, message: string) =>
+    load(text).problems.filter((each) => each.message === message).length;
+
+  it('loses each error when its suggestion is followed, and keeps its comments', () => {
+    const seen = { edits: 0, words: 0, restored: 0, changed: 0 };
+    fc.assert(
+      fc.property(damaged, ({ text, broken }) => {
+        for (const { message, edits, suggestion, line, column, length } of load(broken).problems) {
+          const attempts = edits === undefined ? [] : [edited(broken, edits)!];
+          seen.edits += attempts.length;
+          // A reader replaces the underlined text by the suggested value, without knowing the edit behind it.
+          const values = /^Did you mean ([-\d][^']*)\?$/.exec(suggestion ?? '')?.[1]?.split(' or ') ?? [];
+          const start =
+            broken
+              .split('\n')
+              .slice(0, line - 1)
+              .join('\n').length + column;
+          attempts.push(...values.map((value) => broken.slice(0, start) + value + broken.slice(start + length)));
+          seen.words += values.length;
+          for (const attempt of attempts)
+            expect(countOf(attempt, message), attempt).toBeLessThan(countOf(broken, message));
+        }
+        const repaired = fixed(broken);
+        expect(repaired.match(/#.*/g)).toEqual(text.match(/#.*/g));
+        if (repaired === broken || load(repaired).problems.length > 0) return;
+        seen.changed += 1;
+        if (isDeepStrictEqual(parse(repaired), parse(text))) seen.restored += 1;
+      }),
+      { numRuns: sized(300, 5000), seed: 7 },
+    );
+    expect(Math.min(seen.edits, seen.words)).toBeGreaterThan(15);
+    expect(seen.restored / seen.changed).toBeGreaterThan(0.95);
+  });
+});
+
+describe("without 'run.for'", () => {
+  const lengthOf = (rest: string) => load(`scenario: a\nprotocol: raft\n${rest}\n`).scenarios[0]?.run.forUs;
+
+  it('the fault phase covers faults that start after its default end', () => {
+    expect(lengthOf('faults: [{ at: 5s, crash: n1, for: 60s }, { at: 20..25s, crash: n2, for: 3s }]')).toBe(75_000_000);
+    expect(lengthOf('nemesis: [{ crash: any, every: 1s, between: [15s, 30s] }]')).toBe(40_000_000);
+  });
+
+  it('a scenario whose faults start in time keeps its length', () => {
+    expect(lengthOf('faults: [{ at: 10s, crash: n1, for: 60s }]')).toBe(10_000_000);
+    expect(lengthOf('run: { for: 10s }\nfaults: [{ at: 11s, crash: n1 }]')).toBeUndefined();
+  });
+});
