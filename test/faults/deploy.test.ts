@@ -110,7 +110,7 @@ describe('per-node options', () => {
     ['options: { n9: {} }', "3:12  unknown node 'n9'"],
     [
       'options: { heartbeat: 50ms }',
-      "3:12  'heartbeat' is an option of raft. Did you mean 'protocol: { use: raft, heartbeat: 20ms }'?",
+      "3:12  'heartbeat' is an option of raft. Did you mean 'protocol: { use: raft, heartbeat: 50ms }'?",
     ],
     ['options: { n1: { heartbat: 50ms } }', "3:18  unknown field 'heartbat' in raft. Did you mean 'heartbeat'?"],
     [
