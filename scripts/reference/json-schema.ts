@@ -87,6 +87,7 @@ function plainSchemas({ protocols, workloads }: Registry): SpecialSchemas {
       ],
     },
     seeds: { anyOf: [...seedRange.anyOf, { type: 'array', items: seedRange, minItems: 1 }] },
+    roles: { type: ['array', 'string'], items: { type: 'string' } },
     'number-or-any': { anyOf: [FIRINGS, { const: 'any' }] },
     changes: { type: 'array', items: { type: 'object', minProperties: 1, maxProperties: 1 } },
     firings: { anyOf: [FIRINGS, { type: 'object', additionalProperties: FIRINGS }] },
@@ -125,7 +126,7 @@ const ASYNC_PROGRAMS = {
   description: 'Nodes are Node.js programs, in TypeScript or JavaScript.',
   properties: {
     main: { anyOf: [{ type: 'string' }, { type: 'object', additionalProperties: { type: 'string' } }] },
-    replace: { type: 'object', additionalProperties: { type: ['string', 'null'] } },
+    replace: { type: 'object', additionalProperties: { anyOf: [{ type: ['string', 'null'] }, { const: false }] } },
     options: { type: 'object' },
     env: {
       type: 'object',

@@ -166,6 +166,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<SpecialName, string>> = {
   addresses: '`{ n2: n4 }`',
   servers: '`sticky`, `any`, `nearest`, or `[n1, n2]`',
   seeds: '`1..200`',
+  roles: 'a list of roles',
   'number-or-any': '`2`, or `any`',
   changes: '`[{ remove: n3 }, { add: n4 }]`',
   firings: '`2`, or `{ Election: 2, Heartbeat: 0 }`',

@@ -9,11 +9,18 @@ export type Counts = Readonly<Record<string, number>>;
 
 /** The key in `RunResult.examined` for the main functions of async programs. */
 export const MAIN_FUNCTIONS = 'main functions';
-/**
- * The prefix of an entry in the list of idle checks that reports an unfinished script. The script's role follows the
- * prefix.
- */
-export const SCRIPT_OF = 'the script of ';
+
+/** How far a user's program had got when the run ended. */
+export interface ProgramEnd {
+  readonly node: string;
+  readonly role: string;
+  readonly kind: 'test' | 'server' | 'unknown';
+  readonly isFinished: boolean;
+  /** For an unfinished program: whether it was past its start-up. */
+  readonly isLoaded?: boolean;
+  /** For an unfinished program: where it waited, such as `at client.js:5:8`. */
+  readonly where?: string;
+}
 
 /** The result of one seed as plain data. Nodes are identified by name, and virtual times are in whole microseconds. */
 export interface RunResult {
@@ -37,6 +44,8 @@ export interface RunResult {
    * in which an async program finished. Results from earlier versions omit this field and the next two.
    */
   readonly examined?: Readonly<Record<string, Counts>>;
+  /** The programs that finished, and those that may be tests and did not. Absent if there are none. */
+  readonly programs?: readonly ProgramEnd[];
   /** The number of client operations of each type. */
   readonly invoked?: Counts;
   /** The number of successful client operations of each type. */

@@ -91,7 +91,17 @@ export const table: Readonly<Record<string, Permissions>> = {
   platform: {
     directories: [...everyDirectory, 'lessons', 'jobs'],
     types: [],
-    packages: ['yaml', 'es-module-lexer', 'picomatch', 'valibot', 'vitest', 'esbuild', 'acorn', 'acorn-walk'],
+    packages: [
+      'yaml',
+      'es-module-lexer',
+      'picomatch',
+      'valibot',
+      'vitest',
+      'esbuild',
+      'acorn',
+      'acorn-walk',
+      'get-tsconfig',
+    ],
   },
   cli: {
     directories: [...everyDirectory, 'lessons', 'jobs', 'platform'],

@@ -18,7 +18,7 @@ const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition'
 export interface AsyncSource extends Omit<ProtocolSource<never, never>, (typeof CLASS_FIELDS)[number] | 'nodes'> {
   /** The path of the program, relative to the definition file, or one path per role. */
   readonly main: AsyncPrograms['main'];
-  /** Substitutes for imported modules: a file, or null for a module that is imported but never called. */
+  /** Substitutes for imported modules: a file, null for a module that is never called, or false for one that is not installed. */
   readonly replace?: AsyncPrograms['replace'];
   /** Environment variables for every node. `{name}` in a value stands for the node's name. */
   readonly env?: Readonly<Record<string, string>>;
@@ -84,8 +84,11 @@ function checkPrograms(source: unknown): void {
   if (files.length === 0 || files.some((file) => typeof file !== 'string')) {
     problems.push("'main' must be a path such as './server.ts', or an object with one path per role");
   }
-  if (!isRecord(replace) || Object.values(replace).some((file) => file !== null && typeof file !== 'string')) {
-    problems.push("'replace' must map module names to paths or to null, such as { leveldown: './memory.ts' }");
+  if (
+    !isRecord(replace) ||
+    Object.values(replace).some((file) => file !== null && file !== false && typeof file !== 'string')
+  ) {
+    problems.push("'replace' must map module names to paths, null or false, such as { leveldown: './memory.ts' }");
   }
   if (problems.length > 0)
     throw new ProtocolSourceError(typeof name === 'string' ? `'${name}'` : 'a protocol', problems);

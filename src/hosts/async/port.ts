@@ -1,5 +1,6 @@
 import type { Endpoint } from '../../os/net/endpoint.js';
 import type { Microseconds } from '../../sim/message.js';
+import type { Program } from '../../sim/process/programs.js';
 import type { NodeFiles } from './node-files.js';
 
 // The boundary between the kernel and a program. The two sides run in different realms and exchange only plain data.
@@ -80,8 +81,8 @@ export interface Port {
   durableWrites(): number;
   becomes(role: string, epoch: number): void;
   observe(observation: object): void;
-  /** Reports that the program's modules have been evaluated to their end, including any top-level `await`. */
-  finishesLoading(): void;
+  /** Reports that the program accepts requests. */
+  serves(): void;
   /** Reports that the main function has returned, which is the evidence that its assertions ran. */
   finishesMain(): void;
   /** Completes a graceful stop. */
@@ -109,6 +110,7 @@ export interface GuestProcess {
   /** Handles one kernel event, and then runs ticks and promise jobs until none is left. */
   run(event: ProcessEvent): Failure | null;
   status(): unknown;
+  readonly program: Program;
   stop(): void;
 }
 
@@ -123,10 +125,15 @@ export interface ProgramInfo {
   readonly moved: readonly (readonly [line: number, original: number])[];
   /** The source map, as JSON. */
   readonly map: string;
-  /** For each module that is not fully simulated, the files through which the program imports it. */
+  /** For each built-in module and each `node_modules/PACKAGE`, the files through which the program imports it. */
   readonly chains: Readonly<Record<string, string>>;
   /** Optional packages that are not installed. */
   readonly absent: readonly string[];
+}
+
+/** Returns the name of the package that contains a file, or null for a file of the program itself. */
+export function packageOf(path: string): string | null {
+  return /^.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? null;
 }
 
 /** The position of an `await` in a bundled program. Lines count from 1 and columns from 0. */

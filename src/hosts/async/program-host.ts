@@ -55,6 +55,7 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
 
   override onStart(): void {
     this.#guest = this.launch(this.createPort());
+    this.host.runsProgram?.(this.#guest.program);
     this.dispatch(['start']);
   }
 
@@ -159,12 +160,11 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
       durableWrites: () => store.durableLength,
       becomes: (role, epoch) => host.becomes(role, epoch),
       observe: (observation) => observe(encode(observation) as Observation),
-      finishesLoading: () => host.finishesLoading?.(),
+      serves: () => host.serves?.(),
       finishesMain: () => host.finishesMain?.(),
       exit: () => host.exit?.(),
       quit() {
-        host.finishesLoading?.();
-        host.finishesMain?.();
+        host.finishesProgram?.();
         host.quit?.();
         // Disable the port. `process.exit` unwinds the stack with an exception, so the program's `catch` and `finally`
         // blocks still run, and they must have no effects.

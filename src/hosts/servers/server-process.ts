@@ -22,6 +22,8 @@ export class ServerProcess {
   /** With clock drift, the clock may read one microsecond less than the time for which a timer was set. */
   private reachedUs = 0;
   private isStopping = false;
+  private hasServed = false;
+  private hasSucceeded = false;
 
   constructor(program: ServerProgram, plan: ProcessPlan) {
     const { host, machine, options, random } = plan;
@@ -54,6 +56,14 @@ export class ServerProcess {
       deliverLoopback: () => net.deliverLoopback(),
     };
     this.guest = program.start(this.context);
+    host.runsProgram?.({
+      progress: () => ({
+        kind: this.hasSucceeded ? 'test' : this.hasServed || this.hasEnded ? 'server' : 'unknown',
+        isFinished: this.hasSucceeded,
+        isLoaded: false,
+      }),
+      waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
+    });
   }
 
   /** The role that the log has last reported, if any. */
@@ -96,6 +106,10 @@ export class ServerProcess {
       const wakesAt = this.guest.run(Math.max(host.now(), this.reachedUs));
       this.context.flush();
       this.scheduleWake(wakesAt);
+      if (!this.hasServed && this.context.sockets.net.isServer) {
+        this.hasServed = true;
+        host.serves?.();
+      }
     } catch (error) {
       this.onFailure(error);
     } finally {
@@ -115,6 +129,8 @@ export class ServerProcess {
     const { name, log } = this.context;
     if (error instanceof GuestExit && this.isExpected(error)) {
       this.context.flush();
+      this.hasSucceeded = error.code === 0 && !this.isStopping;
+      if (this.hasSucceeded) this.context.host.finishesProgram?.();
       this.end();
       return;
     }

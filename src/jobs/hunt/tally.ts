@@ -142,6 +142,7 @@ export class HuntTally {
           line: null,
         };
       }),
+      ...examined.tests.diagnostics(scenario),
       ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }, false),
     ];
   }

@@ -112,6 +112,12 @@ export class Endpoint implements ConnectionOwner {
     this.#stack.http = { owner: this, receiver };
   }
 
+  /** Whether the program accepts connections. */
+  get isServer(): boolean {
+    for (const [{ receiver }, ports] of this.#bound) if (ports === this.#stack.tcp && receiver !== null) return true;
+    return this.servesHttp;
+  }
+
   get servesHttp(): boolean {
     return this.#stack.http?.owner === this;
   }

@@ -78,6 +78,18 @@ const runFields = v.object({
   inconclusive: v.array(v.object({ property: text, why: text })),
   idle: v.optional(v.array(v.object({ property: text, why: text }))),
   examined: v.optional(v.record(text, counts)),
+  programs: v.optional(
+    v.array(
+      v.object({
+        node: text,
+        role: text,
+        kind: v.picklist(['test', 'server', 'unknown']),
+        isFinished: v.boolean(),
+        isLoaded: v.optional(v.boolean()),
+        where: v.optional(text),
+      }),
+    ),
+  ),
   invoked: v.optional(counts),
   succeeded: v.optional(counts),
   metrics: v.record(text, v.array(sample)),

@@ -144,7 +144,7 @@ export function movedTo(output: string, document: Document, { source }: Subject)
     const path = forwardSlashes(relative(dirname(resolve(output)), resolve(dirname(source.file), file)));
     return /^\.\.?\//.test(path) ? path : `./${path}`;
   };
-  const allMoved = (files: Readonly<Record<string, string | null>>) =>
+  const allMoved = (files: Readonly<Record<string, string | null | false>>) =>
     Object.fromEntries(Object.entries(files).map(([name, file]) => [name, file && moved(file)]));
   const text = JSON.stringify(document);
   const protocol = document.protocol as Document;

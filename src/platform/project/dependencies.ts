@@ -56,7 +56,7 @@ async function codeOf({ file, text }: ScenarioSource, overrides: Changes['overri
   if (named !== null) {
     const { main, replace } = named;
     const paths = [...(typeof main === 'string' ? [main] : Object.values(main)), ...Object.values(replace)];
-    return modulesOf(paths.filter((path) => path !== null).map(beside));
+    return modulesOf(paths.filter((path) => typeof path === 'string').map(beside));
   }
   const words = programWords(text, overrides).map(beside);
   // Include go.mod, because it gives the version of any package that the command names by its import path.

@@ -51,7 +51,7 @@ export async function runSimulation(name: string, setup: SimulationSetup, file: 
         ?.join('-') ?? 'simulation',
     protocol: { main, env, transactions, replace, options: { simulation: name } },
     // The extra millisecond lets the test report that it has run out of time.
-    run: { for: `${within + 1}ms`, settle: 0 },
+    run: { for: `${within + 1}ms`, settle: 0, tests: [TEST_ROLE] },
     ...fields,
   };
   const source = { text: JSON.stringify(scenario, null, 2), file: `${relative('.', file)}.yaml` };

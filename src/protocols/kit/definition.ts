@@ -82,7 +82,7 @@ export interface AsyncPrograms {
   /** The program, or one program per role. */
   readonly main: string | Readonly<Record<string, string>>;
   /** Substitutes for imported modules. Use null for a module that the program imports but never calls. */
-  readonly replace: Readonly<Record<string, string | null>>;
+  readonly replace: Readonly<Record<string, string | null | false>>;
 }
 
 /** Describes a protocol to the validator, the runner, the checkers, the reports and `explain`. */

@@ -3,7 +3,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { NameTable } from '../../sim/name-table.js';
 import type { Simulation } from '../../sim/simulation.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult, SCRIPT_OF } from '../run-result.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import type { Observers } from './observers.js';
 import { entering } from './running-property.js';
 
@@ -29,12 +29,7 @@ export function examinedIn(
     examined[property.name] = counts;
     if (total(counts) === 0) idle.push({ property: property.name, why: property.whyIdle });
   }
-  if (scenario.protocol.asyncPrograms !== undefined) {
-    examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
-    const waiting = simulation.servers.filter((node) => !simulation.loadedPrograms.has(node));
-    for (const role of new Set(waiting.map((node) => scenario.nodes[node]!.role ?? 'node')))
-      idle.push({ property: SCRIPT_OF + role, why: 'it did not get past a top-level await' });
-  }
+  if (scenario.protocol.asyncPrograms !== undefined) examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
   const [first] = episodes.episodes;
   if (first !== undefined && decision.atUs < first.startUs)
     idle.push({ property: DECISION_TIME, why: 'every fault started after the decision' });
@@ -59,11 +54,11 @@ function countOperations(operations: readonly ClientOperation[]): { invoked: Cou
 }
 
 /** Counts the nodes whose main function finished, by role. */
-function finishedMains({ nodes }: Scenario, { servers, finishedMains: finished }: Simulation): Counts {
+function finishedMains({ nodes }: Scenario, { servers, programs }: Simulation): Counts {
   const counts: Record<string, number> = {};
   for (const node of servers) {
     const role = nodes[node]!.role ?? 'node';
-    counts[role] = (counts[role] ?? 0) + Number(finished.has(node));
+    counts[role] = (counts[role] ?? 0) + Number(programs.finishedMains.has(node));
   }
   return counts;
 }

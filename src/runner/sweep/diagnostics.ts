@@ -2,6 +2,7 @@ import { describeFault } from '../../faults/describe-fault.js';
 import { expectedEffects } from '../../faults/effects.js';
 import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { misleadingMetrics } from '../../metrics/misleading.js';
+import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { missingEvidence } from './missing-evidence.js';
 
@@ -29,6 +30,7 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
     ...neverFired(facts, circumstances),
     ...withoutEffect(facts, circumstances),
     ...undecided(facts),
+    ...facts.evidence.examined.tests.diagnostics(facts.scenario),
     ...withoutEvidence(facts, circumstances),
     ...turnedOff(facts),
     ...(circumstances.seedsArePartial ? [] : misleading(facts)),
@@ -125,7 +127,7 @@ function undecided({ evidence }: Facts): readonly Diagnostic[] {
   const byReason = new Map<string, string[]>();
   for (const [property, { why, seeds, lowest }] of evidence.undecided) {
     const where = seeds === 1 ? `seed ${lowest}` : `${seedCount(seeds)}, first in seed ${lowest}`;
-    const reason = `not checked in ${where}: ${why}`;
+    const reason = `${property === TESTS ? 'did not finish' : 'not checked'} in ${where}: ${why}`;
     byReason.set(reason, [...(byReason.get(reason) ?? []), property]);
   }
   return [...byReason].map(([reason, properties]) => {

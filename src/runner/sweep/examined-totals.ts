@@ -1,6 +1,7 @@
 import type { Model } from '../../models/model.js';
-import { type Counts, MAIN_FUNCTIONS, type RunResult, SCRIPT_OF } from '../run-result.js';
+import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import { entryOf, SeedTally } from './tally.js';
+import { TestTotals } from './test-totals.js';
 
 /** If a type of operation fails this many times and never succeeds, chance is an unlikely explanation. */
 const MANY = 10;
@@ -11,6 +12,7 @@ export class ExaminedTotals {
   windows = 0;
   /** For each check, the seeds in which it examined nothing, and the reason that the first such seed gave. */
   readonly idle = new Map<string, SeedTally & { readonly why: string }>();
+  readonly tests = new TestTotals();
   private readonly checks = new Map<string, { readonly counts: Record<string, number>; runs: number }>();
   private readonly invoked: Record<string, number> = {};
   private readonly succeeded: Record<string, number> = {};
@@ -21,7 +23,9 @@ export class ExaminedTotals {
     this.model = model;
   }
 
-  add({ seed, examined = {}, idle = [], invoked, succeeded, operations, eventually }: RunResult): void {
+  add(run: RunResult): void {
+    const { seed, examined = {}, idle = [], invoked, succeeded, operations, eventually } = run;
+    this.tests.add(run);
     this.runs += 1;
     for (const [name, counts] of Object.entries(examined)) {
       const check = entryOf(this.checks, name, () => ({ counts: {}, runs: 0 }));
@@ -44,13 +48,6 @@ export class ExaminedTotals {
   /** For each role of an async program, the number of nodes whose main function finished. */
   get mainFunctions(): Counts | undefined {
     return this.of(MAIN_FUNCTIONS);
-  }
-
-  /** The roles whose script did not reach its end, each with the seeds in which the script was unfinished. */
-  get unfinishedScripts(): readonly { role: string; tally: SeedTally; isEverySeed: boolean }[] {
-    return [...this.idle]
-      .filter(([name]) => name.startsWith(SCRIPT_OF))
-      .map(([name, tally]) => ({ role: name.slice(SCRIPT_OF.length), tally, isEverySeed: tally.seeds === this.runs }));
   }
 
   /**

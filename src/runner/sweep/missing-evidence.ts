@@ -49,7 +49,8 @@ export function isWrittenByUser(name: string, { protocol }: Scenario): boolean {
 
 /** The reason why a result is inconclusive if no check examined anything. */
 export function whyNothingIsChecked({ protocol }: Scenario): string {
-  const cause = protocol.asyncPrograms === undefined ? '' : 'no main function finished, and ';
+  const hasTests = protocol.asyncPrograms !== undefined || protocol.goBuild === 'sockets';
+  const cause = hasTests ? 'no test finished, and ' : '';
   return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
 }
 
@@ -63,25 +64,19 @@ function historyGaps({ scenario, examined }: Checked): readonly Gap[] {
 }
 
 function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[] {
-  const mains = examined.mainFunctions ?? {};
-  if (!hasVerdict && total(mains) === 0 && scenario.expect.isUnchecked !== true)
-    return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`]];
   if (scenario.expect.isUnchecked) return [];
-  // A server's main function may run forever on purpose, so a gap is only a note if some expectation has a verdict.
-  const gap = (severity: Diagnostic['severity'], message: string): Gap =>
-    hasVerdict ? ['note', message] : [severity, `${message}. ${WITHOUT_CHECKS}`];
-  const scripts = examined.unfinishedScripts;
-  const waiting = Object.keys(mains).filter((role) => mains[role] === 0 && !scripts.some((each) => each.role === role));
-  return [
-    ...waiting.map((role) => gap('warning', `the main function of ${role} did not finish in any seed`)),
-    // Unfinished scripts are reported by role. A server's script ends as soon as the server listens, which does not
-    // show that a client's script reached its assertions.
-    ...scripts.map(({ role, tally: { seeds, lowest }, isEverySeed }) => {
-      const where = isEverySeed ? 'any seed' : `seed ${lowest}${seeds > 1 ? ` and ${seeds - 1} more` : ''}`;
-      const message = `the script of ${role} did not reach its end in ${where}, so its remaining assertions did not run`;
-      return gap(isEverySeed ? 'inconclusive' : 'warning', message);
-    }),
-  ];
+  const { hasFinishedTest, unknown, unfinished } = examined.tests;
+  const hasEvidence = hasVerdict || hasFinishedTest || total(examined.mainFunctions) > 0;
+  // Such a program may run for ever on purpose, so it decides the verdict only if no property was checked.
+  const gaps = unknown.map(({ node, role, where, isLoaded }): Gap => {
+    const message =
+      `${role} did not finish in any seed: ${node} was still waiting ${where}. splitbrain cannot tell whether it is ` +
+      "a test or is meant to run for ever. List the roles that must finish in 'run.tests'";
+    return [hasVerdict ? 'note' : isLoaded ? 'warning' : 'inconclusive', message];
+  });
+  if (!hasEvidence) return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`], ...gaps];
+  if (hasVerdict || hasFinishedTest || unfinished !== null) return gaps;
+  return [...gaps, ['note', 'no test was seen to finish, so only exceptions were checked']];
 }
 
 function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly Gap[] {

@@ -77,12 +77,14 @@ export class Sweep {
     const check = isOutOfTime ? checkOutOfTime : plan?.limitedBy === 'seed' ? checkOneSeed : checkExpectations;
     const expectations = runs === 0 ? [] : check({ scenario, evidence, metrics, seedsArePartial });
     const planned = plan?.planned ?? runs;
+    const { tests } = evidence.examined;
+    const unfinished = tests.unfinished?.seeds ?? 0;
     const seeds = {
       planned,
       run: runs,
-      passed: verdicts.pass.seeds,
+      passed: verdicts.pass.seeds - unfinished,
       failed: verdicts.fail.seeds,
-      inconclusive: verdicts.inconclusive.seeds,
+      inconclusive: verdicts.inconclusive.seeds + unfinished,
     };
     const facts = { scenario, seeds, expectations, neverFired, evidence };
     const diagnostics = diagnosticsOf(facts, {
@@ -93,8 +95,17 @@ export class Sweep {
       reported: this.reported,
     });
     const verdict = scenarioVerdict({ seeds, expectations, diagnostics });
-    return { ...facts, verdict, diagnostics, metrics, marks: countMarks(evidence), runs: this.store };
+    const results = unfinished === 0 ? this.store : mapped(this.store, (run) => tests.revised(run, scenario));
+    return { ...facts, verdict, diagnostics, metrics, marks: countMarks(evidence), runs: results };
   }
+}
+
+function mapped(runs: Iterable<RunResult>, change: (run: RunResult) => RunResult): Iterable<RunResult> {
+  return {
+    *[Symbol.iterator]() {
+      for (const run of runs) yield change(run);
+    },
+  };
 }
 
 export class MemoryStore implements RunStore {

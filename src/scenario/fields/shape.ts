@@ -18,6 +18,7 @@ export type SpecialName =
   | 'node'
   | 'addresses'
   | 'seeds'
+  | 'roles'
   | 'firings'
   | 'changes'
   | 'number-or-any'

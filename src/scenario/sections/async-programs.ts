@@ -39,7 +39,10 @@ export function readProgramFiles(protocol: MapTree, problems: Problems): AsyncPr
       : fileOf(given, `${FILE}, or one file per role`);
   checkRoleNames(roles, problems);
   const replaced = asMap(valueAt(protocol, 'replace'), 'replace', problems)?.entries ?? [];
-  const substitute = (tree: Tree) => (dataOf(tree) === null ? null : fileOf(tree, `${FILE}, or null`));
+  const substitute = (tree: Tree): string | null | false => {
+    const value = dataOf(tree);
+    return value === null || value === false ? value : fileOf(tree, `${FILE}, null, or false`);
+  };
   const replace = Object.fromEntries(replaced.map(({ key, value }) => [key, substitute(value)]));
   return problems.errors.length > before ? null : { main, replace };
 }

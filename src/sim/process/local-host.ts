@@ -11,6 +11,7 @@ import type { Simulation } from '../simulation.js';
 import { EventLoop } from './event-loop.js';
 import type { Machine } from './machine.js';
 import type { OperatingSystem, ProcessEnd } from './operating-system.js';
+import type { Program } from './programs.js';
 import { optionsOf } from './release.js';
 
 /**
@@ -30,6 +31,7 @@ export class LocalHost implements Host, CopyWatcher {
   private readonly simulation: Simulation;
   private readonly core: Core;
   private byRole: Map<string, readonly NodeId[]> | null = null;
+  readonly programs: Program[] = [];
   private readonly heldObservations: { readonly observation: Observation; readonly barrier: number }[] = [];
 
   /** @param identity the node ID that the process believes it has */
@@ -184,12 +186,21 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.warning ??= message;
   }
 
-  finishesLoading(): void {
-    this.simulation.loadedPrograms.add(this.machine.id);
+  runsProgram(program: Program): void {
+    this.programs.push(program);
+  }
+
+  serves(): void {
+    this.simulation.programs.servers.add(this.machine.id);
+  }
+
+  finishesProgram(): void {
+    this.finishesMain();
+    this.simulation.programs.exited.add(this.machine.id);
   }
 
   finishesMain(): void {
-    this.simulation.finishedMains.add(this.machine.id);
+    this.simulation.programs.finishedMains.add(this.machine.id);
   }
 
   stderr(read: () => readonly string[]): void {

@@ -125,8 +125,8 @@ it.skipIf(missing !== null)("shows a program that reads the project's files in a
 
 it.each([
   ['reaches its end', 'true', '', 0, /PASS(?!.*its end)/s],
-  ['never reaches its end', 'false', '', 3, /script of client did not reach its end in any seed/],
-  ['hangs in some seeds', 'Math.random() < 0.5', '', 0, /warning.*script of client did not reach its end in seed \d/s],
+  ['never reaches its end', 'false', '', 3, /did not finish in 8 seeds.*waiting at client.mjs:3:.*'run.tests'/],
+  ['hangs in some seeds', 'Math.random() < 0.5', '', 3, /INCONCLUSIVE [1-7] of 8 seeds.*waiting at client.mjs:3:/],
   ['runs forever on purpose', 'false', 'expect: { always: [] }', 0, /PASS(?!.*its end)/s],
 ])('judges a client script that %s', (_, responds, expectations, exitCode, output) => {
   const directory = project({

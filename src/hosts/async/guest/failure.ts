@@ -1,10 +1,18 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { type AwaitSite, type Failure, PROGRAM_SCRIPT, type ProgramInfo, SHARED_GENERATOR } from '../port.js';
+import {
+  type AwaitSite,
+  type Failure,
+  PROGRAM_SCRIPT,
+  type ProgramInfo,
+  packageOf,
+  SHARED_GENERATOR,
+} from '../port.js';
 import { inspect } from './console.js';
 import { current, UnsupportedError } from './state.js';
 
 const MAX_FRAMES = 10;
 const FRAME = new RegExp(`^\\s+at (?:(.*) \\()?${PROGRAM_SCRIPT}:(\\d+):(\\d+)\\)?$`);
+const NATIVE_HOST = "On x86-64 Linux, 'speaks: sockets' with 'run: [node, FILE]' runs the real Node.js instead.";
 const maps = new WeakMap<ProgramInfo, TraceMap>();
 
 /**
@@ -21,24 +29,29 @@ export function failureOf(error: unknown, program: ProgramInfo, prefix = ''): Fa
   const frames = framesOf(error, program);
   const used = frames[0] ? ` (used at ${frames[0].place})` : '';
   const newer = newerMemberIn(error);
-  if (newer !== undefined)
-    return { kind: 'unsupported', text: `${newer} is not simulated, because Node 20 lacks it${used}.` };
+  const refusal = (text: string, module: string | null = null) => refusalOf(text, module, frames, program);
+  if (newer !== undefined) return refusal(`${newer} is not simulated, because Node 20 lacks it${used}.`);
   const gap = current.gaps.get(error as object) ?? current.gaps.get(Object(error).cause);
-  if (gap !== undefined) return { kind: 'unsupported', text: `${gap} is not simulated${used}.` };
+  if (gap !== undefined) return refusal(`${gap} is not simulated${used}.`);
   if (!(error instanceof UnsupportedError)) {
     const cause = (error as Error | null)?.cause;
     const head = `${prefix}${describe(error)}${cause === undefined ? '' : ` (cause: ${describe(cause)})`}`;
     return errorWith(head, frames);
   }
-  const { module } = error;
-  const sentences = [`${error.message}${frames[0] ? ` (called at ${frames[0].place})` : ''}.`];
+  return refusal(`${error.message}${frames[0] ? ` (called at ${frames[0].place})` : ''}.`, error.module);
+}
+
+/** Adds the import chain and the remedies to the description of a feature that is not simulated. */
+function refusalOf(text: string, module: string | null, frames: readonly Frame[], program: ProgramInfo): Failure {
+  const chain = program.chains[module ?? ''] ?? program.chains[`node_modules/${packageOf(frames[0]?.place ?? '')}`];
+  const sentences = [text, ...(chain === undefined ? [] : [`Import chain: ${chain}.`])];
   if (module !== null) {
-    const chain = program.chains[module];
-    if (chain !== undefined) sentences.push(`Import chain: ${chain}.`);
     sentences.push(
       `Provide a fake for the module or for a package that imports it, as in replace: { '${module}': './fake.ts' }.`,
     );
+    if (!module.startsWith('node:')) sentences.push('If the module is optional, replace it with false.');
   }
+  if (!text.includes('speaks: sockets')) sentences.push(NATIVE_HOST);
   return { kind: 'unsupported', text: sentences.join(' ') };
 }
 
@@ -84,6 +97,11 @@ function framesOf(error: unknown, program: ProgramInfo): readonly Frame[] {
   const awaiting = awaitFrames(current.awaitSites.get(error as object) ?? [], program);
   // Remove duplicates: if a function throws before its first `await`, its caller is already on the stack.
   return [...called, ...awaiting.filter(({ line }) => !called.some((each) => each.line === line))].slice(0, MAX_FRAMES);
+}
+
+/** Returns the source position of an `await`, unless it belongs to the runtime. */
+export function placesOf(site: AwaitSite, program: ProgramInfo): readonly string[] {
+  return frameAt(site, program, undefined).map(({ place }) => place);
 }
 
 function awaitFrames(sites: readonly AwaitSite[], program: ProgramInfo): readonly Frame[] {

@@ -12,8 +12,10 @@ import { Headers, Request, Response } from './http/messages.js';
 import { complete, missing } from './missing.js';
 import { VirtualPromise } from './promise.js';
 import { current } from './state.js';
-import { TextDecoderStream, TextEncoderStream } from './text-streams.js';
 import { timers } from './timers.js';
+import { BroadcastChannel, MessageEvent } from './web/broadcast-channel.js';
+import { File, FormData } from './web/form-data.js';
+import { TextDecoderStream, TextEncoderStream } from './web/text-streams.js';
 import { simulateWebAssembly } from './web-assembly.js';
 
 /**
@@ -79,6 +81,7 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     Blob,
     ...timers,
     ...{ DOMException, Event, CustomEvent, EventTarget, AbortSignal, AbortController },
+    ...{ MessageEvent, BroadcastChannel, File, FormData },
     Promise: VirtualPromise,
     Date: VirtualDate,
     performance,
@@ -94,6 +97,12 @@ export function createGlobals(): Readonly<Record<string, unknown>> {
     FinalizationRegistry: SilentRegistry,
     ...borrowedGlobals(),
   };
+  for (const [name, value] of Object.entries(globals)) {
+    if (!/^[A-Z]/.test(name)) continue;
+    const { prototype } = Object.defineProperty(value as () => void, 'name', { value: name });
+    if (name !== 'Buffer' && name !== 'Date' && !Object.hasOwn(prototype, Symbol.toStringTag))
+      Object.defineProperty(prototype, Symbol.toStringTag, { value: name, configurable: true });
+  }
   const { names, newer, parts } = nodeGlobals;
   complete(globals, '', { names: '', parts });
   // Add a stub for each of Node's globals that is not simulated. ECMAScript's own globals are excluded by name, because

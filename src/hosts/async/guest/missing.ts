@@ -54,6 +54,7 @@ export function complete<Members extends object>(
   module: string | null = null,
 ): Members {
   const nameOf = (member: string) => (feature === '' ? member : `${feature}.${member}`);
+  for (const name of Object.keys(members)) restoreName(ownValue(members, name), name);
   for (const [path, part] of Object.entries(parts)) {
     const owner = path.split('.').reduce(ownValue, members);
     if (Object(owner) === owner && !(STUB in (owner as object)) && !Reflect.get(owner as object, STUB))
@@ -65,6 +66,14 @@ export function complete<Members extends object>(
   for (const name of newer?.split(' ') ?? [])
     provide(members, name, () => void current?.newerMembers.set(name, nameOf(name)));
   return members;
+}
+
+/** Bundlers rename a class to `_Name` or `Name2`, but packages recognise Node's classes by their names. */
+function restoreName(member: unknown, name: string): void {
+  if (typeof member !== 'function') return;
+  const given = Object.getOwnPropertyDescriptor(member, 'name')?.value;
+  if (typeof given === 'string' && given !== name && given.replace(/^_|\d+$/g, '') === name)
+    Reflect.defineProperty(member, 'name', { value: name });
 }
 
 /** Skips getters, which load a package on demand. */

@@ -16,6 +16,7 @@ export interface NodeEndpoint {
   onDurable(): void;
   /** Whether a message or a disk write can still resume the program. */
   expectsEvents(): boolean;
+  hasHandlers(): boolean;
 }
 
 interface Handler {
@@ -115,7 +116,8 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     mark: (name) => port.observe({ kind: 'mark', name }),
     observe: (observation) => port.observe(observation),
   };
-  return { node, onMessage, onDurable, expectsEvents: () => handlers.size > 0 || serve !== null || isSyncing() };
+  const hasHandlers = () => handlers.size > 0 || serve !== null;
+  return { node, onMessage, onDurable, hasHandlers, expectsEvents: () => hasHandlers() || isSyncing() };
 }
 
 function createDisk(port: Port): { readonly disk: AsyncNode['disk']; onDurable(): void; isSyncing(): boolean } {

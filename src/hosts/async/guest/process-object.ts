@@ -103,6 +103,8 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     versions: { node: '20.19.0', v8: '11.3.244.8', uv: '1.46.0', modules: '115', napi: '9' },
     release: { name: 'node' },
     features: {},
+    // Packages read the report to learn which C library their native addon needs.
+    report: { getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }) },
     config: { variables: {} },
     domain: null,
     debugPort: 9229,

@@ -1,6 +1,7 @@
 import * as webStreams from 'web-streams-polyfill';
+import type { Program, Progress } from '../../../sim/process/programs.js';
 import type { Failure, GuestProcess, Port, ProcessEvent, ProgramInfo } from '../port.js';
-import { callAsync, sitesBlocking } from './async-call.js';
+import { callAsync, callsBlocking } from './async-call.js';
 import { emptyAsyncGenerator } from './async-function.js';
 import { buffer } from './buffer.js';
 import { bindContext, context } from './context.js';
@@ -13,8 +14,9 @@ import { HttpParser } from './http/parser.js';
 import { complete, missing, refuseChanges, refuseOptions } from './missing.js';
 import { createNode } from './node.js';
 import { createProcessObject, EXITED } from './process-object.js';
+import { progressOf, waitsOf } from './progress.js';
 import { promises, type VirtualPromise } from './promise.js';
-import { createRequire } from './require.js';
+import { createRequire, requireAmong } from './require.js';
 import { attributeToGap, countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
 import { timers } from './timers.js';
@@ -50,8 +52,11 @@ export function createProcess(
   const syncs = new Set<{ isDone(): boolean; callback(): void }>();
   const system: System = {
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
-    ...{ missing, complete, refuseOptions, refuseChanges, unsupported, giveUp, attributeToGap },
-    ...{ hasMainFunction: false, main: null, mainIn },
+    ...{ missing, complete, refuseOptions, refuseChanges, unsupported, giveUp, attributeToGap, requireAmong },
+    ...{ hasMainFunction: false, main: null, mainIn, distortion: null },
+    finishesLoading() {
+      state.isLoaded = true;
+    },
     handles: state.handles,
     unreferenced: state.unreferenced,
     require: createRequire(port, program),
@@ -63,6 +68,7 @@ export function createProcess(
   /** The result of the program's main function. */
   let main: VirtualPromise | null = null;
   let exitEvents = EXIT_EVENTS.slice();
+  let hasServed = false;
 
   function end(error: unknown): void {
     state.fatal ??= { error };
@@ -84,8 +90,9 @@ export function createProcess(
         break;
       case 'timer': {
         const callback = state.timers.get(event[1]);
+        const isDue = callback !== undefined && !(state.unreferenced.has(callback) && hasScriptExited());
         state.timers.delete(event[1]);
-        callback?.();
+        if (isDue) callback();
         break;
       }
       case 'durable':
@@ -129,6 +136,13 @@ export function createProcess(
     return [...state.handles, ...state.timers.values()].some((each) => !state.unreferenced.has(each));
   }
 
+  /** Whether a script has only unreferenced timers left, for which Node does not wait. */
+  function hasScriptExited(): boolean {
+    return !system.hasMainFunction && state.isLoaded && !net.expectsEvents() && !isKeptAlive();
+  }
+
+  const serves = () => endpoint.hasHandlers() || net.isServer;
+
   /** Ends a process whose listener for SIGTERM has closed everything. Returns false if there is nothing to do. */
   function finishShutdown(): boolean {
     if (state.fatal !== null || state.unhandled.size > 0 || isKeptAlive()) return false;
@@ -141,7 +155,8 @@ export function createProcess(
   function announceExit(): boolean {
     const isListening = process.listenerCount('beforeExit') + process.listenerCount('exit') > 0;
     if (!isListening || system.hasMainFunction || state.fatal !== null || state.unhandled.size > 0) return false;
-    if (exitEvents.length === 0 || main === null || promises.outcomeOf(main) === null || !isIdle()) return false;
+    if (exitEvents.length === 0 || main === null || promises.outcomeOf(main) === null) return false;
+    if (!isIdle() && !hasScriptExited()) return false;
     const event = exitEvents.shift()!;
     state.ticks.push(() => process.emit(event, Number(process.exitCode ?? 0)));
     return true;
@@ -156,7 +171,11 @@ export function createProcess(
     const isWaiting = promises.outcomeOf(main) === null;
     if (!isWaiting && !Number(process.exitCode)) return null;
     if (!isIdle() || process.listenerCount('SIGTERM') > 0) return null;
-    if (isWaiting) return deadlockAt(sitesBlocking(main), program);
+    if (isWaiting)
+      return deadlockAt(
+        callsBlocking(main).map(({ site }) => site),
+        program,
+      );
     return { kind: 'error', text: `the program ended with process.exitCode ${process.exitCode}` };
   }
 
@@ -185,24 +204,46 @@ export function createProcess(
         state.ticks.drain(state);
         state.jobs.drain(state);
       } while (state.ticks.length > 0 || reportRejections() || (isStopping() ? finishShutdown() : announceExit()));
+      if (!hasServed && serves()) {
+        hasServed = true;
+        port.serves();
+      }
       return outcome();
     } finally {
       switchTo(previous);
     }
   }
 
-  function status(): unknown {
+  /** Runs code between events, without counting its steps. */
+  function inspect<Result>(read: () => Result): Result {
     const previous = switchTo(state);
     const { steps, iterations } = state;
     state.steps = 0;
     state.iterations = 0;
     try {
-      return endpoint.node.status?.();
+      return read();
     } finally {
       Object.assign(state, { steps, iterations });
       switchTo(previous);
     }
   }
 
-  return { run, status };
+  function progress(): Progress {
+    if (state.fatal?.error === EXITED) return { kind: 'test', isFinished: true, isLoaded: true };
+    return progressOf(state, program, {
+      hasMainFunction: system.hasMainFunction,
+      serves: serves(),
+      handlesSignals: process.listenerCount('SIGTERM') + process.listenerCount('SIGINT') > 0,
+      // A connection without a handle belongs to a `fetch` in progress.
+      isDrained: !isKeptAlive() && (state.handles.size > 0 || !net.expectsEvents()),
+    });
+  }
+
+  const view: Program = {
+    progress,
+    waits: () => waitsOf(state, program),
+    distortion: () => system.distortion && inspect(system.distortion),
+  };
+  const status = () => inspect(() => endpoint.node.status?.());
+  return { run, status, program: view };
 }

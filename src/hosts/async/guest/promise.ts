@@ -19,6 +19,8 @@ export let promises: {
   subscribe(promise: VirtualPromise, job: () => void): void;
   outcomeOf(promise: VirtualPromise): Outcome | null;
   valueOf(promise: VirtualPromise): unknown;
+  /** Whether the executor declares no parameter, as in `new Promise(() => {})`, which programs await to run for ever. */
+  isIdleForever(promise: VirtualPromise): boolean;
 };
 
 /**
@@ -44,12 +46,16 @@ export class VirtualPromise {
       subscribe: (promise, job) => promise.#subscribe(job),
       outcomeOf: (promise) => promise.#outcome,
       valueOf: (promise) => promise.#value,
+      isIdleForever: (promise) => promise.#value === INTERNAL,
     };
   }
 
   constructor(executor: Executor) {
     if (typeof executor !== 'function') throw new TypeError('Promise resolver is not a function');
-    if (executor !== INTERNAL) this.#follow(executor, undefined);
+    if (executor === INTERNAL) return;
+    // A pending promise has no other use for its value.
+    if (executor.length === 0) this.#value = INTERNAL;
+    this.#follow(executor, undefined);
   }
 
   #follow(executor: Executor, receiver: unknown): void {

@@ -7,7 +7,13 @@ export function createRequire(port: Port, program: ProgramInfo): (name: string) 
   const require = (name: string) => load(name, port, program);
   function resolve(name: string): never {
     if (program.absent.includes(name)) require(name);
-    unsupported(`require.resolve('${name}')`);
+    const feature = `require.resolve('${name}')`;
+    // A package that cannot find its native addon falls back to JavaScript.
+    const isPackage = /^(@[^/]+\/)?[\w-][^/:]*$/.test(name) && port.project?.isBuiltin(name) === false;
+    const files = isPackage ? port.project?.read(PACKAGES + name) : undefined;
+    if (files === null) throw missingBecauseOf(name, feature);
+    if (typeof files !== 'object' || !files.some((file) => file.endsWith('.node'))) unsupported(feature);
+    throw missingBecauseOf(name, `The native addon ${name}`);
   }
   const main = { id: '.', filename: program.script, path: program.script.replace(/\/[^/]*$/, ''), paths: [] };
   return Object.assign(require, { resolve, main, cache: {}, extensions: {} });
@@ -25,12 +31,32 @@ function load(name: string, { project }: Port, { absent }: ProgramInfo): unknown
   if (typeof json === 'string') return JSON.parse(Buffer.from(json, 'latin1').toString());
   const isNotInstalled =
     isKnown && path.startsWith(PACKAGES) && !EXTENSIONS.some((each) => project.kindOf(path + each));
-  const error = Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
-  if (absent.includes(name) || isNotInstalled) throw error;
+  if (absent.includes(name) || isNotInstalled) throw notFound(name);
   // Throw a catchable error for a native addon or a JSON file. Packages fall back to JavaScript if an addon is missing,
   // and to default values if a JSON file is missing.
   const feature = `Loading '${name}' by a computed name`;
   if (json !== null && !name.endsWith('.node')) unsupported(feature);
+  throw missingBecauseOf(name, feature);
+}
+
+/** Returns a `require` for a partly computed path, given the files that the bundler found for its fixed parts. */
+export function requireAmong(files: Readonly<Record<string, () => unknown>>): (path: string) => unknown {
+  return (path) => {
+    const normal = path.replace(/\/(\.?\/)+/g, '/').replace(/\/$/, '');
+    const candidates = [normal, `${normal}/index`].flatMap((base) => EXTENSIONS.map((each) => base + each));
+    const found = candidates.find((each) => Object.hasOwn(files, each));
+    if (found === undefined) throw missingBecauseOf(path, `Loading '${path}' by a computed name`);
+    return files[found]!();
+  };
+}
+
+function notFound(name: string): Error {
+  return Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
+}
+
+/** Returns an error that the program may handle, and that makes the run inconclusive otherwise. */
+function missingBecauseOf(name: string, feature: string): Error {
+  const error = notFound(name);
   attributeToGap(error, feature);
-  throw error;
+  return error;
 }

@@ -1,4 +1,5 @@
 import type { AwaitSite, Port } from '../port.js';
+import type { AsyncCall } from './async-call.js';
 
 // The limit is a step count instead of a time, so that an endless loop fails at the same place on every machine.
 const MAX_STEPS = 1_000_000;
@@ -50,6 +51,18 @@ class TaskQueue {
   }
 }
 
+/** The calls of async functions that show how far a program has got. */
+class Calls {
+  /** The call that evaluates the program's modules and then awaits its main function. */
+  entry: AsyncCall | null = null;
+  isEntryRunning = false;
+  hasEntryWaited = false;
+  /** The calls that the entry point has started since its last `await`. */
+  startedByEntry: AsyncCall[] = [];
+  /** The head of the list of waiting calls. */
+  newest: AsyncCall | null = null;
+}
+
 /** The event loop of one process. */
 export class ProcessState {
   readonly port: Port;
@@ -69,6 +82,9 @@ export class ProcessState {
   readonly newerMembers = new Map<string, string>();
   /** The errors that real Node would not have raised, each mapped to the unsimulated feature that caused it. */
   readonly gaps = new WeakMap<object, string>();
+  readonly calls = new Calls();
+  /** Whether the program's modules have been evaluated to their end, including any top-level `await`. */
+  isLoaded = false;
   context: ReadonlyMap<object, unknown> | undefined;
   onUncaught!: (error: unknown, origin?: string) => void;
   lastTimer = 0;

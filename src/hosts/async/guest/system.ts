@@ -7,6 +7,7 @@ import type { listenersOf } from './events.js';
 import type { HttpParser } from './http/parser.js';
 import type { complete, missing, refuseChanges, refuseOptions } from './missing.js';
 import type { VirtualPromise } from './promise.js';
+import type { requireAmong } from './require.js';
 import type { ProcessState } from './state.js';
 
 /**
@@ -26,6 +27,7 @@ export interface System {
   readonly context: typeof context;
   readonly bindContext: typeof bindContext;
   readonly listenersOf: typeof listenersOf;
+  readonly requireAmong: typeof requireAmong;
   readonly missing: typeof missing;
   readonly complete: typeof complete;
   readonly refuseOptions: typeof refuseOptions;
@@ -37,6 +39,10 @@ export interface System {
    * node runs.
    */
   main: ((node: AsyncNode) => unknown) | null;
+  /** Reports that the program's modules have been evaluated. */
+  finishesLoading(): void;
+  /** Set by a module whose limitations may make other programs fail. See `Program.distortion`. */
+  distortion: (() => string | null) | null;
   /** Returns the main function that a module exports, if it has one. */
   mainIn(module: unknown): System['main'];
   unsupported(feature: string, module?: string): never;

@@ -15,10 +15,18 @@ export function isAsyncCall(node: AnyNode | undefined): node is CallExpression {
 
 /** Makes a compiled `await` yield its position as well as its operand. */
 export function locateAwait({ start, end, loc }: YieldExpression, ancestors: readonly AnyNode[]): readonly Edit[] {
-  if (!isAsyncCall(ancestors[ancestors.findLastIndex(({ type }) => type.startsWith('Function')) - 1])) return [];
+  const body = ancestors.findLastIndex(({ type }) => type.startsWith('Function'));
+  if (!isAsyncCall(ancestors[body - 1])) return [];
+  const repeats = ancestors.slice(body).some(isOpenEndedLoop) ? ',1' : '';
   // The bracket replaces a space, so the operand keeps its column.
   const opening = { start: start + 'yield'.length, end: start + 'yield '.length, text: '[' };
-  return [opening, insertion(end, `,${loc!.start.line},${loc!.start.column}]`)];
+  return [opening, insertion(end, `,${loc!.start.line},${loc!.start.column}${repeats}]`)];
+}
+
+/** Whether a loop neither counts to a limit nor visits a collection. `for await` has been compiled to such a loop. */
+function isOpenEndedLoop(node: AnyNode): boolean {
+  if (node.type === 'ForStatement') return node.update == null || node.test?.type !== 'BinaryExpression';
+  return node.type === 'WhileStatement' || node.type === 'DoWhileStatement';
 }
 
 /**

@@ -2,13 +2,13 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import module from 'node:module';
 import { join, resolve } from 'node:path';
 import type * as Esbuild from 'esbuild';
-import type { ProgramInfo } from '../../../hosts/async/port.js';
+import { type ProgramInfo, packageOf } from '../../../hosts/async/port.js';
 import type { AsyncPrograms } from '../../../protocols/kit/definition.js';
 import { version } from '../../../version.js';
 import { CustomProtocolError } from '../../load/custom-protocol.js';
 import { readCached, stampOf, writeCached } from './cache.js';
 import { instrument, programStart } from './instrument.js';
-import { moduleCodes, OWN_MODULES, runtimeDirectory } from './modules.js';
+import { absentModule, moduleCodes, OWN_MODULES, runtimeDirectory } from './modules.js';
 import { pathInProject, projectRoot } from './project.js';
 import { declaresStrictMode } from './sloppy-mode.js';
 import { sourceFiles } from './source-files.js';
@@ -48,7 +48,7 @@ interface Built {
  */
 export async function bundleProgram(file: string, replace: AsyncPrograms['replace'], given: string): Promise<Bundle> {
   for (const path of [file, ...Object.values(replace)]) {
-    if (path !== null && !statSync(resolve(given, path), { throwIfNoEntry: false })?.isFile()) {
+    if (typeof path === 'string' && !statSync(resolve(given, path), { throwIfNoEntry: false })?.isFile()) {
       throw new CustomProtocolError(path, `the file ${path} does not exist in ${given}`);
     }
   }
@@ -147,7 +147,7 @@ function entryCode(entry: string): string {
   return `import * as program from ${JSON.stringify(entry)};
     const main = __system.main ?? __system.mainIn(program);
     __system.hasMainFunction = main !== null;
-    __system.port.finishesLoading();
+    __system.finishesLoading();
     if (main !== null) await main(__node);`;
 }
 
@@ -186,18 +186,22 @@ function virtualModules(replace: AsyncPrograms['replace'], directory: string): E
         if (typeof file === 'string' && resolve(directory, file) !== importer)
           return { path: resolve(directory, file) };
         const isVirtual =
-          file === null || Object.hasOwn(OWN_MODULES, id) || module.isBuiltin(id) || id.endsWith('.node');
+          file === null ||
+          file === false ||
+          Object.hasOwn(OWN_MODULES, id) ||
+          module.isBuiltin(id) ||
+          id.endsWith('.node');
         return isVirtual ? { path: id, namespace: VIRTUAL } : undefined;
       });
       build.onLoad({ filter: /./, namespace: VIRTUAL }, ({ path }) => ({
-        contents: moduleCode(path),
+        contents: replaced.get(path) === false ? absentModule(path) : moduleCode(path),
         resolveDir: runtimeDirectory(),
       }));
     },
   };
 }
 
-/** Finds the files that are not the program's own, such as polyfills, and the shortest import chain to each virtual module. */
+/** Finds the files that are not the program's own, such as polyfills, and the shortest import chain to each virtual module and package. */
 function importsOf({ inputs }: Esbuild.Metafile): Pick<Bundle, 'chains'> & { readonly internal: ReadonlySet<string> } {
   const reached = new Map<string, readonly string[]>([[ENTRY, []]]);
   const chains: Record<string, string> = {};
@@ -205,7 +209,11 @@ function importsOf({ inputs }: Esbuild.Metafile): Pick<Bundle, 'chains'> & { rea
     for (const { path } of inputs[file]?.imports ?? []) {
       const id = path.startsWith(`${VIRTUAL}:`) ? path.slice(VIRTUAL.length + 1) : null;
       if (id !== null) chains[id] ??= [...chain, id].join(' → ');
-      else if (!reached.has(path)) reached.set(path, [...chain, withinPackage(path)]);
+      else if (!reached.has(path)) {
+        reached.set(path, [...chain, withinPackage(path)]);
+        const name = packageOf(path);
+        if (name !== null) chains[`node_modules/${name}`] ??= reached.get(path)!.join(' → ');
+      }
     }
   }
   reached.delete(ENTRY);

@@ -38,7 +38,7 @@ export function instrument(code: string, sloppy: ReadonlySet<string>): ReturnTyp
       for (const receiver of missingReceivers(ancestors)) receivers.add(receiver);
     },
     CallExpression(node, _, ancestors) {
-      edits.push(...withoutNaming(node, code));
+      edits.push(...withoutNaming(node, code), ...withNodeResolution(node));
       if (!isAsyncCall(node)) return;
       edits.push(...reuseGenerator(node, ancestors), ...markAsync(ancestors));
       // The program's function encloses all others, so it is visited last.
@@ -61,6 +61,12 @@ function finishCleanup(code: string): readonly Edit[] {
   const condition = 'isAwait ? resume(k === "return"';
   const at = code.lastIndexOf(condition, programStart(code));
   return at < 0 ? [] : [insertion(at + condition.length, ' && v[1]')];
+}
+
+/** The bundler's helper for a `require` of a partly computed path finds only exact file names. */
+function withNodeResolution({ callee }: CallExpression): readonly Edit[] {
+  const isHelper = callee.type === 'Identifier' && callee.name === '__glob';
+  return isHelper ? [{ start: callee.start, end: callee.end, text: '__system.requireAmong' }] : [];
 }
 
 /** Where the program's function starts in the compiler's output. Helper declarations precede it. */

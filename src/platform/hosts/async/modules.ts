@@ -31,7 +31,7 @@ const simulated: Readonly<Record<string, string>> = {
   'timers/promises': `${compiled('timers-promises')}.default`,
   tty: '{ isatty: () => false }',
   'util/types': "require('util').types",
-  worker_threads: '{ markAsUncloneable() {} }',
+  worker_threads: '{ markAsUncloneable() {}, BroadcastChannel }',
 };
 
 /** Each of these modules exports the global object that has the same name. */
@@ -67,6 +67,12 @@ function vitestAssertions(directory: string): string {
       get: (_, key) => (loaded ??= load())[name][key] ?? (typeof key === 'string' ? __system.missing(name + '.' + key, null) : undefined),
     });
     export const expect = lazy('expect'), assert = lazy('assert');`;
+}
+
+/** The code of a module that the scenario declares not to be installed. */
+export function absentModule(id: string): string {
+  const message = JSON.stringify(`Cannot find module '${id}'`);
+  return `module.exports = {}; throw Object.assign(new Error(${message}), { code: 'MODULE_NOT_FOUND' });`;
 }
 
 /** Returns a function that gives the code of a module that is built in, is a native addon, or is replaced by null. */

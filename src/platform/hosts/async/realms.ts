@@ -5,6 +5,7 @@ import vm from 'node:vm';
 import type { StartProcess } from '../../../hosts/async/guest/runtime.js';
 import type { ProgramCode } from '../../../hosts/async/guest/system.js';
 import { type Launch, PROGRAM_SCRIPT } from '../../../hosts/async/port.js';
+import { NotSimulatedError } from '../../../hosts/shared/errors.js';
 import { limitHeapGrowth } from '../../pool/engine.js';
 import { type Bundle, isLarge } from './bundle.js';
 import { readCached, writeCached } from './cache.js';
@@ -50,6 +51,15 @@ function createPool(bundle: Bundle): Pool {
   return { script, idle: [], missingKey: script.cachedDataRejected === false ? null : key };
 }
 
+/** The bundler has parsed the user's source, so a syntax error in its output is not the user's. */
+function compile(file: string, bundle: Bundle): Pool {
+  try {
+    return createPool(bundle);
+  } catch (error) {
+    throw new NotSimulatedError(`splitbrain could not compile its bundle of ${file} (${error}).`);
+  }
+}
+
 /** V8 compiles a function when it is first called, so the bytecode is most complete after a process has run. */
 function cacheBytecode(pool: Pool): void {
   if (pool.missingKey !== null) writeCached(pool.missingKey, pool.script.createCachedData());
@@ -67,7 +77,7 @@ export function launchInContexts(bundles: Readonly<Record<string, Bundle>>): Lau
   return (file, port) => {
     const bundle = bundles[file]!;
     runtime ??= new vm.Script(runtimeCode(), { filename: 'splitbrain-runtime' });
-    const pool = pools.get(file) ?? createPool(bundle);
+    const pool = pools.get(file) ?? compile(file, bundle);
     pools.set(file, pool);
     const realm = pool.idle.pop() ?? createRealm(runtime, pool.script);
     const guest = realm.start(port, realm.code, bundle);

@@ -48,7 +48,7 @@ export function withSloppyModules(
   sloppy: ReadonlySet<string>,
 ): Pick<ProgramInfo, 'moved'> & { readonly code: string } {
   // Only the bundler's own variables are visible to a CommonJS module.
-  const isGenerated = (name: string) => /^(__|require_|init_)|_exports\d*$/.test(name);
+  const isGenerated = (name: string) => /^(__|require_|init_|globRequire|globImport)|_exports\d*$/.test(name);
   const visible = new Set([...parameters, ASYNC_HELPER, ...statements.flatMap(namesDeclaredBy).filter(isGenerated)]);
   const pending = edits.toSorted((a, b) => a.start - b.start || a.end - b.end).reverse();
   const [kept, functions, moved]: [Edit[], string[], [number, number][]] = [[], [], []];
@@ -66,8 +66,10 @@ export function withSloppyModules(
     const text = applyEdits(code.slice(start, end), inner);
     const used = [...new Set(text.match(/[\w$]+/g))].filter((name) => visible.has(name));
     const [name, lines] = [`__sloppy${functions.length}`, linesIn(text)];
+    // The bundler assigns a `glob` function only when the module has started, so it cannot be passed by value.
+    const values = used.map((each) => (/^glob(Require|Import)/.test(each) ? `(path) => ${each}(path)` : each));
     // At the top level of a CommonJS module, `this` is its exports.
-    kept.push({ start, end, text: `(...all) { ${name}(${used}).apply(all[0], all); ${'\n'.repeat(lines - 1)}}` });
+    kept.push({ start, end, text: `(...all) { ${name}(${values}).apply(all[0], all); ${'\n'.repeat(lines - 1)}}` });
     functions.push(`\nfunction ${name}(${used}) { return function ${text} }`);
     moved.push([line, loc!.start.line]);
     line += lines;

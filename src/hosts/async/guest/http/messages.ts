@@ -1,4 +1,5 @@
 import { AbortSignal } from '../events.js';
+import { FormData, multipartOf } from '../web/form-data.js';
 import { Blob, BodySource, type ByteStream, type Content, readAll, toBytes } from './body.js';
 
 export type HeaderList = readonly (readonly [name: string, value: string])[];
@@ -95,7 +96,7 @@ class Body {
   }
 
   constructor(body: unknown, headers: HeadersInit | undefined) {
-    const [source, type] = BodySource.of(body);
+    const [source, type] = body instanceof FormData ? multipartOf(body) : BodySource.of(body);
     this.headers = new Headers(headers);
     this.#source = source;
     if (type !== undefined && !this.headers.has('content-type')) this.headers.set('content-type', type);

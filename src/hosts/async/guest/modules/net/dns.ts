@@ -61,4 +61,23 @@ for (const [name, query] of Object.entries(queries)) {
   dns[name] = Object.assign(withCallback, { [Symbol.for('nodejs.util.promisify.custom')]: later });
 }
 
+/** A resolver has the module's queries. Its name servers make no difference, because no query leaves the node. */
+function resolverOf(module: Record<string, unknown>): unknown {
+  class Resolver {
+    #servers = ['127.0.0.53'];
+
+    getServers(): string[] {
+      return [...this.#servers];
+    }
+
+    setServers(servers: readonly string[]): void {
+      this.#servers = [...servers];
+    }
+  }
+  for (const name of Object.keys(queries)) if (name !== 'lookup') Reflect.set(Resolver.prototype, name, module[name]);
+  return Resolver;
+}
+promises.Resolver = resolverOf(promises);
+dns.Resolver = resolverOf(dns);
+
 export default dns;

@@ -39,7 +39,7 @@ export interface SimulationSetup {
   readonly hosts: Readonly<Record<string, HostProgram>>;
   readonly env?: Readonly<Record<string, string | number | boolean>>;
   readonly transactions?: 'serial';
-  readonly replace?: Readonly<Record<string, string | null>>;
+  readonly replace?: Readonly<Record<string, string | null | false>>;
   /** A count, or a range such as '7..20'. Default: 20. */
   readonly seeds?: number | string;
   /** Runs only this seed. */

@@ -1,0 +1,52 @@
+// A seed passes only if its tests finished. Hosts say how far each program has got, and this file decides what follows.
+import type { Scenario } from '../../scenario/scenario.js';
+import type { NodeId } from '../../sim/message.js';
+import type { Program } from '../../sim/process/programs.js';
+import type { Simulation } from '../../sim/simulation.js';
+import type { ProgramEnd } from '../run-result.js';
+
+/** The property name under which a seed with an unfinished test is inconclusive. */
+export const TESTS = 'tests';
+const MOST_FRAMES = 4;
+
+/** Returns how each program ended the run. Servers that are still running and nodes that are down are left out. */
+export function programEnds({ nodes, run, expect }: Scenario, simulation: Simulation): readonly ProgramEnd[] {
+  const { programs, servers } = simulation;
+  return servers.flatMap((id: NodeId): readonly ProgramEnd[] => {
+    const names = { node: nodes[id]!.name, role: nodes[id]!.role ?? 'node' };
+    const declared = run.tests && (run.tests.includes(names.role) ? 'test' : 'server');
+    const [program] = simulation.programsOf(id);
+    if (program === undefined)
+      return programs.exited.has(id) ? [{ ...names, kind: declared ?? 'test', isFinished: true }] : [];
+    const { kind: guess, isFinished, isLoaded } = program.progress();
+    // A server that has just restarted does not listen yet, and `always: []` allows programs to wait for ever.
+    const excuse = programs.servers.has(id) ? 'server' : expect.isUnchecked ? 'unknown' : null;
+    const kind = declared ?? (guess === 'test' && !isFinished ? (excuse ?? guess) : guess);
+    if (isFinished) return [{ ...names, kind, isFinished }];
+    return kind === 'server' ? [] : [{ ...names, kind, isFinished, isLoaded, where: placeOf(program) }];
+  });
+}
+
+function placeOf(program: Program): string {
+  const [wait] = program.waits();
+  if (wait === undefined) return 'for an event';
+  const frames = wait.frames.slice(0, MOST_FRAMES).join(', called from ');
+  return [wait.reason && `in ${wait.reason}`, frames && `at ${frames}`].filter(Boolean).join(' ');
+}
+
+/** Explains why a seed with this unfinished test is not counted as passed. */
+export function whyUnfinished({ node, role, where }: ProgramEnd, { run }: Pick<Scenario, 'run'>): string {
+  const remedy = run.tests
+    ? ''
+    : ` If ${role} is meant to run for ever, list the roles that must finish in 'run.tests'.`;
+  return `${node} was still waiting ${where} when the run ended. If it needs more time, increase 'run.settle'.${remedy}`;
+}
+
+/** Describes a limitation of the simulator that may have caused an exception or a stall, or returns null. */
+export function distortionIn(simulation: Simulation): string | null {
+  for (const program of simulation.servers.flatMap((id) => simulation.programsOf(id))) {
+    const distortion = program.distortion?.() ?? null;
+    if (distortion !== null) return distortion;
+  }
+  return null;
+}

@@ -1,0 +1,70 @@
+import type { Scenario } from '../../scenario/scenario.js';
+import { TESTS, whyUnfinished } from '../checks/tests.js';
+import type { Diagnostic } from '../result.js';
+import type { ProgramEnd, RunResult } from '../run-result.js';
+import { entryOf, SeedTally } from './tally.js';
+
+/** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */
+export interface WaitingSeeds {
+  readonly tally: SeedTally;
+  readonly waiting: readonly ProgramEnd[];
+}
+
+/**
+ * How the programs of a sweep ended. A single run cannot always tell a test that hangs from an endless loop, but a
+ * program that finishes in another seed is a test.
+ */
+export class TestTotals {
+  /** Whether a test has finished in any seed. */
+  hasFinishedTest = false;
+  private readonly finished = new Set<string>();
+  private readonly groups = new Map<string, WaitingSeeds>();
+
+  add({ seed, verdict, programs = [] }: RunResult): void {
+    for (const { node, kind } of programs.filter(({ isFinished }) => isFinished)) {
+      this.finished.add(node);
+      this.hasFinishedTest ||= kind === 'test';
+    }
+    const waiting = programs.filter(({ isFinished }) => !isFinished);
+    if (verdict !== 'pass' || waiting.length === 0) return;
+    const key = waiting.map(({ node }) => node).join();
+    entryOf(this.groups, key, () => ({ tally: new SeedTally(), waiting })).tally.add(seed);
+  }
+
+  /** The seeds that passed by themselves although a test was waiting, or null if there are none. */
+  get unfinished(): { readonly seeds: number; readonly lowest: number; readonly test: ProgramEnd } | null {
+    const groups = [...this.groups.values()].filter(({ waiting }) => this.testIn(waiting) !== undefined);
+    const [first] = groups.sort((a, b) => a.tally.lowest! - b.tally.lowest!);
+    if (first === undefined) return null;
+    const seeds = groups.reduce((sum, { tally }) => sum + tally.seeds, 0);
+    return { seeds, lowest: first.tally.lowest!, test: this.testIn(first.waiting)! };
+  }
+
+  /** Reports the seeds in `unfinished`. */
+  diagnostics(scenario: Scenario): readonly Diagnostic[] {
+    const { unfinished } = this;
+    if (unfinished === null) return [];
+    const { seeds, lowest, test } = unfinished;
+    const where = seeds === 1 ? `seed ${lowest}` : `${seeds} seeds, first in seed ${lowest}`;
+    const message = `${test.role} finished in other seeds, but not in ${where}: ${whyUnfinished(test, scenario)}`;
+    return [{ code: 'undecided', severity: 'inconclusive', message, line: null }];
+  }
+
+  /** For each role that never finished and is not known to be a server, one of its programs. */
+  get unknown(): readonly ProgramEnd[] {
+    const all = [...this.groups.values()].flatMap(({ waiting }) => waiting);
+    const never = all.filter(({ node }) => !this.finished.has(node));
+    return never.filter(({ role }, at) => never.findIndex((each) => each.role === role) === at);
+  }
+
+  /** Returns a run with the verdict that it has in the light of the other runs. */
+  revised(run: RunResult, scenario: Scenario): RunResult {
+    const test = run.verdict === 'pass' ? this.testIn(run.programs ?? []) : undefined;
+    if (test === undefined) return run;
+    return { ...run, verdict: 'inconclusive', inconclusive: [{ property: TESTS, why: whyUnfinished(test, scenario) }] };
+  }
+
+  private testIn(programs: readonly ProgramEnd[]): ProgramEnd | undefined {
+    return programs.find(({ node, isFinished }) => !isFinished && this.finished.has(node));
+  }
+}

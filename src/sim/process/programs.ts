@@ -1,0 +1,39 @@
+import type { NodeId } from '../message.js';
+
+/** Where one thread, goroutine or async function waits. */
+export interface Wait {
+  /** What waits, such as `goroutine` or `thread`. Reports count the waits that have equal fields. */
+  readonly what: string;
+  /** What it waits for, such as `chan receive` or `read(5)`, if that is known. */
+  readonly reason: string | null;
+  /** The functions and their positions, innermost first. */
+  readonly frames: readonly string[];
+}
+
+/** How far a running program has got. */
+export interface Progress {
+  /** A test has an end, and a server or an endless loop has none. A scenario's `run.tests` overrides this field. */
+  readonly kind: 'test' | 'server' | 'unknown';
+  readonly isFinished: boolean;
+  /** True if the program has shown that it is past its start-up, so that it may be doing all that it is meant to do. */
+  readonly isLoaded: boolean;
+}
+
+/** The view that a host gives of a user's program. These methods never change the run. */
+export interface Program {
+  progress(): Progress;
+  /** The waits that keep the program from finishing come first. */
+  waits(): readonly Wait[];
+  /** Describes a limitation of the simulator that may have made other programs fail, if there is one. */
+  distortion?(): string | null;
+}
+
+/** What the programs of a run have reported. Reports do not affect the run. */
+export class ProgramLog {
+  /** The nodes in which the main function or the script of an async program has ended, even if it started a server. */
+  readonly finishedMains = new Set<NodeId>();
+  /** The nodes in which a program has exited by itself with code 0. */
+  readonly exited = new Set<NodeId>();
+  /** The nodes in which a program has accepted requests, in any incarnation. */
+  readonly servers = new Set<NodeId>();
+}
