@@ -38,7 +38,8 @@ function refuse(what: string): never {
   throw error;
 }
 
-function textOf(bytes: Uint8Array): string {
+/** Encodes each byte as one character. */
+export function textOf(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += CHUNK) {
     text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + CHUNK));

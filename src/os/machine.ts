@@ -1,7 +1,7 @@
 import type { Message, Microseconds } from '../sim/message.js';
 import type { Host } from '../sim/node.js';
 import type { OperatingSystem } from '../sim/process/operating-system.js';
-import type { Storage } from './fs/storage.js';
+import { Storage, type StorageOptions } from './fs/storage.js';
 import { isSegment, NetStack } from './net/stack.js';
 
 /**
@@ -19,7 +19,7 @@ const STACK_TIMERS: readonly string[] = ['Socket', 'Retransmit'];
  */
 export class Machine implements OperatingSystem {
   readonly epochUs: number;
-  storage: Storage | null = null;
+  #storage: Storage | null = null;
   #host!: Host;
   #net!: NetStack;
 
@@ -54,16 +54,24 @@ export class Machine implements OperatingSystem {
     return this.epochUs + this.#host.wallClock();
   }
 
-  random(): number {
-    return this.#host.random();
+  /**
+   * Gives the running process the node's files. The options apply only to the first call of a run.
+   *
+   * @param random the random stream of the process
+   */
+  mount(options: Omit<StorageOptions, 'epochUs'>, random: () => number): Storage {
+    this.#storage = this.#host.fileStore!((device) => new Storage(device, { ...options, epochUs: this.epochUs }));
+    this.#storage.user = { random, dateUs: () => this.dateUs() };
+    return this.#storage;
+  }
+
+  get storage(): Storage {
+    if (this.#storage === null) throw new Error('the storage of this machine has not been mounted');
+    return this.#storage;
   }
 
   get keepsWrites(): boolean {
-    return this.storage?.isUsed === true;
-  }
-
-  onWritesLost(): void {
-    this.storage = null;
+    return this.#storage?.isUsed === true;
   }
 
   handlesWhilePaused(input: Message | string): boolean {

@@ -4,7 +4,6 @@ import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { AsyncPrograms, ProtocolDefinition, ProtocolSource } from '../../protocols/kit/definition.js';
-import type { ProjectCopy } from './node-files.js';
 import type { Launch, Port, Project, TimerName } from './port.js';
 import { ProgramHost } from './program-host.js';
 
@@ -43,7 +42,6 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
   checkPrograms(source);
   const { main, replace = {}, env = {}, ...rest } = source;
   const programs: LinkedPrograms = { main, replace, launch: null, project: null };
-  const copies = new WeakMap<object, ProjectCopy>();
   const classOf = (file: string) =>
     class extends ProgramHost {
       protected launch(port: Port) {
@@ -54,7 +52,7 @@ export function defineAsync(source: AsyncSource): ProtocolDefinition {
       }
 
       protected settings() {
-        return { optionFields: rest.options ?? {}, env, project: programs.project, copies };
+        return { optionFields: rest.options ?? {}, env, project: programs.project };
       }
     };
   const roles = typeof main === 'string' ? [] : Object.entries(main);

@@ -1,3 +1,4 @@
+import type { Sync } from '../../os/fs/storage.js';
 import type { Endpoint } from '../../os/net/endpoint.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
@@ -64,8 +65,8 @@ export interface Port {
   readonly epochMs: number;
   /** The node's files. They are recovered from the disk when this method is first called. */
   files(): NodeFiles;
-  /** Delays all later messages and observations until the writes so far are durable, as if the process were blocked. */
-  blockUntilDurable(): void;
+  /** Delays all later messages and observations until the sync is complete, as if the process were blocked. */
+  blockUntil(sync: Sync): void;
   nodesOf(role: string): readonly number[];
   now(): Microseconds;
   wallClock(): Microseconds;

@@ -1,6 +1,6 @@
 import type { Fields } from '../../options/fields.js';
 import { encode } from '../../os/data.js';
-import { FILES, type FileRecord } from '../../os/fs/storage.js';
+import type { Sync } from '../../os/fs/storage.js';
 import { EPOCH_US, Machine } from '../../os/machine.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
@@ -10,7 +10,7 @@ import type { Status } from '../../sim/world.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
-import { NodeFiles, ProjectCopy } from './node-files.js';
+import { NodeFiles, projectImage } from './node-files.js';
 import type { Envelope, GuestProcess, Port, ProcessEvent, Project, Write } from './port.js';
 
 const ETHERNET_SEGMENT_BYTES = 1460;
@@ -19,8 +19,6 @@ export interface HostSettings {
   readonly optionFields: Fields;
   readonly env: Readonly<Record<string, string>>;
   readonly project: Project | null;
-  /** Each node's copy of the project files that it has used, keyed by the node's disk. */
-  readonly copies: WeakMap<object, ProjectCopy>;
 }
 
 /** The kernel node that hosts an async program. Each handler runs the program until the program has to wait. */
@@ -29,8 +27,8 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
   private readonly store = this.disk.log<Write>('store');
   #guest: GuestProcess | null = null;
   #files: NodeFiles | null = null;
-  /** The messages and observations of the process are delayed until the file-change log is durable up to this length. */
-  #blockedUntil = 0;
+  /** The messages and observations of the process are delayed until this sync is complete. */
+  #blockingSync: Sync | null = null;
 
   #machine: Machine | null = null;
   readonly #beside: Machine | undefined;
@@ -96,11 +94,9 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
   }
 
   private openFiles(): NodeFiles {
-    const { copies, project } = this.settings();
-    const copy = copies.get(this.disk) ?? new ProjectCopy();
-    copies.set(this.disk, copy);
-    const log = this.disk.log<FileRecord>(FILES);
-    return new NodeFiles(this.machine, log, copy, project, () => Math.floor(this.host.wallClock() / 1000));
+    const image = () => projectImage(this.settings().project);
+    const storage = this.machine.mount({ durability: 'posix', image }, () => this.host.random());
+    return new NodeFiles(storage, this.machine.epochUs);
   }
 
   private createPort(): Port {
@@ -108,7 +104,7 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
     const { env, project } = this.settings();
     const { env: scenarioEnv, transactions } = this.processOptions;
     const variables = Object.entries({ ...env, ...scenarioEnv });
-    const isBlocked = () => this.#blockedUntil > 0 && !this.#files!.storage.hasSynced(this.#blockedUntil);
+    const isBlocked = () => this.#blockingSync?.isDone === false;
     const observe = (observation: Observation) =>
       isBlocked() ? host.observeWhenDurable!(observation) : host.observe(observation);
     // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
@@ -139,8 +135,8 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
         this.#files ??= this.openFiles();
         return this.#files;
       },
-      blockUntilDurable: () => {
-        this.#blockedUntil = this.disk.log(FILES).length;
+      blockUntil: (sync) => {
+        this.#blockingSync = sync;
       },
       nodesOf: (role) => host.nodesOf(role),
       now: () => host.now(),

@@ -37,8 +37,11 @@ export function withOwnOptions(base: AsyncClass): AsyncClass {
  */
 export function createDriver(Program: AsyncClass, host: Host, machine: Machine): Driver {
   let system: unknown = null;
+  const disk = new NodeDisk(true);
   const own: Record<PropertyKey, unknown> = {
-    disk: new NodeDisk(true),
+    disk,
+    fileStore: (create: Parameters<NodeDisk['mount']>[0]) =>
+      disk.mount(create, { now: () => host.now(), isEnding: () => false }),
     operatingSystem: (create: () => unknown) => (system ??= create()),
   };
   const driverHost = new Proxy(host, {

@@ -1,14 +1,12 @@
-import { FILES, type FileRecord, Storage } from '../../os/fs/storage.js';
-import { WORKING_DIRECTORY } from '../../os/fs/tree.js';
+import { WORKING_DIRECTORY } from '../../os/fs/image.js';
 import { EPOCH_US, Machine } from '../../os/machine.js';
-import type { DiskDamage } from '../../sim/disk/disk-health.js';
 import type { Message, NodeId } from '../../sim/message.js';
-import { type RandomStream, randomStream } from '../../sim/random/random.js';
+import { randomStream } from '../../sim/random/random.js';
 import type { Status } from '../../sim/world.js';
 import { ProgramError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { createDriver, type Driver } from './driver.js';
-import { installedFiles } from './installed-files.js';
+import { rootImage } from './installed-files.js';
 import { type Command, expand, type ServerOptions } from './options.js';
 import type { Resources } from './resources.js';
 import { ServerProcess } from './server-process.js';
@@ -23,7 +21,6 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
   // Reports serialize a node's fields, and these are not plain data.
   #process: ServerProcess | null = null;
   #driver: Driver | null = null;
-  #random: RandomStream | null = null;
   readonly #machine = Machine.of(this.host, EPOCH_US.compiled);
 
   protected abstract get resources(): Resources;
@@ -43,9 +40,10 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     const program = resources.program(path!);
     if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
     const variables = Object.entries({ PWD: HOME, HOME, ...program.variables, HOSTNAME: name, ...env });
-    void this.storage;
+    const random = randomStream(`${this.random()} ${this.random()}`, 'process');
+    machine.mount({ durability: options.fileSystem, image: () => rootImage(host, options, resources) }, random);
     this.#process = new ServerProcess(program, {
-      ...{ name, host, machine, options, random: this.processRandom },
+      ...{ name, host, machine, options, random },
       args: [path!, ...args.map((word) => expand(word, host))],
       variables: variables.map(([key, value]) => `${key}=${expand(value, host)}`),
     });
@@ -53,19 +51,6 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     if (driver === null || !this.hasDriver || this.#process.hasEnded) return;
     this.#driver = createDriver(resources.asyncProgram(driver), host, machine);
     this.#driver.onStart();
-  }
-
-  private get processRandom(): RandomStream {
-    this.#random ??= randomStream(`${this.random()} ${this.random()}`, 'process');
-    return this.#random;
-  }
-
-  private get storage(): Storage {
-    this.machine.storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom, {
-      durability: this.options.fileSystem,
-      installed: installedFiles(this.host, this.options, this.resources),
-    });
-    return this.machine.storage;
   }
 
   private get driver(): Driver | null {
@@ -108,12 +93,6 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
   override onResume(): void {
     this.#process?.onResume();
     super.onResume();
-  }
-
-  /** Files have no checksums of their own, so the server starts and must detect the corruption itself. */
-  override onCorruption({ index }: DiskDamage): void {
-    if (!this.storage.corrupt(index ?? Number.MAX_SAFE_INTEGER))
-      this.host.warn?.('a disk fault corrupted nothing, because the server had no data in files');
   }
 
   override onStop(): void {

@@ -101,7 +101,7 @@ export class ServerProcess {
     if (this.hasEnded) return;
     const { host, log, machine } = this.context;
     log.beginEvent();
-    machine.storage!.beginEvent();
+    machine.storage.beginEvent();
     try {
       const wakesAt = this.guest.run(Math.max(host.now(), this.reachedUs));
       this.context.flush();

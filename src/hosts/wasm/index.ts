@@ -1,8 +1,7 @@
-import { FILES, type FileRecord, Storage } from '../../os/fs/storage.js';
-import { WORKING_DIRECTORY } from '../../os/fs/tree.js';
+import { baseImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
+import { FILES } from '../../os/fs/storage.js';
 import { EPOCH_US, Machine, processIdOf } from '../../os/machine.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { DiskDamage } from '../../sim/disk/disk-health.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Launch } from '../programs/child.js';
 import { programs } from '../programs/index.js';
@@ -40,7 +39,7 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
         machine: Machine.of(this.host, EPOCH_US.compiled),
         log: new LogCapture(),
       };
-      void this.storage;
+      environment.machine.mount({ durability: 'ext4', image: baseImage }, environment.random);
       this.#process = new WasmProcess(name, pool, environment, this.now());
       return this.#process;
     };
@@ -48,13 +47,6 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
     private get processRandom(): () => number {
       this.#random ??= randomStream(`${this.random()} ${this.random()}`, 'process');
       return this.#random;
-    }
-
-    private get storage(): Storage {
-      const cache = Machine.of(this.host, EPOCH_US.compiled);
-      // Do not change the durability model, because stored seeds would then produce different runs.
-      cache.storage ??= new Storage(this.disk.log<FileRecord>(FILES), this.processRandom, { durability: 'ext4' });
-      return cache.storage;
     }
 
     /**
@@ -70,12 +62,6 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
     override onDurable(): void {
       super.onDurable?.();
       if (this.#process?.isSynced) this.writeLine({});
-    }
-
-    /** Files have no checksums of their own, so the program starts and must detect the corruption itself. */
-    override onCorruption({ index }: DiskDamage): void {
-      if (!this.storage.corrupt(index ?? Number.MAX_SAFE_INTEGER))
-        this.host.warn?.('a disk fault corrupted nothing, because the WebAssembly node had no data in files');
     }
   }
 

@@ -1,7 +1,9 @@
+import { textOf } from '../../os/data.js';
+import { type Description, DescriptorTable } from '../../os/descriptors.js';
 import { fail } from '../../os/errno.js';
-import type { Sync } from '../../os/fs/durability.js';
-import { FileSystem, ROOT, sizeOf, textOf } from '../../os/fs/file-system.js';
-import { Directory, type Inode } from '../../os/fs/tree.js';
+import { FileSystem } from '../../os/fs/file-system.js';
+import type { Directory, Inode } from '../../os/fs/inodes.js';
+import { OpenFile } from '../../os/fs/open-file.js';
 import type { Machine } from '../../os/machine.js';
 import type { Host } from '../../sim/node.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
@@ -27,7 +29,7 @@ export interface Environment {
 /** The system call in which a process is suspended. */
 export type Wait =
   | { readonly call: 'poll_oneoff'; readonly untilNs: number; readonly subscriptions: number; readonly length: number }
-  | { readonly call: Exclude<BlockingCall, 'poll_oneoff'>; readonly sync: Sync };
+  | { readonly call: Exclude<BlockingCall, 'poll_oneoff'>; readonly inode: Inode };
 
 /** Thrown through the program to suspend it. It is not an Error, because a stack trace would cost time. */
 export const SUSPEND = {};
@@ -38,9 +40,11 @@ const BOOT_NS = 1e9;
 const [STDIN, STDOUT, STDERR] = [0, 1, 2];
 /** The descriptor of the root directory, which is open from the start. */
 const ROOT_FD = 3;
+const FOLLOWS_LINKS = 1;
+const SET_TIME = { access: 1, accessNow: 2, modification: 4, modificationNow: 8 } as const;
 const WALL_CLOCK = 0;
 const EVENT = { clock: 0, readable: 1 } as const;
-const FILE_TYPE = { characterDevice: 2, directory: 3, regular: 4 } as const;
+const FILE_TYPE = { characterDevice: 2, directory: 3, regular: 4, symlink: 7 } as const;
 const OPEN = { create: 1, directory: 2, exclusive: 4, truncate: 8 } as const;
 const FLAG = { append: 1, dataSync: 2, nonblocking: 4, sync: 16 } as const;
 const RIGHT = { read: 2n, write: 64n } as const;
@@ -64,6 +68,10 @@ export class Wasi {
   protected readonly memory: Memory;
   protected readonly environment: Environment;
   protected readonly files: FileSystem;
+  /** The standard streams are not in the table, which starts at the root directory. */
+  protected readonly descriptors = new DescriptorTable(1024 + ROOT_FD);
+  /** The entries of each open directory, as of when reading it began. */
+  private readonly listings = new WeakMap<OpenFile, readonly (readonly [string, Inode])[]>();
   /** Programs seed generators with the time of day, so nodes that start together must not read the same time. */
   private readonly skewNs: number;
 
@@ -71,8 +79,8 @@ export class Wasi {
     this.memory = memory;
     this.log = environment.log;
     this.environment = environment;
-    this.files = new FileSystem(environment.machine.storage!);
-    this.files.open(ROOT, '', { read: true });
+    this.files = new FileSystem(environment.machine.storage);
+    this.addDescriptor(this.files.open(environment.machine.storage.root, '/', { read: true }));
     this.skewNs = drawIndex(environment.random, 1e6);
   }
 
@@ -105,6 +113,20 @@ export class Wasi {
 
   protected isReady(fd: number, forReading: boolean): boolean {
     return !forReading || fd !== STDIN || this.streams.hasInput;
+  }
+
+  protected addDescriptor(description: Description): number {
+    return this.descriptors.add(description, { lowest: ROOT_FD });
+  }
+
+  protected opened(fd: number): OpenFile {
+    const open = this.descriptors.get(fd);
+    return open instanceof OpenFile ? open : fail('EINVAL');
+  }
+
+  private directory(fd: number): Directory {
+    const { inode } = this.opened(fd);
+    return inode.type === 'directory' ? inode : fail('ENOTDIR');
   }
 
   private suspend(wait: Wait): never {
@@ -201,11 +223,11 @@ export class Wasi {
     const into = this.memory.buffer(vector);
     if (fd === STDIN) this.hasReadInput = true;
     if (fd === STDIN && !this.streams.hasInput) fail('EAGAIN');
-    this.memory.set32(result, fd === STDIN ? this.streams.readInput(into) : this.files.read(fd, into, null));
+    this.memory.set32(result, fd === STDIN ? this.streams.readInput(into) : this.opened(fd).read(into, null));
   }
 
   fd_pread(fd: number, vector: number, _length: number, offset: bigint, result: number): void {
-    this.memory.set32(result, this.files.read(fd, this.memory.buffer(vector), Number(offset)));
+    this.memory.set32(result, this.opened(fd).read(this.memory.buffer(vector), Number(offset)));
   }
 
   fd_write(fd: number, vector: number, _length: number, result: number): void {
@@ -227,9 +249,9 @@ export class Wasi {
     offset: number | null,
     result: number,
   ): void {
-    if (this.wait === null) this.files.write(fd, bytes, offset);
+    if (this.wait === null) this.opened(fd).write(bytes, offset);
     this.memory.set32(result, bytes.length);
-    if (this.files.opened(fd).mode.sync) this.sync(call, fd);
+    if (this.opened(fd).mode.sync) this.sync(call, fd);
   }
 
   fd_sync(fd: number): void {
@@ -238,24 +260,22 @@ export class Wasi {
   }
 
   protected sync(call: Exclude<BlockingCall, 'poll_oneoff'>, fd: number): void {
-    const { path, inode } = this.files.opened(fd);
-    this.environment.machine.storage!.checkRoom();
-    if (this.wait === null) this.suspend({ call, sync: { op: 'sync', path, inode: inode.inode } });
+    if (this.wait === null) this.suspend({ call, inode: this.opened(fd).inode });
     this.wait = null;
   }
 
   fd_seek(fd: number, offset: bigint, whence: number, result: number): void {
     if (fd <= STDERR) fail('ESPIPE');
-    this.memory.set64(result, this.files.seek(fd, Number(offset), whence));
+    this.memory.set64(result, this.opened(fd).seek(Number(offset), whence));
   }
 
   fd_close(fd: number): void {
-    if (fd > STDERR) this.files.close(fd);
+    if (fd > STDERR) this.descriptors.close(fd);
   }
 
   /** Standard input is nonblocking, so that Go parks only the goroutine that reads it. */
   fd_fdstat_get(fd: number, result: number): void {
-    const open = fd <= STDERR ? null : this.files.opened(fd);
+    const open = fd <= STDERR ? null : this.opened(fd);
     const flags = fd === STDIN ? FLAG.nonblocking : open?.mode.append ? FLAG.append : 0;
     this.memory.set32(result, typeOf(open?.inode ?? null) | (flags << 16));
     this.memory.slice(result + 8, 16).fill(255);
@@ -264,11 +284,11 @@ export class Wasi {
   fd_fdstat_set_flags(): void {}
 
   fd_filestat_get(fd: number, result: number): void {
-    this.writeStatus(fd <= STDERR ? null : this.files.opened(fd).inode, result);
+    this.writeStatus(fd <= STDERR ? null : this.opened(fd).inode, result);
   }
 
   fd_filestat_set_size(fd: number, size: bigint): void {
-    this.files.truncate(fd, Number(size));
+    this.opened(fd).truncate(Number(size));
   }
 
   fd_prestat_get(fd: number, result: number): void {
@@ -283,15 +303,20 @@ export class Wasi {
 
   /** The cookie of an entry is its position in a listing that is taken when reading starts. */
   fd_readdir(fd: number, at: number, length: number, cookie: bigint, result: number): void {
-    const open = this.files.opened(fd);
-    if (!(open.inode instanceof Directory)) fail('ENOTDIR');
-    if (cookie === 0n || open.listing === undefined) open.listing = [...open.inode.entries];
+    const open = this.opened(fd);
+    const directory = this.directory(fd);
+    if (cookie === 0n || !this.listings.has(open))
+      this.listings.set(
+        open,
+        directory.names().map((name) => [name, directory.get(name)!]),
+      );
+    const listing = this.listings.get(open)!;
     const entries: Uint8Array[] = [];
-    for (let index = Number(cookie), size = 0; index < open.listing.length && size < length; index += 1) {
-      const [name, inode] = open.listing[index]!;
+    for (let index = Number(cookie), size = 0; index < listing.length && size < length; index += 1) {
+      const [name, inode] = listing[index]!;
       const header = new DataView(new ArrayBuffer(SIZE.directoryEntry));
       header.setUint32(0, index + 1, true);
-      header.setUint32(8, inode.inode, true);
+      header.setUint32(8, inode.number, true);
       header.setUint32(16, name.length, true);
       header.setUint8(20, typeOf(inode));
       entries.push(concat([new Uint8Array(header.buffer), [...name].map((character) => character.charCodeAt(0))]));
@@ -306,7 +331,7 @@ export class Wasi {
 
   path_open(
     base: number,
-    _lookup: number,
+    lookup: number,
     at: number,
     length: number,
     how: number,
@@ -315,7 +340,9 @@ export class Wasi {
     flags: number,
     result: number,
   ): void {
-    const fd = this.files.open(base, this.path(at, length), {
+    this.descriptors.lowestFree(ROOT_FD);
+    const open = this.files.open(this.directory(base), this.path(at, length), {
+      noFollow: (lookup & FOLLOWS_LINKS) === 0,
       create: (how & OPEN.create) !== 0,
       directory: (how & OPEN.directory) !== 0,
       exclusive: (how & OPEN.exclusive) !== 0,
@@ -325,37 +352,66 @@ export class Wasi {
       append: (flags & FLAG.append) !== 0,
       sync: (flags & (FLAG.sync | FLAG.dataSync)) !== 0,
     });
-    this.memory.set32(result, fd);
+    this.memory.set32(result, this.addDescriptor(open));
   }
 
-  path_filestat_get(base: number, _lookup: number, at: number, length: number, result: number): void {
-    this.writeStatus(this.files.lookUp(base, this.path(at, length)), result);
+  path_filestat_get(base: number, lookup: number, at: number, length: number, result: number): void {
+    this.writeStatus(
+      this.files.lookUp(this.directory(base), this.path(at, length), (lookup & FOLLOWS_LINKS) !== 0),
+      result,
+    );
   }
 
   path_create_directory(base: number, at: number, length: number): void {
-    this.files.makeDirectory(base, this.path(at, length));
+    this.files.makeDirectory(this.directory(base), this.path(at, length));
   }
 
   path_remove_directory(base: number, at: number, length: number): void {
-    this.files.removeDirectory(base, this.path(at, length));
+    this.files.removeDirectory(this.directory(base), this.path(at, length));
   }
 
   path_unlink_file(base: number, at: number, length: number): void {
-    this.files.unlink(base, this.path(at, length));
+    this.files.unlink(this.directory(base), this.path(at, length));
   }
 
   path_rename(base: number, at: number, length: number, toBase: number, toAt: number, toLength: number): void {
-    this.files.rename(base, this.path(at, length), toBase, this.path(toAt, toLength));
+    this.files.rename(this.directory(base), this.path(at, length), this.directory(toBase), this.path(toAt, toLength));
   }
 
   path_link(base: number, _: number, at: number, length: number, toBase: number, toAt: number, toLength: number): void {
-    this.files.link(base, this.path(at, length), toBase, this.path(toAt, toLength));
+    this.files.link(this.directory(base), this.path(at, length), this.directory(toBase), this.path(toAt, toLength));
   }
 
-  /** There are no symbolic links. */
-  path_readlink(base: number, at: number, length: number): void {
-    this.files.lookUp(base, this.path(at, length));
-    fail('EINVAL');
+  path_symlink(targetAt: number, targetLength: number, base: number, at: number, length: number): void {
+    this.files.symlink(this.path(targetAt, targetLength), this.directory(base), this.path(at, length));
+  }
+
+  path_readlink(base: number, at: number, length: number, into: number, room: number, result: number): void {
+    const target = this.files.readLink(this.directory(base), this.path(at, length)).slice(0, room);
+    this.memory.bytes.set(
+      Uint8Array.from(target, (character) => character.charCodeAt(0)),
+      into,
+    );
+    this.memory.set32(result, target.length);
+  }
+
+  path_filestat_set_times(
+    base: number,
+    lookup: number,
+    at: number,
+    length: number,
+    accessNs: bigint,
+    modificationNs: bigint,
+    which: number,
+  ): void {
+    const { machine } = this.environment;
+    const inode = this.files.lookUp(this.directory(base), this.path(at, length), (lookup & FOLLOWS_LINKS) !== 0);
+    const timeOf = (ns: bigint, given: number, now: number, before: number) =>
+      which & given ? Number(ns / 1000n) : which & now ? machine.dateUs() : before;
+    machine.storage.setAttributes(inode, {
+      atimeUs: timeOf(accessNs, SET_TIME.access, SET_TIME.accessNow, inode.atimeUs),
+      mtimeUs: timeOf(modificationNs, SET_TIME.modification, SET_TIME.modificationNow, inode.mtimeUs),
+    });
   }
 
   private path(at: number, length: number): string {
@@ -366,14 +422,16 @@ export class Wasi {
   private writeStatus(inode: Inode | null, at: number): void {
     const { memory } = this;
     memory.slice(at, SIZE.fileStatus).fill(0);
-    memory.set64(at + 8, inode?.inode ?? 0);
+    memory.set64(at + 8, inode?.number ?? 0);
     memory.bytes[at + 16] = typeOf(inode);
-    memory.set64(at + 24, 1);
-    memory.set64(at + 32, inode === null ? 0 : sizeOf(inode));
+    memory.set64(at + 24, inode?.links ?? 1);
+    memory.set64(at + 32, inode?.size ?? 0);
+    for (const [index, us] of (inode === null ? [] : [inode.atimeUs, inode.mtimeUs, inode.ctimeUs]).entries())
+      memory.view.setBigUint64(at + 40 + 8 * index, BigInt(Math.round(us)) * 1000n, true);
   }
 }
 
 function typeOf(inode: Inode | null): number {
   if (inode === null) return FILE_TYPE.characterDevice;
-  return inode instanceof Directory ? FILE_TYPE.directory : FILE_TYPE.regular;
+  return inode.type === 'directory' || inode.type === 'symlink' ? FILE_TYPE[inode.type] : FILE_TYPE.regular;
 }

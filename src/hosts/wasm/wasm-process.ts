@@ -34,7 +34,7 @@ export class WasmProcess implements Child {
   exchange(line: string | null): readonly string[] {
     const { streams, log } = this.wasi;
     log.beginEvent();
-    this.environment.machine.storage!.beginEvent();
+    this.environment.machine.storage.beginEvent();
     const message = line === null ? null : this.receive(line);
     if (!this.waitsForDisk || this.isSynced) this.run(message);
     const lines = streams.takeOutput();
@@ -85,7 +85,7 @@ export class WasmProcess implements Child {
 
   private get pendingSync() {
     const { wait } = this.wasi;
-    return wait !== null && wait.call !== 'poll_oneoff' ? wait.sync : null;
+    return wait !== null && wait.call !== 'poll_oneoff' ? wait.inode : null;
   }
 
   get waitsForDisk(): boolean {
@@ -94,15 +94,15 @@ export class WasmProcess implements Child {
 
   /** Hands the sync for which the process waits, if any, to the disk. */
   startSync(): void {
-    const sync = this.pendingSync;
-    if (sync === null || this.isSyncing) return;
+    const inode = this.pendingSync;
+    if (inode === null || this.isSyncing) return;
     this.isSyncing = true;
-    this.environment.machine.storage!.sync(sync);
+    this.environment.machine.storage.sync(inode);
   }
 
   /** Whether the process is blocked in a sync that has completed, so that the next exchange resumes it. */
   get isSynced(): boolean {
-    return this.isSyncing && this.environment.machine.storage!.isDurable;
+    return this.isSyncing && this.environment.machine.storage.isDurable;
   }
 
   stderr(): readonly string[] {

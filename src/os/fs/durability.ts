@@ -1,100 +1,216 @@
 /**
- * Decides which changes to files survive a crash.
- *
- * - Syncing a file makes its own writes durable, but not the writes to other files.
- * - Of the changes that were not synced, each file and each directory keeps a prefix, which is often empty. The last
- *   write of such a prefix may be torn at a sector boundary.
+ * Tracks the changes that are not yet durable, and decides which of them survive a crash. Each change carries what is
+ * needed to undo it, so a crash costs time in proportion to these changes only.
  */
+import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
-import type { Change } from './tree.js';
+import { type DataChange, undoDataChanges } from './file-crash.js';
+import type { Directory, Inode, RegularFile } from './inodes.js';
 
 /**
- * When the creation, renaming or removal of a file becomes durable.
+ * The rules of the file system.
  *
- * - `posix`: when its directory is synced, which is all that fsync(2) promises. Syncing a directory also makes the
- *   creation of that directory and of its ancestors durable.
- * - `ext4`: when any file or directory is synced, because all directory changes share one ordered journal.
+ * - `posix`: a change to a directory is durable when that directory is synced, which is all that fsync(2) promises.
+ *   Syncing a directory also makes the creation of that directory and of its ancestors durable.
+ * - `ext4`: directory changes and truncations share one ordered journal. A sync commits it up to the last change of the
+ *   synced file. A file's data is written before its size, and before a rename by which it replaces another file.
  */
 export type Durability = 'posix' | 'ext4';
 
-export interface Sync {
-  readonly op: 'sync';
-  readonly path: string;
-  readonly inode: number;
+/** Linux writes a page back within dirty_expire_centisecs plus dirty_writeback_centisecs. */
+const WRITEBACK_US = 35_000_000;
+/** The default of ext4's mount option `commit`. */
+const COMMIT_US = 5_000_000;
+
+export interface Step {
+  /** Orders all changes of a node. */
+  readonly sequence: number;
+  readonly timeUs: number;
 }
 
-const SECTOR = 512;
-/** Stands for all directories where an inode number is expected. */
-const JOURNAL = 0;
+/** A change to names, or on ext4 a truncation. */
+export interface Transaction extends Step {
+  isDurable: boolean;
+  /** The transactions that must be durable before this one. */
+  needs: Transaction[];
+  /** The files whose changes up to `sequence` must be durable before this transaction. */
+  flushes: RegularFile[];
+  /** Null for a truncation, which is undone with the file's data. */
+  readonly names: NameChange | null;
+}
 
-/** Returns the changes that survive a crash, in order. */
-export function survivors(
-  records: readonly (Change | Sync)[],
-  durability: Durability,
-  random: RandomStream,
-): readonly Change[] {
-  const kept = records.map((record) => (record.op === 'sync' ? null : record));
-  const unsynced = new Map<number, number[]>();
-  for (const [index, record] of records.entries()) {
-    if (record.op === 'sync') {
-      unsynced.delete(record.inode);
-      unsynced.delete(JOURNAL);
-      continue;
+export interface NameChange {
+  readonly op: 'create' | 'rename' | 'remove';
+  readonly inode: Inode;
+  /** The entries that change, with their earlier values. The last one is the entry that reports name. */
+  readonly entries: readonly { readonly directory: Directory; readonly name: string; readonly before?: Inode }[];
+}
+
+export class Unsynced {
+  private readonly durability: Durability;
+  private data = new Map<RegularFile, DataChange[]>();
+  private transactions: Transaction[] = [];
+  /** The transactions that a sync of each inode has to commit, oldest first. */
+  private touching = new Map<Inode, Transaction[]>();
+  /** The transaction that gave each inode its first name, and the last one that moved a directory. */
+  private readonly creations = new WeakMap<Inode, Transaction>();
+  private lastMove: Transaction | undefined;
+
+  constructor(durability: Durability) {
+    this.durability = durability;
+  }
+
+  addData(file: RegularFile, change: DataChange): void {
+    if (this.durability === 'ext4') {
+      if (change.length === null) change.transaction = this.add(change, null, [file], []);
+      // A write changes the file's times, and so becomes part of the running transaction.
+      else change.after = this.transactions.at(-1);
     }
-    const owner = ownerOf(record, durability);
-    if (!unsynced.has(owner)) unsynced.set(owner, []);
-    unsynced.get(owner)!.push(index);
+    const changes = this.data.get(file);
+    if (changes === undefined) this.data.set(file, [change]);
+    else changes.push(change);
   }
-  for (const indexes of unsynced.values()) {
-    const count = random() < 0.5 ? 0 : 1 + drawIndex(random, indexes.length);
-    for (const index of indexes.slice(count)) kept[index] = null;
-    const last = indexes[count - 1];
-    if (last !== undefined) kept[last] = torn(kept[last]!, random);
+
+  addNames(step: Step, names: NameChange): void {
+    const { op, inode, entries } = names;
+    const replaced = entries.flatMap(({ before }) => before ?? []);
+    const touched = [...entries.map(({ directory }) => directory), ...replaced.filter((each) => each !== inode), inode];
+    const isMove = op === 'rename' && inode.type === 'directory';
+    // Moves stay in order, because a subset of them could form a cycle.
+    const needs = [this.creations.get(inode), isMove ? this.lastMove : undefined];
+    const ordered = touched.filter((each) => each.type === 'directory' && (each !== inode || op === 'remove'));
+    for (const each of ordered) needs.push(this.touching.get(each)?.at(-1), this.creations.get(each));
+    const transaction = this.add(step, names, this.durability === 'ext4' ? touched : ordered, needs);
+    if (op === 'create' && inode.nameCount === 1) this.creations.set(inode, transaction);
+    if (isMove) this.lastMove = transaction;
+    // ext4's default option auto_da_alloc.
+    if (this.durability === 'ext4' && op === 'rename' && inode.type === 'file' && entries[1]!.before !== undefined)
+      transaction.flushes.push(inode);
   }
-  if (durability === 'posix') keepPrerequisites(records, kept);
-  return kept.filter((change) => change !== null);
-}
 
-/** Returns the inode whose sync makes a change durable. A rename belongs to the directory of the new name. */
-function ownerOf(change: Change, durability: Durability): number {
-  const [directory] = directoriesOf(change);
-  if (directory === undefined) return (change as { readonly inode: number }).inode;
-  return durability === 'ext4' ? JOURNAL : directory;
-}
-
-function directoriesOf(change: Change): readonly number[] {
-  return [...('to' in change ? [change.to.directory] : []), ...('from' in change ? [change.from.directory] : [])];
-}
-
-/**
- * Restores the directory changes on which a surviving change depends: the earlier changes to the same directories, and
- * the creation of the directories and files that it refers to.
- */
-function keepPrerequisites(records: readonly (Change | Sync)[], kept: (Change | null)[]): void {
-  const [directories, linked] = [new Set<number>(), new Set<number>()];
-  for (let index = records.length - 1; index >= 0; index -= 1) {
-    const record = records[index]!;
-    if (record.op === 'sync') {
-      directories.add(record.inode);
-      continue;
+  private add(step: Step, names: NameChange | null, touched: readonly Inode[], needs: (Transaction | undefined)[]) {
+    const earlier = this.durability === 'ext4' ? [this.transactions.at(-1)] : needs;
+    const transaction: Transaction = {
+      ...{ sequence: step.sequence, timeUs: step.timeUs, isDurable: false, flushes: [], names },
+      needs: earlier.filter((each): each is Transaction => each?.isDurable === false),
+    };
+    this.transactions.push(transaction);
+    for (const inode of touched) {
+      if (!this.touching.has(inode)) this.touching.set(inode, []);
+      this.touching.get(inode)!.push(transaction);
     }
-    const changed = directoriesOf(record);
-    const isNeeded =
-      changed.some((directory) => directories.has(directory)) ||
-      (record.op === 'mkdir' && directories.has(record.inode)) ||
-      (record.op === 'create' && linked.has(record.inode));
-    if (isNeeded) kept[index] = record;
-    if (kept[index] === null) continue;
-    for (const directory of changed) directories.add(directory);
-    if (record.op === 'link') linked.add(record.inode);
+    return transaction;
+  }
+
+  /** Completes a sync that started at `sequence`. Null syncs everything. */
+  sync(inode: Inode | null, sequence: number, dataOnly: boolean): void {
+    const upTo = (step: Step) => step.sequence <= sequence;
+    if (inode === null) {
+      this.commit(this.transactions.filter(upTo));
+      for (const file of [...this.data.keys()]) this.flush(file, sequence);
+    } else {
+      const needed = [this.touching.get(inode)?.findLast(upTo)];
+      if (inode.type === 'directory') needed.push(this.creations.get(inode));
+      const changes = inode.type === 'file' ? this.flush(inode, sequence) : [];
+      for (const { after, at, length, sizeBefore } of changes)
+        if (!dataOnly || at + (length ?? 0) > sizeBefore) needed.push(after);
+      this.commit(needed);
+    }
+    this.dropDurable();
+  }
+
+  /** Makes durable what Linux would have written in the background by now. */
+  writeBack(nowUs: number): void {
+    const ageUs = this.durability === 'ext4' ? COMMIT_US : WRITEBACK_US;
+    this.commit(this.transactions.filter(({ timeUs }) => timeUs <= nowUs - ageUs));
+    for (const [file, changes] of [...this.data])
+      if (changes[0]!.timeUs <= nowUs - WRITEBACK_US)
+        this.flush(file, changes.findLast(({ timeUs }) => timeUs <= nowUs - WRITEBACK_US)!.sequence);
+    this.dropDurable();
+  }
+
+  private flush(file: RegularFile, sequence: number): readonly DataChange[] {
+    const changes = this.data.get(file) ?? [];
+    const flushed = changes.splice(0, changes.findLastIndex((change) => change.sequence <= sequence) + 1);
+    if (changes.length === 0) this.data.delete(file);
+    return flushed;
+  }
+
+  private commit(transactions: (Transaction | undefined)[]): void {
+    while (transactions.length > 0) {
+      const next = transactions.pop();
+      if (next === undefined || next.isDurable) continue;
+      next.isDurable = true;
+      transactions.push(...next.needs);
+      for (const file of next.flushes) this.flush(file, next.sequence);
+      [next.needs, next.flushes] = [[], []];
+    }
+  }
+
+  private dropDurable(): void {
+    if (!this.transactions[0]?.isDurable && !this.transactions.at(-1)?.isDurable) return;
+    this.transactions = this.transactions.filter(({ isDurable }) => !isDurable);
+    for (const [inode, list] of this.touching) if (list.at(-1)!.isDurable) this.touching.delete(inode);
+  }
+
+  /** Undoes every change from `sequence` on, because the process did not live to make it. */
+  revert(sequence: number): void {
+    for (const [file, changes] of [...this.data]) {
+      const first = changes.findIndex((change) => change.sequence >= sequence);
+      if (first >= 0) undoDataChanges(file, changes.splice(first), null);
+      if (changes.length === 0) this.data.delete(file);
+    }
+    while ((this.transactions.at(-1)?.sequence ?? -1) >= sequence) undoNames(this.transactions.pop()!);
+    for (const [inode, list] of [...this.touching]) {
+      while ((list.at(-1)?.sequence ?? -1) >= sequence) list.pop();
+      if (list.length === 0) this.touching.delete(inode);
+    }
+    if (this.lastMove !== undefined && this.lastMove.sequence >= sequence) this.lastMove = undefined;
+  }
+
+  /**
+   * Undoes the changes that do not survive a crash, and returns them in order.
+   *
+   * @param random null if no change survives
+   */
+  crash(random: RandomStream | null): UndoneChange[] {
+    if (random !== null) this.commit(this.drawSurvivors(random));
+    const lost = this.transactions.filter(({ isDurable }) => !isDurable);
+    const undone: (readonly [number, UndoneChange])[] = [];
+    for (const [file, changes] of this.data) {
+      const isInvisible = file.nameCount === 0 && !this.touching.has(file) && lost.length === 0;
+      const choices = { random, writesDataFirst: this.durability === 'ext4' };
+      if (isInvisible) continue;
+      for (const { sequence, at, length } of undoDataChanges(file, changes, choices)) {
+        const { path, number: inode } = file;
+        const what = length === null ? ({ op: 'truncate' } as const) : ({ op: 'write', at, length } as const);
+        undone.push([sequence, { ...what, path, inode, missingSync: path }]);
+      }
+    }
+    for (const { sequence, names } of lost) {
+      if (names === null) continue;
+      const { directory, name } = names.entries.at(-1)!;
+      undone.push([
+        sequence,
+        { op: names.op, path: directory.pathOf(name), inode: names.inode.number, missingSync: directory.path },
+      ]);
+    }
+    for (const transaction of lost.reverse()) undoNames(transaction);
+    for (const transaction of lost) transaction.isDurable = true;
+    [this.data, this.transactions, this.touching, this.lastMove] = [new Map(), [], new Map(), undefined];
+    return undone.sort(([a], [b]) => a - b).map(([, change]) => change);
+  }
+
+  /** The journal keeps a prefix of its transactions. Without a journal, each directory keeps a prefix of its own. */
+  private drawSurvivors(random: RandomStream): (Transaction | undefined)[] {
+    const lists = this.durability === 'ext4' ? [this.transactions] : [...this.touching.values()];
+    return lists.map((list) => {
+      const pending = list.filter(({ isDurable }) => !isDurable);
+      return random() < 0.25 ? pending.at(-1) : pending[drawIndex(random, pending.length + 1) - 1];
+    });
   }
 }
 
-/** Keeps the first sectors of a write, possibly all of them. */
-function torn(change: Change, random: RandomStream): Change {
-  if (change.op !== 'write') return change;
-  const first = Math.floor(change.at / SECTOR);
-  const sectors = Math.ceil((change.at + change.data.length) / SECTOR) - first;
-  const end = (first + 1 + drawIndex(random, sectors)) * SECTOR;
-  return { ...change, data: change.data.slice(0, end - change.at) };
+function undoNames({ names }: Transaction): void {
+  for (const { directory, name, before } of [...(names?.entries ?? [])].reverse()) directory.set(name, before);
 }

@@ -1,12 +1,13 @@
 /** The limits on the files of one node. */
 export const FILE_LIMITS = {
-  /** The bytes that a node may write to files in one run. */
-  written: 64 * 2 ** 20,
-  /** The writes, syncs and directory changes that a node may make in one run. */
-  changes: 500_000,
+  /** The bytes that a node may write without a sync or a wait. */
+  bytesAtOnce: 2 ** 30,
   /** The writes and directory changes that a program may make without a sync or a wait. */
   changesAtOnce: 50_000,
+  /** The changes that a node may make without any sync. */
+  unsyncedChanges: 5_000_000,
   /** The size of one file, including holes. */
-  size: 2 ** 30,
-  open: 1024,
+  size: 2 ** 40,
+  /** The size of a file in the project that an async program reads. */
+  projectFile: 64 * 2 ** 20,
 } as const;

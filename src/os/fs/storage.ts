@@ -1,138 +1,396 @@
 /**
- * Keeps a node's files on its simulated disk, as a log of changes. One Storage lasts until the node crashes, and acts as
- * its page cache.
- *
- * The disk first discards the records that it had not persisted, as it does for any log. A sync persists the whole log,
- * but should protect only the synced file, so recovery then drops further records.
+ * The files of one node, for the whole run. Every change is also a record in the journal of the node's disk, which times
+ * the syncs and shows the change in traces.
  */
-import type { Log } from '../../sim/disk/disk-types.js';
+import type { DiskDamage } from '../../sim/disk/disk-health.js';
+import type { DiskDevice, FileStore, UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream, randomStream } from '../../sim/random/random.js';
+import { textOf } from '../data.js';
 import { LimitExceeded } from '../errno.js';
-import { type Durability, type Sync, survivors } from './durability.js';
+import { type Durability, type NameChange, type Step, Unsynced } from './durability.js';
+import { type DirectoryImage, type Image, PAGE_BYTES } from './image.js';
+import { Directory, type Inode, imageOf, RegularFile, SpecialFile, SymbolicLink } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
-import { type Change, FIRST_INODE, FileTree } from './tree.js';
 
-/**
- * The first record after each crash. Its seed selects the unsynced changes that will survive the next crash. The seed
- * is stored so that every later recovery reaches the same result.
- */
-interface Start {
-  readonly op: 'start';
-  readonly seed: number;
+/** The name under which traces and triggers know the changes to files. */
+export const FILES = 'files';
+
+/** A change as traces show it. Paths and data have one character per byte. */
+export type FileRecord =
+  | { readonly op: 'start'; readonly seed: number }
+  | ({ readonly path: string; readonly inode: number } & (
+      | { readonly op: 'write'; readonly at: number; readonly data: string }
+      | { readonly op: 'truncate'; readonly size: number }
+      | { readonly op: 'create' | 'mkdir' | 'link' | 'remove' | 'sync' }
+      | { readonly op: 'rename'; readonly newPath: string }
+    ));
+
+export interface Sync {
+  readonly isDone: boolean;
+  readonly error: 'EIO' | null;
 }
 
-export type FileRecord = Change | Sync | Start;
-
-/** The name of the log on the simulated disk. */
-export const FILES = 'files';
+interface StartedSync {
+  /** The number of the sync's record in the journal. */
+  record: number;
+  readonly sequence: number;
+  readonly inode: Inode | null;
+  readonly dataOnly: boolean;
+  readonly blocks: boolean;
+}
 
 export interface StorageOptions {
   readonly durability: Durability;
-  /** The files that exist before the run, by absolute path, with one character per byte. */
-  readonly installed?: Readonly<Record<string, string>>;
+  /** Returns the files that exist before the run. */
+  image(): DirectoryImage;
+  /** The time of files whose image has none. */
+  readonly epochUs: number;
 }
 
-export class Storage {
-  readonly tree = new FileTree();
-  /** Called after each change, so that memory mappings can follow it. */
-  onChange: ((change: Change) => void) | null = null;
-  private readonly log: Log<FileRecord>;
-  private readonly random: RandomStream;
-  private hasStarted = false;
-  private written = 0;
-  private changesInEvent = 0;
+/** What the storage takes from the running process. */
+export interface StorageUser {
+  /** Only the first change after each boot draws a number, so reading a file does not affect the run. */
+  random(): number;
+  dateUs(): number;
+}
 
-  /** Recovers the files that earlier crashes left on the disk. */
-  constructor(log: Log<FileRecord>, random: RandomStream, { durability, installed = {} }: StorageOptions) {
-    this.log = log;
-    this.random = random;
-    for (const [path, data] of Object.entries(installed)) this.tree.install(path, data);
-    const boots: { readonly seed: number; readonly records: (Change | Sync)[] }[] = [];
-    for (const record of log.slice(1, log.length)) {
-      if (record.op === 'start') boots.push({ seed: record.seed, records: [] });
-      else boots.at(-1)!.records.push(record);
-      if (record.op === 'write') this.written += record.data.length;
+type Attributes = Partial<Pick<Inode, 'mode' | 'uid' | 'gid' | 'atimeUs' | 'mtimeUs'>>;
+type Entry = { readonly directory: Directory; readonly name: string };
+
+const FIRST_INODE = 4;
+/** The inodes of an image have numbers that start at this value. */
+const FIRST_INSTALLED = 2 ** 30;
+const DAY_US = 86_400_000_000;
+const WRITEBACK_INTERVAL_US = 1_000_000;
+
+export class Storage implements FileStore {
+  readonly name = FILES;
+  root!: Directory;
+  user!: StorageUser;
+  discardedRecords = 0;
+  private readonly device: DiskDevice;
+  private readonly options: StorageOptions;
+  private unsynced!: Unsynced;
+  private installed = new Map<Image, Inode>();
+  private volatileRoots: Directory[] = [];
+  private nextInstalled = FIRST_INSTALLED;
+  private sequence = 0;
+  /** Chooses what the next crash keeps. Null until the first change after a boot. */
+  private seed: number | null = null;
+  private syncs: StartedSync[] = [];
+  private lastRecord = 0;
+  /** The first change that a process made after a fault had ended it. */
+  private firstUnreal: number | null = null;
+  /** The last write to each file, oldest first. */
+  private readonly lastWrites = new Map<RegularFile, { readonly at: number; readonly length: number }>();
+  private readonly mapped = new Set<RegularFile>();
+  private isCollecting = false;
+  private nextWritebackUs = 0;
+  private readonly inEvent = { changes: 0, bytes: 0 };
+
+  constructor(device: DiskDevice, options: StorageOptions) {
+    this.device = device;
+    this.options = options;
+    this.replace(undefined);
+  }
+
+  // --- Contents ---
+
+  read(file: RegularFile, at: number, into: Uint8Array): number {
+    this.collect(file);
+    // Linux's default mount option, relatime.
+    const nowUs = this.user.dateUs();
+    if (file.atimeUs <= Math.max(file.mtimeUs, file.ctimeUs, nowUs - DAY_US)) file.atimeUs = nowUs;
+    return file.read(at, into);
+  }
+
+  write(file: RegularFile, at: number, bytes: Uint8Array): void {
+    const { length } = bytes;
+    if (length === 0) return;
+    this.collect(file);
+    const step = this.begin(length);
+    const [sizeBefore, before] = [file.size, at < file.size ? [[at, file.slice(at, length)] as const] : []];
+    file.write(at, bytes);
+    this.touch(file, at, at + length);
+    if (file.isVolatile) return;
+    this.unsynced.addData(file, { ...step, at, length, sizeBefore, before });
+    this.lastWrites.delete(file);
+    this.lastWrites.set(file, { at, length });
+    this.record(() => ({ op: 'write', path: file.path, inode: file.number, at, data: textOf(bytes) }));
+  }
+
+  resize(file: RegularFile, size: number): void {
+    this.collect(file);
+    const sizeBefore = file.size;
+    const step = size === sizeBefore ? null : this.begin();
+    const before = file.resize(size);
+    this.touch(file, Math.min(size, sizeBefore), Math.max(size, sizeBefore));
+    if (step === null || file.isVolatile) return;
+    this.unsynced.addData(file, { ...step, at: size, length: null, sizeBefore, before });
+    this.record(() => ({ op: 'truncate', path: file.path, inode: file.number, size }));
+  }
+
+  /** Writes the pages of a mapping that differ from the file. Bytes beyond the end of the file are ignored. */
+  store(file: RegularFile, at: number, bytes: Uint8Array): void {
+    const page = new Uint8Array(PAGE_BYTES);
+    for (let done = 0; done < Math.min(bytes.length, file.size - at); done += PAGE_BYTES) {
+      const stored = bytes.subarray(done, done + file.read(at + done, page));
+      if (stored.some((byte, index) => byte !== page[index])) this.write(file, at + done, stored);
     }
-    for (const { seed, records } of boots) {
-      for (const change of survivors(records, durability, randomStream(String(seed), FILES))) this.tree.apply(change);
+  }
+
+  /** Notes that a file may be mapped, so that its mappings are collected when the process ends. */
+  noteOpen(file: RegularFile): void {
+    this.mapped.add(file);
+  }
+
+  noteClosed(file: RegularFile): void {
+    if (file.mappings.size === 0 && file.nameCount === 0) this.mapped.delete(file);
+  }
+
+  private collect(file: RegularFile): void {
+    if (file.mappings.size === 0 || this.isCollecting) return;
+    this.isCollecting = true;
+    try {
+      for (const mapping of file.mappings) mapping.collect?.();
+    } finally {
+      this.isCollecting = false;
     }
   }
 
-  /** An inode number that no earlier record has used. */
-  get nextInode(): number {
-    return FIRST_INODE + this.log.length + (this.hasStarted ? 0 : 1);
+  private touch(inode: Inode, from = 0, to = 0): void {
+    inode.mtimeUs = inode.ctimeUs = this.user.dateUs();
+    if (inode.type === 'file' && from < to) for (const mapping of inode.mappings) mapping.follow(from, to);
   }
 
-  beginEvent(): void {
-    this.changesInEvent = 0;
+  /** Attributes are durable at once. */
+  setAttributes(inode: Inode, attributes: Attributes): void {
+    Object.assign(inode, attributes, { ctimeUs: this.user.dateUs() });
   }
 
-  /** @throws LimitExceeded if the node has exceeded a limit */
-  change(change: Change): void {
-    if (change.op === 'write') this.written += change.data.length;
-    if (this.written > FILE_LIMITS.written)
-      throw new LimitExceeded(`wrote more than ${FILE_LIMITS.written / 2 ** 20} MB to files in one run`);
-    this.changesInEvent += 1;
-    if (this.changesInEvent > FILE_LIMITS.changesAtOnce)
-      throw new LimitExceeded(`made more than ${FILE_LIMITS.changesAtOnce} file changes without blocking`);
-    this.checkRoom();
-    this.start();
-    this.log.appendUnforced(change);
-    this.tree.apply(change);
-    this.onChange?.(change);
+  // --- Names. `FileSystem` checks that these changes are valid. ---
+
+  create(entry: Entry, image: Image): Inode {
+    const step = this.begin();
+    const inode = this.inodeOf(FIRST_INODE + step.sequence - 1, image, this.user.dateUs());
+    const op = image.type === 'directory' ? 'mkdir' : 'create';
+    this.changeNames(step, 'create', inode, [[entry, inode]], () => ({ op, path: inode.path, inode: inode.number }));
+    return inode;
   }
 
-  /** @throws LimitExceeded if the log may not grow */
-  checkRoom(): void {
-    if (this.log.length >= FILE_LIMITS.changes)
-      throw new LimitExceeded(`made more than ${FILE_LIMITS.changes} file changes and syncs in one run`);
+  link(entry: Entry, inode: Inode): void {
+    this.changeNames(this.begin(), 'create', inode, [[entry, inode]], () => ({
+      op: 'link',
+      path: inode.path,
+      inode: inode.number,
+    }));
   }
 
-  /** Starts a sync, and returns a number for `hasSynced`. */
-  sync(sync: Sync): number {
-    this.start();
-    this.log.append(sync);
-    return this.log.length;
+  remove(entry: Entry, inode: Inode): void {
+    const path = entry.directory.pathOf(entry.name);
+    this.changeNames(this.begin(), 'remove', inode, [[entry, undefined]], () => ({
+      op: 'remove',
+      path,
+      inode: inode.number,
+    }));
   }
 
-  hasSynced(sync: number): boolean {
-    return this.log.durableLength >= sync;
+  rename(from: Entry, to: Entry, inode: Inode): void {
+    const path = from.directory.pathOf(from.name);
+    const record = (): FileRecord => ({ op: 'rename', path, newPath: inode.path, inode: inode.number });
+    this.changeNames(
+      this.begin(),
+      'rename',
+      inode,
+      [
+        [from, undefined],
+        [to, inode],
+      ],
+      record,
+    );
+  }
+
+  private changeNames(
+    step: Step,
+    op: NameChange['op'],
+    inode: Inode,
+    changes: readonly (readonly [Entry, Inode | undefined])[],
+    record: () => FileRecord,
+  ): void {
+    const entries = changes.map(([{ directory, name }, after]) => {
+      const before = directory.get(name);
+      directory.set(name, after);
+      this.touch(directory);
+      if (before?.type === 'file' && before !== after && op === 'remove' && before.nameCount === 0)
+        this.lastWrites.delete(before);
+      return { directory, name, ...(before && { before }) };
+    });
+    inode.ctimeUs = this.user.dateUs();
+    if (entries[0]!.directory.isVolatile) return;
+    this.unsynced.addNames(step, { op, inode, entries });
+    this.record(record);
+  }
+
+  private inodeOf(number: number, image: Image, nowUs: number): Inode {
+    if (image.type === 'file') return new RegularFile(number, image, nowUs);
+    if (image.type === 'symlink') return new SymbolicLink(number, image, nowUs);
+    if (image.type !== 'directory') return new SpecialFile(number, image, nowUs);
+    const directory = new Directory(number, image, nowUs, (inner) => this.load(inner));
+    if (image.isVolatile) this.volatileRoots.push(directory);
+    return directory;
+  }
+
+  private load(image: Image): Inode {
+    const inode = this.installed.get(image) ?? this.inodeOf(this.nextInstalled++, image, this.options.epochUs);
+    if (image.type !== 'directory') this.installed.set(image, inode);
+    return inode;
+  }
+
+  // --- Syncs ---
+
+  /**
+   * Starts a sync of a file, of a directory or, with null, of everything.
+   *
+   * @param options `blocks` says that the caller continues at once, but would in reality have waited for the sync
+   */
+  sync(inode: Inode | null, { dataOnly = false, blocks = false } = {}): Sync {
+    for (const file of inode === null ? this.mapped : inode.type === 'file' ? [inode] : []) this.collect(file);
+    if (inode?.isVolatile) return { isDone: true, error: null };
+    const { journal } = this.device;
+    const { sequence } = this.begin();
+    const record = this.firstUnreal === null ? journal.written + 1 : Number.POSITIVE_INFINITY;
+    const sync = { record, sequence, inode, dataOnly, blocks };
+    this.syncs = [...this.syncs.filter((each) => each.record > journal.durable), sync];
+    this.record(() => ({ op: 'sync', path: inode?.path ?? '/', inode: inode?.number ?? 0 }), sync);
+    return {
+      error: null,
+      get isDone() {
+        return journal.durable >= record;
+      },
+    };
+  }
+
+  /** Whether the disk has completed every sync, and nothing has changed since. */
+  get isDurable(): boolean {
+    return this.device.journal.durable >= this.lastRecord;
   }
 
   /** Whether anything has been written or synced since the last crash. */
   get isUsed(): boolean {
-    return this.hasStarted;
+    return this.seed !== null;
   }
 
-  get isDurable(): boolean {
-    return this.log.durableLength === this.log.length;
+  beginEvent(): void {
+    this.inEvent.changes = this.inEvent.bytes = 0;
   }
 
-  /**
-   * Flips one bit in the data of a write to a file that still exists. It chooses the last such write at or before
-   * `index`, or else the first one after `index`.
-   *
-   * @returns false if no file has any data
-   */
-  corrupt(index: number): boolean {
-    const existing = new Set(this.tree.paths().map(([, file]) => file.inode));
-    const isLive = (record: FileRecord): record is Extract<Change, { op: 'write' }> =>
-      record.op === 'write' && existing.has(record.inode) && record.at < this.tree.file(record.inode)!.size;
-    const write = this.log.slice(1, index).findLast(isLive) ?? this.log.slice(1, this.log.length).find(isLive);
-    if (write === undefined) return false;
-    const { path, inode } = write;
-    const file = this.tree.file(inode)!;
-    const at = write.at + drawIndex(this.random, Math.min(write.data.length, file.size - write.at));
-    const byte = new Uint8Array(1);
-    file.read(at, byte);
-    const data = String.fromCharCode(byte[0]! ^ (1 << drawIndex(this.random, 8)));
-    this.change({ op: 'write', path, inode, at, data });
-    this.sync({ op: 'sync', path, inode });
-    return true;
+  /** @throws LimitExceeded if the node has exceeded a limit */
+  private begin(bytes = 0): Step {
+    const { device, inEvent } = this;
+    inEvent.changes += 1;
+    inEvent.bytes += bytes;
+    if (inEvent.bytes > FILE_LIMITS.bytesAtOnce)
+      throw new LimitExceeded(`wrote more than ${FILE_LIMITS.bytesAtOnce / 2 ** 20} MB to files without blocking`);
+    if (inEvent.changes > FILE_LIMITS.changesAtOnce)
+      throw new LimitExceeded(`made more than ${FILE_LIMITS.changesAtOnce} file changes without blocking`);
+    if (device.journal.unsynced > FILE_LIMITS.unsyncedChanges)
+      throw new LimitExceeded(`made more than ${FILE_LIMITS.unsyncedChanges} file changes without a sync`);
+    if (device.isEnding()) this.firstUnreal ??= this.sequence + 1;
+    if (this.seed === null) {
+      const seed = drawIndex(() => this.user.random(), 2 ** 31);
+      this.seed = seed;
+      this.sequence += 1;
+      this.record(() => ({ op: 'start', seed }));
+    }
+    const timeUs = device.now();
+    if (timeUs >= this.nextWritebackUs) this.writeBack();
+    return { sequence: ++this.sequence, timeUs };
   }
 
-  private start(): void {
-    if (!this.hasStarted) this.log.appendUnforced({ op: 'start', seed: drawIndex(this.random, 2 ** 31) });
-    this.hasStarted = true;
+  private record(describe: () => FileRecord, sync: StartedSync | null = null): void {
+    if (this.firstUnreal !== null) return;
+    const { journal } = this.device;
+    const record = journal.strict === null && journal.watcher === null ? null : describe();
+    journal.strict?.(record);
+    journal.record(this, sync, sync !== null);
+    this.lastRecord = journal.written;
+    journal.watcher?.appended(FILES, this.sequence, record, sync !== null);
+  }
+
+  // --- Events of the disk ---
+
+  settle(data: unknown): void {
+    const sync = data as StartedSync | null;
+    if (sync !== null) this.unsynced.sync(sync.inode, sync.sequence, sync.dataOnly);
+  }
+
+  undo(): void {
+    this.discardedRecords += 1;
+  }
+
+  recovered(): void {
+    this.syncs = [];
+    this.lastRecord = 0;
+  }
+
+  writeBack(): void {
+    const { health, journal } = this.device;
+    this.nextWritebackUs = this.device.now() + WRITEBACK_INTERVAL_US;
+    if (health.stalls === 0 && !health.isBroken && !journal.isLying) this.unsynced.writeBack(this.device.now());
+  }
+
+  endProcess(): void {
+    this.beginEvent();
+    for (const file of this.mapped) {
+      this.collect(file);
+      file.mappings.clear();
+    }
+    this.mapped.clear();
+    if (this.firstUnreal !== null) this.unsynced.revert(this.firstUnreal);
+    this.firstUnreal = null;
+  }
+
+  crash(kept: number, isTorn: boolean): readonly UndoneChange[] {
+    const { journal } = this.device;
+    for (const directory of this.volatileRoots) directory.reset();
+    if (this.seed === null) return [];
+    const random = randomStream(String(this.seed), FILES);
+    this.seed = null;
+    this.writeBack();
+    const outcome = isTorn ? 'some' : (['none', 'all', 'some', 'some', 'some', 'some'] as const)[drawIndex(random, 6)];
+    if (outcome === 'all' && !journal.isLying) this.unsynced.sync(null, this.sequence, false);
+    // What a program does after a blocking sync has happened only if that sync has completed.
+    for (const sync of this.syncs.filter(({ record }) => record > journal.durable)) {
+      const completes = sync.record <= journal.durable + kept || (sync.blocks && outcome === 'some' && random() < 0.5);
+      if (completes && !journal.isLying) this.settle(sync);
+      else if (sync.blocks) {
+        this.unsynced.revert(sync.sequence);
+        break;
+      }
+    }
+    return this.unsynced.crash(outcome === 'none' ? null : random);
+  }
+
+  corrupt(where: 'tail' | 'random', random: RandomStream): DiskDamage | null {
+    const files = [...this.lastWrites].filter(([file, { at }]) => file.nameCount > 0 && at < file.size);
+    if (files.length === 0) return null;
+    const [file, { at, length }] = files.at(where === 'tail' ? -1 : drawIndex(random, files.length))!;
+    const [from, to] = [where === 'tail' ? at : 0, Math.min(file.size, at + length)];
+    const offset = from + drawIndex(random, to - from);
+    file.write(offset, Uint8Array.of(file.slice(offset, 1)[0]! ^ (1 << drawIndex(random, 8))));
+    for (const mapping of file.mappings) mapping.follow(offset, offset + 1);
+    return { file: file.path, index: offset };
+  }
+
+  copy(): unknown {
+    return imageOf(this.root);
+  }
+
+  replace(copy: unknown): void {
+    this.unsynced = new Unsynced(this.options.durability);
+    [this.installed, this.volatileRoots] = [new Map(), []];
+    this.lastWrites.clear();
+    this.root = this.inodeOf(1, (copy as Image | undefined) ?? this.options.image(), this.options.epochUs) as Directory;
+    this.root.nameCount = 1;
   }
 }

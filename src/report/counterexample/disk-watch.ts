@@ -1,10 +1,12 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
-import { printable } from '../terminal/text.js';
 import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
-import { fileRecordOf, pathInWords } from './file-records.js';
+import { fileRecordOf, undoneIn, undoneInWords } from './file-records.js';
 import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
+
+/** The number of lost changes to files that a crash lists. */
+const MOST_FILES = 6;
 
 /**
  * Tracks the disks of a recorded run: which writes are not yet durable, which writes are lost in a crash, and which
@@ -45,7 +47,7 @@ export class DiskWatch {
     if (row.node === null) return null;
     if (DISK_WRITES.has(row.kind)) this.write(row.node, row);
     else if (row.kind === 'durable') this.sync(row.node, Number(row.writes));
-    else if (row.kind === 'crash') return this.crash(row.node, Number(row.lostWrites ?? 0));
+    else if (row.kind === 'crash') return this.describeCrash(row.node, row);
     else if (row.kind === 'restart') return this.found(row.node);
     return null;
   }
@@ -80,6 +82,21 @@ export class DiskWatch {
     this.durable.set(node, cells.set(String(row.name), row.value));
   }
 
+  private describeCrash(node: string, row: TraceRow): string | null {
+    const undone = undoneIn(row);
+    this.pending.set(
+      node,
+      this.pendingOf(node).filter(({ name, entry }) => fileRecordOf(name, entry) === null),
+    );
+    const writes = this.crash(node, Number(row.lostWrites ?? 0) - undone.length);
+    const files = [...new Set(undone.map(undoneInWords))];
+    const shown =
+      files.length > MOST_FILES ? [...files.slice(0, MOST_FILES), `${files.length - MOST_FILES} more`] : files;
+    return writes === null && shown.length === 0
+      ? null
+      : `lost: ${[...(writes === null ? [] : [writes]), ...shown].join(', ')}`;
+  }
+
   /**
    * Describes the writes that were lost in a crash. Returns null for a torn write, because the trace then records only
    * the number of lost writes.
@@ -90,7 +107,7 @@ export class DiskWatch {
     for (const row of pending.slice(0, Math.max(0, pending.length - lost))) this.settle(node, row);
     if (lost === 0 || pending.length !== lost) return null;
     for (const row of pending) this.lost.add(row);
-    return `lost: ${describe(pending, this.format)}`;
+    return describe(pending, this.format);
   }
 
   private found(node: string): string | null {
@@ -112,10 +129,7 @@ function describe(rows: readonly TraceRow[], format: (value: unknown) => string)
   for (const row of rows) {
     const name = String(row.name);
     const key = keyChangeOf(row)?.variable;
-    const file = fileRecordOf(name, row.entry);
     if (key !== undefined) cells.set(key, format(key));
-    else if (file?.op === 'start') continue;
-    else if (typeof file?.path === 'string') cells.set(file.path, `changes to ${printable(pathInWords(file.path))}`);
     else if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
     else if (row.kind === 'append') appended.set(name, [...(appended.get(name) ?? []), Number(row.index)]);
     else others++;

@@ -1,5 +1,7 @@
 import type { FileRecord } from '../../os/fs/storage.js';
-import { plural } from '../terminal/text.js';
+import type { TraceRow } from '../../runner/result.js';
+import type { UndoneChange } from '../../sim/disk/file-store.js';
+import { plural, printable } from '../terminal/text.js';
 
 /** Returns the entry as a file record if it belongs to the log that stores a node's files, and null otherwise. */
 export function fileRecordOf(log: unknown, entry: unknown): FileRecord | null {
@@ -37,4 +39,23 @@ export function fileRecordInWords(log: unknown, entry: unknown): string | null {
     default:
       return null;
   }
+}
+
+/** Returns the changes to files that a crash has undone. */
+export function undoneIn(row: TraceRow): readonly UndoneChange[] {
+  return Array.isArray(row.undone) ? row.undone : [];
+}
+
+const UNDONE = {
+  write: 'writes to',
+  truncate: 'the truncation of',
+  create: 'the creation of',
+  rename: 'the rename to',
+  remove: 'the removal of',
+} as const;
+
+/** Describes a lost change, as in `the creation of /home/journal (/home was not synced)`. */
+export function undoneInWords({ op, path, missingSync }: UndoneChange): string {
+  const unsynced = missingSync === path ? 'not synced' : `${pathInWords(missingSync)} was not synced`;
+  return printable(`${UNDONE[op]} ${pathInWords(path)} (${unsynced})`);
 }

@@ -144,6 +144,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
   'console:output': (row) => say('›', 'plain', printable(String(row.text))),
   crash: (row) => {
     if (row.exited === true) return say('■', 'plain', 'exits');
+    if (row.killed === true && !row.lostWrites) return say('✖', 'bad', 'is killed');
     const lost = Number(row.lostWrites ?? 0);
     return say('✖', 'bad', 'crashes', lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);
   },

@@ -1,6 +1,6 @@
 import type { TraceRow } from '../../runner/result.js';
 import { changeOf, DISK_WRITES } from '../counterexample/disk-changes.js';
-import { fileRecordOf } from '../counterexample/file-records.js';
+import { fileRecordOf, undoneIn } from '../counterexample/file-records.js';
 import { valueInWords } from '../counterexample/states.js';
 import { holds, type Sought } from './holds.js';
 
@@ -34,7 +34,7 @@ export class Copies {
    */
   follow(row: TraceRow, isWritten: boolean): void {
     if (row.kind === 'durable') this.unsynced.splice(0, Number(row.writes));
-    else if (row.kind === 'crash') this.crash(Number(row.lostWrites ?? 0));
+    else if (row.kind === 'crash') this.crash(Number(row.lostWrites ?? 0) - undoneIn(row).length);
     else if (DISK_WRITES.has(row.kind)) {
       this.unsynced.push(this.holders);
       if (isWritten && fileRecordOf(row.name, row.entry) === null) this.write(row);

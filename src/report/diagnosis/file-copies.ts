@@ -1,7 +1,7 @@
 import type { FileRecord } from '../../os/fs/storage.js';
 import type { TraceRow } from '../../runner/result.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
-import { fileRecordInWords, fileRecordOf } from '../counterexample/file-records.js';
+import { fileRecordInWords, fileRecordOf, undoneIn, undoneInWords } from '../counterexample/file-records.js';
 import { holds, type Sought } from './holds.js';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
@@ -38,7 +38,7 @@ export class FileCopies {
   }
 
   follow(row: TraceRow, isWritten: boolean): readonly FileEvent[] {
-    if (row.kind === 'crash') return this.crash();
+    if (row.kind === 'crash') return this.crash(row);
     if (row.kind === 'durable') {
       for (const inode of this.unsynced.splice(0, Number(row.writes))) if (inode !== null) this.synced.add(inode);
     }
@@ -60,20 +60,23 @@ export class FileCopies {
     return lost.length === 0 ? [] : [{ effect: 'loses', text: `loses it: ${text}` }];
   }
 
-  /**
-   * Returns one event for each copy that was unsynced at a crash. The trace does not show which unsynced changes
-   * survive, so each event states only that the sync was missing.
-   */
-  private crash(): readonly FileEvent[] {
-    const exposed = [...this.copies.values()].filter(({ inode }) => !this.synced.has(inode));
-    for (const { inode } of exposed) this.copies.delete(inode);
+  /** Returns one event for each copy that the crash has undone. */
+  private crash(row: TraceRow): readonly FileEvent[] {
+    const events: FileEvent[] = [];
+    for (const change of undoneIn(row)) {
+      const copy = this.copies.get(change.inode);
+      if (copy === undefined || !(change.op === 'create' || (change.op === 'write' && change.at === copy.at))) continue;
+      this.copies.delete(change.inode);
+      this.synced.delete(change.inode);
+      events.push({ effect: 'loses', text: `crashes and loses ${undoneInWords(change)}` });
+    }
     this.unsynced = [];
-    return exposed.map(({ path }) => ({ effect: 'loses', text: `crashes before it has synced ${path}` }));
+    return events;
   }
 }
 
-function destroys(record: FileRecord, { inode, path, at, data }: Write): boolean {
-  if (record.op === 'remove') return record.path === path;
+function destroys(record: FileRecord, { inode, at, data }: Write): boolean {
+  if (record.op === 'remove') return record.inode === inode;
   if (record.op === 'truncate') return record.inode === inode && record.size <= at;
   if (record.op !== 'write' || record.inode !== inode) return false;
   return record.at <= at && record.at + record.data.length >= at + data.length;

@@ -1,6 +1,7 @@
 import { drawIndex, type RandomStream } from '../random/random.js';
 import { type DiskDamage, DiskHealth } from './disk-health.js';
 import type { Cell, Disk, DiskMap, Log } from './disk-types.js';
+import type { DiskDevice, FileStore } from './file-store.js';
 import { Journal, type StoredHandle } from './journal.js';
 import { StoredCell } from './stored-cell.js';
 import { StoredLog } from './stored-log.js';
@@ -15,6 +16,7 @@ export class NodeDisk implements Disk {
   readonly files: StoredHandle[] = [];
   /** The files that track how much of their content a sync covers. */
   readonly synced: StoredHandle[] = [];
+  fileStore: FileStore | null = null;
 
   constructor(instant: boolean) {
     this.journal = new Journal(instant);
@@ -34,6 +36,14 @@ export class NodeDisk implements Disk {
 
   map<Value, Key extends string | number = string>(name: string): DiskMap<Value, Key> {
     return this.known(name, StoredMap<Value, Key>) ?? this.add(new StoredMap<Value, Key>(this.journal, name));
+  }
+
+  mount<Store extends FileStore>(
+    create: (device: DiskDevice) => Store,
+    node: Pick<DiskDevice, 'now' | 'isEnding'>,
+  ): Store {
+    this.fileStore ??= this.add(create({ ...node, journal: this.journal, health: this.health }));
+    return this.fileStore as Store;
   }
 
   /** Looks up a file by name, for properties and reports that do not know its kind. */
@@ -65,6 +75,7 @@ export class NodeDisk implements Disk {
   /** Corrupts either the last record of a log or a random record. */
   flipBits(where: 'tail' | 'random', random: RandomStream): DiskDamage | null {
     const records = this.files.flatMap((file): DiskDamage[] => {
+      if (file === this.fileStore) return [];
       if (!(file instanceof StoredLog)) return where === 'tail' ? [] : [{ file: file.name, index: null }];
       if (where === 'tail') return file.length < file.firstIndex ? [] : [{ file: file.name, index: file.length }];
       const length = file.length - file.firstIndex + 1;

@@ -1,3 +1,4 @@
+import type { UndoneChange } from '../disk/file-store.js';
 import type { NodeId } from '../message.js';
 
 /**
@@ -64,7 +65,14 @@ export interface Observations {
    * The process crashed and lost its volatile state, along with `lostWrites` unsynced writes. `exited` is set if the
    * process ended on its own.
    */
-  crash: { readonly lostWrites: number; readonly exited?: true };
+  crash: {
+    readonly lostWrites: number;
+    readonly exited?: true;
+    /** Set if a `kill` fault ended a program, and its machine kept running. */
+    readonly killed?: true;
+    /** The changes to files that the crash undid. `lostWrites` includes them. */
+    readonly undone?: readonly UndoneChange[];
+  };
   /** A disk record failed its checksum. The node stays down unless it implements `onCorruption`. */
   corruption: { readonly file: string; readonly index: number | null };
   /** A write or sync failed, which terminates the process. */

@@ -1,5 +1,6 @@
 import type { Core } from '../core.js';
 import type { DiskDamage } from '../disk/disk-health.js';
+import type { UndoneChange } from '../disk/file-store.js';
 import { Fifo } from '../events/fifo.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
 import type { MessageType } from '../network/message-types.js';
@@ -94,6 +95,7 @@ export class Executor {
    * too, unless an operating system outlives the process and keeps them.
    */
   kill(machine: Machine, exited = false): void {
+    machine.disk.fileStore?.endProcess();
     machine.process?.onStop?.();
     machine.previousEnd = machine.ending;
     machine.ending = 'crash';
@@ -118,11 +120,16 @@ export class Executor {
     machine.slowSyncEnds = 0;
     const { system } = machine;
     const keepsWrites = system?.keepsWrites === true && machine.disk.journal.outliveProcess();
-    const lostWrites = keepsWrites ? 0 : this.takeWrites(machine);
-    if (!keepsWrites) system?.onWritesLost?.();
+    const losses = keepsWrites ? { lostWrites: 0 } : this.takeWrites(machine);
+    const isKilled = system !== null && machine.previousEnd === 'killed';
     machine.torn = false;
     if (machine.exchange !== null) this.exchangeDisk(machine, machine.exchange);
-    this.core.report(machine.id, exited ? { kind: 'crash', lostWrites, exited } : { kind: 'crash', lostWrites });
+    this.core.report(machine.id, {
+      kind: 'crash',
+      ...losses,
+      ...(exited && { exited }),
+      ...(isKilled && { killed: true }),
+    });
     if (machine.refusesConnections) this.simulation.termination.closeConnections(machine);
     // Restart immediately if the fault ended while the handler was running.
     if (machine.downHolds === 0 && machine.pauseHolds === 0) this.boot(machine);
@@ -133,7 +140,8 @@ export class Executor {
     if (machine.system === null) return;
     machine.system = null;
     machine.previousEnd = 'crash';
-    this.takeWrites(machine);
+    const losses = this.takeWrites(machine);
+    if (losses.undone !== undefined) this.core.report(machine.id, { kind: 'crash', ...losses });
   }
 
   private exchangeDisk(machine: Machine, what: 'empty' | 'backup'): void {
@@ -143,13 +151,18 @@ export class Executor {
   }
 
   /** Discards the unsynced writes and returns how many were lost. A torn write preserves a random prefix of them. */
-  private takeWrites(machine: Machine): number {
+  private takeWrites(machine: Machine): { readonly lostWrites: number; readonly undone?: readonly UndoneChange[] } {
     const { disk, torn } = machine;
     const { unsynced, inFlight, claimedWrites } = disk.journal;
     const kept = torn ? drawIndex(machine.faultRandom, inFlight + 1) : 0;
     if (claimedWrites > 0) this.core.tookEffect('claimed-writes-lost');
     else if (kept > 0 && kept < unsynced) this.core.tookEffect('torn-write');
-    return disk.crash(kept);
+    const { fileStore } = disk;
+    if (fileStore === null) return { lostWrites: disk.crash(kept) };
+    const undone = machine.previousEnd === 'crash' ? fileStore.crash(kept, torn) : [];
+    const before = fileStore.discardedRecords;
+    const lostWrites = disk.crash(kept) - (fileStore.discardedRecords - before) + undone.length;
+    return undone.length === 0 ? { lostWrites } : { lostWrites, undone };
   }
 
   /**

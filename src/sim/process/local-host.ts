@@ -2,6 +2,7 @@ import { type CopyWatcher, copyOf, OF_KERNEL } from '../copy.js';
 import type { Core } from '../core.js';
 import { CopyingDisk } from '../disk/copying-disk.js';
 import type { Disk } from '../disk/disk-types.js';
+import type { DiskDevice, FileStore } from '../disk/file-store.js';
 import type { Observation } from '../listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
 import type { Host } from '../node.js';
@@ -146,6 +147,11 @@ export class LocalHost implements Host, CopyWatcher {
   operatingSystem<System extends OperatingSystem>(create: () => System): System {
     this.machine.system ??= create();
     return this.machine.system as System;
+  }
+
+  fileStore<Store extends FileStore>(create: (device: DiskDevice) => Store): Store {
+    const { machine, core } = this;
+    return machine.disk.mount(create, { now: () => core.time, isEnding: () => machine.doomed });
   }
 
   setServiceTime(types: readonly string[], serviceTime: Distribution): void {

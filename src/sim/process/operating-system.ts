@@ -7,8 +7,6 @@ export type ProcessEnd = 'crash' | 'killed' | 'stopped' | 'exited';
 export interface OperatingSystem {
   /** If true, unsynced disk writes stay pending when a process ends, so that only a crash loses them. */
   readonly keepsWrites: boolean;
-  /** Called if the disk has discarded the unsynced writes of a process, although the node has not crashed. */
-  onWritesLost?(): void;
   /** Whether a message, or the timer of this name, reaches the node's handler even while the process is paused. */
   handlesWhilePaused?(input: Message | string): boolean;
   /** Whether the node has a TCP connection to a peer. */

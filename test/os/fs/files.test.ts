@@ -2,46 +2,56 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SystemError } from '../../../src/os/errno.js';
 import type { Durability } from '../../../src/os/fs/durability.js';
-import { FileSystem, ROOT } from '../../../src/os/fs/file-system.js';
-import { type FileRecord, Storage } from '../../../src/os/fs/storage.js';
-import { RegularFile } from '../../../src/os/fs/tree.js';
+import { FileSystem } from '../../../src/os/fs/file-system.js';
+import { baseImage, fileImage, withImage } from '../../../src/os/fs/image.js';
+import { type Directory, RegularFile } from '../../../src/os/fs/inodes.js';
+import { Storage } from '../../../src/os/fs/storage.js';
 import { NodeDisk } from '../../../src/sim/disk/node-disk.js';
 import { randomStream } from '../../../src/sim/random/random.js';
 
 /** A node whose disk persists every record at once, so that only the file system decides what a crash loses. */
 class Machine {
-  private readonly log = new NodeDisk(true).log<FileRecord>('files');
-  private readonly random;
-  installed: Record<string, string> = {};
-  storage!: Storage;
-  files!: FileSystem;
+  readonly storage: Storage;
+  readonly files: FileSystem;
+  readonly root: Directory;
+  nowUs = 0;
+  undone: ReturnType<Storage['crash']> = [];
 
-  private readonly durability;
-
-  constructor(seed: number, durability: Durability = 'ext4') {
-    this.durability = durability;
-    this.random = randomStream(String(seed), 'test');
-    this.restart();
+  constructor(seed: number, durability: Durability = 'ext4', image = baseImage()) {
+    const node = { now: () => this.nowUs, isEnding: () => false };
+    this.storage = new NodeDisk(true).mount(
+      (device) => new Storage(device, { durability, image: () => image, epochUs: 0 }),
+      node,
+    );
+    this.storage.user = { random: randomStream(String(seed), 'test'), dateUs: () => this.nowUs };
+    this.files = new FileSystem(this.storage);
+    this.root = this.storage.root;
   }
 
   restart(): this {
-    this.storage = new Storage(this.log, this.random, { durability: this.durability, installed: this.installed });
-    this.files = new FileSystem(this.storage);
+    this.undone = this.storage.crash(0, false);
     return this;
   }
 
   append(path: string, text: string): void {
-    const fd = this.files.open(ROOT, path, { create: true, write: true, append: true });
-    this.files.write(fd, Buffer.from(text), null);
-    this.files.close(fd);
+    this.files.open(this.root, path, { create: true, write: true, append: true }).write(Buffer.from(text));
   }
 
   sync(path: string): void {
-    this.storage.sync({ op: 'sync', path, inode: this.files.lookUp(ROOT, path).inode });
+    this.storage.sync(this.files.lookUp(this.root, path));
   }
 
   get contents(): Record<string, string> {
-    return Object.fromEntries(this.storage.tree.paths().map(([path, file]) => [path.slice(1), textIn(file)]));
+    const walk = (directory: Directory, prefix: string): (readonly [string, string])[] =>
+      directory
+        .names()
+        .sort()
+        .flatMap((name) => {
+          const inode = directory.get(name)!;
+          if (inode.type === 'directory') return walk(inode, `${prefix}${name}/`);
+          return inode.type === 'file' ? [[prefix + name, textIn(inode)] as const] : [];
+        });
+    return Object.fromEntries(walk(this.root, ''));
   }
 }
 
@@ -62,14 +72,14 @@ function outcomesOf(program: (machine: Machine) => void, durability?: Durability
 }
 
 it('a sparse file behaves like an array of bytes', () => {
-  const step = fc.record({ at: fc.nat(4000), length: fc.integer({ min: 1, max: 2500 }), truncates: fc.boolean() });
+  const step = fc.record({ at: fc.nat(14_000), length: fc.integer({ min: 1, max: 2500 }), truncates: fc.boolean() });
   const property = fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
-    const file = new RegularFile(9);
+    const file = new RegularFile(9, fileImage(''), 0);
     let model = '';
     for (const [index, { at, length, truncates }] of steps.entries()) {
       const data = String.fromCharCode(240 + index).repeat(length);
       if (truncates) file.resize(at);
-      else file.write(at, data);
+      else file.write(at, Buffer.from(data, 'latin1'));
       model = model.slice(0, at).padEnd(at, '\0') + (truncates ? '' : data + model.slice(at + length));
       expect(textIn(file)).toBe(model);
     }
@@ -125,14 +135,14 @@ describe('a crash', () => {
   it.each([
     { syncs: ['new', '.'], expected: ['new'] },
     { syncs: ['new'], expected: ['new', 'old'] },
-    { syncs: ['.'], expected: ['', 'new'] },
+    { syncs: ['.'], expected: ['new'] },
   ])('after a rename with syncs of $syncs leaves $expected', ({ syncs, expected }) => {
     const outcomes = outcomesOf((machine) => {
       machine.append('state', 'old');
       machine.sync('state');
       machine.append('new', 'new');
       if (syncs.includes('new')) machine.sync('new');
-      machine.files.rename(ROOT, 'new', ROOT, 'state');
+      machine.files.rename(machine.root, 'new', machine.root, 'state');
       if (syncs.includes('.')) machine.sync('.');
     });
     expect([...new Set(outcomes.map(({ state }) => state))].sort()).toEqual(expected);
@@ -146,8 +156,8 @@ describe('with POSIX durability, a crash', () => {
     { syncs: ['a/b/file', 'a/b'], expected: [{ 'a/b/file': 'x' }] },
   ])('after syncs of $syncs leaves $expected', ({ syncs, expected }) => {
     const outcomes = outcomesOf((machine) => {
-      machine.files.makeDirectory(ROOT, 'a');
-      machine.files.makeDirectory(ROOT, 'a/b');
+      machine.files.makeDirectory(machine.root, 'a');
+      machine.files.makeDirectory(machine.root, 'a/b');
       machine.append('a/b/file', 'x');
       for (const path of syncs) machine.sync(path);
     }, 'posix');
@@ -172,17 +182,17 @@ describe('with POSIX durability, a crash', () => {
       for (const [action, path, other] of steps) {
         attempt(() => {
           if (action === 'append') machine.append(path, 'x');
-          else if (action === 'mkdir') files.makeDirectory(ROOT, path);
-          else if (action === 'rmdir') files.removeDirectory(ROOT, path);
+          else if (action === 'mkdir') files.makeDirectory(machine.root, path);
+          else if (action === 'rmdir') files.removeDirectory(machine.root, path);
           else if (action === 'sync') machine.sync(path);
-          else files[action](ROOT, path, ROOT, other);
+          else files[action](machine.root, path, machine.root, other);
         });
       }
       const written = machine.contents;
       const syncAll = (path: string): void => {
         machine.sync(path);
-        const inode = files.lookUp(ROOT, path);
-        if (!(inode instanceof RegularFile)) for (const name of inode.entries.keys()) syncAll(`${path}/${name}`);
+        const inode = files.lookUp(machine.root, path);
+        if (inode.type === 'directory') for (const name of inode.names()) syncAll(`${path}/${name}`);
       };
       if (syncsAll) syncAll('.');
       const recovered = machine.restart().contents;
@@ -193,23 +203,71 @@ describe('with POSIX durability, a crash', () => {
   });
 });
 
-it('installed files exist from the start, and keep synced changes', () => {
-  const machine = new Machine(1);
-  machine.installed = { '/etc/app/a': '1', '/etc/b': '2' };
-  machine.restart().append('etc/b', '3');
-  machine.sync('etc/b');
-  expect(machine.restart().contents).toEqual({ 'etc/app/a': '1', 'etc/b': '23' });
+it.each([
+  { durability: 'posix', expected: ['', '\0\0\0', 'new', 'old'] },
+  { durability: 'ext4', expected: ['new', 'old'] },
+] as const)('on $durability, a rename over a file without any sync leaves $expected', ({ durability, expected }) => {
+  const outcomes = outcomesOf((machine) => {
+    machine.append('state', 'old');
+    machine.storage.sync(null);
+    machine.append('new', 'new');
+    machine.files.rename(machine.root, 'new', machine.root, 'state');
+  }, durability);
+  expect([...new Set(outcomes.map(({ state }) => state))].sort()).toEqual(expected);
 });
 
-it('corruption flips one bit of an existing file, permanently', () => {
+it('overwritten pages survive in every combination, and the crash reports exactly the lost ones', () => {
+  const seen = new Set<string>();
+  for (let seed = 0; seed < 200; seed += 1) {
+    const machine = new Machine(seed, 'posix', withImage(baseImage(), 'a', fileImage('0'.repeat(3 * 4096))));
+    const file = machine.files.open(machine.root, 'a', { write: true });
+    for (const page of [0, 1, 2]) file.write(Buffer.from('1'), page * 4096);
+    const { a } = machine.restart().contents;
+    seen.add([0, 4096, 8192].map((at) => a![at]).join(''));
+    expect(machine.undone.map(({ at }) => at)).toEqual([0, 4096, 8192].filter((at) => a![at] === '0'));
+  }
+  expect(seen.size).toBe(8);
+});
+
+it('background writeback makes old changes durable', () => {
+  const outcomes = outcomesOf((machine) => {
+    machine.append('a', '1');
+    machine.nowUs += 35e6;
+  }, 'posix');
+  expect(outcomes).toEqual([{ a: '1' }]);
+});
+
+it('nodes share an image without changing it', () => {
+  const image = withImage(baseImage(), '/etc/b', fileImage('2'));
+  const machine = new Machine(1, 'posix', image);
+  machine.append('etc/b', '3');
+  machine.sync('etc/b');
+  expect([machine.restart().contents, new Machine(1, 'posix', image).contents]).toEqual([
+    { 'etc/b': '23' },
+    { 'etc/b': '2' },
+  ]);
+});
+
+it('symbolic links are followed, up to a limit', () => {
   const machine = new Machine(1);
-  expect(machine.storage.corrupt(1)).toBe(false);
+  const { files, root } = machine;
+  files.symlink('../tmp', root, 'home/link');
+  files.symlink('loop', root, 'loop');
+  machine.append('/home/link/a', '1');
+  expect(machine.contents).toEqual({ 'tmp/a': '1' });
+  expect(() => files.lookUp(root, 'loop')).toThrow(expect.objectContaining({ code: 'ELOOP' }));
+});
+
+it('corruption flips one bit of an existing file, at once and permanently', () => {
+  const machine = new Machine(1);
+  const corrupt = () => machine.storage.corrupt('tail', randomStream('1', 'fault'));
+  expect(corrupt()).toBeNull();
   machine.append('a', '\0\0\0');
   machine.sync('a');
   machine.append('removed', 'x');
-  machine.files.unlink(ROOT, 'removed');
+  machine.files.unlink(machine.root, 'removed');
   machine.sync('.');
-  expect(machine.restart().storage.corrupt(100)).toBe(true);
+  expect(corrupt()?.file).toBe('/a');
   const bytes = [...Buffer.from(machine.restart().contents.a!, 'latin1')];
   expect(bytes.map((byte) => byte.toString(2)).join('')).toMatch(/^0*10*$/);
 });

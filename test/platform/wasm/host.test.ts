@@ -127,7 +127,7 @@ describe('a Go program', { timeout: 600_000 }, () => {
   ] as const;
   const slowFailures = [
     ['busy-wait', /^n1 made 2 million system calls without blocking/],
-    ['flood-file', /^n1 wrote more than 64 MB to files/],
+    ['flood-file', /^n1 made more than 50000 file changes/],
     ['flood-names', /^n1 made more than 50000 file changes/],
     ['flood-memory', /^n1 ran out of memory \(the limit is 512 MB\)/],
   ] as const;

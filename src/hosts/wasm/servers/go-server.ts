@@ -55,6 +55,5 @@ class GoProcess implements Guest {
   release(): void {
     if (this.instance !== null) this.pool.release(this.instance);
     this.instance = null;
-    this.context.machine.storage!.onChange = null;
   }
 }

@@ -1,5 +1,5 @@
 import { LimitExceeded } from '../../../os/errno.js';
-import type { Change, RegularFile } from '../../../os/fs/tree.js';
+import type { Mapping, RegularFile } from '../../../os/fs/inodes.js';
 import { megabytes } from '../limits.js';
 import type { Memory } from '../memory.js';
 
@@ -7,7 +7,7 @@ import type { Memory } from '../memory.js';
 const GROWTH_BYTES = 24 * 2 ** 20;
 const LARGEST_BYTES = 256 * 2 ** 20;
 
-interface Mapping {
+interface MappedRange {
   readonly file: RegularFile;
   readonly offset: number;
   /** `length` is the requested length, and `size` is the number of those bytes that are backed by memory. */
@@ -22,7 +22,7 @@ interface Mapping {
  */
 export class Mappings {
   private readonly memory: Memory;
-  private readonly byAddress = new Map<number, Mapping>();
+  private readonly byAddress = new Map<number, MappedRange & Mapping>();
 
   constructor(memory: Memory) {
     this.memory = memory;
@@ -36,29 +36,27 @@ export class Mappings {
   }
 
   /** @param at the address of memory that is filled with zeros */
-  add(at: number, mapping: Mapping): void {
-    mapping.file.read(mapping.offset, this.memory.slice(at, mapping.size));
+  add(at: number, range: MappedRange): void {
+    const mapping = { ...range, follow: (from: number, to: number) => this.follow(at, range, from, to) };
+    range.file.read(range.offset, this.memory.slice(at, range.size));
+    range.file.mappings.add(mapping);
     this.byAddress.set(at, mapping);
   }
 
   /** Returns the size of the mapping, or null if there is none at this address. */
   remove(at: number): number | null {
-    const size = this.byAddress.get(at)?.size ?? null;
+    const mapping = this.byAddress.get(at);
+    mapping?.file.mappings.delete(mapping);
     this.byAddress.delete(at);
-    return size;
+    return mapping?.size ?? null;
   }
 
-  follow(change: Change): void {
-    if (change.op !== 'write' && change.op !== 'truncate') return;
-    for (const [at, { file, offset, length, size }] of this.byAddress) {
-      if (file.inode !== change.inode) continue;
-      if (Math.min(length, file.size - offset) > size)
-        throw new LimitExceeded(`extended ${change.path} by more than ${megabytes(GROWTH_BYTES)} while it was mapped`);
-      const [start, end] = change.op === 'write' ? [change.at, change.at + change.data.length] : [file.size, Infinity];
-      const [from, to] = [Math.max(0, start - offset), Math.min(size, end - offset)];
-      if (from >= to) continue;
-      const part = this.memory.slice(at + from, to - from);
-      part.fill(0, file.read(offset + from, part));
-    }
+  private follow(at: number, { file, offset, length, size }: MappedRange, start: number, end: number): void {
+    if (Math.min(length, file.size - offset) > size)
+      throw new LimitExceeded(`extended ${file.path} by more than ${megabytes(GROWTH_BYTES)} while it was mapped`);
+    const [from, to] = [Math.max(0, start - offset), Math.min(size, end - offset)];
+    if (from >= to) return;
+    const part = this.memory.slice(at + from, to - from);
+    part.fill(0, file.read(offset + from, part));
   }
 }

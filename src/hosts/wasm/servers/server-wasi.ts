@@ -1,5 +1,6 @@
 import { fail } from '../../../os/errno.js';
-import { RegularFile } from '../../../os/fs/tree.js';
+import type { RegularFile } from '../../../os/fs/inodes.js';
+import { OpenFile } from '../../../os/fs/open-file.js';
 import type { Address } from '../../../os/net/names.js';
 import { type Pollable, type Sockets, TcpSocket, UdpSocket } from '../../../os/net/sockets.js';
 import { NotSimulatedError } from '../../shared/errors.js';
@@ -7,8 +8,8 @@ import type { Memory } from '../memory.js';
 import { type Environment, Wasi } from '../wasi.js';
 import { Mappings } from './mappings.js';
 
-/** Files have lower descriptors. */
-const FIRST_POLLABLE = 2000;
+/** Go raises its limit on open files to the hard limit, which is 524,288 under systemd. */
+const MOST_DESCRIPTORS = 524_288;
 const [STDIN, STDERR] = [0, 2];
 const [STATUS_TYPE_AT, STREAM_SOCKET] = [16, 6];
 
@@ -55,8 +56,6 @@ class Events implements Pollable {
 export class ServerWasi extends Wasi {
   private readonly sockets: Sockets;
   private readonly mappings: Mappings;
-  private readonly pollables = new Map<number, Pollable>();
-  private nextFd = FIRST_POLLABLE;
   private readonly locks = new Map<number, { readonly inode: number; readonly how: number }>();
   private readonly signalActions = new Map<number, (typeof SIGNAL_ACTIONS)[number]>();
   private readonly signals: number[] = [];
@@ -65,7 +64,7 @@ export class ServerWasi extends Wasi {
     super(memory, environment);
     this.sockets = environment.sockets;
     this.mappings = new Mappings(memory);
-    environment.machine.storage!.onChange = (change) => this.mappings.follow(change);
+    this.descriptors.limit = MOST_DESCRIPTORS;
   }
 
   /** Returns false if the program does not handle or ignore the signal, which then ends it. */
@@ -76,22 +75,26 @@ export class ServerWasi extends Wasi {
   }
 
   protected override isReady(fd: number, forReading: boolean): boolean {
-    const pollable = this.pollables.get(fd);
+    const pollable = this.findPollable(fd);
     if (pollable === undefined) return super.isReady(fd, forReading);
     return forReading ? pollable.isReadable : pollable.isWritable;
   }
 
   private add(pollable: Pollable, result: number): void {
-    this.pollables.set(this.nextFd, pollable);
-    this.memory.set32(result, this.nextFd++);
+    this.memory.set32(result, this.addDescriptor(pollable));
+  }
+
+  private findPollable(fd: number): Pollable | undefined {
+    const found = this.descriptors.find(fd);
+    return found instanceof OpenFile ? undefined : (found as Pollable | undefined);
   }
 
   private pollable(fd: number): Pollable {
-    return this.pollables.get(fd) ?? fail('EBADF');
+    return this.findPollable(fd) ?? fail('EBADF');
   }
 
   private socket(fd: number): TcpSocket | UdpSocket {
-    const socket = this.pollables.get(fd);
+    const socket = this.findPollable(fd);
     return socket instanceof TcpSocket || socket instanceof UdpSocket ? socket : fail('ENOTSOCK');
   }
 
@@ -115,13 +118,13 @@ export class ServerWasi extends Wasi {
   /** Standard input is empty, as under a service manager. */
   override fd_read(fd: number, vector: number, length: number, result: number): void {
     if (fd === STDIN) this.memory.set32(result, 0);
-    else if (fd < FIRST_POLLABLE) super.fd_read(fd, vector, length, result);
+    else if (!this.findPollable(fd)) super.fd_read(fd, vector, length, result);
     else this.memory.set32(result, this.pollable(fd).read(this.memory.buffer(vector)));
   }
 
   /** Both standard streams are the log. */
   override fd_write(fd: number, vector: number, length: number, result: number): void {
-    if (fd >= FIRST_POLLABLE) this.memory.set32(result, this.pollable(fd).write(this.memory.buffer(vector)));
+    if (this.findPollable(fd)) this.memory.set32(result, this.pollable(fd).write(this.memory.buffer(vector)));
     else super.fd_write(Math.max(fd, STDERR), vector, length, result);
   }
 
@@ -132,13 +135,11 @@ export class ServerWasi extends Wasi {
 
   override fd_close(fd: number): void {
     this.locks.delete(fd);
-    if (fd < FIRST_POLLABLE) super.fd_close(fd);
-    else this.pollable(fd).close();
-    this.pollables.delete(fd);
+    super.fd_close(fd);
   }
 
   override fd_fdstat_get(fd: number, result: number): void {
-    super.fd_fdstat_get(fd < FIRST_POLLABLE ? fd : STDIN, result);
+    super.fd_fdstat_get(!this.findPollable(fd) ? fd : STDIN, result);
   }
 
   /**
@@ -215,13 +216,13 @@ export class ServerWasi extends Wasi {
 
   /** Returns a descriptor that becomes readable when the sync is complete. */
   file_sync_start(fd: number, result: number): void {
-    if (fd <= STDERR || fd >= FIRST_POLLABLE) fail('EINVAL');
-    const sync = this.files.sync(fd);
-    this.add(new Events(() => (this.environment.machine.storage!.hasSynced(sync) ? 0 : undefined)), result);
+    if (fd <= STDERR) fail('EINVAL');
+    const sync = this.opened(fd).sync();
+    this.add(new Events(() => (sync.isDone ? 0 : undefined)), result);
   }
 
   file_lock(fd: number, how: number): void {
-    const { inode } = this.files.opened(fd).inode;
+    const inode = this.opened(fd).inode.number;
     this.locks.delete(fd);
     if (how & LOCK.unlock) return;
     const isTaken = [...this.locks.values()].some((lock) => lock.inode === inode && (lock.how | how) & LOCK.exclusive);
@@ -231,8 +232,8 @@ export class ServerWasi extends Wasi {
   }
 
   private mappable(fd: number): RegularFile {
-    const { inode } = this.files.opened(fd);
-    return inode instanceof RegularFile ? inode : fail('EISDIR');
+    const { inode } = this.opened(fd);
+    return inode.type === 'file' ? inode : fail('EISDIR');
   }
 
   file_map_size(fd: number, offset: bigint, length: bigint, result: number): void {
@@ -242,16 +243,13 @@ export class ServerWasi extends Wasi {
 
   file_map(fd: number, offset: bigint, length: bigint, at: number, size: number, access: number, flags: number): void {
     if (access & WRITABLE && flags & SHARED)
-      throw new NotSimulatedError(`mapped ${this.files.opened(fd).path} for writing, which is not simulated`);
+      throw new NotSimulatedError(`mapped ${this.opened(fd).inode.path} for writing, which is not simulated`);
     this.mappings.add(at, { file: this.mappable(fd), offset: Number(offset), length: Number(length), size });
   }
 
   file_unmap(at: number, result: number): void {
     this.memory.set32(result, this.mappings.remove(at) ?? fail('EINVAL'));
   }
-
-  /** Files have no timestamps. */
-  path_filestat_set_times(): void {}
 
   // --- Signals ---
 

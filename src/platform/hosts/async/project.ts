@@ -65,7 +65,7 @@ function contentsOf({ real, found }: RealFile, path: string): ReturnType<Project
     const entries = readdirSync(real).filter((name) => !HIDDEN.includes(name));
     return entries.map((name) => Buffer.from(name).toString('latin1')).sort();
   }
-  if (found.size > FILE_LIMITS.written)
-    throw new NotSimulatedError(`used ${path}, which is larger than ${FILE_LIMITS.written / 2 ** 20} MB`);
+  if (found.size > FILE_LIMITS.projectFile)
+    throw new NotSimulatedError(`used ${path}, which is larger than ${FILE_LIMITS.projectFile / 2 ** 20} MB`);
   return found.isFile() ? readFileSync(real, 'latin1') : null;
 }

@@ -1,10 +1,11 @@
 // The operations of `node:fs`. Each takes effect at once; fs.ts derives the callback and promise forms from them.
 import { posix } from 'node:path';
-import type { OpenMode } from '../../../../../os/fs/file-system.js';
+import type { OpenMode } from '../../../../../os/fs/open-file.js';
+import type { Sync } from '../../../../../os/fs/storage.js';
 import { codedError } from '../errors.js';
 import { bufferOf, system } from '../support.js';
 import { exists, masked, metadataCalls, READ, requireAccess, setPermissions, stat, WRITE } from './metadata.js';
-import { Dir, Dirent, EPOCH_MS } from './stats.js';
+import { Dir, Dirent } from './stats.js';
 import { call, type Options, optionsOf, type Path, textOf } from './system-call.js';
 
 /** A path, a descriptor or a FileHandle. */
@@ -13,8 +14,8 @@ type File = Path | number | { readonly fd: number };
 const STANDARD_STREAMS = [0, 1, 2];
 const COPYFILE_EXCL = 1;
 
-/** The number of the last sync that an operation has started. */
-export const lastSync = { number: 0 };
+/** The last sync that an operation has started, and whether the current operation is synchronous. */
+export const syncs: { last: Sync | null; areBlocking: boolean } = { last: null, areBlocking: false };
 
 /** Converts flags, such as 'a+' or `O_RDWR | O_APPEND`, with the values that Linux uses. */
 function modeOf(flags: string | number): OpenMode {
@@ -107,16 +108,15 @@ export const calls = {
         requireAccess(files, at, (mode.read ? READ : 0) | (mode.write ? WRITE : 0));
       const fd = files.open(at, mode);
       if (created !== null) setPermissions(files, fd, created);
-      else if (mode.truncate) files.setAttributes(fd, { mtime: Date.now() - EPOCH_MS });
       return fd;
     }),
   close(fd: number): void {
-    if (!STANDARD_STREAMS.includes(fd)) call('close', [], (files) => files.system.close(fd));
+    if (!STANDARD_STREAMS.includes(fd)) call('close', [], (files) => files.descriptors.close(fd));
   },
   read(fd: number, buffer: ArrayBufferView, ...range: unknown[]): number {
     if (fd === 0) system.unsupported('Reading the standard input');
     const [into, offset] = rangeOf(bufferOf(buffer), range);
-    return call('read', [], (files) => files.read(fd, into, offset));
+    return call('read', [], (files) => files.descriptors.get(fd).read(into, offset));
   },
   write(fd: number, data: unknown, ...rest: unknown[]): number {
     const [bytes, offset] =
@@ -124,8 +124,8 @@ export const calls = {
     if (STANDARD_STREAMS.includes(fd)) process.stdout.write(bytes);
     else {
       call('write', [], (files) => {
-        files.system.write(fd, bytes, offset);
-        if (files.system.opened(fd).mode.sync) calls.fsync(fd);
+        files.descriptors.get(fd).write(bytes, offset);
+        if (files.descriptors.get(fd).mode.sync) calls.fsync(fd);
       });
     }
     return bytes.length;
@@ -133,10 +133,10 @@ export const calls = {
   writev: (fd: number, buffers: readonly ArrayBufferView[], position?: number): number =>
     calls.write(fd, Buffer.concat(buffers.map((each) => bufferOf(each))), { position }),
   fsync(fd: number): void {
-    if (!STANDARD_STREAMS.includes(fd)) lastSync.number = call('fsync', [], (files) => files.system.sync(fd));
+    if (!STANDARD_STREAMS.includes(fd)) syncs.last = call('fsync', [], (files) => files.sync(fd, syncs.areBlocking));
   },
   fdatasync: (fd: number): void => calls.fsync(fd),
-  ftruncate: (fd: number, size = 0): void => call('ftruncate', [], (files) => files.system.truncate(fd, size)),
+  ftruncate: (fd: number, size = 0): void => call('ftruncate', [], (files) => files.descriptors.get(fd).truncate(size)),
   truncate: (path: Path, size = 0): void => withFile(path, 'r+', (fd) => calls.ftruncate(fd, size)),
   realpath: (path: Path, options?: Options | string): string | Buffer =>
     stat('lstat', path)! && encodedName(posix.resolve('/app', textOf(path)), optionsOf(options)),

@@ -1,6 +1,5 @@
 // The operations on permissions, owners and times. Every file belongs to the process's user, who is not root.
-import type { Attributes } from '../../../file-attributes.js';
-import type { NodeFiles } from '../../../node-files.js';
+import type { Attributes, NodeFiles } from '../../../node-files.js';
 import { codedError } from '../errors.js';
 import { system } from '../support.js';
 import { EPOCH_MS, Stats, USER_ID } from './stats.js';

@@ -1,0 +1,110 @@
+/**
+ * Decides what a crash leaves of one file. The file gets one of the sizes that it has had since its last sync, and each
+ * block independently gets one of the contents that it has had.
+ */
+import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import type { Step, Transaction } from './durability.js';
+import { PAGE_BYTES } from './image.js';
+import type { RegularFile } from './inodes.js';
+
+const SECTOR_BYTES = 512;
+
+/** A write, or a truncation to the size `at` if `length` is null. */
+export interface DataChange extends Step {
+  readonly at: number;
+  readonly length: number | null;
+  readonly sizeBefore: number;
+  /** The bytes that the change replaced or removed, by offset. */
+  readonly before: readonly (readonly [at: number, bytes: Uint8Array])[];
+  /** On ext4, the transaction of a truncation, and the transaction that precedes a write. */
+  transaction?: Transaction;
+  after?: Transaction | undefined;
+}
+
+interface Choices {
+  /** Null to keep no more than the journal requires. */
+  readonly random: RandomStream | null;
+  /** Whether appended data reaches the disk before the size that covers it. */
+  readonly writesDataFirst: boolean;
+}
+
+/** Undoes all changes, repeats the parts that survive, and returns the changes that were lost in whole or in part. */
+export function undoDataChanges(
+  file: RegularFile,
+  changes: readonly DataChange[],
+  choices: Choices | null,
+): DataChange[] {
+  const written = new Map<DataChange, Uint8Array>();
+  for (const change of [...changes].reverse()) {
+    if (choices?.random && change.length !== null) written.set(change, file.slice(change.at, change.length));
+    for (const [at, bytes] of change.before) file.write(at, bytes);
+    file.resize(change.sizeBefore);
+  }
+  if (choices === null) return [];
+  const { random, writesDataFirst } = choices;
+  // The size is the one after the first `count` changes.
+  const least = changes.findLastIndex(({ transaction }) => transaction?.isDurable) + 1;
+  const firstLost = changes.findIndex(({ transaction }) => transaction?.isDurable === false);
+  const most = firstLost < 0 ? changes.length : firstLost;
+  const count = random === null ? least : random() < 0.25 ? most : least + drawIndex(random, most - least + 1);
+  const blockBytes = random !== null && random() < 0.5 ? SECTOR_BYTES : PAGE_BYTES;
+  const size = drawSize(changes, count, file.size, blockBytes, random);
+  // Data that was written after a lost truncation went to blocks that the file does not have.
+  const barrier = changes.findIndex(
+    ({ at, length, sizeBefore }, index) => index >= count && length === null && at < sizeBefore,
+  );
+  const blocksOf = ({ at, length }: DataChange) => {
+    const first = Math.floor(at / blockBytes);
+    return Array.from(
+      { length: length === null ? 0 : Math.ceil((at + length) / blockBytes) - first },
+      (_, n) => first + n,
+    );
+  };
+
+  // For each block, find the last write that has reached the disk.
+  const lastKept = new Map<number, number>();
+  const keepRate = random === null ? 0 : [0, 0.5, 0.5, 0.9][drawIndex(random, 4)]!;
+  const lastTruncation = changes.findLastIndex(({ length }, index) => length === null && index < count);
+  for (const [index, change] of changes.entries()) {
+    if (random === null || index === barrier) break;
+    const extendsFile = writesDataFirst && index > lastTruncation && change.sizeBefore < size;
+    for (const block of blocksOf(change)) {
+      const isCovered = Math.min((block + 1) * blockBytes, change.at + change.length!) > change.sizeBefore;
+      if ((extendsFile && isCovered && index <= count) || random() < keepRate) lastKept.set(block, index);
+    }
+  }
+
+  const lost = changes.filter((change, index) => {
+    const { at, length } = change;
+    if (length === null) {
+      if (index < count) file.resize(at);
+      return index >= count;
+    }
+    let isWhole = index < count || at + length <= size;
+    for (const block of blocksOf(change)) {
+      const [from, to] = [Math.max(at, block * blockBytes), Math.min(at + length, (block + 1) * blockBytes)];
+      if (index <= (lastKept.get(block) ?? -1)) file.write(from, written.get(change)!.subarray(from - at, to - at));
+      else isWhole = false;
+    }
+    return !isWhole;
+  });
+  file.resize(size);
+  return lost;
+}
+
+/** Returns the size after `count` changes. If the next change extends the file, it may have done so in part. */
+function drawSize(
+  changes: readonly DataChange[],
+  count: number,
+  initial: number,
+  blockBytes: number,
+  random: RandomStream | null,
+): number {
+  const [last, next] = [changes[count - 1], changes[count]];
+  const size =
+    last === undefined ? initial : last.length === null ? last.at : Math.max(last.sizeBefore, last.at + last.length);
+  if (random === null || next === undefined || next.length === null || random() < 0.5) return size;
+  const first = Math.floor(Math.max(size, next.at) / blockBytes) + 1;
+  const boundaries = Math.ceil((next.at + next.length) / blockBytes) - first;
+  return boundaries <= 0 ? size : (first + drawIndex(random, boundaries)) * blockBytes;
+}

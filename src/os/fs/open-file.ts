@@ -1,0 +1,83 @@
+import type { Description } from '../descriptors.js';
+import { fail } from '../errno.js';
+import type { Inode, RegularFile } from './inodes.js';
+import { FILE_LIMITS } from './limits.js';
+import type { Storage, Sync } from './storage.js';
+
+export interface OpenMode {
+  readonly create?: boolean;
+  readonly exclusive?: boolean;
+  readonly truncate?: boolean;
+  readonly directory?: boolean;
+  readonly noFollow?: boolean;
+  readonly read?: boolean;
+  readonly write?: boolean;
+  readonly append?: boolean;
+  /** Whether the host must follow every write with a sync. */
+  readonly sync?: boolean;
+  /** The permission bits of a new file, before the umask is applied. Default: 0o666. */
+  readonly permissions?: number;
+}
+
+/** An open file or directory. It stays usable after its last name has been removed. */
+export class OpenFile implements Description {
+  references = 0;
+  readonly inode: Inode;
+  mode: OpenMode;
+  position = 0;
+  private readonly storage: Storage;
+
+  constructor(storage: Storage, inode: Inode, mode: OpenMode) {
+    this.storage = storage;
+    this.inode = inode;
+    this.mode = mode;
+    if (inode.type === 'file') storage.noteOpen(inode);
+  }
+
+  private get file(): RegularFile {
+    return this.inode.type === 'file' ? this.inode : fail(this.inode.type === 'directory' ? 'EISDIR' : 'EINVAL');
+  }
+
+  /** @param at the offset, or null to use and advance the position */
+  read(into: Uint8Array, at: number | null = null): number {
+    if (!this.mode.read) fail('EBADF');
+    if ((at ?? 0) < 0) fail('EINVAL');
+    const count = this.storage.read(this.file, at ?? this.position, into);
+    if (at === null) this.position += count;
+    return count;
+  }
+
+  /** @param offset the offset, or null to use and advance the position */
+  write(bytes: Uint8Array, offset: number | null = null): number {
+    if (!this.mode.write) fail('EBADF');
+    if ((offset ?? 0) < 0) fail('EINVAL');
+    if (bytes.length === 0) return 0;
+    const at = this.mode.append ? this.inode.size : (offset ?? this.position);
+    if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
+    this.storage.write(this.file, at, bytes);
+    if (offset === null) this.position = at + bytes.length;
+    return bytes.length;
+  }
+
+  /** @param whence 0 for the start of the file, 1 for the current position and 2 for the end */
+  seek(offset: number, whence: number): number {
+    const origin = [0, this.position, this.inode.size][whence] ?? fail('EINVAL');
+    if (origin + offset < 0) fail('EINVAL');
+    this.position = origin + offset;
+    return this.position;
+  }
+
+  truncate(size: number): void {
+    if (!this.mode.write || size < 0) fail('EINVAL');
+    if (size > FILE_LIMITS.size) fail('EFBIG');
+    this.storage.resize(this.file, size);
+  }
+
+  sync(dataOnly = false): Sync {
+    return this.storage.sync(this.inode, { dataOnly });
+  }
+
+  close(): void {
+    if (this.inode.type === 'file') this.storage.noteClosed(this.inode);
+  }
+}

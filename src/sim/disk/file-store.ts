@@ -1,0 +1,45 @@
+import type { Microseconds } from '../message.js';
+import type { RandomStream } from '../random/random.js';
+import type { DiskDamage, DiskHealth } from './disk-health.js';
+import type { Journal, StoredHandle } from './journal.js';
+
+/** A change to a file or directory that a crash has undone. Paths are the current ones, with one character per byte. */
+export interface UndoneChange {
+  readonly op: 'write' | 'truncate' | 'create' | 'rename' | 'remove';
+  readonly path: string;
+  readonly inode: number;
+  /** The file or directory whose sync would have made the change durable. */
+  readonly missingSync: string;
+  /** The range of a write. At least a part of it was lost. */
+  readonly at?: number;
+  readonly length?: number;
+}
+
+/** What a file system needs from its node. */
+export interface DiskDevice {
+  readonly journal: Journal;
+  readonly health: DiskHealth;
+  /** Returns the virtual time. */
+  now(): Microseconds;
+  /** Whether a fault has ended the process during the current handler, so that its further actions never happen. */
+  isEnding(): boolean;
+}
+
+/** A file system on a node's disk. Unlike a log, it decides for itself which unsynced changes survive a crash. */
+export interface FileStore extends StoredHandle {
+  /** How many of its records the journal has discarded so far. */
+  readonly discardedRecords: number;
+  /** Called before the resources of a process are released. */
+  endProcess(): void;
+  /** Makes durable what background writeback has written by now. */
+  writeBack(): void;
+  /**
+   * Called when the node crashes, before the journal discards its pending writes.
+   *
+   * @param kept how many of the journal's pending writes still complete
+   * @param isTorn false to also allow that all unsynced changes are kept, or that none is
+   */
+  crash(kept: number, isTorn: boolean): readonly UndoneChange[];
+  /** Flips one bit. Returns the file and the offset, or null if the node has written no data. */
+  corrupt(where: 'tail' | 'random', random: RandomStream): DiskDamage | null;
+}
