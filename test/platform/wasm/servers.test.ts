@@ -186,10 +186,10 @@ describe('a Go server', { timeout: 600_000 }, () => {
       'a.yaml': textOf({ run: [server, 'set'], driver: './driver.ts' }, { clients, faults }),
     });
     cpSync(driver, join(directory, 'driver.ts'));
-    const { code, stdout } = splitbrain(['run', 'a.yaml', '--seed', '1'], { directory });
+    const { code, stdout } = splitbrain(['run', 'a.yaml', '--seed', '2'], { directory });
     expect([code, stdout]).toEqual([1, expect.stringContaining('nothing-lost')]);
     appendFileSync(join(directory, 'driver.ts'), '// changed\n');
-    const replay = splitbrain(['replay', 'splitbrain-failures/server-1.json'], { directory });
+    const replay = splitbrain(['replay', 'splitbrain-failures/server-2.json'], { directory });
     expect(replay.stdout).toContain('matches the artifact');
     expect(replay.stderr).toContain("the file './driver.ts' has changed");
   });
