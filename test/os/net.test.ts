@@ -73,7 +73,7 @@ function connected(seed = 1, faultRate = 0) {
     return progress;
   };
   const endClient = () => stacks[1].peerEnded(0, orphansMessage(stacks[0].orphans()));
-  return { client, server, link, errors, run, upload, endClient };
+  return { stacks, client, server, link, errors, run, upload, endClient };
 }
 
 const pattern = (length: number) => Uint8Array.from({ length }, (_, at) => (at * 31 + (at >> 8)) & 0xff);
@@ -125,6 +125,23 @@ describe('TCP', () => {
     server.flush();
     endClient();
     expect(errors).toEqual(['EPIPE']);
+  });
+
+  it('acknowledges data and probes for a paused program, which then reads the data in one piece', () => {
+    const { stacks, client, server, errors, run } = connected();
+    const reads: number[] = [];
+    server.listener!.onReadable = () => server.unreadBytes > 0 && reads.push(server.read().length);
+    client.setKeepAlive({ idleUs: 1e6, intervalUs: 1e6, probes: 2 });
+    stacks[1].pause();
+    for (const length of [3, 4]) {
+      client.write(pattern(length));
+      client.flush();
+      run(30);
+    }
+    expect([reads, errors]).toEqual([[], []]);
+    stacks[1].resume();
+    stacks[1].catchUp();
+    expect(reads).toEqual([7]);
   });
 
   it('resets the connection of a process that ends with unread data', () => {

@@ -127,6 +127,11 @@ export class Endpoint implements ConnectionOwner {
     return this.#stack.tcp.find(address) !== undefined;
   }
 
+  /** Whether a socket of this node receives datagrams at this address. */
+  receivesDatagrams(address: Address): boolean {
+    return this.#stack.udp.find(address) !== undefined;
+  }
+
   /** Whether any socket is open. */
   expectsEvents(): boolean {
     return this.#connections.size + this.#bound.size > 0 || this.servesHttp || this.#missed !== null;

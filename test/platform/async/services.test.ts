@@ -118,13 +118,14 @@ describe('a script', () => {
     expect(result.violations[0]!.message.match(/\w+\.\w+:\d+/g)!.slice(0, 2)).toEqual(['b.cjs:2', 'main.ts:2']);
   });
 
-  it('cannot be reached from another node if it listens on localhost', async () => {
+  it('can be reached only at localhost if it listens there', async () => {
     const { output } = await simulateBody(
       `if (node.name === 'n1') (await import('node:http')).createServer((_, res) => res.end()).listen(80, 'localhost');
-      console.log(node.name, await fetch('http://n1').then(({ status }) => status, ({ cause }) => cause.code));`,
+      const get = (url) => fetch(url).then(({ status }) => status, ({ cause }) => cause.code);
+      console.log(node.name, await get('http://localhost'), await get('http://n1'));`,
       { nodes: 2 },
     );
-    expect(output.toSorted()).toEqual(['n1 200', 'n2 ECONNREFUSED']);
+    expect(output.toSorted()).toEqual(['n1 200 ECONNREFUSED', 'n2 ECONNREFUSED ECONNREFUSED']);
   });
 
   it.each(['kill', 'stop'])('keeps the connections that it accepts after a %s and a quick restart', async (verb) => {

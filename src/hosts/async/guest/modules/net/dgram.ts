@@ -1,6 +1,6 @@
 import type { BindOptions, SocketOptions } from 'node:dgram';
 import { EventEmitter } from 'node:events';
-import { type Address, ANY_IP, dotted, isLoopbackIp } from '../../../../../os/net/names.js';
+import { type Address, ANY_IP, dotted, isLoopbackIp, LOOPBACK_IP } from '../../../../../os/net/names.js';
 import type { Binding } from '../../../../../os/net/ports.js';
 import { MAX_DATAGRAM_BYTES } from '../../../../../os/net/segment.js';
 import { codedError, destroyOnAbort, systemError } from '../errors.js';
@@ -17,6 +17,13 @@ const callbackIn = (args: readonly unknown[]) =>
 /** A program that receives `node` sees node names as addresses, so that it can compare them with `node.peers`. */
 function shownAddress(ip: number): string {
   return system.hasMainFunction ? net.names[net.nodeAt(ip)]! : dotted(ip);
+}
+
+/** A program that sees names replies to its own node by name, even if the datagram came from the loopback address. */
+function destinationOf(host: string, port: number): number | null {
+  const ip = net.resolveIp(host);
+  const meansLoopback = system.hasMainFunction && host === net.hostName && !net.receivesDatagrams({ ip: net.ip, port });
+  return meansLoopback ? LOOPBACK_IP : ip;
 }
 
 /** A UDP socket. */
@@ -92,7 +99,7 @@ class Socket extends EventEmitter {
     const { port, address } = this.#remote ?? { port: Number(rest[0]), address: String(rest[1] || 'localhost') };
     if (!(port > 0 && port < 65_536))
       throw Object.assign(new RangeError('Port should be > 0 and < 65536.'), { code: 'ERR_SOCKET_BAD_PORT' });
-    const ip = net.resolveIp(address);
+    const ip = destinationOf(address, port);
     if (ip === null) {
       const error = codedError('ENOTFOUND', `getaddrinfo ENOTFOUND ${address}`);
       setImmediate(() => (callback ? callback(error) : this.emit('error', error)));
