@@ -71,6 +71,43 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(output).toMatch(/did not\s+finish within 50 ms/);
   });
 
+  it('gives the results of PostgreSQL, or none, where connections would share a session', () => {
+    const cases = {
+      text: ['PASS', "await a.query('select $1::text', ['paid; copy it'])"],
+      'rolled-back': [
+        'PASS',
+        `await a.query("begin; set timezone = 'Asia/Tokyo'; rollback"); await b.query("set timezone = 'Europe/Rome'");
+        assert.equal(await zone(a), 'UTC'); assert.equal(await zone(b), 'Europe/Rome')`,
+      ],
+      'hidden-listen': ['INCONCLUSIVE', "await a.query('do $$ begin listen jobs; end $$'); await b.query('select 1')"],
+      'backend-id': ['INCONCLUSIVE', "await a.query('select pg_backend_pid()')"],
+      'copy-in': ['INCONCLUSIVE', "await a.query('copy charges from stdin')"],
+      'blind-writes': ['PASS', `await both("insert into charges values ('a')")`],
+      race: ['INCONCLUSIVE', `await both("insert into charges select 'a' where not exists (select from charges)")`],
+    };
+    const client = `import assert from 'node:assert';
+      import pg from 'pg';
+      const [a, b] = [1, 2].map(() => new pg.Client({ host: 'db' }));
+      await Promise.all([a.connect(), b.connect()]);
+      const zone = async (client) => (await client.query('show timezone')).rows[0].TimeZone;
+      const both = (sql) => Promise.all([a.query(sql), b.query(sql)]);
+      ${Object.entries(cases)
+        .map(([name, [, code]]) => `if (process.env.CASE === '${name}') { ${code} }`)
+        .join('\n')}`;
+    writeFileSync(join(folder.path, 'sessions.js'), client);
+    const scenario = {
+      scenario: 'sessions',
+      protocol: { main: { db: './shop/db.js', client: './sessions.js' } },
+      network: { latency: '1ms' },
+      run: { for: '1s', settle: 0, seeds: '1..1' },
+      variants: Object.fromEntries(Object.keys(cases).map((name) => [name, { 'protocol.env.CASE': name }])),
+    };
+    writeFileSync(join(folder.path, 'sessions.yaml'), JSON.stringify(scenario));
+    const { output } = run('sessions.yaml');
+    for (const [name, [verdict]] of Object.entries(cases))
+      expect(output).toMatch(new RegExp(`\n${name} +. ${verdict}`));
+  });
+
   it('keeps committed data through a crash of PostgreSQL, and refuses to hide a race', () => {
     const client = `import assert from 'node:assert';
       import pg from 'pg';

@@ -5,3 +5,6 @@ export interface PostgresOptions {
   /** Default: 5432. */
   readonly port?: number;
 }
+
+/** Starts the notice by which the engine reports a call of a function that depends on its session. */
+export const SESSION_NOTICE = 'splitbrain: ';

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Database } from '../../../hosts/async/port.js';
+import { SESSION_NOTICE } from '../../../hosts/async/postgres-options.js';
 import { CustomProtocolError } from '../../load/custom-protocol.js';
 import { skipWebAssemblyOptimisation } from '../../pool/engine.js';
 import { readCached, writeCached } from './cache.js';
@@ -16,6 +17,25 @@ const BOOT_MS = Date.UTC(2025, 0, 1);
 /** Loading a shared library changes state outside the snapshot, so PL/pgSQL is loaded first. The rest fills the caches. */
 const WARM_UP = `do $$ begin end $$; create table w (a text primary key, b serial);
   insert into w values (1) on conflict do nothing; update w set b = 1; select * from w; drop table w`;
+
+/**
+ * Wraps each function that depends on the session, so that a call of it sends a notice wherever the call is made. The
+ * functions that wait or send signals are not called at all.
+ */
+const GUARDS = `do $guards$ declare f record; begin
+  for f in select oid, proname, pronargs, prorettype from pg_proc
+    where proname ~ '^(set_config|currval|lastval|setseed|pg_(backend_pid|sleep|(cancel|terminate)_backend))$'
+      or proname ~ '^pg_(advisory_lock|try_advisory_)'
+  loop
+    execute format('alter function %s rename to %I', f.oid::regprocedure, 'unguarded_' || f.proname);
+    execute format(
+      'create function pg_catalog.%I(%s) returns %s language plpgsql as $$ begin if %s then raise info %L; end if; %s; end $$',
+      f.proname, pg_get_function_arguments(f.oid), f.prorettype::regtype,
+      case f.proname when 'set_config' then 'not $3' else 'true' end, '${SESSION_NOTICE}' || f.proname,
+      case when f.proname ~ 'sleep' then 'return' when f.proname ~ '_backend$' then 'return false'
+        else format('%s pg_catalog.%I(%s)', case f.prorettype when 'void'::regtype then 'perform' else 'return' end,
+          'unguarded_' || f.proname, (select string_agg('$' || n, ', ') from generate_series(1, f.pronargs) n)) end);
+  end loop; end $guards$`;
 
 /** The part of PGlite that is used here. */
 interface Pglite {
@@ -99,9 +119,13 @@ async function boot({ version, load }: Installation, inputs: VirtualInputs): Pro
   // Replace `/dev/urandom`, because the default device keeps a buffer of random bytes that a snapshot cannot restore.
   engine.Module.FS.unlink('/dev/urandom');
   engine.Module.FS.createDevice('/dev', 'urandom', inputs.randomByte);
-  await inputs.during(2, () => engine.exec(WARM_UP));
+  await inputs.during(2, () => engine.exec(`${WARM_UP}; ${GUARDS}`));
   return engine;
 }
+
+/** The outputs for the inputs that have followed one history. */
+type Outputs = Map<string, { output: string; readonly next: Outputs }>;
+const MOST_HISTORIES = 8;
 
 /** Returns a function that creates an empty database. */
 export async function bootPostgres(installation: Installation): Promise<() => Database> {
@@ -121,17 +145,32 @@ export async function bootPostgres(installation: Installation): Promise<() => Da
     }
   };
   // Several databases can exist at once, for example in the determinism check. They take turns on the one engine.
+  // A turn replays the database's history, so a database that repeats the inputs of another takes its outputs instead.
   let loaded: unknown = null;
+  const known: Outputs = new Map();
   return () => {
     const history: Parameters<Database>[] = [];
+    let position = known;
     return (...input) => {
+      const key = input.join(' ');
+      const repeated = loaded === history ? undefined : position.get(key);
+      if (repeated !== undefined) {
+        history.push(input);
+        position = repeated.next;
+        return repeated.output;
+      }
       if (loaded !== history) {
         restore();
         for (const earlier of history) execute(...earlier);
         loaded = history;
       }
       history.push(input);
-      return execute(...input);
+      const step = position.get(key) ?? { output: '', next: new Map() };
+      step.output = execute(...input);
+      position.set(key, step);
+      position = step.next;
+      if (known.size > MOST_HISTORIES) known.delete(known.keys().next().value!);
+      return step.output;
     };
   };
 }

@@ -1,6 +1,7 @@
 import type { AsyncNode } from '../../api.js';
 import { system } from '../support.js';
-import { frame, outcomesIn, query, split, type WireMessage } from './wire.js';
+import { checkInput, checkResponses, refuse } from './limits.js';
+import { frame, outcomesIn, query, readable, split, type WireMessage } from './wire.js';
 
 const LOG = 'postgres';
 
@@ -27,16 +28,27 @@ export class Engine {
     if (log.length > 0) {
       this.rollBack();
       this.execute(query('DISCARD ALL'));
+      if (this.inspect(query("select 1 from pg_class where relpersistence = 'u' limit 1")).length > 0)
+        refuse('Recovering an unlogged table');
       return;
     }
-    const error = outcomesIn(split(this.execute(query(schema)))[0]).find((outcome) => outcome.startsWith('ERROR'));
+    const [responses] = split(this.execute(query(schema)));
+    checkResponses(responses);
+    const error = outcomesIn(responses).find((outcome) => outcome.startsWith('ERROR'));
     if (error !== undefined) throw new Error(`The schema of postgres() failed with ${error}`);
   }
 
   execute(input: string): string {
+    checkInput(split(input)[0]);
     const record = { $input: input, $ms: Date.now(), $seed: Math.floor(Math.random() * 2 ** 32) };
     this.durable = this.#node.disk.set(LOG, record);
     return this.#run(record);
+  }
+
+  /** Runs queries that change nothing and are therefore not logged. Returns the only column of each row. */
+  inspect(input: string): readonly string[] {
+    const [responses] = split(this.#database(input, Date.now(), 0));
+    return responses.filter(({ type }) => type === 'D').map(({ body }) => readable(body.slice(6)));
   }
 
   /** Ends the open transaction, even if its client stopped in the middle of a statement. */

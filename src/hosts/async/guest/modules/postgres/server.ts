@@ -6,6 +6,7 @@ import { Server } from '../net/server.js';
 import { Socket } from '../net/socket.js';
 import { system } from '../support.js';
 import { Engine, isIdle } from './engine.js';
+import { checkHandover, checkResponses, guardedFunctionIn, mayRace, refuse, settingsOf } from './limits.js';
 import {
   bindingIn,
   frame,
@@ -22,17 +23,35 @@ const PROTOCOL_3 = 3 << 16;
 const CANCEL_REQUEST = 80_877_102;
 const SETTINGS = 'server_version client_encoding standard_conforming_strings integer_datetimes DateStyle TimeZone';
 const SERIAL =
-  'A statement had to wait for the transaction of another connection. The simulated PostgreSQL runs one transaction at ' +
-  'a time, which hides the races that READ COMMITTED allows. To accept that, add `transactions: serial` to `protocol`';
+  'A statement ran at the same time as a transaction of another connection. The simulated PostgreSQL runs one ' +
+  'transaction at a time, which hides the races that READ COMMITTED allows. To accept that, add `transactions: serial` ' +
+  "to `protocol`. For a real PostgreSQL on x86-64 Linux, use 'speaks: sockets' with 'run: { db: { system: postgres } }'";
+const STALL =
+  'the run failed after postgres() had made a statement wait for the whole transaction of another connection, which a ' +
+  "real PostgreSQL may not do. On x86-64 Linux, use 'speaks: sockets' with 'run: { db: { system: postgres } }'";
+/** A shorter wait for another transaction is within the usual delays of a database, so a program must tolerate it. */
+const USUAL_WAIT_MS = 100;
+/** The start-up parameters that cannot change a result, because statements take no time and drivers ask for defaults. */
+const HARMLESS =
+  /^(user|database|(fallback_)?application_name|client_encoding|datestyle|extra_float_digits|(statement|lock)_timeout)$/i;
+const WRITE = /^(INSERT|UPDATE|DELETE|MERGE) /;
 
 /** One client's connection. */
 class Client implements Labeller {
   readonly socket: Socket;
   readonly prefix: string;
-  /** The SET statements that the session must execute before it serves this client. */
-  readonly settings: string[] = [];
+  /** The SQL that restores this client's settings, or null if it has the defaults. */
+  settings: string | null = null;
+  /** The words with a dot in this client's SET statements, which may name custom parameters. */
+  readonly parameters = new Set<string>();
+  hasSetInTransaction = false;
+  idleLimitMs = Number.POSITIVE_INFINITY;
+  idleSinceMs = Date.now();
+  /** The last Parse message for the unnamed statement. */
+  unnamed: WireMessage | null = null;
   /** The text of each prepared statement, by name. */
   readonly #statements = new Map<string, string>();
+  readonly #parses = new Map<string, string>();
   /** The summary of the response that is about to be sent. */
   #summary: string | null = null;
 
@@ -45,13 +64,25 @@ class Client implements Labeller {
   /** Returns the statements that the messages execute, with their parameters. */
   statementsIn(messages: readonly WireMessage[]): string {
     const texts = messages.flatMap((message) => {
-      if (message.type === 'P') this.#statements.set(...statementIn(message));
+      if (message.type === 'P') {
+        const [name, sql] = statementIn(message);
+        this.#statements.set(name, sql);
+        this.#parses.set(name, frame('P', message.body.slice(name.length)));
+      }
       if (message.type === 'Q') return statementIn(message)[1];
       if (message.type !== 'B') return [];
       const [name, parameters] = bindingIn(message);
       return (this.#statements.get(name) ?? name).replace(/\$(\d+)/g, (text, number) => parameters[number - 1] ?? text);
     });
     return texts.join('; ').trim();
+  }
+
+  /** Returns a Parse message for each statement that the messages execute. */
+  parsesIn(messages: readonly WireMessage[]): readonly string[] {
+    return messages.flatMap((message) => {
+      if (message.type === 'Q') return frame('P', `\0${message.body}\0\0`);
+      return message.type === 'B' ? (this.#parses.get(bindingIn(message)[0]) ?? []) : [];
+    });
   }
 
   respond(output: string, summary: string | null): void {
@@ -72,6 +103,9 @@ class Client implements Labeller {
 interface Batch {
   readonly client: Client;
   readonly messages: readonly WireMessage[] | null;
+  readonly arrivedMs: number;
+  /** Set if another connection committed a change while this batch waited. */
+  overlapsWrite?: boolean;
 }
 
 /** Schedules the clients' messages on the engine. */
@@ -85,12 +119,21 @@ class Session {
   #isInBlock = false;
   #hasChanges = false;
   #isSyncing = false;
-  #settings = '';
+  #settings: string | null = null;
   #clients = 0;
+  readonly #defaults: string;
+  #database: string | null = null;
+  /** The client that used the session last. */
+  #previous: Client | null = null;
+  /** A function that has read or changed the state of the session, which no other connection may then use. */
+  #boundBy: string | null = null;
+  #hasStalled = false;
 
   constructor(node: AsyncNode, schema: string) {
     this.#node = node;
     this.#engine = new Engine(node, schema);
+    this.#defaults = settingsOf(this.#engine, []).restore;
+    system.distortion = () => (this.#hasStalled || this.#waiting.some((each) => this.#isStalled(each)) ? STALL : null);
     const names = SETTINGS.split(' ');
     const [rows] = split(this.#engine.execute(query(names.map((name) => `show ${name}`).join(';'))));
     const values = rows.filter(({ type }) => type === 'D').map(({ body }) => body.slice(6));
@@ -98,18 +141,19 @@ class Session {
     this.#greeting = [frame('R', '\0\0\0\0'), ...statuses, frame('K', '\0\0\0\x01\0\0\0\0'), frame('Z', 'I')].join('');
   }
 
-  /** Every user, password and database name is accepted. */
+  /** Every user and password is accepted. */
   accept(socket: Socket): void {
     const client = new Client(socket, `${++this.#clients}:`);
     let [input, hasStarted] = ['', false];
     const batch: WireMessage[] = [];
-    socket.on('error', () => {}).on('close', () => this.#submit({ client, messages: null }));
+    socket.on('error', () => {}).on('close', () => this.#submit(client, null));
     socket.on('data', (data: Buffer) => {
       input += data.toString('latin1');
       while (!hasStarted && input.length >= Math.max(8, int32At(input, 0))) {
         const code = int32At(input, 4);
-        input = input.slice(Math.max(8, int32At(input, 0)));
         hasStarted = code >> 16 === PROTOCOL_3 >> 16;
+        if (hasStarted) this.#checkStartup(client, input.slice(8, int32At(input, 0)));
+        input = input.slice(Math.max(8, int32At(input, 0)));
         // A cancel request only closes the connection, because statements take no time. Any other request that precedes
         // the startup message asks for encryption, which `N` declines.
         if (code === CANCEL_REQUEST) socket.end();
@@ -119,14 +163,31 @@ class Session {
       input = rest;
       for (const message of messages) {
         if (message.type === 'X') socket.end();
-        else if (batch.push(message) && 'QSH'.includes(message.type))
-          this.#submit({ client, messages: batch.splice(0) });
+        else if (batch.push(message) && 'QSH'.includes(message.type)) this.#submit(client, batch.splice(0));
       }
     });
   }
 
-  #submit(batch: Batch): void {
-    this.#waiting.push(batch);
+  #checkStartup(client: Client, body: string): void {
+    const given = new Map([...body.matchAll(/([^\0]+)\0([^\0]*)\0/g)].map(([, name, value]) => [name!, value!]));
+    for (const [name, value] of given) {
+      if (name === 'idle_in_transaction_session_timeout' && Number(value) >= 0)
+        client.idleLimitMs = Number(value) || client.idleLimitMs;
+      else if (value !== '' && !HARMLESS.test(name) && !(/^timezone$/i.test(name) && value === 'UTC'))
+        refuse(`The connection parameter '${name}'`);
+    }
+    const database = given.get('database') ?? given.get('user') ?? '';
+    this.#database ??= database;
+    if (database !== this.#database) refuse(`A second database ('${database}')`);
+  }
+
+  #isStalled({ client, messages, arrivedMs }: Batch): boolean {
+    const isBlocked = messages !== null && this.#owner !== null && this.#owner !== client;
+    return isBlocked && Date.now() - arrivedMs > USUAL_WAIT_MS;
+  }
+
+  #submit(client: Client, messages: Batch['messages']): void {
+    this.#waiting.push({ client, messages, arrivedMs: Date.now() });
     void this.#drain();
   }
 
@@ -137,8 +198,9 @@ class Session {
         this.#isInBlock && this.#waiting.some(({ client, messages }) => client !== this.#owner && messages);
       if (isHidingRace && !system.port.acceptsSerialTransactions) system.giveUp(SERIAL);
       if (at < 0) return;
-      const [{ client, messages }] = this.#waiting.splice(at, 1) as [Batch];
-      if (messages !== null) await this.#execute(client, messages);
+      this.#hasStalled ||= this.#waiting.some((each) => this.#isStalled(each));
+      const [{ client, messages, overlapsWrite = false }] = this.#waiting.splice(at, 1) as [Batch];
+      if (messages !== null) await this.#execute(client, messages, overlapsWrite);
       else if (client === this.#owner) {
         this.#engine.rollBack();
         console.log('the connection has closed → ROLLBACK');
@@ -147,17 +209,26 @@ class Session {
     }
   }
 
-  async #execute(client: Client, messages: readonly WireMessage[]): Promise<void> {
+  async #execute(client: Client, messages: readonly WireMessage[], overlapsWrite: boolean): Promise<void> {
     const sql = client.statementsIn(messages);
-    refuseSessionState(sql);
-    if (this.#owner === null) this.#applySettings(client);
-    const output = this.#engine.execute(
-      messages.map((message) => withStatementPrefix(message, client.prefix)).join(''),
-    );
-    const [responses] = split(output);
+    if (this.#owner === client && Date.now() - client.idleSinceMs >= client.idleLimitMs)
+      refuse('Ending an idle transaction after its timeout');
+    const wasInTransaction = this.#owner !== null;
+    this.#handOverTo(client);
+    const responses = this.#send(client, messages);
+    const output = responses.map(({ type, body }) => frame(type, body)).join('');
     const outcomes = outcomesIn(responses);
-    if (outcomes.includes('SET') || outcomes.includes('RESET')) client.settings.push(...sessionSettingsIn(sql));
-    this.#settings = client.settings.join(';');
+    if (outcomes.includes('SET') || outcomes.includes('RESET')) {
+      client.hasSetInTransaction = true;
+      for (const name of sql.match(/\b[a-z_]\w*(\.[a-z_]\w*)+/gi) ?? []) client.parameters.add(name);
+    }
+    if (isIdle(responses)) {
+      const isCandidate = overlapsWrite && !wasInTransaction && outcomes.some((tag) => WRITE.test(tag));
+      const isChecked = isCandidate && !system.port.acceptsSerialTransactions;
+      if (isChecked && client.parsesIn(messages).some((parse) => mayRace(this.#engine, parse))) system.giveUp(SERIAL);
+      if (client.hasSetInTransaction) this.#readSettings(client);
+    }
+    client.idleSinceMs = Date.now();
     const summary = sql === '' ? null : `${sql.replace(/\s+/g, ' ')} → ${outcomes.join(', ')}`;
     if (summary !== null) console.log(summary);
     this.#hasChanges ||= outcomes.some((tag) => /^(INSERT|UPDATE|DELETE|MERGE) (0 )?[1-9]/.test(tag));
@@ -172,31 +243,51 @@ class Session {
     this.#isSyncing = true;
     await this.#engine.durable;
     this.#isSyncing = false;
+    if (this.#hasChanges && hasSucceeded)
+      for (const batch of this.#waiting) batch.overlapsWrite ||= batch.client !== this.#previous;
     if (this.#hasChanges && hasSucceeded) this.#node.mark('committed');
     this.#hasChanges = false;
   }
 
-  #applySettings({ settings }: Client): void {
-    if (settings.join(';') !== this.#settings) this.#engine.execute(query(['RESET ALL', ...settings].join(';')));
+  /** Executes a client's messages, and returns the responses that are meant for the client. */
+  #send(client: Client, messages: readonly WireMessage[]): readonly WireMessage[] {
+    // The unnamed statement lasts until the client replaces it, but any other use of the session has dropped it.
+    const first = messages.find((each) =>
+      each.type === 'P' ? each.body[0] === '\0' : each.type === 'B' && bindingIn(each)[0] === '',
+    );
+    const lost = first?.type === 'B' && client.unnamed !== null && this.#owner === null ? [client.unnamed] : [];
+    client.unnamed = messages.findLast(({ type, body }) => type === 'P' && body[0] === '\0') ?? client.unnamed;
+    const input = [...lost, ...messages].map((message) => withStatementPrefix(message, client.prefix));
+    const [responses] = split(this.#engine.execute(input.join('')));
+    for (const name of checkResponses(responses)) {
+      // A lock that the other transaction held would have been refused at once.
+      if (!name.includes('_xact_')) this.#boundBy = name;
+      else if (this.#hasStalled) refuse(`PostgreSQL's ${name} during another transaction`);
+    }
+    if (this.#boundBy !== null && this.#clients > 1) refuse(`PostgreSQL's ${this.#boundBy} with several connections`);
+    if (lost.length > 0 && responses[0]?.type === '1') responses.shift();
+    return responses.filter((response) => guardedFunctionIn(response) === null);
   }
-}
 
-function sessionSettingsIn(sql: string): readonly string[] {
-  return sql
-    .split(';')
-    .filter((statement) => /^\s*(reset|set(?!\s+(local|transaction|constraints)\b))\s/i.test(statement));
-}
+  #handOverTo(client: Client): void {
+    if (this.#previous !== null && this.#previous !== client) checkHandover(this.#engine);
+    this.#previous = client;
+    if (client.settings === this.#settings) return;
+    this.#engine.execute(query(`RESET ALL;${client.settings ?? this.#defaults}`));
+    this.#settings = client.settings;
+  }
 
-/** These features belong to a session, so all connections would share them. */
-function refuseSessionState(sql: string): void {
-  const statement = /(?:^|;)\s*(listen|prepare|discard|copy|create\s+temp(?:orary)?|create\s+extension)\s/i;
-  const [, feature] = statement.exec(sql) ?? /\b(pg_(?:try_)?advisory_lock\w*|pg_sleep\w*)\s*\(/i.exec(sql) ?? [];
-  if (feature !== undefined) system.unsupported(`PostgreSQL's ${feature}`);
+  #readSettings(client: Client): void {
+    const { restore, idleMs } = settingsOf(this.#engine, client.parameters);
+    client.settings = restore === this.#defaults ? null : restore;
+    client.idleLimitMs = Math.min(client.idleLimitMs, idleMs);
+    client.hasSetInTransaction = false;
+    this.#settings = client.settings;
+  }
 }
 
 export function postgres({ schema = '', port = 5432 }: PostgresOptions = {}): (node: AsyncNode) => void {
   return (node) => {
-    refuseSessionState(schema);
     const session = new Session(node, schema);
     new Server((socket: Socket) => session.accept(socket)).listen(port);
   };

@@ -7,7 +7,7 @@ export interface WireMessage {
 
 const int16At = (text: string, at: number) => (text.charCodeAt(at) << 8) | text.charCodeAt(at + 1);
 export const int32At = (text: string, at: number) => (int16At(text, at) << 16) | int16At(text, at + 2);
-const readable = (text: string) => Buffer.from(text, 'latin1').toString();
+export const readable = (text: string) => Buffer.from(text, 'latin1').toString();
 
 export function frame(type: string, body = ''): string {
   const length = body.length + 4;
@@ -58,14 +58,15 @@ export function bindingIn({ body }: WireMessage): readonly [name: string, parame
   return [name, parameters];
 }
 
+/** Returns one field of an error or a notice, such as `M` for its message. */
+export function fieldIn(body: string, code: string): string {
+  const field = body.split('\0').find((each) => each[0] === code);
+  return field?.slice(1) ?? '';
+}
+
 /** Returns the tag of each completed command, such as `INSERT 0 1`, and the text of each error. */
 export function outcomesIn(responses: readonly WireMessage[]): readonly string[] {
-  const errorIn = (body: string) =>
-    body
-      .split('\0')
-      .find((field) => field[0] === 'M')!
-      .slice(1);
   return responses.flatMap(({ type, body }) =>
-    type === 'C' ? body.slice(0, -1) : type === 'E' ? `ERROR: ${readable(errorIn(body))}` : [],
+    type === 'C' ? body.slice(0, -1) : type === 'E' ? `ERROR: ${readable(fieldIn(body, 'M'))}` : [],
   );
 }
