@@ -11,6 +11,7 @@ export const jobs = {
   hunt: async () => (await import('./hunt/hunt-job.js')).huntJob,
   probe: async () => (await import('./hunt/probe.js')).probeJob,
   record: async () => (await import('./record.js')).recordJob,
+  inspect: async () => (await import('./inspect.js')).inspectJob,
   explain: async () => (await import('./explain/explain-failure.js')).explainJob,
   shrink: async () => (await import('./shrink/shrink-job.js')).shrinkJob,
   'describe-shrunk': async () => (await import('./shrink/shrink-job.js')).describeShrunkJob,

@@ -4,11 +4,12 @@ import { parseDuration, parseMoment } from '../../platform/duration.js';
 import type { Artifact } from '../../platform/formats/artifact.js';
 import { isTraceFile, readTrace, settingOfTrace } from '../../platform/formats/trace-file.js';
 import { traceFormat } from '../../platform/formats/trace-formats.js';
-import { type ReplayOptions, recordRun } from '../../platform/operations/replay.js';
+import { inspectChosen, type ReplayOptions, recordRun } from '../../platform/operations/replay.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { playedReport } from '../../report/explored.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
 import { formatSummary } from '../../report/narration/summary.js';
+import { formatStacks } from '../../report/stacks.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { RunResult, RunViolation, TraceRow } from '../../runner/result.js';
@@ -30,6 +31,7 @@ interface ReplayFlags extends ReplayOptions, GlobalFlags {
   readonly grep?: string;
   readonly verbose?: true;
   readonly summary?: true;
+  readonly stacks?: true;
   readonly trace?: string;
   readonly traceFormat?: string;
 }
@@ -55,10 +57,15 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
     await present(trace, settingOfTrace(trace, file), partOf([]), options);
     return exitCode.pass;
   }
-  const work = recordRun(file, await commonOptions(options), ({ subject }) => {
+  const common = await commonOptions(options);
+  const work = recordRun(file, common, ({ subject }) => {
+    const { asyncPrograms, goBuild } = subject.scenario.protocol;
+    if (options.stacks && asyncPrograms === undefined && goBuild !== 'sockets')
+      throw new UsageError("--stacks needs a protocol with 'main' or 'speaks: sockets'.");
     for (const name of options.node ?? []) refuseUnknownNode(name, subject.scenario);
   });
-  const { subject, seed, artifact, ran, stopped, lost } = await whileShown((ms) => `running · ${elapsed(ms)}`, work);
+  const chosen = await whileShown((ms) => `running · ${elapsed(ms)}`, work);
+  const { subject, seed, artifact, ran, stopped, lost } = chosen;
   const scenario = artifact === null ? subject.scenario : { ...subject.scenario, artifact: file };
   if (ran === null) {
     const why = lost ?? (stopped === 'budget' ? 'the time budget ran out' : 'interrupted');
@@ -68,7 +75,11 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const { result, record } = ran;
   const columns = columnsOf(process.stdout);
   const { leaderRole } = scenario.protocol;
-  await present(record?.trace ?? [], scenario, partOf(result.violations), options);
+  if (options.stacks) {
+    const found = await inspectChosen(chosen, untilUs ?? result.violations[0]?.atUs ?? null, common);
+    const nodes = found?.nodes.filter(({ name }) => options.node?.includes(name) ?? true) ?? [];
+    print(found === null ? 'The run that collects the stacks did not finish.' : formatStacks({ ...found, nodes }));
+  } else await present(record?.trace ?? [], scenario, partOf(result.violations), options);
   // Print nothing more if the trace was exported to standard output.
   if (options.trace === STANDARD_OUTPUT)
     return exitCodeOf(artifact?.schedule ? result : resultOfSeed(scenario, result));
@@ -104,7 +115,11 @@ async function present(trace: readonly TraceRow[], setting: TraceSetting, part: 
   print(text || 'Nothing to show: no line of this run matches --until, --around, --node and --grep.');
 }
 
-function checkFlags(file: string, { trace, traceFormat: format, summary, verbose, grep }: ReplayFlags): void {
+function checkFlags(file: string, flags: ReplayFlags): void {
+  const { trace, traceFormat: format, summary, verbose, grep, stacks } = flags;
+  if (stacks && isTraceFile(file)) throw new UsageError('--stacks needs a scenario, because a trace has no stacks.');
+  if (stacks && (trace ?? summary ?? verbose ?? grep ?? flags.from ?? flags.around) !== undefined)
+    throw new UsageError('--stacks replaces the timeline.', 'Combine it only with --until and --node.');
   if (summary && verbose) throw new UsageError('--summary and --verbose are mutually exclusive.');
   if (trace === undefined) {
     if (format !== undefined) throw new UsageError('--trace-format needs --trace FILE.');

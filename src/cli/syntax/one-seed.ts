@@ -19,6 +19,7 @@ export function addReplay(program: Command, answer: Answer): void {
     .option('--grep <text>', 'show only lines that contain this text')
     .option('--verbose', 'also show every message, timer and write')
     .option('--summary', 'show only the key moments, as the captions of the player do')
+    .option('--stacks', 'show where the programs wait at --until, or else at the first violation or the end')
     .option('--trace <file>', 'write the selected events to a file, such as election.svg, instead of printing them')
     .option('--trace-format <name>', 'ndjson, shiviz, perfetto, svg or mermaid (default: inferred from the file name)')
     .option('--time-budget <duration>', 'wall-clock limit for running the seed')

@@ -1,3 +1,4 @@
+import type { Inspection } from '../../jobs/inspect.js';
 import { formatTimeline } from '../../report/counterexample/format-timeline.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { plainPainter } from '../../report/painter.js';
@@ -63,6 +64,20 @@ export function recordRun(
     const chosen = await chooseRun(input, { ...options, pool }, 'replay');
     check?.(chosen);
     return { ...chosen, ...(await recordChosen(chosen, { ...options, pool }, budgetMs)) };
+  });
+}
+
+/** Runs a chosen seed again up to a time, or to its end. Returns null if that run was interrupted or lost. */
+export function inspectChosen(
+  { subject, seed, strict }: OneRun,
+  untilUs: number | null,
+  { pool: given, signal }: Pick<ReplayOptions, 'pool' | 'signal'>,
+): Promise<Inspection | null> {
+  return withPool(given, { size: 1 }, async (pool) => {
+    const stop = new Stop(signal, undefined);
+    const how = { pool, signal: stop.signal, maxBytes: Number.POSITIVE_INFINITY };
+    const end = await runJob('inspect', subject, { seed, strict, untilUs }, how).finally(() => stop.release());
+    return end.kind === 'done' ? end.result : null;
   });
 }
 
