@@ -146,10 +146,20 @@ describe('a value in a file', () => {
   });
   const write = record('write', { at: 8, data: '\x02x1\x12\x0217' });
   const crash = { kind: 'crash', lostWrites: 0 };
+  const undoing = (op: string, missingSync: string) => ({
+    ...crash,
+    lostWrites: 1,
+    undone: [{ op, path: '/wal', inode: 5, at: 8, missingSync }],
+  });
 
   it.each([
-    ['is exposed without a sync', [write, { kind: 'durable', writes: 1 }, crash], 'crashes before it has synced /wal'],
-    ['is exposed during its sync', [write, record('sync'), crash], 'crashes before it has synced /wal'],
+    ['is lost with its write', [write, undoing('write', '/wal')], 'crashes and loses writes to /wal (not synced)'],
+    [
+      'is lost with its file',
+      [write, undoing('create', '/')],
+      'crashes and loses the creation of /wal (/ was not synced)',
+    ],
+    ['survives a kill without a sync', [write, { ...crash, killed: true }], undefined],
     ['is safe after its sync', [write, record('sync'), { kind: 'durable', writes: 2 }, crash], undefined],
     ['is cut off', [write, record('truncate', { size: 8 })], 'loses it: truncates /wal to 8 bytes'],
     ['outlasts a later append', [write, record('write', { at: 15, data: 'other' })], undefined],
