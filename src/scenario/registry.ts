@@ -53,6 +53,7 @@ export interface ServerSupport {
   define(run: ServerOptions['run']): ProtocolDefinition;
   problemWithProgram(path: string): string | null;
   problemWithFile(path: string): string | null;
+  problemWithMount?(path: string): string | null;
 }
 
 export function findProtocol(registry: Registry, name: string): ProtocolDefinition | null {

@@ -1,3 +1,4 @@
+import type { DirectoryImage } from '../../os/fs/image.js';
 import type { Machine } from '../../os/machine.js';
 import type { Sockets } from '../../os/net/sockets.js';
 import type { Microseconds } from '../../sim/message.js';
@@ -24,6 +25,8 @@ export interface Guest {
   onResume?(): void;
   /** Where each thread waits, main thread first. This method is called between events, and must not change the run. */
   waits?(): readonly Wait[];
+  /** What the simulator has refused, and the program has not shown that it can do without. */
+  gaps?(): readonly string[];
   /** Frees the guest's resources, after an exit, a kill, a crash or the end of the run. */
   release(): void;
 }
@@ -53,6 +56,8 @@ export interface GuestContext {
 export interface ServerProgram {
   /** Default environment variables, which `protocol.env` overrides. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** The files that the program expects on every node. */
+  readonly image?: DirectoryImage;
   /** Creates a process. It must not run before the first call of `Guest.run`. */
   start(context: GuestContext): Guest;
 }

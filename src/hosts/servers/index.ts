@@ -10,7 +10,7 @@ import { ServerNode } from './server-node.js';
 /** The faults that a named nemesis injects by default. */
 const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block'];
 
-/** Whether the first word of a command names an async program instead of a Go package. */
+/** Whether the first word of a command names an async program instead of a server. */
 export function isAsyncProgram(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path);
 }
@@ -42,7 +42,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
     Object.fromEntries(roles.map(([role, command]) => [role, valueFor(role, command)]));
   return defineProtocol<never, 'Wake' | 'Resume' | 'Socket' | 'Timer' | 'Call' | 'Retransmit'>({
     name: 'server',
-    about: 'Nodes are Go programs that use sockets and files.',
+    about: 'Nodes are programs that use sockets and files.',
     nodes: 3,
     node: (roles.length === 0 ? classOf(first, run as readonly string[]) : byRole(classOf)) as Record<
       string,

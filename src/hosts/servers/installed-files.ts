@@ -1,23 +1,30 @@
 import { textOf } from '../../os/data.js';
-import { baseImage, type DirectoryImage, fileImage, withImage } from '../../os/fs/image.js';
+import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from '../../os/fs/image.js';
 import { hostsFile } from '../../os/net/names.js';
 import type { Host } from '../../sim/node.js';
+import type { ServerProgram } from './guest.js';
 import { expand, type ServerOptions } from './options.js';
 import type { Resources } from './resources.js';
 
 const encoder = new TextEncoder();
 
 /** Returns the files that a node has before the run. */
-export function rootImage(host: Host, options: ServerOptions, resources: Resources): DirectoryImage {
+export function rootImage(
+  host: Host,
+  options: ServerOptions,
+  resources: Resources,
+  program: ServerProgram,
+): DirectoryImage {
   const bytesOf = (text: string) => textOf(encoder.encode(text));
-  const given = Object.entries(options.files).map(([path, content]) => [
-    bytesOf(path),
-    expand(typeof content === 'string' ? bytesOf(content) : resources.file(content.from), host),
-  ]);
-  const files: Record<string, string> = {
-    '/etc/hosts': hostsFile(host.nodes.map((node) => host.nodeName!(node))),
-    '/etc/nsswitch.conf': 'hosts: files\n',
-    ...Object.fromEntries(given),
+  const imageOf = (content: ServerOptions['files'][string]) =>
+    typeof content === 'string'
+      ? fileImage(expand(bytesOf(content), host))
+      : (resources.directory(content.from) ?? fileImage(expand(resources.file(content.from), host)));
+  const files: Record<string, Image> = {
+    ...(program.image && { '/': program.image }),
+    '/etc/hosts': fileImage(hostsFile(host.nodes.map((node) => host.nodeName!(node)))),
+    '/etc/nsswitch.conf': fileImage('hosts: files\n'),
+    ...Object.fromEntries(Object.entries(options.files).map(([path, content]) => [bytesOf(path), imageOf(content)])),
   };
-  return Object.entries(files).reduce((root, [path, data]) => withImage(root, path, fileImage(data)), baseImage());
+  return Object.entries(files).reduce((root, [path, image]) => withImage(root, path, image), baseImage());
 }

@@ -15,6 +15,10 @@ export interface ServerOptions {
   readonly logs: readonly LogPattern[];
   readonly exitCodes: readonly number[];
   readonly fileSystem: Durability;
+  /** The number of processors that a native program sees. */
+  readonly cpus?: number;
+  /** Whether the threads of a native program may stall at system calls. */
+  readonly stalls?: boolean;
   /** The options that async programs receive in `node.options`. */
   readonly options: Readonly<Record<string, unknown>>;
 }

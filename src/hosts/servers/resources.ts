@@ -1,3 +1,4 @@
+import type { DirectoryImage } from '../../os/fs/image.js';
 import type { AsyncClass } from './driver.js';
 import type { ServerProgram } from './guest.js';
 
@@ -8,4 +9,6 @@ export interface Resources {
   asyncProgram(path: string): AsyncClass;
   /** Returns the contents of a file, with one character per byte. */
   file(path: string): string;
+  /** Returns null if the path names a file. */
+  directory(path: string): DirectoryImage | null;
 }

@@ -41,7 +41,10 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
     const variables = Object.entries({ PWD: HOME, HOME, ...program.variables, HOSTNAME: name, ...env });
     const random = randomStream(`${this.random()} ${this.random()}`, 'process');
-    machine.mount({ durability: options.fileSystem, image: () => rootImage(host, options, resources) }, random);
+    machine.mount(
+      { durability: options.fileSystem, image: () => rootImage(host, options, resources, program) },
+      random,
+    );
     this.#process = new ServerProcess(program, {
       ...{ name, host, machine, options, random },
       args: [path!, ...args.map((word) => expand(word, host))],

@@ -62,8 +62,18 @@ export class ServerProcess {
         isFinished: this.hasSucceeded,
         isLoaded: false,
       }),
+      distortion: () => this.describeGaps(),
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
     });
+  }
+
+  private describeGaps(): string | null {
+    const { name, log } = this.context;
+    const gaps = this.guest.gaps?.() ?? [];
+    if (gaps.length === 0) return null;
+    const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
+    const summary = `${name} may have failed because it asked for something that is not simulated: ${gaps.join('; ')}`;
+    return [summary, ...(logged.length === 0 ? [] : ['From its log:', ...logged])].join('\n');
   }
 
   /** The role that the log has last reported, if any. */

@@ -12,9 +12,25 @@ import { checkRoleNames, clientsOf } from './async-programs.js';
 import type { ProtocolChoice, Reading } from './cast.js';
 import { nameOf, readCommand, readFaultModel } from './commands.js';
 
-const FIELDS = ['run', 'speaks', 'driver', 'env', 'files', 'logs', 'exitCodes', 'fileSystem', 'options', 'survives'];
+const FIELDS = [
+  'run',
+  'speaks',
+  'driver',
+  'env',
+  'files',
+  'logs',
+  'exitCodes',
+  'fileSystem',
+  'options',
+  'survives',
+  'mounts',
+  'cpus',
+  'stalls',
+];
 const FILE_SYSTEM = { kind: 'choice', about: '', of: ['posix', 'ext4'], default: 'posix' } as const;
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
+const CPUS = { kind: 'count', about: '', default: null, atLeast: 1, atMost: 64 } as const;
+const STALLS = { kind: 'flag', about: '', default: true } as const;
 const PATTERN = "a pattern such as { match: 'became (?<role>leader|follower) at term (?<epoch>\\d+)' }";
 
 export function readServers(
@@ -28,6 +44,12 @@ export function readServers(
   checkKeys(tree, FIELDS, 'protocol', problems);
   const field = (name: string) => valueAt(tree, name);
   const fileSystem = field('fileSystem');
+  const [cpus, stalls] = [field('cpus'), field('stalls')];
+  for (const mount of asList(field('mounts'), 'mounts', problems)) {
+    const path = textOf(mount);
+    const problem = path === null ? `${described(mount)} is not a path` : support.problemWithMount?.(path);
+    if (problem != null) problems.error(mount.span, problem);
+  }
   const given = asMap(field('options'), 'options', problems);
   const options: ServerOptions = {
     driver: readDriver(field('driver'), support, problems),
@@ -39,6 +61,8 @@ export function readServers(
     ),
     fileSystem: fileSystem !== null && readLeaf(fileSystem, FILE_SYSTEM, problems) === 'ext4' ? 'ext4' : 'posix',
     options: given === null ? {} : (dataOf(given) as ServerOptions['options']),
+    ...(cpus !== null && { cpus: readLeaf(cpus, CPUS, problems) as number }),
+    ...(stalls !== null && { stalls: readLeaf(stalls, STALLS, problems) as boolean }),
     // A build may take minutes, so the program is built only if the other fields have no errors.
     run: readRun(tree, problems.errors.length > before ? null : support, problems),
   };

@@ -2,11 +2,15 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { defineAsync, sourceWithoutFile } from '../../../hosts/async/define.js';
 import { type AsyncClass, withOwnOptions } from '../../../hosts/servers/driver.js';
+import type { ServerProgram } from '../../../hosts/servers/guest.js';
 import { defineServers, isAsyncProgram } from '../../../hosts/servers/index.js';
 import type { Resources } from '../../../hosts/servers/resources.js';
 import { goServer } from '../../../hosts/wasm/servers/go-server.js';
+import type { DirectoryImage } from '../../../os/fs/image.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { ServerSupport } from '../../../scenario/registry.js';
+import { readDirectoryImage } from '../native/directory-image.js';
+import { isExecutable, NativePrograms, problemWithMachine } from '../native/native-programs.js';
 import { registerBinaries } from './binaries.js';
 import { digestOf } from './go-build.js';
 import { isGoPackage } from './go-sources.js';
@@ -15,23 +19,29 @@ import { type LoadedModule, loadModule, loadPackage } from './modules.js';
 /** A package in the scenario's module or its dependencies, such as github.com/nats-io/nats-server/v2. */
 const IMPORT_PATH = /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[\w./~-]*\w$/;
 
-/** Loads the Go packages, async programs and files that the scenarios of one file name with `speaks: sockets`. */
+/** Loads the executables, Go packages, async programs and files that the scenarios of one file name with `speaks: sockets`. */
 export class Servers implements ServerSupport {
   private readonly directory: string;
   private readonly modules = new Map<string, LoadedModule>();
   private readonly programs = new Map<string, { readonly files: AsyncPrograms; readonly node: AsyncClass }>();
+  private readonly native: NativePrograms;
+  private readonly executables = new Map<string, ServerProgram>();
+  private readonly directories = new Map<string, DirectoryImage>();
   private readonly files = new Map<string, string>();
   /** The hash of everything that has been loaded, by its name in the scenario. */
   private readonly digests: Record<string, string> = {};
 
   private readonly resources: Resources = {
-    program: (path) => (this.modules.has(path) ? goServer(this.modules.get(path)!.pool()) : null),
+    program: (path) =>
+      this.modules.has(path) ? goServer(this.modules.get(path)!.pool()) : (this.executables.get(path) ?? null),
     asyncProgram: (path) => this.programs.get(path)!.node,
     file: (path) => this.files.get(path)!,
+    directory: (path) => this.directories.get(path) ?? null,
   };
 
   constructor(directory: string) {
     this.directory = directory;
+    this.native = new NativePrograms(directory);
   }
 
   define(run: Parameters<ServerSupport['define']>[0]): ProtocolDefinition {
@@ -42,9 +52,12 @@ export class Servers implements ServerSupport {
 
   problemWithProgram(program: string): string | null {
     const path = resolve(this.directory, program);
+    const executable = isAsyncProgram(program) || isGoPackage(path) ? null : this.native.find(program);
+    if (executable !== null) return this.addExecutable(program, executable);
     if (!existsSync(path) && IMPORT_PATH.test(program))
       return this.add(program, loadPackage({ directory: resolve(this.directory), name: program }, 'sockets'));
-    if (!existsSync(path)) return `there is no ${program} next to the scenario`;
+    if (!existsSync(path))
+      return `there is no ${program} next to the scenario${/[/.]/.test(program) ? '' : ' or in PATH'}`;
     if (isAsyncProgram(program)) {
       if (this.programs.has(program)) return null;
       const { node, asyncPrograms } = defineAsync(sourceWithoutFile({ main: program, replace: {} }));
@@ -52,9 +65,32 @@ export class Servers implements ServerSupport {
       return null;
     }
     if (!isGoPackage(path)) {
-      return `${program} is not a Go package. Sockets are simulated only for a package that splitbrain builds itself, or for a .ts or .js file`;
+      return `${program} is not a Linux executable, a script that starts with #!, a Go package, or a .ts or .js file`;
     }
     return this.add(program, loadModule(path, 'sockets'));
+  }
+
+  private addExecutable(program: string, path: string): string | null {
+    if (this.executables.has(program)) return null;
+    const problem =
+      problemWithMachine() ?? (isExecutable(path) ? null : `it is not executable. Run chmod +x ${program}`);
+    if (problem !== null) return `${program} cannot run, because ${problem}`;
+    this.executables.set(program, this.native.load(path));
+    this.digests[program] = digestOf(readFileSync(path));
+    return null;
+  }
+
+  problemWithMount(path: string): string | null {
+    if (!existsSync(resolve(this.directory, path))) return `there is no ${path} to mount`;
+    this.native.mount(path);
+    return null;
+  }
+
+  private addDirectory(directory: string): null {
+    const { image, digest } = readDirectoryImage(resolve(this.directory, directory));
+    this.directories.set(directory, image);
+    this.digests[directory] = digest;
+    return null;
   }
 
   private add(program: string, module: LoadedModule | string): string | null {
@@ -66,12 +102,12 @@ export class Servers implements ServerSupport {
 
   problemWithFile(file: string): string | null {
     try {
+      if (statSync(resolve(this.directory, file)).isDirectory()) return this.addDirectory(file);
       this.files.set(file, readFileSync(resolve(this.directory, file), 'latin1'));
       this.digests[file] = digestOf(this.files.get(file)!);
       return null;
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
-      if (code === 'EISDIR') return `${file} is a directory; list its files one by one`;
       return code === 'ENOENT' ? `there is no file ${file} next to the scenario` : `cannot read ${file}: ${message}`;
     }
   }

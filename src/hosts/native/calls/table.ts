@@ -1,0 +1,63 @@
+import { E } from '../errno.js';
+import type { Call } from '../kernel/tasks.js';
+import { ATTRIBUTE_CALLS } from './attributes.js';
+import { DESCRIPTOR_CALLS } from './descriptors.js';
+import { FILE_CALLS } from './files.js';
+import { FUTEX_CALLS } from './futex.js';
+import { IDENTITY_CALLS } from './identity.js';
+import { MEMORY_CALLS } from './memory.js';
+import { MESSAGE_CALLS } from './messages.js';
+import { CALL_NAMES } from './names.js';
+import { PATH_CALLS } from './paths.js';
+import { POLLING_CALLS } from './polling.js';
+import { PROCESS_CALLS } from './processes.js';
+import { SIGNAL_CALLS } from './signals.js';
+import { SOCKET_CALLS } from './sockets.js';
+import { TIME_CALLS } from './time.js';
+import { TRANSFER_CALLS } from './transfers.js';
+
+/** Calls for which the C library itself has a fallback, so that no program notices a refusal. */
+const INVISIBLE = ['rseq', 'clone3', 'map_shadow_stack'];
+
+/** Calls that many programs try and can do without. */
+const PROBED = [
+  ...['io_uring_setup', 'io_setup', 'pkey_alloc', 'openat2', 'perf_event_open', 'userfaultfd', 'bpf', 'seccomp'],
+  ...['get_mempolicy', 'set_mempolicy', 'mbind', 'landlock_create_ruleset', 'keyctl', 'name_to_handle_at', 'statmount'],
+];
+
+/** Every call that is simulated, by name. */
+export const CALLS: Readonly<Record<string, Call>> = {
+  ...ATTRIBUTE_CALLS,
+  ...DESCRIPTOR_CALLS,
+  ...FILE_CALLS,
+  ...FUTEX_CALLS,
+  ...IDENTITY_CALLS,
+  ...MEMORY_CALLS,
+  ...MESSAGE_CALLS,
+  ...PATH_CALLS,
+  ...POLLING_CALLS,
+  ...PROCESS_CALLS,
+  ...SIGNAL_CALLS,
+  ...SOCKET_CALLS,
+  ...TIME_CALLS,
+  ...TRANSFER_CALLS,
+};
+
+export function nameOfCall(number: number): string {
+  return CALL_NAMES[number] || `number ${number}`;
+}
+
+function refusalOf(number: number): Call {
+  const name = nameOfCall(number);
+  if (INVISIBLE.includes(name)) return () => E.ENOSYS;
+  // A call that is newer than the simulated kernel is missing on many real machines too.
+  const how =
+    PROBED.includes(name) || number > CALL_NAMES.indexOf('set_mempolicy_home_node') ? 'refuseProbe' : 'refuse';
+  return ({ kernel, process }) => kernel.gaps[how](process, `the system call ${name}`, E.ENOSYS);
+}
+
+const HANDLERS = CALL_NAMES.map((name, number) => CALLS[name] ?? refusalOf(number));
+
+export function handlerOf(number: number): Call {
+  return HANDLERS[number] ?? refusalOf(number);
+}

@@ -1,0 +1,145 @@
+/** Descriptions that report events instead of carrying data: eventfd, timerfd, signalfd and pidfd. */
+import { E } from '../errno.js';
+import { NEVER, type Scheduler, type Timer } from '../kernel/scheduler.js';
+import { pendingSet, takePending } from '../kernel/signals.js';
+import type { Process, Thread } from '../kernel/tasks.js';
+import { USER_ID } from '../limits.js';
+import { ints, joined, longs, viewOf } from '../memory.js';
+import { Description, IN, OUT } from './description.js';
+
+const LARGEST_COUNT = 0xffff_ffff_ffff_fffen;
+
+export class EventCounter extends Description {
+  private value: bigint;
+  private readonly isSemaphore: boolean;
+  private writes = 0;
+
+  constructor(value: number, isSemaphore: boolean) {
+    super();
+    this.value = BigInt(value);
+    this.isSemaphore = isSemaphore;
+  }
+
+  get label(): string {
+    return 'anon_inode:[eventfd]';
+  }
+
+  override events(): number {
+    return (this.value > 0n ? IN : 0) | (this.value < LARGEST_COUNT ? OUT : 0);
+  }
+
+  override get inputEdge(): number {
+    return this.writes;
+  }
+
+  override read(limit: number): Uint8Array | number {
+    if (limit < 8) return E.EINVAL;
+    if (this.value === 0n) return E.EAGAIN;
+    const taken = this.isSemaphore ? 1n : this.value;
+    this.value -= taken;
+    return new Uint8Array(BigUint64Array.of(taken).buffer);
+  }
+
+  override write(bytes: Uint8Array): number {
+    const amount = bytes.length < 8 ? null : viewOf(bytes).getBigUint64(0, true);
+    if (amount === null || amount > LARGEST_COUNT) return E.EINVAL;
+    if (this.value + amount > LARGEST_COUNT) return E.EAGAIN;
+    this.value += amount;
+    this.writes += 1;
+    return 8;
+  }
+}
+
+export class TimerDescription extends Description implements Timer {
+  deadline = NEVER;
+  interval = 0;
+  expirations = 0;
+  readonly isWallClock: boolean;
+  private readonly scheduler: Scheduler;
+  private firings = 0;
+
+  constructor(scheduler: Scheduler, isWallClock: boolean) {
+    super();
+    this.scheduler = scheduler;
+    this.isWallClock = isWallClock;
+  }
+
+  get label(): string {
+    return 'anon_inode:[timerfd]';
+  }
+
+  fire(count: number): void {
+    this.expirations += count;
+    this.firings += 1;
+    this.scheduler.hasChanged = true;
+  }
+
+  override events(): number {
+    return this.expirations > 0 ? IN : 0;
+  }
+
+  override get inputEdge(): number {
+    return this.firings;
+  }
+
+  override read(limit: number): Uint8Array | number {
+    const { expirations } = this;
+    if (limit < 8) return E.EINVAL;
+    this.expirations = 0;
+    return expirations === 0 ? E.EAGAIN : longs(expirations);
+  }
+
+  override close(): void {
+    this.scheduler.setTimer(this, NEVER, 0);
+  }
+}
+
+/** Reads the signals of whichever thread uses it. */
+export class SignalReader extends Description {
+  set = 0n;
+  private reads = 0;
+
+  get label(): string {
+    return 'anon_inode:[signalfd]';
+  }
+
+  override events(thread: Thread): number {
+    return thread.pending.length + thread.process.pending.length > 0 && (pendingSet(thread) & this.set) !== 0n ? IN : 0;
+  }
+
+  override get inputEdge(): number {
+    return this.reads;
+  }
+
+  override read(limit: number, thread: Thread): Uint8Array | number {
+    if (limit < 128) return E.EINVAL;
+    const records: Uint8Array[] = [];
+    while (128 * (records.length + 1) <= limit) {
+      const signal = takePending(thread, this.set);
+      if (signal === undefined) break;
+      const [low = 0, high = 0] = signal.value ?? [];
+      records.push(
+        joined([ints(signal.number, 0, signal.code, signal.sender, USER_ID, 0, 0, 0, 0, 0, low, low, low, high)], 128),
+      );
+    }
+    this.reads += records.length;
+    return records.length > 0 ? joined(records) : E.EAGAIN;
+  }
+}
+
+export class ProcessHandle extends Description {
+  readonly process: Process;
+
+  constructor(process: Process) {
+    super();
+    this.process = process;
+  }
+
+  get label(): string {
+    return 'anon_inode:[pidfd]';
+  }
+
+  override events(): number {
+    return this.process.status === null ? 0 : IN;
+  }
+}

@@ -1,0 +1,80 @@
+import { E } from '../errno.js';
+import type { Thread } from '../kernel/tasks.js';
+import { Description, TYPE } from './description.js';
+
+export const FAMILY = { unspecified: 0, unix: 1, inet: 2, inet6: 10, netlink: 16 } as const;
+export const KIND = { stream: 1, datagram: 2, raw: 3, packets: 5 } as const;
+
+/** One result of reading from a socket. */
+export interface Received {
+  readonly bytes: Uint8Array;
+  /** The full length of a datagram, which may be more than fitted. */
+  readonly length: number;
+  /** The sender's `sockaddr`, if the socket is not a stream. */
+  readonly from?: Uint8Array;
+  /** The descriptions that came with the data. The receiver takes over one reference to each. */
+  readonly rights?: readonly Description[];
+}
+
+export function optionKey(level: number, name: number): number {
+  return 65_536 * (level | 0) + (name | 0);
+}
+
+/** A socket of any family. Addresses are the bytes of a `sockaddr`, and results may be negative error numbers. */
+export abstract class Socket extends Description {
+  override mode = TYPE.socket | 0o777;
+  readonly family: number;
+  readonly kind: number;
+  /** The options that the program has set, by `optionKey`. */
+  options = new Map<number, Uint8Array>();
+  receiveTimeoutNs = 0;
+  sendTimeoutNs = 0;
+
+  constructor(family: number, kind: number) {
+    super();
+    this.family = family;
+    this.kind = kind;
+  }
+
+  abstract get localAddress(): Uint8Array;
+  /** Null unless the socket is connected. */
+  abstract get peerAddress(): Uint8Array | null;
+  abstract bind(address: Uint8Array, thread: Thread): number;
+  /** Returns EINPROGRESS if the caller must wait until the socket is writable. */
+  abstract connect(address: Uint8Array, thread: Thread): number;
+  abstract receive(limit: number, peeks: boolean): Received | number;
+  abstract send(bytes: Uint8Array, to: Uint8Array | null, thread: Thread, rights?: readonly Description[]): number;
+
+  get isListening(): boolean {
+    return false;
+  }
+
+  listen(_thread: Thread): number {
+    return E.EOPNOTSUPP;
+  }
+
+  accept(): Socket | number {
+    return E.EOPNOTSUPP;
+  }
+
+  shutDown(_reading: boolean, _writing: boolean): number {
+    return E.ENOTCONN;
+  }
+
+  /** Returns and clears the pending error, or returns 0. */
+  takeError(): number {
+    return 0;
+  }
+
+  /** Called after `options` has changed. */
+  applyOptions(): void {}
+
+  override read(limit: number): Uint8Array | number {
+    const received = this.receive(limit, false);
+    return typeof received === 'number' ? received : received.bytes;
+  }
+
+  override write(bytes: Uint8Array, thread: Thread): number {
+    return this.send(bytes, null, thread);
+  }
+}

@@ -1,0 +1,144 @@
+import { FileSystem } from '../../../os/fs/file-system.js';
+import type { Directory, Inode } from '../../../os/fs/inodes.js';
+import { type Description, O, TYPE } from '../descriptions/description.js';
+import { CHANGE, Watches } from '../descriptions/inotify.js';
+import { Pipe, PipeEnd } from '../descriptions/pipe.js';
+import { E, reject } from '../errno.js';
+import type { Kernel } from '../kernel/kernel.js';
+import type { Caller } from '../kernel/tasks.js';
+import { childPath, type FileNode, typeOf } from './nodes.js';
+import { DiskFile, VirtualFile } from './open-files.js';
+import { type Intent, type Place, resolve } from './paths.js';
+import { isGap } from './special-files.js';
+
+/** A name in a directory that programs can change. */
+export interface OwnPlace extends Place {
+  readonly directory: Directory;
+}
+
+/** Everything that a node's programs can reach by a path. */
+export class Files {
+  readonly watches: Watches;
+  private readonly kernel: Kernel;
+  private readonly system: FileSystem;
+  private readonly numbers = new WeakMap<Description, number>();
+  private lastNumber = 0;
+  private readonly fifos = new Map<Inode, Pipe>();
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+    this.system = new FileSystem(kernel.parts.storage);
+    this.watches = new Watches(kernel.scheduler);
+  }
+
+  /** Returns the inode number of a description that has no path. */
+  numberOf(description: Description): number {
+    if (!this.numbers.has(description)) this.numbers.set(description, ++this.lastNumber);
+    return this.numbers.get(description)!;
+  }
+
+  /** Returns the node's file system, as one process sees it. */
+  systemOf({ process }: Caller): FileSystem {
+    this.system.umask = process.umask;
+    return this.system;
+  }
+
+  /** Fails with ENOENT unless the directory exists. */
+  place(thread: Caller, base: FileNode, path: string, intent: Intent): Place {
+    const place = resolve(thread, base, path, intent);
+    return place.unreachable === undefined ? place : this.miss(thread, place);
+  }
+
+  lookUp(thread: Caller, base: FileNode, path: string, follows = true): FileNode {
+    const place = resolve(thread, base, path, { follows });
+    return place.node ?? this.miss(thread, place);
+  }
+
+  /** Fails with ENOENT, and records a gap if the real machine would have had the file. */
+  miss({ process }: Caller, { directory, name, unreachable = childPath(directory, name) }: Place): never {
+    const { gaps, parts } = this.kernel;
+    if (isGap(unreachable))
+      gaps.refuseProbe(process, `the file ${unreachable.replace(/^\/proc\/\d+/, '/proc/self')}`, 0);
+    else if (parts.software.hides(unreachable))
+      gaps.refuseProbe(process, `${unreachable}, which is not in 'mounts'`, 0);
+    else if (directory.type !== 'virtual') gaps.misses(unreachable);
+    return reject(E.ENOENT);
+  }
+
+  /** Fails with EROFS unless the place is on the node's own disk. */
+  own(thread: Caller, place: Place): OwnPlace {
+    const { directory, name, node } = place;
+    if (directory.type === 'directory' && node?.type !== 'virtual') return place as OwnPlace;
+    return this.refuseChange(thread, node?.path ?? childPath(directory, name));
+  }
+
+  refuseChange({ process }: Caller, path: string): never {
+    const { gaps, parts } = this.kernel;
+    const what = `changing ${path}, which is read-only; keep data under the working directory or /var`;
+    // A program expects to be able to change its own project, so it may go on to serve wrong answers.
+    if (path.startsWith(`/${parts.software.scenarioDirectory.split('/')[1]}/`)) gaps.refuseForGood(what);
+    return reject(/^\/(proc|sys)\//.test(path) ? E.EACCES : gaps.refuseProbe(process, what, E.EROFS));
+  }
+
+  /** Returns the place for a new name. Fails with EEXIST if it is taken. */
+  vacant(thread: Caller, base: FileNode, path: string): OwnPlace {
+    const place = this.place(thread, base, path, { follows: false, changes: true });
+    return place.node === undefined ? this.own(thread, place) : reject(E.EEXIST);
+  }
+
+  /** Returns the inode of a new Unix socket, or null if the path exists. */
+  makeSocket(thread: Caller, path: string): Inode | null {
+    const { directory } = thread.process;
+    if (this.place(thread, directory, path, { follows: false, changes: true }).node !== undefined) return null;
+    const place = this.vacant(thread, directory, path);
+    return this.systemOf(thread).makeSpecial(place.directory, place.name, 'socket', 0o777);
+  }
+
+  open(thread: Caller, base: FileNode, path: string, flags: number, permissions = 0o666): Description {
+    const has = (flag: number) => (flags & flag) !== 0;
+    if (has(O.temporary)) reject(E.EOPNOTSUPP);
+    const isExclusive = has(O.create) && has(O.exclusive);
+    const place = this.place(thread, base, path, { follows: !has(O.noFollow) && !isExclusive, changes: has(O.create) });
+    const { node } = place;
+    if (node === undefined && !has(O.create)) this.miss(thread, place);
+    if (node !== undefined) {
+      if (isExclusive) reject(E.EEXIST);
+      if (has(O.directory) && typeOf(node) !== TYPE.directory) reject(E.ENOTDIR);
+      if (has(O.path)) return new VirtualFile(this.kernel, node, flags);
+      if (typeOf(node) === TYPE.symlink) reject(E.ELOOP);
+      if (node.type === 'socket') reject(E.ENXIO);
+      if (node.type === 'fifo') return this.openFifo(node, flags);
+      if (node.type === 'virtual') {
+        if (node.open !== undefined) return node.open();
+        if (has(O.access) && typeOf(node) === TYPE.directory) reject(E.EISDIR);
+        if (has(O.access | O.truncate)) this.refuseChange(thread, node.path);
+        return new VirtualFile(this.kernel, node, flags);
+      }
+    } else if (path.endsWith('/')) reject(E.EISDIR);
+    // A link in /proc can lead to a file that has no name in that directory.
+    const isNamed = place.directory.type === 'directory' || node === undefined;
+    const [directory, name] = isNamed
+      ? [this.own(thread, place).directory, place.name]
+      : [this.kernel.parts.storage.root, node.path];
+    const file = this.systemOf(thread).open(directory, name, {
+      read: (flags & O.access) !== O.writeOnly,
+      write: has(O.access),
+      create: has(O.create),
+      truncate: has(O.truncate),
+      permissions,
+    });
+    const opened = { ...place, node: file.inode };
+    if (node === undefined) this.watches.notify(opened, CHANGE.create);
+    else if (has(O.truncate)) this.watches.notify(opened, CHANGE.modify);
+    return new DiskFile(this.kernel, file, opened, flags);
+  }
+
+  private openFifo(inode: Inode, flags: number): Description {
+    const known = this.fifos.get(inode);
+    const pipe = known !== undefined && known.readers + known.writers > 0 ? known : new Pipe();
+    if ((flags & O.access) === O.writeOnly && flags & O.nonBlocking && pipe.readers === 0) reject(E.ENXIO);
+    this.fifos.set(inode, pipe);
+    this.kernel.scheduler.hasChanged = true;
+    return new PipeEnd(pipe, flags);
+  }
+}

@@ -1,0 +1,135 @@
+/**
+ * A program cannot map a simulated file, so it maps a mirror of the file in real memory. Changes to the file are copied
+ * to the mirror at once. Stores to the mirror are copied to the file whenever anything could observe them.
+ */
+
+import type { FileImage } from '../../../os/fs/image.js';
+import { type Inode, imageOf, type Mapping, type RegularFile } from '../../../os/fs/inodes.js';
+import type { Kernel } from '../kernel/kernel.js';
+import { NEVER, type Timer } from '../kernel/scheduler.js';
+
+const PAGE = 4096;
+const CHUNK = 2 ** 20;
+/** How often stores become dirty pages, so that background writeback finds them. */
+const COLLECTION_NS = 5e9;
+
+export interface SharedRange {
+  readonly start: number;
+  readonly end: number;
+  /** The same for every mapping of the same memory. */
+  readonly key: string;
+  readonly offset: number;
+  readonly file?: RegularFile;
+}
+
+/** A System V shared memory segment. */
+export interface Segment {
+  readonly key: number;
+  readonly size: number;
+  readonly handle: number;
+}
+
+class Mirror implements Mapping {
+  readonly handle: number;
+  isWritable = false;
+  private readonly kernel: Kernel;
+  private readonly file: RegularFile;
+  private size: number;
+  private isCollecting = false;
+
+  constructor(kernel: Kernel, file: RegularFile) {
+    const { memoryFiles } = kernel.parts.tracer;
+    this.kernel = kernel;
+    this.file = file;
+    this.size = file.size;
+    this.handle = memoryFiles.create(file.size);
+    for (const [page, bytes] of (imageOf(file) as FileImage).pages)
+      memoryFiles.write(this.handle, page * PAGE, bytes.subarray(0, Math.max(0, file.size - page * PAGE)));
+  }
+
+  follow(from: number, to: number): void {
+    if (this.isCollecting) return;
+    const { file, handle, size: previous } = this;
+    const { memoryFiles } = this.kernel.parts.tracer;
+    if (file.size !== previous) memoryFiles.resize(handle, file.size);
+    this.size = file.size;
+    const end = Math.min(to, file.size);
+    const buffer = new Uint8Array(Math.max(0, Math.min(CHUNK, end - from)));
+    for (let at = from; at < end; at += CHUNK) {
+      const bytes = buffer.subarray(0, file.read(at, buffer.subarray(0, end - at)));
+      // The mirror of a sparse file must stay sparse.
+      if (at < previous || bytes.some(Boolean)) memoryFiles.write(handle, at, bytes);
+    }
+  }
+
+  collect(): void {
+    if (!this.isWritable || this.isCollecting) return;
+    const { file, handle } = this;
+    const { tracer, storage } = this.kernel.parts;
+    this.isCollecting = true;
+    try {
+      for (let extent = tracer.memoryFiles.nextExtent(handle, 0); extent !== null; ) {
+        const [start, end] = [extent[0], Math.min(extent[1], extent[0] + CHUNK)];
+        const bytes = new Uint8Array(end - start);
+        tracer.memoryFiles.read(handle, start, bytes);
+        storage.store(file, start, bytes);
+        extent = tracer.memoryFiles.nextExtent(handle, end);
+      }
+    } finally {
+      this.isCollecting = false;
+    }
+  }
+}
+
+export class Mappings {
+  readonly segments = new Map<number, Segment>();
+  lastSegment = 0;
+  private readonly kernel: Kernel;
+  private readonly mirrors = new Map<RegularFile, Mirror>();
+  private readonly opens = new Map<Inode, number>();
+  private readonly timer: Timer = { deadline: NEVER, interval: 0, fire: () => this.collect() };
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
+
+  /** Returns the handle of the real memory that stands for a file. */
+  mirror(file: RegularFile, isWritable: boolean): number {
+    const { kernel, timer } = this;
+    let mirror = this.mirrors.get(file);
+    if (mirror === undefined) {
+      // Existing mappings keep their memory, and nothing else can observe a deleted file that nobody has open.
+      for (const each of this.mirrors.keys()) if (each.links === 0 && !this.opens.has(each)) this.drop(each);
+      mirror = new Mirror(kernel, file);
+      this.mirrors.set(file, mirror);
+      file.mappings.add(mirror);
+    }
+    mirror.isWritable ||= isWritable;
+    if (isWritable && timer.deadline === NEVER)
+      kernel.scheduler.setTimer(timer, kernel.clock.ns + COLLECTION_NS, COLLECTION_NS);
+    return mirror.handle;
+  }
+
+  onOpen(inode: Inode, change: number): void {
+    const count = (this.opens.get(inode) ?? 0) + change;
+    if (count === 0) this.opens.delete(inode);
+    else this.opens.set(inode, count);
+  }
+
+  collect(): void {
+    for (const mirror of this.mirrors.values()) mirror.collect();
+  }
+
+  private drop(file: RegularFile): void {
+    const mirror = this.mirrors.get(file)!;
+    file.mappings.delete(mirror);
+    this.mirrors.delete(file);
+    this.kernel.parts.tracer.memoryFiles.close(mirror.handle);
+  }
+
+  release(): void {
+    for (const file of this.mirrors.keys()) this.drop(file);
+    for (const { handle } of this.segments.values()) this.kernel.parts.tracer.memoryFiles.close(handle);
+    this.segments.clear();
+  }
+}

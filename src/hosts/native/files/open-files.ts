@@ -1,0 +1,133 @@
+import type { Inode } from '../../../os/fs/inodes.js';
+import type { OpenFile } from '../../../os/fs/open-file.js';
+import { Description, O, TYPE } from '../descriptions/description.js';
+import { CHANGE } from '../descriptions/inotify.js';
+import { E, reject } from '../errno.js';
+import type { Kernel } from '../kernel/kernel.js';
+import { bytesOf } from '../memory.js';
+import { type FileNode, modeOf, statusOf, typeOf, type VirtualNode } from './nodes.js';
+import type { Place } from './paths.js';
+
+/** An open file or directory. */
+export abstract class FileDescription extends Description {
+  readonly node: FileNode;
+  position = 0;
+  /** The names that a directory had when the program began to read it. */
+  listing: readonly string[] | null = null;
+  protected readonly kernel: Kernel;
+
+  constructor(kernel: Kernel, node: FileNode, flags: number) {
+    super();
+    this.kernel = kernel;
+    this.node = node;
+    this.mode = modeOf(node);
+    this.flags = flags & ~(O.create | O.exclusive | O.truncate | O.closeOnExec);
+  }
+
+  get label(): string {
+    return this.node.path;
+  }
+
+  get size(): number {
+    return statusOf(this.node).size;
+  }
+
+  get isReadable(): boolean {
+    return (this.flags & O.access) !== O.writeOnly && !(this.flags & O.path);
+  }
+
+  get isWritable(): boolean {
+    return (this.flags & O.access) !== 0 && !(this.flags & O.path);
+  }
+
+  override get unreadBytes(): number {
+    return this.size - this.position;
+  }
+
+  protected abstract contentAt(offset: number, limit: number): Uint8Array;
+
+  readAt(offset: number, limit: number): Uint8Array {
+    if (!this.isReadable) reject(E.EBADF);
+    return typeOf(this.node) === TYPE.directory ? reject(E.EISDIR) : this.contentAt(offset, limit);
+  }
+
+  override read(limit: number): Uint8Array {
+    const bytes = this.readAt(this.position, limit);
+    this.position += bytes.length;
+    return bytes;
+  }
+
+  override write(_bytes: Uint8Array): number {
+    return E.EBADF;
+  }
+
+  override close(): void {
+    this.kernel.locks.release(this);
+  }
+}
+
+/** An open file or directory of the node's own file system. */
+export class DiskFile extends FileDescription {
+  declare readonly node: Inode;
+  readonly file: OpenFile;
+  /** Where the file was when it was opened. */
+  private readonly place: Place;
+
+  constructor(kernel: Kernel, file: OpenFile, place: Place, flags: number) {
+    super(kernel, file.inode, flags);
+    this.file = file;
+    this.place = place;
+    kernel.mappings.onOpen(this.node, 1);
+  }
+
+  override get size(): number {
+    return this.node.size;
+  }
+
+  protected contentAt(offset: number, limit: number): Uint8Array {
+    const bytes = new Uint8Array(Math.max(0, Math.min(limit, this.size - offset)));
+    return bytes.subarray(0, this.file.read(bytes, offset));
+  }
+
+  /** With O_APPEND, Linux ignores the offset. */
+  writeAt(offset: number, bytes: Uint8Array): number {
+    if (!this.isWritable) reject(E.EBADF);
+    const count = this.file.write(bytes, this.flags & O.append ? this.size : offset);
+    this.kernel.files.watches.notify(this.place, CHANGE.modify);
+    return count;
+  }
+
+  override write(bytes: Uint8Array): number {
+    if (this.flags & O.append) this.position = this.size;
+    const count = this.writeAt(this.position, bytes);
+    this.position += count;
+    return count;
+  }
+
+  resize(size: number): void {
+    if (!this.isWritable || size < 0) reject(E.EINVAL);
+    this.file.truncate(size);
+    this.kernel.files.watches.notify(this.place, CHANGE.modify);
+  }
+
+  override close(): void {
+    super.close();
+    this.file.close();
+    this.kernel.mappings.onOpen(this.node, -1);
+    if (this.isWritable) this.kernel.files.watches.notify(this.place, CHANGE.closeAfterWrite);
+  }
+}
+
+/** An open file or directory of the installed software or of /proc. It cannot be changed. */
+export class VirtualFile extends FileDescription {
+  declare readonly node: VirtualNode;
+  private generated: Uint8Array | null = null;
+
+  protected contentAt(offset: number, limit: number): Uint8Array {
+    const { content, path, size = 0 } = this.node;
+    if (content === undefined)
+      return this.kernel.parts.software.read(path, offset, Math.max(0, Math.min(limit, size - offset)));
+    if (offset === 0 || this.generated === null) this.generated = bytesOf(content());
+    return this.generated.subarray(offset, offset + limit);
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * Resolves paths. A name is looked up on the node's disk, then among the files that the kernel generates, and then in
+ * the installed software. In the working directory, the scenario's own files come last.
+ */
+import { WORKING_DIRECTORY } from '../../../os/fs/image.js';
+import { TYPE } from '../descriptions/description.js';
+import { E, reject } from '../errno.js';
+import type { Caller } from '../kernel/tasks.js';
+import { childPath, type FileNode, typeOf, type VirtualNode } from './nodes.js';
+import { specialFile } from './special-files.js';
+
+export const HOME = `/${WORKING_DIRECTORY}`;
+const [MOST_LINKS, LONGEST_NAME, LONGEST_PATH] = [40, 255, 4095];
+
+/** A name in a directory. */
+export interface Place {
+  readonly directory: FileNode;
+  readonly name: string;
+  readonly node: FileNode | undefined;
+  /** Set if a directory on the way is missing. It is the whole path, for messages. */
+  readonly unreachable?: string;
+}
+
+export interface Intent {
+  /** Whether a symbolic link at the end of the path is followed. */
+  readonly follows: boolean;
+  /** Whether the call creates or removes the name, and therefore does not see the scenario's file of that name. */
+  readonly changes?: boolean;
+}
+
+function installed({ kernel }: Caller, path: string): VirtualNode | undefined {
+  const entry = kernel.parts.software.entry(path);
+  return entry === null ? undefined : { type: 'virtual', path, ...entry };
+}
+
+function scenarioFile({ kernel }: Caller, name: string): VirtualNode | undefined {
+  const { software } = kernel.parts;
+  const target = `${software.scenarioDirectory}/${name}`;
+  if (software.entry(target) === null) return undefined;
+  return { type: 'virtual', path: `${HOME}/${name}`, mode: TYPE.symlink | 0o777, size: target.length, target };
+}
+
+export function childOf(thread: Caller, directory: FileNode, name: string, changes = false): FileNode | undefined {
+  if (name === '.') return directory;
+  if (name === '..') {
+    if (directory.type === 'directory') return directory.parent ?? directory;
+    return resolve(thread, directory, directory.path.replace(/[^/]*$/, ''), { follows: true }).node;
+  }
+  if (name.length > LONGEST_NAME) reject(E.ENAMETOOLONG);
+  const own = directory.type === 'directory' ? directory.get(name) : undefined;
+  if (own !== undefined && own.type !== 'device') return own;
+  const path = childPath(directory, name);
+  const found = specialFile(thread, path) ?? installed(thread, path);
+  return found ?? (!changes && directory.path === HOME ? scenarioFile(thread, name) : undefined);
+}
+
+/** Returns the names in a directory, without `.` and `..`. */
+export function namesIn(thread: Caller, directory: FileNode): readonly string[] {
+  const { software } = thread.kernel.parts;
+  const { path } = directory;
+  const real = (parent: string) => (software.entry(parent) === null ? [] : software.list(parent));
+  const isInstalled = (name: string) =>
+    directory.type === 'virtual' || !software.entry(childPath(directory, name))?.isAncestor;
+  return [
+    ...new Set([
+      ...(directory.type === 'directory' ? directory.names() : []),
+      ...(specialFile(thread, path)?.names?.() ?? []),
+      ...real(path).filter(isInstalled),
+      ...(path === HOME ? real(software.scenarioDirectory) : []),
+    ]),
+  ];
+}
+
+export function resolve(thread: Caller, base: FileNode, path: string, { follows, changes }: Intent): Place {
+  if (path === '') reject(E.ENOENT);
+  if (path.length > LONGEST_PATH) reject(E.ENAMETOOLONG);
+  const { root } = thread.kernel.parts.storage;
+  const namesOf = (text: string) => text.split('/').filter(Boolean).reverse();
+  const needsDirectory = path.endsWith('/');
+  /** The names that remain, last first. */
+  const names = namesOf(path);
+  let directory: FileNode = path.startsWith('/') ? root : base;
+  for (let links = 0; ; ) {
+    if (typeOf(directory) !== TYPE.directory) reject(E.ENOTDIR);
+    const name = names.pop() ?? '.';
+    const isLast = names.length === 0;
+    let node = childOf(thread, directory, name, isLast && changes);
+    if (node === undefined) {
+      const place = { directory, name, node };
+      return isLast ? place : { ...place, unreachable: childPath(directory, [name, ...names.reverse()].join('/')) };
+    }
+    if (typeOf(node) === TYPE.symlink && (follows || !isLast || needsDirectory)) {
+      const { leadsTo, target } = node as VirtualNode;
+      if (++links > MOST_LINKS) reject(E.ELOOP);
+      if (leadsTo) node = leadsTo;
+      else {
+        names.push(...namesOf(target!));
+        if (target!.startsWith('/')) directory = root;
+        continue;
+      }
+    }
+    if (isLast)
+      return needsDirectory && typeOf(node) !== TYPE.directory ? reject(E.ENOTDIR) : { directory, name, node };
+    directory = node;
+  }
+}

@@ -1,0 +1,94 @@
+import { attempt } from '../errno.js';
+import { ints } from '../memory.js';
+import type { Scheduler, Wait } from './scheduler.js';
+import type { Thread } from './tasks.js';
+
+/** The parts of a futex that holds its owner's ID. */
+export const [WAITERS, OWNER_DIED, OWNER] = [1 << 31, 1 << 30, 0x3fffffff];
+/** Linux stops at the same length, in case the list is circular. */
+const LONGEST_ROBUST_LIST = 2048;
+
+interface Waiter {
+  readonly thread: Thread;
+  readonly bits: number;
+  key: string;
+}
+
+/** The threads that wait on each futex of a node. */
+export class Futexes {
+  private readonly scheduler: Scheduler;
+  private readonly queues = new Map<string, Waiter[]>();
+
+  constructor(scheduler: Scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** A futex in a shared mapping has the same key in every process. */
+  keyOf({ process }: Thread, address: number, isPrivate: boolean): string {
+    const range = isPrivate ? undefined : process.shared.find(({ start, end }) => address >= start && address < end);
+    return range === undefined ? `${process.id} ${address}` : `${range.key} ${address - range.start + range.offset}`;
+  }
+
+  waiters(key: string): readonly Thread[] {
+    return this.queues.get(key)?.map(({ thread }) => thread) ?? [];
+  }
+
+  wait(thread: Thread, key: string, bits: number, wait: Wait): number {
+    const waiter = { thread, bits, key };
+    this.enqueue(waiter);
+    return this.scheduler.block(thread, { ...wait, onEnd: () => this.dequeue(waiter) });
+  }
+
+  wake(key: string, limit: number, bits = -1): number {
+    const woken =
+      this.queues
+        .get(key)
+        ?.filter((waiter) => (waiter.bits & bits) !== 0)
+        .slice(0, limit) ?? [];
+    for (const { thread } of woken) this.scheduler.wake(thread, 0);
+    return woken.length;
+  }
+
+  requeue(from: string, to: string, limit: number): number {
+    const moved = this.queues.get(from)?.slice(0, limit) ?? [];
+    for (const waiter of moved) {
+      this.dequeue(waiter);
+      waiter.key = to;
+      this.enqueue(waiter);
+    }
+    return moved.length;
+  }
+
+  /** Marks the robust mutexes that an ending thread holds, and wakes a waiter of each; see set_robust_list(2). */
+  abandon(thread: Thread): void {
+    const { memory, robustList: head } = thread;
+    thread.robustList = 0;
+    if (head === 0) return;
+    attempt(() => {
+      const next = (entry: number) => 2 * Math.floor(memory.long(entry) / 2);
+      for (
+        let entry = next(head), count = 0;
+        entry !== head && count < LONGEST_ROBUST_LIST;
+        entry = next(entry), count += 1
+      ) {
+        const address = entry + memory.long(head + 8);
+        const value = memory.int(address);
+        if ((value & OWNER) !== thread.id) continue;
+        memory.put(address, ints((value & WAITERS) | OWNER_DIED));
+        this.wake(this.keyOf(thread, address, false), 1);
+      }
+    });
+  }
+
+  private enqueue(waiter: Waiter): void {
+    const queue = this.queues.get(waiter.key);
+    if (queue === undefined) this.queues.set(waiter.key, [waiter]);
+    else queue.push(waiter);
+  }
+
+  private dequeue(waiter: Waiter): void {
+    const queue = this.queues.get(waiter.key)!;
+    queue.splice(queue.indexOf(waiter), 1);
+    if (queue.length === 0) this.queues.delete(waiter.key);
+  }
+}

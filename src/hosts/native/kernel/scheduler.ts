@@ -1,0 +1,236 @@
+/**
+ * Decides which thread of a node runs. Exactly one runs at a time, and it can lose its turn only at a system call, when
+ * it polls the clock, or in a busy loop.
+ */
+import { drawIndex, drawOne, type RandomStream } from '../../../sim/random/random.js';
+import { attempt } from '../errno.js';
+import type { SharedClock } from '../tracer.js';
+import type { Thread } from './tasks.js';
+
+export const NEVER = Number.POSITIVE_INFINITY;
+/** The result of a call that has suspended or ended its thread. */
+export const BLOCKED = Number.NEGATIVE_INFINITY;
+
+/** How far a node's clock may run ahead of the simulation before the node has to wait for it. */
+const SLICE_NS = 200_000;
+/** The chance of switching to another runnable thread at a system call. */
+const PREEMPTION = 0.05;
+/** Each start of a program draws one of these as the chance that a thread stalls at a system call. */
+const STALL_CHANCES = [0, 0.02, 0.1, 0.2, 0.2, 0.3];
+/** A stall lasts between one of these times and twice that time. */
+const STALL_NS = [10, 20, 40, 80, 160, 320, 640, 1280].map((us) => 1000 * us);
+
+export interface Wait {
+  /** Attempts the operation. Returns undefined if the thread must keep waiting. */
+  readonly poll?: () => number | undefined;
+  readonly deadline?: number;
+  /** The result at the deadline. */
+  readonly timedOut?: number;
+  /** Whether SA_RESTART applies, or 'never' if signals do not interrupt the wait. */
+  readonly restarts?: boolean | 'never';
+  /** Returns the result after a signal, for a call that has already done a part of its work. */
+  readonly partial?: () => number;
+  /** Whether SIGSTOP and SIGCONT make the call fail with EINTR; see signal(7). */
+  readonly endsOnContinue?: boolean;
+  /** Called when the wait ends for any reason. */
+  readonly onEnd?: () => void;
+}
+
+export interface Timer {
+  deadline: number;
+  interval: number;
+  /** @param count the number of expirations, which is more than 1 if the node was paused */
+  fire(count: number): void;
+}
+
+export interface Steps {
+  /** Runs a thread up to its next stop, and handles that stop. */
+  step(thread: Thread): void;
+  /** Gives a thread the result of its call. */
+  finish(thread: Thread, result: number): void;
+  /** Lets a signal end a wait that has just begun. */
+  interrupt(thread: Thread): void;
+  /** Called between turns. Returns false if nothing may run any more. */
+  continues(): boolean;
+}
+
+export class Scheduler {
+  /** Whether anything has happened that could end a wait. */
+  hasChanged = false;
+  /** Set by a call that ends the turn of the current thread. */
+  isYielding = false;
+  /** Set by a call at which a stall would only slow the start of a program. */
+  isLoading = false;
+  private readonly clock: SharedClock;
+  private readonly random: RandomStream;
+  private readonly steps: Steps;
+  private readonly stallChance: number;
+  private current: Thread | null = null;
+  private runnable: Thread[] = [];
+  private readonly waiting = new Set<Thread>();
+  /** The waiting threads that have a `poll` function. */
+  private readonly polling = new Set<Thread>();
+  /** The threads in busy loops, which cannot end before another thread has run. */
+  private readonly spinning = new Set<Thread>();
+  /** The runnable threads of stopped processes. */
+  private readonly held = new Set<Thread>();
+  private readonly timers = new Set<Timer>();
+  /** No wait or timer ends before this time. */
+  private earliest = NEVER;
+
+  constructor(clock: SharedClock, random: RandomStream, steps: Steps, stalls: boolean) {
+    this.clock = clock;
+    this.random = random;
+    this.steps = steps;
+    this.stallChance = stalls ? drawOne(random, STALL_CHANCES) : 0;
+  }
+
+  /** Runs threads until all of them wait, or the clock is a slice ahead of `nowNs`. Returns when to run again. */
+  run(nowNs: number): number {
+    const { clock } = this;
+    clock.ns = Math.max(clock.ns, nowNs);
+    this.hasChanged = true;
+    while (this.steps.continues()) {
+      if (clock.ns > nowNs + SLICE_NS) return clock.ns;
+      this.endWaits();
+      const { runnable } = this;
+      if (runnable.length === 0) return this.hasChanged ? clock.ns : this.findEarliest();
+      const thread =
+        runnable.length === 1 ? runnable.pop()! : runnable.splice(drawIndex(this.random, runnable.length), 1)[0]!;
+      if (thread.process.isStopped) this.held.add(thread);
+      else this.takeTurn(thread, nowNs + SLICE_NS);
+    }
+    return NEVER;
+  }
+
+  private takeTurn(thread: Thread, endNs: number): void {
+    const { random, stallChance } = this;
+    this.current = thread;
+    this.isYielding = false;
+    let stalls: boolean;
+    let isRunnable: boolean;
+    do {
+      this.isLoading = false;
+      this.steps.step(thread);
+      isRunnable = thread.wait === null && !thread.hasEnded && !this.spinning.has(thread);
+      stalls = stallChance > 0 && !this.isLoading && random() < stallChance;
+    } while (isRunnable && !stalls && !this.isYielding && this.clock.ns <= endNs && random() >= PREEMPTION);
+    this.current = null;
+    if (isRunnable && stalls) this.stall(thread);
+    else if (isRunnable) this.runnable.push(thread);
+  }
+
+  /** Keeps a runnable thread waiting, as a busy machine would, so that an input that arrives later can overtake it. */
+  private stall(thread: Thread): void {
+    const delay = Math.round(drawOne(this.random, STALL_NS) * (1 + this.random()));
+    this.setTimer({ deadline: 0, interval: 0, fire: () => this.add(thread) }, this.clock.ns + delay, 0);
+  }
+
+  add(thread: Thread): void {
+    if (!thread.hasEnded && thread !== this.current) this.runnable.push(thread);
+  }
+
+  remove(thread: Thread): void {
+    thread.hasEnded = true;
+    this.endWait(thread);
+    this.spinning.delete(thread);
+    this.held.delete(thread);
+    this.runnable = this.runnable.filter((each) => each !== thread);
+  }
+
+  spin(thread: Thread): void {
+    this.spinning.add(thread);
+  }
+
+  /** Lets the threads in busy loops check their conditions again. */
+  releaseSpinning(): void {
+    if (this.spinning.size === 0) return;
+    for (const thread of this.spinning) this.add(thread);
+    this.spinning.clear();
+  }
+
+  /** Lets the threads of a process that is no longer stopped run again. */
+  releaseHeld(): void {
+    for (const thread of this.held) this.add(thread);
+    this.held.clear();
+    this.hasChanged = true;
+    this.earliest = 0;
+  }
+
+  setTimer(timer: Timer, deadline: number, interval: number): void {
+    timer.deadline = deadline;
+    timer.interval = interval;
+    if (deadline === NEVER) this.timers.delete(timer);
+    else this.timers.add(timer);
+    this.earliest = Math.min(this.earliest, deadline);
+  }
+
+  private findEarliest(): number {
+    let earliest = NEVER;
+    for (const { wait, process } of this.waiting)
+      if (!process.isStopped) earliest = Math.min(earliest, wait!.deadline ?? NEVER);
+    for (const timer of this.timers) earliest = Math.min(earliest, timer.deadline);
+    this.earliest = earliest;
+    return earliest;
+  }
+
+  private endWaits(): void {
+    const { ns } = this.clock;
+    const isDue = this.earliest <= ns;
+    if (isDue) this.fireTimers(ns);
+    while (this.hasChanged) {
+      this.hasChanged = false;
+      for (const thread of this.polling) {
+        const result = thread.process.isStopped ? undefined : attempt(thread.wait!.poll!);
+        if (result !== undefined) this.wake(thread, result);
+      }
+    }
+    if (!isDue) return;
+    for (const thread of this.waiting) {
+      const { deadline = NEVER, timedOut = 0 } = thread.wait!;
+      if (deadline <= ns && !thread.process.isStopped) this.wake(thread, timedOut);
+    }
+    this.findEarliest();
+  }
+
+  private fireTimers(ns: number): void {
+    for (const timer of this.timers) {
+      if (timer.deadline > ns) continue;
+      const count = timer.interval > 0 ? Math.floor((ns - timer.deadline) / timer.interval) + 1 : 1;
+      this.setTimer(timer, timer.interval > 0 ? timer.deadline + count * timer.interval : NEVER, timer.interval);
+      timer.fire(count);
+    }
+  }
+
+  /** Completes a call at once if it can, and otherwise suspends the thread. */
+  block(thread: Thread, wait: Wait): number {
+    const { poll, deadline = NEVER, timedOut = 0 } = wait;
+    const result = poll?.() ?? (deadline <= this.clock.ns ? timedOut : undefined);
+    if (result !== undefined) {
+      wait.onEnd?.();
+      return result;
+    }
+    if (thread.hasEnded) return BLOCKED;
+    thread.wait = wait;
+    this.waiting.add(thread);
+    if (poll !== undefined) this.polling.add(thread);
+    this.earliest = Math.min(this.earliest, deadline);
+    this.steps.interrupt(thread);
+    return BLOCKED;
+  }
+
+  wake(thread: Thread, result: number): void {
+    if (thread.wait === null) return;
+    this.endWait(thread);
+    this.steps.finish(thread, result);
+    this.add(thread);
+  }
+
+  private endWait(thread: Thread): void {
+    const onEnd = thread.wait?.onEnd;
+    thread.wait = null;
+    this.waiting.delete(thread);
+    this.polling.delete(thread);
+    if (onEnd !== undefined) attempt(onEnd);
+  }
+}

@@ -1,0 +1,55 @@
+/** Conversions between the structures of Linux and the node's monotonic clock, which counts nanoseconds. */
+import { E, reject } from '../errno.js';
+import { int64, longs } from '../memory.js';
+import type { SharedClock } from '../tracer.js';
+import { NEVER } from './scheduler.js';
+import type { Thread } from './tasks.js';
+
+/** The monotonic clock at the start of a run. Some runtimes treat a time of zero as missing. */
+export const BOOT_NS = 1000e9;
+/** The `unit` of a `timeval`. */
+export const MICROSECONDS = 1000;
+
+export function isWallClock(id: number): boolean {
+  return id === 0 || id === 5 || id === 8 || id === 11;
+}
+
+/** Reads a `timespec`, or a `timeval`. */
+function timeAt({ memory }: Thread, address: number, unit: number): readonly [seconds: number, ns: number] {
+  const view = memory.view(address, 16);
+  const [seconds, ns] = [int64(view, 0), int64(view, 8) * unit];
+  return seconds < 0 || ns < 0 || (ns >= 1e9 && unit === 1) ? reject(E.EINVAL) : [seconds, ns];
+}
+
+export function durationAt(thread: Thread, address: number, unit = 1): number {
+  const [seconds, ns] = timeAt(thread, address, unit);
+  return seconds * 1e9 + ns;
+}
+
+/** Returns the end of a timeout. A null pointer means that there is none. */
+export function deadlineAfter(thread: Thread, address: number, unit = 1): number {
+  return address === 0 ? NEVER : limited(thread.kernel.clock.ns + durationAt(thread, address, unit));
+}
+
+/** Converts a point in time on one of the clocks. A null pointer means that there is none. */
+export function deadlineAt(thread: Thread, address: number, isWall: boolean): number {
+  if (address === 0) return NEVER;
+  const [seconds, ns] = timeAt(thread, address, 1);
+  return limited((seconds * 1e6 - (isWall ? thread.kernel.clock.wallOffsetUs : 0)) * 1000 + ns);
+}
+
+function limited(deadline: number): number {
+  return deadline > 2 ** 52 ? NEVER : deadline;
+}
+
+/** Returns a `timespec`, or a `timeval`. */
+export function timeOf(ns: number, unit = 1, seconds = 0): Uint8Array {
+  const whole = Math.floor(ns / 1e9);
+  return longs(seconds + whole, Math.floor((ns - whole * 1e9) / unit));
+}
+
+/** A Unix time in nanoseconds is too large for a number, so the offset's seconds are added last. */
+export function wallTimeOf({ ns, wallOffsetUs }: SharedClock, unit = 1): Uint8Array {
+  const seconds = Math.floor(wallOffsetUs / 1e6);
+  return timeOf(ns + 1000 * (wallOffsetUs - seconds * 1e6), unit, seconds);
+}

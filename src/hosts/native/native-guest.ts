@@ -1,0 +1,203 @@
+/** Runs an unmodified Linux program, with all its threads and child processes, as the server of a node. */
+import { textOf } from '../../os/data.js';
+import { type DirectoryImage, directoryImage } from '../../os/fs/image.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Wait } from '../../sim/process/programs.js';
+import type { Guest, GuestContext, ServerProgram } from '../servers/guest.js';
+import { GuestExit, NotSimulatedError } from '../shared/errors.js';
+import { launch, threadNameOf } from './calls/exec.js';
+import { handlerOf, nameOfCall } from './calls/table.js';
+import { Description, O, OUT, TYPE } from './descriptions/description.js';
+import { attempt, E } from './errno.js';
+import { HOME } from './files/paths.js';
+import { Device } from './files/special-files.js';
+import { Kernel } from './kernel/kernel.js';
+import { NEVER } from './kernel/scheduler.js';
+import { continueAfterStop, SOURCE } from './kernel/signals.js';
+import type { Process, Thread } from './kernel/tasks.js';
+import { BOOT_NS } from './kernel/time.js';
+import type { Software, Tracer } from './tracer.js';
+
+/** The calls whose first argument is a descriptor. */
+const WAITS_ON_DESCRIPTOR = /^(p?read|p?write|accept|connect|send|recv|epoll_p?wait|f(data)?sync|flock|fcntl)/;
+
+/** A program on the real machine, and the means to run it. */
+export interface NativeProgram {
+  /** The path at which the node sees the program. */
+  readonly path: string;
+  readonly software: Software;
+  readonly tracer: () => Tracer;
+}
+
+/** Standard output and standard error. */
+class Log extends Description {
+  override mode = TYPE.fifo | 0o600;
+  override flags: number = O.writeOnly;
+  readonly label = 'the log';
+  private readonly context: GuestContext;
+
+  constructor(context: GuestContext) {
+    super();
+    this.context = context;
+  }
+
+  override events(): number {
+    return OUT;
+  }
+
+  override write(bytes: Uint8Array): number {
+    this.context.log.write(bytes);
+    return bytes.length;
+  }
+}
+
+/**
+ * The node lives until its last process has ended, so a daemon may leave its parent behind. The node fails as soon as
+ * the first process does.
+ */
+class NativeGuest implements Guest {
+  private readonly context: GuestContext;
+  private readonly program: NativeProgram;
+  private readonly kernel: Kernel;
+  private first: Process | null = null;
+  /** The wait status of the node. */
+  private status: number | null = null;
+
+  constructor(context: GuestContext, program: NativeProgram) {
+    const { name, options, random, sockets, machine, processId } = context;
+    this.context = context;
+    this.program = program;
+    this.kernel = new Kernel({
+      ...{
+        hostName: name,
+        cpus: options.cpus ?? 1,
+        stalls: options.stalls ?? true,
+        firstId: processId,
+        random,
+        sockets,
+      },
+      ...{ storage: machine.storage, software: program.software, tracer: program.tracer(), handlerOf },
+      continues: () => this.continues(),
+      onProcessEnd: (process) => this.onProcessEnd(process),
+    });
+  }
+
+  private start(): void {
+    const { kernel, context, program } = this;
+    const { root } = context.machine.storage;
+    const process = kernel.addProcess(root.get(HOME.slice(1))!);
+    this.first = process;
+    // As under a service manager, the process does not lead its group, so that it can start a session.
+    process.group = 1;
+    process.session = 1;
+    const [input, log] = [new Device('/dev/null'), new Log(context)];
+    for (const description of [input, log, log]) process.descriptors.add(description);
+    const prepare = (text: string) =>
+      textOf(new TextEncoder().encode(text)).replaceAll('{scenario}', program.software.scenarioDirectory);
+    const { path } = program;
+    const [args, variables] = [[path, ...context.args.slice(1).map(prepare)], context.variables.map(prepare)];
+    const caller = { kernel, process };
+    const real = attempt(() =>
+      launch(caller, { node: kernel.files.lookUp(caller, root, path), path, args, variables }),
+    );
+    if (typeof real !== 'number') return void kernel.addThread(process, real, threadNameOf(path));
+    const code = Object.entries(E).find(([, result]) => result === real)?.[0] ?? `error ${-real}`;
+    throw new NotSimulatedError(
+      `cannot execute ${context.args[0]} (${code}). Check that its interpreter is installed, and is in 'mounts'`,
+    );
+  }
+
+  private continues(): boolean {
+    const { context, kernel } = this;
+    context.flush();
+    if (context.deliverLoopback()) kernel.scheduler.hasChanged = true;
+    return this.status === null;
+  }
+
+  private onProcessEnd(process: Process): void {
+    const isLast = [...this.kernel.processes.values()].every(({ status }) => status !== null);
+    if (isLast || (process === this.first && process.status !== 0)) this.status ??= process.status;
+  }
+
+  run(nowUs: Microseconds): Microseconds | null {
+    const { kernel, context } = this;
+    const { host, machine } = context;
+    kernel.clock.wallOffsetUs = Math.round(machine.dateUs() - host.now()) - BOOT_NS / 1000;
+    kernel.clock.ns = Math.max(kernel.clock.ns, BOOT_NS + 1000 * nowUs);
+    if (this.first === null) this.start();
+    const next = kernel.scheduler.run(BOOT_NS + 1000 * nowUs);
+    const { unusual, missingPaths } = kernel.gaps;
+    if (unusual.size > 0)
+      host.warn?.(`${context.name} asked for something that is not simulated: ${[...unusual].join('; ')}`);
+    if (this.status === null) return next === NEVER ? null : Math.ceil((next - BOOT_NS) / 1000);
+    kernel.mappings.collect();
+    const exit = new GuestExit(this.status >> 8, this.status & 0x7f || null);
+    throw missingPaths.length === 0
+      ? exit
+      : Object.assign(exit, { hint: `The last paths that it did not find: ${missingPaths.join(', ')}` });
+  }
+
+  gaps(): readonly string[] {
+    return this.kernel.gaps.open;
+  }
+
+  /** If the first process has left a daemon behind, the daemon gets the signal. */
+  signal(number: number): boolean {
+    const { kernel, first } = this;
+    const targets =
+      first!.status === null ? [first!] : [...kernel.processes.values()].filter(({ parent }) => parent === null);
+    for (const process of targets) kernel.signal(process, { number, code: SOURCE.user, sender: 1 });
+    return true;
+  }
+
+  onResume(): void {
+    for (const process of this.kernel.processes.values()) if (process.status === null) continueAfterStop(process);
+  }
+
+  waits(): readonly Wait[] {
+    return this.kernel.threads.map((thread) => ({
+      what: `thread of ${thread.name}`,
+      reason: reasonOf(thread),
+      frames: [thread.real.place()],
+    }));
+  }
+
+  release(): void {
+    this.kernel.release();
+  }
+}
+
+function reasonOf({ wait, real, process }: Thread): string | null {
+  if (wait === null) return null;
+  const [name, fd] = [nameOfCall(real.call[0]!), real.call[1]! | 0];
+  const description = WAITS_ON_DESCRIPTOR.test(name) ? process.descriptors.find(fd) : undefined;
+  return description === undefined ? name : `${name}(${fd}: ${description.label})`;
+}
+
+/** The directories that programs expect on Linux. */
+function usualDirectories(): DirectoryImage {
+  const inMemory = () => directoryImage({}, { isVolatile: true });
+  const empty = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, directoryImage()]));
+  return directoryImage({
+    ...empty('mnt', 'srv'),
+    dev: directoryImage({ shm: inMemory() }),
+    run: inMemory(),
+    var: directoryImage({ ...empty('cache', 'lib', 'log', 'tmp'), run: { type: 'symlink', target: '/run' } }),
+  });
+}
+
+export function nativeServer(program: NativeProgram): ServerProgram {
+  return {
+    // Without TZ, runtimes search thousands of files for the time zone. Python would try to write into its installation.
+    variables: {
+      PATH: program.software.searchPath,
+      USER: 'user',
+      LANG: 'C.UTF-8',
+      TZ: 'UTC',
+      PYTHONDONTWRITEBYTECODE: '1',
+      PYTHONUNBUFFERED: '1',
+    },
+    image: usualDirectories(),
+    start: (context) => new NativeGuest(context, program),
+  };
+}

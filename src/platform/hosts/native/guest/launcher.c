@@ -1,0 +1,69 @@
+// Confines itself and then executes a program: launcher <supervisor's pid> <shared pages> <program> <argv...>
+// It has no C library, so the compiled file is small enough to keep in the source tree.
+#include <asm/unistd.h>
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+
+// The pages that the supervisor shares with every program (see tracing/shared-pages.ts).
+#define SHARED 0x6fff00000000
+// The address after the instruction through which the supervisor makes real calls in a program.
+#define INJECTED (SHARED + 0x1ff4)
+
+static inline long call(long number, long a, long b, long c, long d, long e) {
+  register long r10 __asm__("r10") = d, r8 __asm__("r8") = e;
+  __asm__ volatile("syscall" : "+a"(number) : "D"(a), "S"(b), "d"(c), "r"(r10), "r"(r8) : "rcx", "r11", "memory");
+  return number;
+}
+
+// The exit code tells the supervisor which step Linux refused.
+#define STEP(code, ...) if (call(__VA_ARGS__) < 0) call(__NR_exit_group, code, 0, 0, 0, 0)
+#define LOAD(offset) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offset)
+#define ARGUMENT(index) LOAD(16 + 8 * (index))
+#define UNLESS(value, skipped) BPF_JUMP(BPF_JMP | BPF_JEQ, value, 0, skipped)
+#define ALLOW BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)
+#define TRAP BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)
+#define PASS(name) UNLESS(__NR_##name, 1), ALLOW
+
+// Only calls that affect nothing but the process's own memory and signal stack reach Linux directly.
+static const struct sock_filter filter[] = {
+    LOAD(4), BPF_JUMP(BPF_JMP | BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0), BPF_STMT(BPF_RET, SECCOMP_RET_KILL_PROCESS),
+    LOAD(12), UNLESS(INJECTED >> 32, 3), LOAD(8), UNLESS(INJECTED & 0xffffffff, 1), ALLOW,
+    LOAD(0), PASS(mprotect), PASS(munmap), PASS(brk), PASS(mremap), PASS(rt_sigreturn), PASS(sigaltstack),
+    PASS(arch_prctl),
+    // Advice from 100 on includes taking real memory offline.
+    UNLESS(__NR_madvise, 4), ARGUMENT(2), BPF_JUMP(BPF_JMP | BPF_JGE, 100, 0, 1), TRAP, ALLOW,
+    // MAP_PRIVATE | MAP_ANONYMOUS, without MAP_HUGETLB and MAP_LOCKED, whose results depend on the machine.
+    UNLESS(__NR_mmap, 4), ARGUMENT(3), BPF_STMT(BPF_ALU | BPF_AND, 0x42023), UNLESS(0x22, 1), ALLOW,
+    TRAP,
+};
+
+__attribute__((used)) static void launch(long *stack) {
+  char **argv = (char **)(stack + 1);
+  long none[4] = {0}, stackLimit[2] = {8 << 20, 8 << 20}, supervisor = 0;
+  // Until the supervisor has set PTRACE_O_EXITKILL, PR_SET_PDEATHSIG ends this process with it.
+  call(__NR_prctl, 1, 9, 0, 0, 0);
+  for (char *digit = argv[1]; *digit; digit++) supervisor = 10 * supervisor + *digit - '0';
+  if (call(__NR_getppid, 0, 0, 0, 0, 0) != supervisor) call(__NR_exit_group, 100, 0, 0, 0, 0);
+  call(__NR_rt_sigprocmask, 2, (long)none, 0, 8, 0);
+  call(__NR_setsid, 0, 0, 0, 0, 0);
+  call(__NR_setrlimit, 3, (long)stackLimit, 0, 0, 0);
+  call(__NR_setrlimit, 4, (long)none, 0, 0, 0);
+  // Descriptor 0 is the shared pages, and it is the only real descriptor that a program keeps.
+  STEP(101, __NR_dup2, call(__NR_open, (long)argv[2], 2, 0, 0, 0), 0, 0, 0, 0);
+  STEP(106, __NR_close_range, 1, -1, 0, 0, 0);
+  STEP(102, __NR_personality, 0x0040000, 0, 0, 0, 0);
+  STEP(103, __NR_ptrace, 0, 0, 0, 0, 0);
+  call(__NR_kill, call(__NR_getpid, 0, 0, 0, 0, 0), 19, 0, 0, 0);
+  STEP(104, __NR_prctl, 26, 2, 0, 0, 0);
+  STEP(105, __NR_prctl, 38, 1, 0, 0, 0);
+  // Executing a descriptor keeps the program's real path off its stack, where its length would move every address.
+  long result = call(__NR_open, (long)argv[3], 02000000, 0, 0, 0);
+  call(__NR_chdir, (long)"/", 0, 0, 0, 0);
+  struct sock_fprog program = {sizeof filter / sizeof *filter, (struct sock_filter *)filter};
+  STEP(105, __NR_seccomp, SECCOMP_SET_MODE_FILTER, 0, (long)&program, 0, 0);
+  if (result >= 0) result = call(__NR_execveat, result, (long)"", (long)(argv + 4), (long)(argv + stack[0] + 1), 0x1000);
+  call(__NR_exit_group, -result, 0, 0, 0, 0);
+}
+
+__asm__(".globl _start\n_start: mov %rsp, %rdi\ncall launch");

@@ -1,0 +1,26 @@
+import { closeSync, ftruncateSync, readSync, writeSync } from 'node:fs';
+import type { MemoryFiles } from '../../../../hosts/native/tracer.js';
+import { LimitExceeded } from '../../../../os/errno.js';
+import { type Linux, SYS } from './linux.js';
+
+const [SEEK_DATA, SEEK_HOLE] = [3, 4];
+
+/** Files in memory. A handle is one of the supervisor's descriptors. */
+export function memoryFilesOf(linux: Linux): MemoryFiles {
+  return {
+    create(size) {
+      const file = linux.memoryFile();
+      if (file < 0) throw new LimitExceeded('mapped more files than `ulimit -n` lets splitbrain open');
+      ftruncateSync(file, size);
+      return file;
+    },
+    resize: (file, size) => ftruncateSync(file, size),
+    read: (file, offset, into) => void into.fill(0, readSync(file, into, 0, into.length, offset)),
+    write: (file, offset, bytes) => void writeSync(file, bytes, 0, bytes.length, offset),
+    nextExtent(file, offset) {
+      const start = linux.call(SYS.lseek, file, offset, SEEK_DATA, 0, 0, 0);
+      return start < 0 ? null : [start, linux.call(SYS.lseek, file, start, SEEK_HOLE, 0, 0, 0)];
+    },
+    close: (file) => closeSync(file),
+  };
+}

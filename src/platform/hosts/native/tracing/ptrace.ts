@@ -1,0 +1,178 @@
+import { AT, DATA_BYTES, get64, type Linux, SYS, set64 } from './linux.js';
+
+/** Indexes into `user_regs_struct`. */
+export const R = {
+  bp: 4,
+  bx: 5,
+  r10: 7,
+  r9: 8,
+  r8: 9,
+  ax: 10,
+  cx: 11,
+  dx: 12,
+  si: 13,
+  di: 14,
+  call: 15,
+  ip: 16,
+  sp: 19,
+  fs: 21,
+};
+export const REGISTER_WORDS = 54;
+
+const REQUEST = {
+  poke: 5,
+  cont: 7,
+  step: 9,
+  getRegisters: 12,
+  setRegisters: 13,
+  options: 0x4200,
+  setInfo: 0x4203,
+  getRegisterSet: 0x4204,
+  getMask: 0x420a,
+  setMask: 0x420b,
+};
+/** Trace fork, vfork, clone, exec and seccomp, and kill the traced processes if the supervisor dies. */
+const OPTIONS = 0x2 | 0x4 | 0x8 | 0x10 | 0x80 | 0x100000;
+const WAIT_ALL = 0x40000000;
+
+/** What `wait` reports. A positive number is a signal that is about to be delivered. */
+export const EVENT = { call: 0, exec: -11, other: -12, gone: -13 } as const;
+
+/** The ptrace requests for one thread. */
+export class Ptrace {
+  readonly linux: Linux;
+  readonly pid: number;
+  readonly tid: number;
+  /** The last status that wait4 has returned. */
+  status = 0;
+
+  constructor(linux: Linux, pid: number, tid: number) {
+    this.linux = linux;
+    this.pid = pid;
+    this.tid = tid;
+  }
+
+  private request(request: number, address: number, data: number | bigint): number {
+    return this.linux.call(SYS.ptrace, request, this.tid, address, data, 0, 0);
+  }
+
+  wait(): number {
+    const { linux } = this;
+    while (linux.call(SYS.wait4, this.tid, linux.base + AT.status, WAIT_ALL, 0, 0, 0) < 0) {
+      // Retry after EINTR, but not if the thread no longer exists.
+      if (!this.send(0)) return EVENT.gone;
+    }
+    const status = linux.words[AT.status / 4]!;
+    this.status = status;
+    if ((status & 0xff) !== 0x7f) return EVENT.gone;
+    const event = status >> 16;
+    if (event === 7) return EVENT.call;
+    return event === 0 ? status >> 8 : event === 4 ? EVENT.exec : EVENT.other;
+  }
+
+  send(signal: number): boolean {
+    return this.linux.call(SYS.tgkill, this.pid, this.tid, signal, 0, 0, 0) === 0;
+  }
+
+  setOptions(): void {
+    this.request(REQUEST.options, 0, OPTIONS);
+  }
+
+  /** Lets the thread run, and returns its next event. */
+  proceed(signal = 0): number {
+    this.request(REQUEST.cont, 0, signal);
+    return this.wait();
+  }
+
+  /** Executes one instruction. */
+  step(): number {
+    this.request(REQUEST.step, 0, 0);
+    return this.wait();
+  }
+
+  /** Returns the registers, at the start of the supervisor's buffer. */
+  getRegisters(): Int32Array {
+    this.request(REQUEST.getRegisters, 0, this.linux.base + AT.registers);
+    return this.linux.words;
+  }
+
+  register(index: number): number {
+    return get64(this.getRegisters(), index);
+  }
+
+  /** Sets the registers from the start of the supervisor's buffer. */
+  setRegisters(): void {
+    this.request(REQUEST.setRegisters, 0, this.linux.base + AT.registers);
+  }
+
+  /** Returns a register set, such as the vector registers, by the type of its ELF note. */
+  registerSet(type: number): Buffer {
+    const { words, base, bytes } = this.linux;
+    set64(words, AT.vectors / 8, base + AT.data);
+    set64(words, AT.vectors / 8 + 1, 65_536);
+    const isKnown = this.request(REQUEST.getRegisterSet, type, base + AT.vectors) === 0;
+    return Buffer.from(bytes.subarray(AT.data, AT.data + (isKnown ? get64(words, AT.vectors / 8 + 1) : 0)));
+  }
+
+  setSignalInfo(info: Uint8Array): void {
+    this.linux.bytes.set(info, AT.small);
+    this.request(REQUEST.setInfo, 0, this.linux.base + AT.small);
+  }
+
+  get mask(): bigint {
+    this.request(REQUEST.getMask, 8, this.linux.base + AT.small);
+    return this.linux.bytes.readBigUInt64LE(AT.small);
+  }
+
+  set mask(mask: bigint) {
+    this.linux.bytes.writeBigUInt64LE(mask, AT.small);
+    this.request(REQUEST.setMask, 8, this.linux.base + AT.small);
+  }
+
+  /** Overwrites whole words, even in memory that is not writable. */
+  poke(address: number, bytes: Buffer): void {
+    for (let at = 0; at < bytes.length; at += 8) this.request(REQUEST.poke, address + at, bytes.readBigInt64LE(at));
+  }
+
+  private transfer(call: number, address: number, length: number): boolean {
+    if (length === 0) return true;
+    const { linux } = this;
+    const { words, base } = linux;
+    set64(words, AT.vectors / 8, base + AT.data);
+    set64(words, AT.vectors / 8 + 1, length);
+    set64(words, AT.vectors / 8 + 2, address);
+    set64(words, AT.vectors / 8 + 3, length);
+    return linux.call(call, this.tid, base + AT.vectors, 1, base + AT.vectors + 16, 1, 0) === length;
+  }
+
+  /** Returns null if the memory is not readable. The result is valid until the next access to any thread. */
+  read(address: number, length: number): Uint8Array | null {
+    if (length <= DATA_BYTES) {
+      const isRead = this.transfer(SYS.readMemory, address, length);
+      return isRead ? new Uint8Array(this.linux.bytes.buffer, AT.data, length) : null;
+    }
+    const bytes = new Uint8Array(length);
+    for (let at = 0; at < length; at += DATA_BYTES) {
+      const part = this.read(address + at, Math.min(DATA_BYTES, length - at));
+      if (part === null) return null;
+      bytes.set(part, at);
+    }
+    return bytes;
+  }
+
+  /** Returns null if the memory is not readable. */
+  readWord(address: number): number | null {
+    if (!this.transfer(SYS.readMemory, address, 8)) return null;
+    return this.linux.bytes.readUInt32LE(AT.data) + this.linux.bytes.readUInt32LE(AT.data + 4) * 2 ** 32;
+  }
+
+  write(address: number, bytes: Uint8Array): boolean {
+    if (bytes.length > DATA_BYTES)
+      return (
+        this.write(address, bytes.subarray(0, DATA_BYTES)) &&
+        this.write(address + DATA_BYTES, bytes.subarray(DATA_BYTES))
+      );
+    this.linux.bytes.set(bytes, AT.data);
+    return this.transfer(SYS.writeMemory, address, bytes.length);
+  }
+}

@@ -1,0 +1,336 @@
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { LIMITS, USER_ID } from '../../../../hosts/native/limits.js';
+import {
+  type Delivery,
+  type Mapping,
+  type SharedClock,
+  STOP,
+  type TracedThread,
+} from '../../../../hosts/native/tracer.js';
+import { LimitExceeded } from '../../../../os/errno.js';
+import { regionsOf, residentBytes } from './address-space.js';
+import { type Loop, SIGTRAP, Stepper, TICK } from './busy-loops.js';
+import { get64, SYS, set64 } from './linux.js';
+import { EVENT, Ptrace, R, REGISTER_WORDS } from './ptrace.js';
+import { GADGET, GADGET_ADDRESS, POLLS, RETURN, SHARED, SHARED_BYTES } from './shared-pages.js';
+import type { Supervisor } from './supervisor.js';
+
+const ARGUMENTS = [R.di, R.si, R.dx, R.r10, R.r8, R.r9];
+const [SIGKILL, SIGSEGV, SIGCHLD] = [9, 11, 17];
+/** A timer interrupts each process after this much real computation. The program never sees the timer's signal. */
+const TICK_US = 20_000;
+/** If SIGTRAP or SIGSEGV were blocked, a single step or a trapped RDTSC would make Linux remove the program's handler. */
+const NEVER_BLOCKED = [SIGTRAP, SIGSEGV, TICK].reduce((mask, signal) => mask | (1n << BigInt(signal - 1)), 0n);
+/** Trapping CPUID slows every context switch, so it lasts only while new code is likely to probe the processor. */
+const CPUID_STOPS = 20_000;
+/** CLONE_VM, FS, FILES, SIGHAND, THREAD, SYSVSEM and SETTLS. The simulated kernel implements the other flags. */
+const REAL_CLONE_FLAGS = 0xd0f00;
+const [CLONE_PARENT, CLONE_THREAD] = [0x8000, 0x10000];
+const AUXILIARY = { uid: 11, egid: 14, random: 25, executable: 31, vdso: 33 };
+
+interface RealProcess {
+  /** In the order of their creation. Linux keeps the first thread until the process ends. */
+  readonly threads: Tracee[];
+  /** The number of stops for which CPUID is still trapped. */
+  cpuidStops: number;
+}
+
+/** One real thread under ptrace. */
+export class Tracee implements TracedThread {
+  readonly call = new Float64Array(7);
+  private readonly supervisor: Supervisor;
+  private readonly thread: Ptrace;
+  private readonly process: RealProcess;
+  /** The registers with which the thread will resume. */
+  private readonly registers = new Int32Array(REGISTER_WORDS);
+  private trapsCpuid = false;
+  private loop: Loop | null = null;
+
+  private constructor(supervisor: Supervisor, thread: Ptrace, process: RealProcess) {
+    this.supervisor = supervisor;
+    this.thread = thread;
+    this.process = process;
+    process.threads.push(this);
+  }
+
+  /** Installs the virtual clock in a new program, and replaces what Linux has told it about the real machine. */
+  static started(supervisor: Supervisor, thread: Ptrace, random: Uint8Array): Tracee {
+    const tracee = new Tracee(supervisor, thread, { threads: [], cpuidStops: CPUID_STOPS });
+    tracee.load();
+    tracee.set(R.ax, 0);
+    const [entry, stack] = [tracee.get(R.ip), tracee.get(R.sp)];
+    const original = Buffer.from(thread.read(entry, GADGET.length)!);
+    thread.poke(entry, GADGET);
+    tracee.inject(SYS.mmap, [SHARED, SHARED_BYTES, 7, 0x11, 0, 0], entry);
+    thread.poke(entry, original);
+    tracee.startTicks();
+    const put = (at: number, value: number) =>
+      thread.write(at, new Uint8Array(BigUint64Array.of(BigInt(value)).buffer));
+    let at = stack + 8 * (thread.readWord(stack)! + 2);
+    while (thread.readWord(at) !== 0) at += 8;
+    for (at += 8; thread.readWord(at) !== 0; at += 16) {
+      const type = thread.readWord(at)!;
+      if (type === AUXILIARY.vdso) put(at + 8, SHARED);
+      else if (type === AUXILIARY.random) thread.write(thread.readWord(at + 8)!, random);
+      else if (type === AUXILIARY.executable) put(at + 8, thread.readWord(stack + 8)!);
+      else if (type >= AUXILIARY.uid && type <= AUXILIARY.egid) put(at + 8, USER_ID);
+    }
+    return tracee;
+  }
+
+  private get(register: number): number {
+    return get64(this.registers, register);
+  }
+
+  private set(register: number, value: number): void {
+    set64(this.registers, register, value);
+  }
+
+  private load(): void {
+    const { registers } = this;
+    const words = this.thread.getRegisters();
+    for (let index = 0; index < REGISTER_WORDS; index += 1) registers[index] = words[index]!;
+  }
+
+  /** Copies the saved registers to the supervisor's buffer. The call number -1 makes Linux skip the trapped call. */
+  private stage(): Int32Array {
+    const { words } = this.supervisor.linux;
+    words.set(this.registers);
+    set64(words, R.call, -1);
+    return words;
+  }
+
+  /** Starts a real system call in the thread. Returns at the end of the call, or at an event that interrupts it. */
+  private enter(number: number, args: readonly number[], gadget = GADGET_ADDRESS): number {
+    const { thread } = this;
+    const words = this.stage();
+    set64(words, R.ip, gadget);
+    set64(words, R.bx, number);
+    for (let index = 0; index < 6; index += 1) set64(words, ARGUMENTS[index]!, args[index] ?? 0);
+    thread.setRegisters();
+    for (;;) {
+      const event = thread.proceed();
+      if (event === EVENT.call ? thread.register(R.call) === RETURN : event !== EVENT.other && event !== TICK)
+        return event;
+    }
+  }
+
+  /** Makes the thread execute a real system call, and returns its result. The saved registers do not change. */
+  private inject(number: number, args: readonly number[], gadget?: number): number {
+    this.expect(this.enter(number, args, gadget), EVENT.call);
+    return get64(this.supervisor.linux.words, R.di);
+  }
+
+  private expect(event: number, expected: number): void {
+    if (event === EVENT.gone && expected !== EVENT.gone)
+      throw new LimitExceeded('was killed from outside the simulation, perhaps because this machine ran out of memory');
+    if (event !== expected) throw new Error(`a traced thread stopped with status ${this.thread.status.toString(16)}`);
+  }
+
+  private startTicks(): void {
+    const timer = new Uint8Array(Int32Array.of(0, 0, TICK_US, 0, 0, 0, TICK_US, 0).buffer);
+    this.inject(SYS.setitimer, [1, this.supervisor.shared.scratch(timer)]);
+  }
+
+  resume(clock: SharedClock, signal: Delivery | number | null): number {
+    const { shared } = this.supervisor;
+    // An injected call would discard the fault at which the thread has stopped.
+    if (typeof signal !== 'number') this.updateCpuid();
+    if (typeof signal === 'object' && signal !== null) this.stopAtDelivery(signal);
+    shared.setClock(clock);
+    let stop = this.run(typeof signal === 'number' ? signal : (signal?.signal ?? 0));
+    while (stop === SIGSEGV && this.emulateInstruction()) stop = shared.hasReadsLeft ? this.run(0) : STOP.polls;
+    clock.ns = shared.ns;
+    if (stop !== STOP.call) return stop;
+    const { call } = this;
+    call[0] = this.get(R.call);
+    for (let index = 0; index < 6; index += 1) call[index + 1] = this.get(ARGUMENTS[index]!);
+    return call[0] === POLLS ? STOP.polls : stop;
+  }
+
+  private run(signal: number): number {
+    const { thread, loop } = this;
+    this.loop = null;
+    this.stage();
+    thread.setRegisters();
+    let event: number | null = null;
+    if (loop !== null && signal === 0) {
+      const stepper = new Stepper(thread);
+      if (stepper.repeats(loop)) return this.waitIn(loop, STOP.stillSpins);
+      event = stepper.event;
+    }
+    event ??= thread.proceed(signal);
+    for (let ticks = 1; event === TICK; ticks += 1) {
+      this.checkLimits(ticks);
+      // The first tick may come at any time. Later searches become rarer, so that they slow a long computation little.
+      const stepper = ticks > 1 && (ticks & (ticks - 1)) === 0 ? new Stepper(thread) : null;
+      const found = stepper?.findLoop();
+      if (found) return this.waitIn(found, STOP.spins);
+      event = stepper?.event ?? thread.proceed();
+    }
+    if (event < 0) this.expect(event, EVENT.call);
+    this.load();
+    return event;
+  }
+
+  private waitIn(loop: Loop, stop: number): number {
+    this.loop = loop;
+    this.load();
+    return stop;
+  }
+
+  private checkLimits(ticks: number): void {
+    if (residentBytes(this.thread.pid) > LIMITS.memoryBytes)
+      throw new LimitExceeded(`used more than ${LIMITS.memoryBytes / 2 ** 30} GB of memory in one process`);
+    if (ticks * TICK_US < LIMITS.computeSeconds * 1e6) return;
+    this.load();
+    throw new LimitExceeded(
+      `computed for ${LIMITS.computeSeconds} s without a system call, in ${this.place()}. ` +
+        'If this loop waits for another thread, it must call sched_yield or read the clock',
+    );
+  }
+
+  private updateCpuid(): void {
+    const { processor } = this.supervisor;
+    const isWanted = processor.trapsCpuid && this.process.cpuidStops-- > 0;
+    if (isWanted === this.trapsCpuid) return;
+    processor.trapsCpuid = this.inject(SYS.archPrctl, [0x1012, Number(!isWanted)]) === 0;
+    this.trapsCpuid = isWanted && processor.trapsCpuid;
+  }
+
+  /** Emulates RDTSC, RDTSCP and CPUID, which trap. Returns false for any other instruction. */
+  private emulateInstruction(): boolean {
+    const { processor, shared } = this.supervisor;
+    const ip = this.get(R.ip);
+    const [prefix, code] = this.thread.read(ip, 2) ?? [];
+    const isWithCore = prefix === 0x0f && code === 0x01 && this.thread.read(ip + 2, 1)?.[0] === 0xf9;
+    if (prefix === 0x0f && code === 0xa2) {
+      const result = processor.cpuid(this.registers[2 * R.ax]!, this.registers[2 * R.cx]!);
+      for (const [index, register] of [R.ax, R.bx, R.cx, R.dx].entries()) this.set(register, result[index]! >>> 0);
+    } else if (isWithCore || (prefix === 0x0f && code === 0x31)) {
+      const ticks = shared.readClock();
+      this.set(R.ax, ticks >>> 0);
+      this.set(R.dx, Math.floor(ticks / 2 ** 32));
+      if (isWithCore) this.set(R.cx, 0);
+    } else return false;
+    this.set(R.ip, ip + (isWithCore ? 3 : 2));
+    return true;
+  }
+
+  /** Sends a real signal, so that Linux builds the handler's stack frame. Handlers are installed only when needed. */
+  private stopAtDelivery({ signal, action, info, mask }: Delivery): void {
+    const { thread } = this;
+    this.handleFault(signal, action);
+    // SIGVTALRM is the signal of the ticks, so the thread is stopped with another one. `run` then replaces it.
+    const sent = signal === TICK ? SIGTRAP : signal;
+    thread.send(sent);
+    const during = new Uint8Array(BigUint64Array.of((mask ?? thread.mask) & ~NEVER_BLOCKED).buffer);
+    // rt_sigsuspend stops the thread at the delivery, and makes the handler return to the thread's own mask.
+    this.expect(this.enter(SYS.sigsuspend, [this.supervisor.shared.scratch(during), 8]), sent);
+    thread.setSignalInfo(info);
+  }
+
+  handleFault(signal: number, action: Uint8Array): void {
+    const bytes = Buffer.from(action);
+    bytes.writeBigUInt64LE(bytes.readBigUInt64LE(24) & ~NEVER_BLOCKED, 24);
+    this.inject(SYS.sigaction, [signal, this.supervisor.shared.scratch(bytes), 0, 8]);
+  }
+
+  setResult(result: number): void {
+    this.set(R.ax, result);
+  }
+
+  repeatCall(): void {
+    this.set(R.ax, this.call[0]!);
+    this.set(R.ip, this.get(R.ip) - 2);
+  }
+
+  get mask(): bigint {
+    return this.thread.mask;
+  }
+
+  set mask(mask: bigint) {
+    this.thread.mask = mask & ~NEVER_BLOCKED;
+  }
+
+  read(address: number, length: number): Uint8Array | null {
+    return this.thread.read(address, length);
+  }
+
+  write(address: number, bytes: Uint8Array): boolean {
+    return this.thread.write(address, bytes);
+  }
+
+  /** The descriptor of a mapped file is closed at once, so the program cannot use it. */
+  map({ backing, address, length, protection, flags, offset, isWritable }: Mapping): number {
+    if (backing === null) return this.inject(SYS.mmap, [address, length, protection, flags, -1, 0]);
+    const { supervisor } = this;
+    if (protection & 4) this.process.cpuidStops = CPUID_STOPS;
+    const mode = isWritable && typeof backing === 'number' ? 2 : 0;
+    const fd = this.inject(SYS.open, [supervisor.shared.scratch(supervisor.pathOf(backing)), mode]);
+    if (fd < 0) return fd;
+    const result = this.inject(SYS.mmap, [address, length, protection, flags, fd, offset]);
+    this.inject(SYS.close, [fd]);
+    return result;
+  }
+
+  unmap(address: number, length: number): void {
+    this.inject(SYS.munmap, [address, length]);
+  }
+
+  memoryMap(): string {
+    return readFileSync(`/proc/${this.thread.pid}/maps`, 'latin1');
+  }
+
+  /** The supervisor is the real parent of every process. */
+  clone(flags: number, stack: number, tls: number): Tracee {
+    const { supervisor, thread, process } = this;
+    const isThread = (flags & CLONE_THREAD) !== 0;
+    const tid = this.inject(SYS.clone, [
+      (flags & REAL_CLONE_FLAGS) | (isThread ? 0 : CLONE_PARENT | SIGCHLD),
+      stack,
+      0,
+      0,
+      tls,
+    ]);
+    if (tid < 0) throw new LimitExceeded('needs a thread that this machine has no room for; see `ulimit -u`');
+    if (!isThread) supervisor.addProcess();
+    const child = new Tracee(
+      supervisor,
+      new Ptrace(supervisor.linux, isThread ? thread.pid : tid, tid),
+      isThread ? process : { threads: [], cpuidStops: process.cpuidStops },
+    );
+    child.thread.wait();
+    const fs = child.thread.register(R.fs);
+    child.registers.set(this.registers);
+    child.trapsCpuid = this.trapsCpuid;
+    child.set(R.fs, fs);
+    child.set(R.ax, 0);
+    if (stack !== 0) child.set(R.sp, stack);
+    if (!isThread) child.startTicks();
+    return child;
+  }
+
+  exit(): void {
+    const { threads } = this.process;
+    if (threads[0] === this) return;
+    this.expect(this.enter(SYS.exit, [0]), EVENT.gone);
+    threads.splice(threads.indexOf(this), 1);
+  }
+
+  kill(): void {
+    const threads = this.process.threads.splice(0);
+    if (threads.length === 0) return;
+    this.supervisor.linux.call(SYS.kill, this.thread.pid, SIGKILL, 0, 0, 0, 0);
+    for (const { thread } of threads.reverse()) while (thread.wait() !== EVENT.gone);
+    this.supervisor.removeProcess();
+  }
+
+  place(): string {
+    const [ip, regions] = [this.get(R.ip), regionsOf(this.thread.pid)];
+    const region = regions.find(({ start, end }) => ip >= start && ip < end);
+    if (!region?.path.startsWith('/')) return 'generated code';
+    return `${basename(region.path)}+0x${(ip - region.start + region.offset).toString(16)}`;
+  }
+}
