@@ -3,7 +3,7 @@ import { textOf } from '../../os/data.js';
 import { type DirectoryImage, directoryImage } from '../../os/fs/image.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
-import type { Guest, GuestContext, ServerProgram } from '../servers/guest.js';
+import type { Gaps, Guest, GuestContext, ServerProgram } from '../servers/guest.js';
 import { GuestExit, NotSimulatedError } from '../shared/errors.js';
 import { launch, threadNameOf } from './calls/exec.js';
 import { handlerOf, nameOfCall } from './calls/table.js';
@@ -126,19 +126,17 @@ class NativeGuest implements Guest {
     kernel.clock.ns = Math.max(kernel.clock.ns, BOOT_NS + 1000 * nowUs);
     if (this.first === null) this.start();
     const next = kernel.scheduler.run(BOOT_NS + 1000 * nowUs);
-    const { unusual, missingPaths } = kernel.gaps;
+    const { unusual } = kernel.gaps;
     if (unusual.size > 0)
       host.warn?.(`${context.name} asked for something that is not simulated: ${[...unusual].join('; ')}`);
     if (this.status === null) return next === NEVER ? null : Math.ceil((next - BOOT_NS) / 1000);
     kernel.mappings.collect();
-    const exit = new GuestExit(this.status >> 8, this.status & 0x7f || null);
-    throw missingPaths.length === 0
-      ? exit
-      : Object.assign(exit, { hint: `The last paths that it did not find: ${missingPaths.join(', ')}` });
+    throw new GuestExit(this.status >> 8, this.status & 0x7f || null);
   }
 
-  gaps(): readonly string[] {
-    return this.kernel.gaps.open;
+  gaps(): Gaps {
+    const { open, missingPaths } = this.kernel.gaps;
+    return { refused: open, missingPaths };
   }
 
   /** If the first process has left a daemon behind, the daemon gets the signal. */
@@ -198,6 +196,7 @@ export function nativeServer(program: NativeProgram): ServerProgram {
       PYTHONUNBUFFERED: '1',
     },
     image: usualDirectories(),
+    resolvesRoles: true,
     start: (context) => new NativeGuest(context, program),
   };
 }

@@ -25,10 +25,16 @@ export interface Guest {
   onResume?(): void;
   /** Where each thread waits, main thread first. This method is called between events, and must not change the run. */
   waits?(): readonly Wait[];
-  /** What the simulator has refused, and the program has not shown that it can do without. */
-  gaps?(): readonly string[];
+  gaps?(): Gaps;
   /** Frees the guest's resources, after an exit, a kill, a crash or the end of the run. */
   release(): void;
+}
+
+export interface Gaps {
+  /** What the simulator has refused, and the program has not shown that it can do without. */
+  readonly refused: readonly string[];
+  /** The last paths that the program did not find. */
+  readonly missingPaths: readonly string[];
 }
 
 /** Everything that a guest can observe and affect. */
@@ -58,6 +64,8 @@ export interface ServerProgram {
   readonly variables?: Readonly<Record<string, string>>;
   /** The files that the program expects on every node. */
   readonly image?: DirectoryImage;
+  /** Whether /etc/hosts also lists the roles. Stored seeds of Go servers depend on the file without them. */
+  readonly resolvesRoles?: true;
   /** Creates a process. It must not run before the first call of `Guest.run`. */
   start(context: GuestContext): Guest;
 }

@@ -69,11 +69,13 @@ export class ServerProcess {
 
   private describeGaps(): string | null {
     const { name, log } = this.context;
-    const gaps = this.guest.gaps?.() ?? [];
-    if (gaps.length === 0) return null;
+    const { refused = [], missingPaths = [] } = this.guest.gaps?.() ?? {};
+    if (refused.length === 0) return null;
     const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
-    const summary = `${name} may have failed because it asked for something that is not simulated: ${gaps.join('; ')}`;
-    return [summary, ...(logged.length === 0 ? [] : ['From its log:', ...logged])].join('\n');
+    const summary = `${name} may have failed because it asked for something that is not simulated: ${refused.join('; ')}`;
+    const missing =
+      missingPaths.length === 0 ? [] : [`The last paths that it did not find: ${missingPaths.join(', ')}`];
+    return [summary, ...(logged.length === 0 ? [] : ['From its log:', ...logged]), ...missing].join('\n');
   }
 
   /** The role that the log has last reported, if any. */

@@ -54,7 +54,15 @@ export class LogCapture {
   excerpt(format = (line: string) => line): readonly string[] {
     const linesOf = ({ content }: Bytes) => stderrLines(decoder.decode(content));
     const lines =
-      this.panic === null ? linesOf(this.tail).slice(-LINES_SHOWN) : linesOf(this.panic).slice(0, LINES_SHOWN);
+      this.panic === null
+        ? withShortStacks(linesOf(this.tail)).slice(-LINES_SHOWN)
+        : linesOf(this.panic).slice(0, LINES_SHOWN);
     return lines.map((line) => format(line).slice(0, CHARACTERS_SHOWN));
   }
+}
+
+/** Node.js and Java print an error before its stack, so a long stack would push the error out of an excerpt. */
+function withShortStacks(lines: readonly string[]): readonly string[] {
+  const isFrame = (index: number) => /^\s*at \S/.test(lines[index] ?? '');
+  return lines.filter((_, index) => !(isFrame(index) && isFrame(index - 1) && isFrame(index - 2)));
 }

@@ -73,11 +73,11 @@ export function readServers(
   const commands: readonly (readonly string[])[] = Array.isArray(run) ? [run] : Object.values(run);
   const isAsync = commands.map(([program]) => isAsyncProgram(program!));
   if (isAsync.every(Boolean)) {
-    problems.error(field('run')!.span, "'run' names no Go package", { expected: "'main' for async programs alone" });
+    problems.error(field('run')!.span, "'run' names no server", { expected: "'main' for async programs alone" });
     return null;
   }
   if (driver !== null && isAsync[0])
-    problems.error(field('driver')!.span, `'driver' requires a Go server, but ${commands[0]![0]} is not a Go server`);
+    problems.error(field('driver')!.span, `'driver' requires a server, but ${commands[0]![0]} is an async program`);
   const clients = valueAt(root, 'clients');
   if (driver === null && !isAsync[0] && clients?.kind === 'map' && !hasNoClients(clients)) {
     problems.error(clients.span, "clients need a 'driver' in 'protocol' that sends their operations to the server", {

@@ -206,9 +206,9 @@ describe('a scenario with sockets', { timeout: 600_000 }, () => {
   it.each([
     [{ run: './missing' }, {}, 'there is no ./missing next to the scenario'],
     [{ run: 'example.com/b' }, { ...dependency, 'b/b.go': 'package b\n' }, 'example.com/b is not a program'],
-    [{ run: './a.wasm' }, { 'a.wasm': '' }, './a.wasm is not a Go package'],
+    [{ run: './a.wasm' }, { 'a.wasm': '' }, './a.wasm is not a Linux executable'],
     [{ run: './a.js 1' }, { 'a.js': '' }, './a.js takes no arguments'],
-    [{ run: './a.js' }, { 'a.js': '' }, "'run' names no Go package"],
+    [{ run: './a.js' }, { 'a.js': '' }, "'run' names no server"],
     [{ driver: './a.js' }, { 'a.js': 'let let' }, 'a.js:1'],
     [{ run: { Store: './a.js' } }, { 'a.js': '' }, "invalid role name 'Store'"],
     [{ driver: './a.py' }, {}, "'./a.py' is not a .ts or .js file"],

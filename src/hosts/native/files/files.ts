@@ -61,7 +61,7 @@ export class Files {
       gaps.refuseProbe(process, `the file ${unreachable.replace(/^\/proc\/\d+/, '/proc/self')}`, 0);
     else if (parts.software.hides(unreachable))
       gaps.refuseProbe(process, `${unreachable}, which is not in 'mounts'`, 0);
-    else if (directory.type !== 'virtual') gaps.misses(unreachable);
+    else if (directory.type !== 'virtual' && !unreachable.startsWith('/etc/ld.so')) gaps.misses(unreachable);
     return reject(E.ENOENT);
   }
 

@@ -76,7 +76,9 @@ export class GoTool {
   /** Returns the cause of a failed build and possible remedies, unless the error is in the user's own code. */
   private adviceFor(errors: readonly string[]): readonly string[] {
     const native =
-      this.kind === 'sockets' ? [] : ["Or build the program natively, and run it in real time with 'time: real'."];
+      this.kind === 'sockets'
+        ? ["Or build the program for Linux, and name the executable in 'run'."]
+        : ["Or build the program natively, and run it in real time with 'time: real'."];
     const tags = 'If a build tag selects portable code, set it, as in GOFLAGS=-tags=purego or GOFLAGS=-tags=appengine.';
     const list = (template: string) => this.run('list', '-e', '-deps', '-f', template, this.target.name).split('\n');
     const isNamed = (path: string) =>

@@ -1,0 +1,204 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { binary, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { sized } from '../../size.js';
+import { library, written } from '../built.js';
+
+const isSupported = process.platform === 'linux' && process.arch === 'x64';
+const find = (program: string) =>
+  (process.env.PATH ?? '')
+    .split(':')
+    .map((each) => join(each, program))
+    .find(existsSync);
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+
+function scenario(run: object, { protocol = {}, files = {}, ...fields } = {} as Record<string, object>) {
+  const nodes = Array.isArray(run) ? { nodes: 1 } : {};
+  const text = {
+    scenario: 'native',
+    protocol: { speaks: 'sockets', run, ...protocol },
+    ...nodes,
+    run: { for: '5s', settle: '1s' },
+    ...fields,
+  };
+  return written({ 'native.yaml': JSON.stringify(text), ...files });
+}
+
+async function replay(file: string, seed = 1, variant = {}) {
+  const { trace, result } = await library.replay(file, { pool, seed, ...variant });
+  return { ...result!, log: trace.filter(({ kind }) => kind === 'console:output').map(({ text }) => String(text)) };
+}
+
+const shell = (script: string) => ['sh', '-c', script];
+
+function compiled(source: string, fields = {}, run = ['./program']) {
+  const file = scenario(run, { files: { 'program.c': source }, ...fields });
+  execFileSync('gcc', ['-w', '-pthread', 'program.c', '-o', 'program'], { cwd: dirname(file) });
+  return file;
+}
+
+describe.runIf(isSupported)('a native program', () => {
+  it.runIf(find('gcc'))('gets the same results from system calls as on Linux', async () => {
+    const file = compiled(readFileSync(join(import.meta.dirname, 'cases.c'), 'utf8'), {}, shell('./program | sort'));
+    const options = { cwd: temporaryDirectory(), encoding: 'utf8' } as const;
+    const expected = execFileSync('sh', ['-c', '"$0" | LC_ALL=C sort', join(dirname(file), 'program')], options)
+      .trimEnd()
+      .split('\n');
+    expect(expected.length).toBeGreaterThan(150);
+    for (let seed = 1; seed <= sized(1, 10); seed += 1) {
+      const { log, verdict } = await replay(file, seed);
+      expect(log).toEqual(expected);
+      expect(verdict).toBe('pass');
+    }
+  });
+
+  it('repeats its random numbers, dates and process IDs, which depend on the seed', async () => {
+    const file = scenario(shell('echo $$ $(date +%s.%N) $(od -An -N8 -tx8 /dev/urandom)'));
+    const [first, again, other] = [await replay(file), await replay(file), await replay(file, 2)];
+    expect(again.log).toEqual(first.log);
+    expect(other.log).not.toEqual(first.log);
+    expect(first.log[0]).toMatch(/^\d+ 1767225600\.\d+ \w{16}$/);
+  });
+
+  it('reads its project and its mounts, and nothing else', async () => {
+    const outside = written({ 'secret.txt': 'outside\n' });
+    const files = { 'own.txt': 'own\n' };
+    expect(
+      (await replay(scenario(shell(`cat own.txt ${outside}`), { files, protocol: { mounts: [outside] } }))).log,
+    ).toEqual(['own', 'outside']);
+    const { verdict, inconclusive } = await replay(scenario(shell(`cat ${outside}`)));
+    expect(verdict).toBe('inconclusive');
+    expect(inconclusive[0]!.why).toContain(`${outside}, which is not in 'mounts'`);
+  });
+
+  it('writes no real file and signals no real process', async () => {
+    const outside = temporaryDirectory();
+    const file = scenario(
+      shell(
+        `mkdir -p ${outside}; echo a > ${outside}/a; echo b > b; cat ${outside}/a; kill -0 ${process.pid} 2>/dev/null || echo alone`,
+      ),
+    );
+    expect((await replay(file)).log).toEqual(['a', 'alone']);
+    expect([readdirSync(outside), readdirSync(dirname(file))]).toEqual([[], ['native.yaml']]);
+  });
+
+  it('starts with a directory from `files`, and sees the number of processors in `cpus`', async () => {
+    const protocol = { cpus: 3, files: { data: { from: dirname(written({ a: 'one\n' })) } } };
+    expect((await replay(scenario(shell('echo two >> data/a; cat data/a; nproc'), { protocol }))).log).toEqual([
+      'one',
+      'two',
+      '3',
+    ]);
+  });
+
+  it('keeps its node alive as a daemon, and gets SIGTERM from a stop', async () => {
+    const daemon = shell('(trap "echo stopping; exit" TERM; while :; do sleep 1; done) &');
+    expect((await replay(scenario(daemon, { faults: [{ at: '2s', stop: 'n1', for: 'forever' }] }))).log).toEqual([
+      'stopping',
+    ]);
+  });
+
+  it.runIf(find('gcc'))('is not blamed for a call that is not simulated, but is for its own failure', async () => {
+    const refused = await replay(compiled('int main() { return msgget(0, 0600) < 0; }'));
+    expect(refused.verdict).toBe('inconclusive');
+    expect(refused.inconclusive[0]!.why).toContain('the system call msgget');
+    const own = await replay(scenario([process.execPath, '-e', 'throw new Error("planted")']));
+    expect(own.verdict).toBe('fail');
+    expect(own.violations[0]!.message).toContain('Error: planted');
+  });
+
+  it.runIf(find('gcc'))('keeps its stores to a mapped file after a kill', async () => {
+    const source = `#include <sys/mman.h>
+      int main() { int fd = open("a", 0102, 0600); ftruncate(fd, 1L); char *m = mmap(0, 1, 3, 1, fd, 0); dprintf(1, "%d\\n", ++*m); pause(); }`;
+    expect((await replay(compiled(source, { faults: [{ at: '1s', kill: 'n1', for: '1s' }] }))).log).toEqual(['1', '2']);
+  });
+
+  it.runIf(existsSync('/usr/bin/python3'))('in Python serves one in Node.js, which finds it by its role', async () => {
+    const client = `const get = () => require('http').get('http://api:8000/page.txt', (r) => r.pipe(process.stdout)).on('error', () => setTimeout(get, 500)); get()`;
+    const run = { api: ['/usr/bin/python3', '-m', 'http.server'], test: [process.execPath, './client.cjs'] };
+    const { log, verdict } = await replay(
+      scenario(run, { files: { 'client.cjs': client, 'page.txt': 'hello\n' }, run: { for: '20s', settle: '1s' } }),
+    );
+    expect(log).toContain('hello');
+    expect(verdict).toBe('pass');
+  });
+
+  it.runIf(find('go'))('can be a static Go binary', async () => {
+    const main =
+      'package main\nimport "time"\nfunc main() { <-time.After(3 * time.Second); println(time.Now().Unix()) }';
+    const file = scenario(['./main'], { files: { 'main.go': main }, protocol: { cpus: 2 } });
+    execFileSync('go', ['build', 'main.go'], { cwd: dirname(file), env: { ...process.env, CGO_ENABLED: '0' } });
+    expect((await replay(file)).log).toEqual(['1767225603']);
+  });
+
+  it('does not survive a worker that is killed', async () => {
+    const mark = `mark-${process.pid}`;
+    const file = scenario(shell(`while :; do sleep 1; done # ${mark}`), { run: { for: '100000s' } });
+    const running = () =>
+      readdirSync('/proc')
+        .filter((id) => /^\d+$/.test(id))
+        .filter((id) => {
+          try {
+            return readFileSync(`/proc/${id}/cmdline`, 'utf8').includes(mark);
+          } catch {
+            return false;
+          }
+        });
+    const command = spawn(process.execPath, [binary, 'run', file, '--seed', '1', '--jobs', '1'], {
+      cwd: dirname(file),
+      stdio: 'ignore',
+    });
+    const closed = once(command, 'close');
+    try {
+      const tracer = await vi.waitFor(
+        () => /TracerPid:\s*([1-9]\d*)/.exec(readFileSync(`/proc/${running()[0]}/status`, 'utf8'))![1],
+        120_000,
+      );
+      process.kill(Number(tracer), 'SIGKILL');
+      await vi.waitFor(() => expect(running()).toEqual([]), 120_000);
+    } finally {
+      command.kill('SIGKILL');
+      await closed;
+    }
+  });
+
+  it.each([
+    [['./script'], 0o644, 'it is not executable. Run chmod +x ./script'],
+    [['no-such-program'], 0o755, 'there is no no-such-program next to the scenario or in PATH'],
+  ])('is checked before any seed runs: %j', async (run, mode, message) => {
+    const file = scenario(run, { files: { script: '#!/bin/sh\n' } });
+    chmodSync(join(dirname(file), 'script'), mode);
+    const { stdout, stderr } = await splitbrain(['validate', file]);
+    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ')).toContain(message);
+  });
+
+  it.runIf(find('gcc'))('is started by a launcher that its source reproduces', ({ skip }) => {
+    const guest = join(root, 'src/platform/hosts/native/guest');
+    const [built, stored] = [
+      execFileSync(join(guest, 'build.sh'), { encoding: 'utf8' }),
+      readFileSync(join(guest, 'images.ts'), 'utf8'),
+    ];
+    skip(built.split('\n')[0] !== stored.split('\n')[0], 'another compiler gives other bytes');
+    expect(built).toBe(stored);
+  });
+});
+
+describe.runIf(isSupported)('a real server', () => {
+  it.runIf(find('redis-server'))('Redis loses acknowledged writes in a crash, unless it always syncs', async () => {
+    const file = join(root, 'examples/redis/durability.yaml');
+    let seed = 1;
+    while (seed < 20 && (await replay(file, seed, { variant: 'everysec' })).verdict !== 'fail') seed += 1;
+    expect(seed).toBeLessThan(20);
+    expect((await replay(file, seed, { variant: 'always' })).verdict).toBe('pass');
+  });
+
+  it.runIf(existsSync('/usr/lib/postgresql'))('PostgreSQL serves two sessions at once', async () => {
+    const { log, verdict } = await replay(join(root, 'examples/postgres/race.yaml'), 1, { variant: 'unique' });
+    expect(log).toContain('20 charges for 20 orders');
+    expect(verdict).toBe('pass');
+  });
+});
