@@ -27,10 +27,12 @@ const SESSION_STATE = `select case
 const READS_AND_WRITES = `select bool_or(mode = 'RowExclusiveLock') and bool_or(mode = 'AccessShareLock')
   from pg_locks where relation >= 16384`;
 
+export const NATIVE_POSTGRES =
+  "On x86-64 Linux, PostgreSQL itself can run as a native program under 'speaks: sockets' (see docs/native.md)";
+
 export function refuse(feature: string): never {
   return system.giveUp(
-    `${feature} is not simulated, because postgres() has one session for all connections. For a real PostgreSQL on ` +
-      "x86-64 Linux, use 'speaks: sockets' with 'run: { db: { system: postgres } }'",
+    `${feature} is not simulated, because postgres() has one session for all connections. ${NATIVE_POSTGRES}`,
   );
 }
 

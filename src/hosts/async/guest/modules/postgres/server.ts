@@ -6,7 +6,15 @@ import { Server } from '../net/server.js';
 import { Socket } from '../net/socket.js';
 import { system } from '../support.js';
 import { Engine, isIdle } from './engine.js';
-import { checkHandover, checkResponses, guardedFunctionIn, mayRace, refuse, settingsOf } from './limits.js';
+import {
+  checkHandover,
+  checkResponses,
+  guardedFunctionIn,
+  mayRace,
+  NATIVE_POSTGRES,
+  refuse,
+  settingsOf,
+} from './limits.js';
 import {
   bindingIn,
   frame,
@@ -25,10 +33,10 @@ const SETTINGS = 'server_version client_encoding standard_conforming_strings int
 const SERIAL =
   'A statement ran at the same time as a transaction of another connection. The simulated PostgreSQL runs one ' +
   'transaction at a time, which hides the races that READ COMMITTED allows. To accept that, add `transactions: serial` ' +
-  "to `protocol`. For a real PostgreSQL on x86-64 Linux, use 'speaks: sockets' with 'run: { db: { system: postgres } }'";
+  `to \`protocol\`. ${NATIVE_POSTGRES}`;
 const STALL =
   'the run failed after postgres() had made a statement wait for the whole transaction of another connection, which a ' +
-  "real PostgreSQL may not do. On x86-64 Linux, use 'speaks: sockets' with 'run: { db: { system: postgres } }'";
+  `real PostgreSQL may not do. ${NATIVE_POSTGRES}`;
 /** A shorter wait for another transaction is within the usual delays of a database, so a program must tolerate it. */
 const USUAL_WAIT_MS = 100;
 /** The start-up parameters that cannot change a result, because statements take no time and drivers ask for defaults. */
