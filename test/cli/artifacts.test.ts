@@ -23,7 +23,7 @@ expect: { always: [vote-durability], eventually: [] }
 interface Kept {
   readonly seed: number;
   readonly hash: string;
-  readonly violation: { readonly property: string };
+  readonly violation: { readonly property: string; readonly message: string };
   readonly [field: string]: unknown;
 }
 
@@ -79,7 +79,9 @@ describe('the artifact of a failing seed', () => {
       return splitbrain(['replay', 'changed.json'], { directory });
     };
     const hash = '0123456789abcdef';
-    expect(changed({ hash }).stdout).toContain(`not ${hash}. It still violates vote-durability.`);
+    const { stdout } = changed({ hash });
+    expect(stdout).toContain(`not ${hash}. It still violates vote-durability.`);
+    expect(stdout).not.toContain('corrected');
     const other = { ...kept.violation, property: 'log-matching' };
     expect(changed({ hash, violation: other }).stdout).toContain('now violates vote-durability instead of');
     const mended = forgetful.replace('bug: vote-not-persisted\n', '');
@@ -92,6 +94,8 @@ describe('the artifact of a failing seed', () => {
     expect(passes.stdout).toMatch(
       /instead of 0\.0\.9 the hash is [0-9a-f]{16}, not 0123456789abcdef\. This seed no longer fails/,
     );
+    expect(passes.stdout).toContain(`recorded a violation of vote-durability: ${kept.violation.message}`);
+    expect(passes.stdout).toMatch(/simulation was corrected.* splitbrain 0\.0\.9 reproduces the recorded run/);
     expect(passes.code).toBe(0);
   });
 

@@ -15,6 +15,7 @@ import type { TraceSetting } from '../../report/traces/trace-setting.js';
 import type { RunResult, RunViolation, TraceRow } from '../../runner/result.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { printable } from '../../text/display.js';
 import { version } from '../../version.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
 import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
@@ -150,7 +151,22 @@ function spanAround(
 }
 
 /** Reports whether this build reproduces the artifact's run, and if not, whether the seed still fails. */
-function compareWith({ tool, hash, violation }: Artifact, result: RunResult): string {
+function compareWith(artifact: Artifact, result: RunResult): string {
+  const { tool, hash, violation } = artifact;
+  const lines = [outcomeOf(artifact, result)];
+  if (result.hash === hash) return lines[0]!;
+  if (violation !== null)
+    lines.push(printable(`The artifact recorded a violation of ${violation.property}: ${violation.message}`));
+  if (tool.version !== version) {
+    lines.push(
+      'Unless your code has changed, the simulation was corrected between these versions. ' +
+        `splitbrain ${printable(tool.version)} reproduces the recorded run.`,
+    );
+  }
+  return lines.join('\n');
+}
+
+function outcomeOf({ tool, hash, violation }: Artifact, result: RunResult): string {
   const found = result.violations.filter(({ expected }) => !expected).map(({ property }) => property);
   if (result.hash === hash) {
     const same = `This run matches the artifact: hash ${hash}.`;
