@@ -109,3 +109,8 @@ export function episodeInWords(
 export function entryAt(scenario: Scenario, path: string): Pick<FaultEntry, 'verb' | 'subject'> | undefined {
   return [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].find((entry) => entry.path === path);
 }
+
+/** Returns the verb for a `crash` row, which also records the end of a program whose machine stays up. */
+export function endingOf({ exited, killed }: TraceRow): string {
+  return exited === true ? 'exits' : killed === true ? 'is killed' : 'crashes';
+}

@@ -1,5 +1,5 @@
 import type { Intercepted, TraceRow } from '../../runner/result.js';
-import { hitInWords, interceptedInWords } from '../faults-in-words.js';
+import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
 import { keyChangeOf } from './disk-changes.js';
 import { fileRecordInWords } from './file-records.js';
@@ -144,9 +144,8 @@ const narrators: Readonly<Record<string, Narrator>> = {
   'console:output': (row) => say('›', 'plain', printable(String(row.text))),
   crash: (row) => {
     if (row.exited === true) return say('■', 'plain', 'exits');
-    if (row.killed === true && !row.lostWrites) return say('✖', 'bad', 'is killed');
     const lost = Number(row.lostWrites ?? 0);
-    return say('✖', 'bad', 'crashes', lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);
+    return say('✖', 'bad', endingOf(row), lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);
   },
   restart: () => say('↻', 'plain', 'restarts'),
   disconnect: (row) => say('↛', 'warn', `learns that its connection to ${word(row.disconnected)} broke`),

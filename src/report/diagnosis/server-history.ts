@@ -3,6 +3,7 @@ import { epochInWords, fateOf, timerInWords, type Words } from '../counterexampl
 import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
 import type { TimelineRow, Tone } from '../counterexample/timeline.js';
+import { endingOf } from '../faults-in-words.js';
 import { moment } from '../quantities.js';
 import { cutAtWord, printable } from '../terminal/text.js';
 import { Copies } from './copies.js';
@@ -125,7 +126,8 @@ export class ServerHistory {
   /** A response that precedes the sync matters only if the write is then lost. */
   private crashes(step: Step, losesCopy: boolean): void {
     if (losesCopy && this.earlyResponse !== null) this.rows.push(this.earlyResponse);
-    if (this.receipt !== null) this.rows.push(this.rowOf(step, '✖', 'bad', 'crashes without having stored it'));
+    if (this.receipt !== null)
+      this.rows.push(this.rowOf(step, '✖', 'bad', `${endingOf(triggerOf(step))} without having stored it`));
     this.earlyResponse = null;
     this.receipt = null;
     this.role = null;

@@ -1,6 +1,6 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { Intercepted, TraceRow } from '../../runner/result.js';
-import { hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
+import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
 import { plural } from '../terminal/text.js';
 import { type Draft, noteOf, span, type Topic } from './caption.js';
 
@@ -24,7 +24,8 @@ export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
         crashedUs.set(node, timeUs);
         if (row.exited === true) return { weight: 2, tone: 'plain', text: `${subject(node)} exits` };
         const lost = Number(row.lostWrites ?? 0);
-        const verb = context.isTargeted(node, ({ isGraceful }) => isGraceful === true) ? 'stops' : 'crashes';
+        const isStopped = context.isTargeted(node, ({ isGraceful }) => isGraceful === true);
+        const verb = isStopped ? 'stops' : endingOf(row);
         const note = noteOf(lost > 0 && `it loses ${plural(lost, 'write')} that had not reached its disk`);
         return { weight: 3, tone: 'bad', text: `${subject(node)} ${verb}`, note };
       }

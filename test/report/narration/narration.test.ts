@@ -133,3 +133,14 @@ describe('captions and timeline rows agree with the trace', () => {
     for (const scenario of bundled(name).slice(0, sized(1, undefined))) narrated(scenario);
   });
 });
+
+it.each([
+  [{}, 'crashes'],
+  [{ killed: true }, 'is killed'],
+  [{ exited: true }, 'exits'],
+])('the end of a program with %j is told as "%s"', (ending, verb) => {
+  const [scenario] = load('protocol: raft\nnodes: 3\n');
+  const trace: TraceRow[] = [{ timeUs: 1000, node: 'n1', kind: 'crash', lostWrites: 0, ...ending }];
+  expect(captionsOf(trace, scenario!, []).map(({ text }) => text)).toContain(`n1 ${verb}`);
+  expect(timelineRows(trace, { leaderRole: null }).map(({ text }) => text)).toEqual([verb]);
+});
