@@ -14,6 +14,7 @@ import type { Directory, Inode, RegularFile } from './inodes.js';
  *   Syncing a directory also makes the creation of that directory and of its ancestors durable.
  * - `ext4`: directory changes and truncations share one ordered journal. A sync commits it up to the last change of the
  *   synced file. A file's data is written before its size, and before a rename by which it replaces another file.
+ *   If a file is emptied, rewritten and closed, its data is written before the next commit.
  */
 export type Durability = 'posix' | 'ext4';
 
@@ -28,14 +29,14 @@ export interface Step {
   readonly timeUs: number;
 }
 
-/** A change to names, or on ext4 a truncation. */
+/** A change to names. On ext4, also a truncation or the closing of a rewritten file. */
 export interface Transaction extends Step {
   isDurable: boolean;
   /** The transactions that must be durable before this one. */
   needs: Transaction[];
   /** The files whose changes up to `sequence` must be durable before this transaction. */
   flushes: RegularFile[];
-  /** Null for a truncation, which is undone with the file's data. */
+  /** Null if no name changes. A truncation is undone with the file's data. */
   readonly names: NameChange | null;
 }
 
@@ -55,6 +56,8 @@ export class Unsynced {
   /** The transaction that gave each inode its first name, and the last one that moved a directory. */
   private readonly creations = new WeakMap<Inode, Transaction>();
   private lastMove: Transaction | undefined;
+  /** On ext4, the files that have been truncated to nothing and not closed since. */
+  private emptied = new WeakSet<RegularFile>();
 
   constructor(durability: Durability) {
     this.durability = durability;
@@ -65,10 +68,16 @@ export class Unsynced {
       if (change.length === null) change.transaction = this.add(change, null, [file], []);
       // A write changes the file's times, and so becomes part of the running transaction.
       else change.after = this.transactions.at(-1);
+      if (change.length === null && change.at === 0) this.emptied.add(file);
     }
     const changes = this.data.get(file);
     if (changes === undefined) this.data.set(file, [change]);
     else changes.push(change);
+  }
+
+  /** The second pattern that ext4's default option auto_da_alloc detects: replace-via-truncate. */
+  addClose(step: Step, file: RegularFile): void {
+    if (this.emptied.delete(file) && file.size > 0) this.add(step, null, [], []).flushes.push(file);
   }
 
   addNames(step: Step, names: NameChange): void {
@@ -198,6 +207,7 @@ export class Unsynced {
     for (const transaction of lost.reverse()) undoNames(transaction);
     for (const transaction of lost) transaction.isDurable = true;
     [this.data, this.transactions, this.touching, this.lastMove] = [new Map(), [], new Map(), undefined];
+    this.emptied = new WeakSet();
     return undone.sort(([a], [b]) => a - b).map(([, change]) => change);
   }
 

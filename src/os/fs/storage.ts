@@ -145,6 +145,7 @@ export class Storage implements FileStore {
   }
 
   noteClosed(file: RegularFile): void {
+    if (!this.device.isEnding()) this.unsynced.addClose({ sequence: this.sequence, timeUs: this.device.now() }, file);
     if (file.mappings.size === 0 && file.nameCount === 0) this.mapped.delete(file);
   }
 

@@ -2,64 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SystemError } from '../../../src/os/errno.js';
 import type { Durability } from '../../../src/os/fs/durability.js';
-import { FileSystem } from '../../../src/os/fs/file-system.js';
 import { baseImage, fileImage, withImage } from '../../../src/os/fs/image.js';
-import { type Directory, RegularFile } from '../../../src/os/fs/inodes.js';
-import { Storage } from '../../../src/os/fs/storage.js';
-import { NodeDisk } from '../../../src/sim/disk/node-disk.js';
+import { RegularFile } from '../../../src/os/fs/inodes.js';
 import { randomStream } from '../../../src/sim/random/random.js';
-
-/** A node whose disk persists every record at once, so that only the file system decides what a crash loses. */
-class Machine {
-  readonly storage: Storage;
-  readonly files: FileSystem;
-  readonly root: Directory;
-  nowUs = 0;
-  undone: ReturnType<Storage['crash']> = [];
-
-  constructor(seed: number, durability: Durability = 'ext4', image = baseImage()) {
-    const node = { now: () => this.nowUs, isEnding: () => false };
-    this.storage = new NodeDisk(true).mount(
-      (device) => new Storage(device, { durability, image: () => image, epochUs: 0 }),
-      node,
-    );
-    this.storage.user = { random: randomStream(String(seed), 'test'), dateUs: () => this.nowUs };
-    this.files = new FileSystem(this.storage);
-    this.root = this.storage.root;
-  }
-
-  restart(): this {
-    this.undone = this.storage.crash(0, false);
-    return this;
-  }
-
-  append(path: string, text: string): void {
-    this.files.open(this.root, path, { create: true, write: true, append: true }).write(Buffer.from(text));
-  }
-
-  sync(path: string): void {
-    this.storage.sync(this.files.lookUp(this.root, path));
-  }
-
-  get contents(): Record<string, string> {
-    const walk = (directory: Directory, prefix: string): (readonly [string, string])[] =>
-      directory
-        .names()
-        .sort()
-        .flatMap((name) => {
-          const inode = directory.get(name)!;
-          if (inode.type === 'directory') return walk(inode, `${prefix}${name}/`);
-          return inode.type === 'file' ? [[prefix + name, textIn(inode)] as const] : [];
-        });
-    return Object.fromEntries(walk(this.root, ''));
-  }
-}
-
-function textIn(file: RegularFile): string {
-  const bytes = Buffer.alloc(file.size);
-  file.read(0, bytes);
-  return bytes.toString('latin1');
-}
+import { Machine, textIn } from './machine.js';
 
 /** The different file contents that a crash leaves over many seeds. */
 function outcomesOf(program: (machine: Machine) => void, durability?: Durability): Record<string, string>[] {
@@ -148,6 +94,26 @@ describe('a crash', () => {
     expect([...new Set(outcomes.map(({ state }) => state))].sort()).toEqual(expected);
   });
 });
+
+it.each([
+  { durability: 'ext4', closes: true, expected: ['new'] },
+  { durability: 'ext4', closes: false, expected: ['', 'new'] },
+  { durability: 'posix', closes: true, expected: ['', '\0\0\0', 'new', 'old'] },
+] as const)(
+  'rewriting a file on $durability (closed: $closes) leaves $expected',
+  ({ durability, closes, expected }) => {
+    const outcomes = outcomesOf((machine) => {
+      machine.append('state', 'old');
+      machine.storage.sync(null);
+      const file = machine.files.open(machine.root, 'state', { write: true, truncate: true });
+      file.write(Buffer.from('new'));
+      if (closes) file.close();
+      machine.append('other', '');
+      machine.sync('.');
+    }, durability);
+    expect(outcomes.map(({ state }) => state).sort()).toEqual(expected);
+  },
+);
 
 describe('with POSIX durability, a crash', () => {
   it.each([
