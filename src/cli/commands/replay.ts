@@ -155,7 +155,7 @@ function compareWith(artifact: Artifact, result: RunResult): string {
   const { tool, hash, violation } = artifact;
   const lines = [outcomeOf(artifact, result)];
   if (result.hash === hash) return lines[0]!;
-  if (violation !== null)
+  if (violation?.message !== undefined)
     lines.push(printable(`The artifact recorded a violation of ${violation.property}: ${violation.message}`));
   if (tool.version !== version) {
     lines.push(
