@@ -139,7 +139,7 @@ it.each([
   [{ killed: true }, 'is killed'],
   [{ exited: true }, 'exits'],
 ])('the end of a program with %j is told as "%s"', (ending, verb) => {
-  const [scenario] = load('protocol: raft\nnodes: 3\n');
+  const [scenario] = bundled('raft/leader-crash');
   const trace: TraceRow[] = [{ timeUs: 1000, node: 'n1', kind: 'crash', lostWrites: 0, ...ending }];
   expect(captionsOf(trace, scenario!, []).map(({ text }) => text)).toContain(`n1 ${verb}`);
   expect(timelineRows(trace, { leaderRole: null }).map(({ text }) => text)).toEqual([verb]);
