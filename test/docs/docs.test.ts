@@ -14,24 +14,27 @@ const pages = (readdirSync(join(root, 'docs'), { recursive: true }) as string[])
   .filter((file) => file.endsWith('.md'))
   .sort();
 
-describe.each([...pages, '../README.md', '../CONTRIBUTING.md'])('docs/%s', (path) => {
-  const text = page(path);
+describe.each([...pages, '../README.md', '../CONTRIBUTING.md', '../SECURITY.md', '../CHANGELOG.md'])(
+  'docs/%s',
+  (path) => {
+    const text = page(path);
 
-  it('links to files and headings that exist', () => {
-    const prose = text.replace(/^(`{3,}).*?^\1$/gms, '').replace(/`[^`\n]*`/g, '');
-    const links = [...prose.matchAll(/\]\(([^):]+)\)/g)].map((match) => match[1]!.split('#') as [string, string?]);
-    const broken = links.filter(([file, heading]) => {
-      const target = file === '' ? path : join(dirname(path), file);
-      if (!existsSync(join(root, 'docs', target))) return true;
-      return heading !== undefined && !anchors(page(target)).includes(heading);
+    it('links to files and headings that exist', () => {
+      const prose = text.replace(/^(`{3,}).*?^\1$/gms, '').replace(/`[^`\n]*`/g, '');
+      const links = [...prose.matchAll(/\]\(([^):]+)\)/g)].map((match) => match[1]!.split('#') as [string, string?]);
+      const broken = links.filter(([file, heading]) => {
+        const target = file === '' ? path : join(dirname(path), file);
+        if (!existsSync(join(root, 'docs', target))) return true;
+        return heading !== undefined && !anchors(page(target)).includes(heading);
+      });
+      expect(broken).toEqual([]);
     });
-    expect(broken).toEqual([]);
-  });
 
-  it('has no local paths or unfinished notes', () => {
-    expect(text).not.toMatch(/\/work\/|\/tmp\/|TODO|FIXME/);
-  });
-});
+    it('has no local paths or unfinished notes', () => {
+      expect(text).not.toMatch(/\/work\/|\/tmp\/|TODO|FIXME/);
+    });
+  },
+);
 
 describe('word limit', () => {
   /** Counts as `wc -w` does. */
