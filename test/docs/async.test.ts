@@ -52,7 +52,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it('shows the bugs of redlock and liferaft, and their controls pass', () => {
-    const { code, output } = run(...sized(['redlock/tied-vote.yaml'], ['redlock', 'liferaft']));
+    const { code, output } = run(...sized(['redlock/tied-vote.yaml'], ['redlock']), 'liferaft');
     expect(code, output).toBe(0);
   });
 

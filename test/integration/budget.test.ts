@@ -15,6 +15,11 @@ beforeAll(() => {
 
 it('counts the code executed per event in each scenario', () => {
   expect([...counts.keys()]).toEqual(Object.keys(budget.scenarios));
+  // This loose range applies to every version of Node. It catches a count that misses the simulator or includes its loading.
+  for (const [file, limit] of Object.entries(budget.scenarios)) {
+    expect(counts.get(file), file).toBeGreaterThan(limit / 3);
+    expect(counts.get(file), file).toBeLessThan(limit * 3);
+  }
 });
 
 // V8 versions divide code into blocks differently, so the counts compare only within one major version of Node.

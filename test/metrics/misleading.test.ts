@@ -50,6 +50,9 @@ it('the deadline decides what is an outage', () => {
 it('a leader that restarts and wins again has no infinite detection time', () => {
   const { metrics } = swept(`\nprotocol: raft\nnodes: 3\n${quiet}\nfaults: [{ at: 1s, restart: leader }]`);
   expect(metrics['detection-time']?.censored ?? 0).toBe(0);
+  // The control shows that the metric is measured: a leader that stays down is detected in every seed.
+  const control = swept(`\nprotocol: raft\nnodes: 3\n${quiet}\nfaults: [{ at: 1s, crash: leader, for: 2s }]`);
+  expect(control.metrics['detection-time']).toMatchObject({ count: 3, censored: 0 });
 });
 
 describe('a primary', () => {
