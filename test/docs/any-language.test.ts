@@ -8,6 +8,7 @@ describe('docs/any-language.md', () => {
   /** To refresh the output: npx vitest run test/docs/any-language.test.ts -u */
   it('shows what its commands print', async () => {
     const folder = new Folder();
+    folder.run('npm install splitbrain');
     onTestFinished(() => folder.remove());
     await expect(follow(page('any-language.md'), folder)).toMatchFileSnapshot(join(root, 'docs', 'any-language.md'));
   }, 600_000);

@@ -6,6 +6,7 @@ import { Folder, root } from './shell.js';
 
 it.skipIf(process.platform === 'win32')('docs/library.md shows what its scripts print', async () => {
   const folder = new Folder();
+  folder.run('npm install splitbrain');
   onTestFinished(() => folder.remove());
   const path = join(root, 'docs', 'library.md');
   const page = follow(readFileSync(path, 'utf8'), folder);

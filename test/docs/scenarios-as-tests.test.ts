@@ -13,6 +13,7 @@ describe('scenarios as tests in docs/library.md', () => {
   /** Sets up the page's project with the output of `npm pack`. */
   beforeAll(() => {
     folder = new Folder();
+    folder.run('npm install splitbrain');
     folder.write('package.json', '{ "type": "module" }');
     follow(readFileSync(join(root, 'docs', 'library.md'), 'utf8').split('## Commands as functions')[0]!, folder);
     for (const name of ['vitest', '@types']) {

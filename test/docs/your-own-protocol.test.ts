@@ -17,6 +17,7 @@ describe('the examples for protocol authors', () => {
   beforeAll(() => {
     if (!existsSync(join(root, 'dist', 'cli.js'))) throw new Error('This test packs the build: npm run build first.');
     folder = new Folder();
+    folder.run('npm install splitbrain');
     for (const name of pages) followed.set(name, follow(page(name), folder));
   }, 300_000);
 

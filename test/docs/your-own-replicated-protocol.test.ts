@@ -15,6 +15,7 @@ describe(`docs/${name}`, () => {
   beforeAll(() => {
     if (!existsSync(join(root, 'dist', 'cli.js'))) throw new Error('This test packs the build: npm run build first.');
     folder = new Folder();
+    folder.run('npm install splitbrain');
     followed = follow(text, folder);
   }, 300_000);
 

@@ -7,8 +7,9 @@ export const kill = defineFault({
   verb: 'kill',
   explored: 'crashes',
   about:
-    'The process dies as in `crash`, but its host stays up and closes its connections, as after `kill -9`. Peers and clients ' +
-    'notice after one network delay. The process restarts when the fault ends.',
+    'The process ends at once, as after `kill -9`. Its host stays up and closes its connections, so peers and clients notice ' +
+    "after one network delay. Files keep their unsynced changes, but a protocol's key-value storage loses its unsynced " +
+    'writes as in `crash`. The process restarts when the fault ends.',
   example: '{ at: 2s, kill: leader, for: 4s }',
   subject: 'target',
   modifiers: {},
