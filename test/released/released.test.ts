@@ -35,6 +35,15 @@ interface Report {
 const here = join(root, 'test', 'released');
 const releases = readdirSync(here).filter((name) => existsSync(join(here, name, 'gallery.json')));
 
+/** The releases share most of their scenarios, so each runs a different sample, and a new release adds little time. */
+const step = 2 * releases.length;
+
+const helpTexts = new Map<string, string>();
+function helpOf(command: string): string {
+  if (!helpTexts.has(command)) helpTexts.set(command, splitbrain([command, '--help']).stdout);
+  return helpTexts.get(command)!;
+}
+
 function readJson<Content>(...path: readonly string[]): Content {
   return JSON.parse(readFileSync(join(...path), 'utf8'));
 }
@@ -62,7 +71,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   const { options, answers, programs = {} } = readJson<Commands>(here, release, 'commands.json');
   const changed = (changedRuns[release] ?? []).flatMap(({ files }) => files);
 
-  it.each(sampled(Object.keys(gallery), 4, releases.indexOf(release)))('scenario %s is valid and produces the same run', (file) => {
+  it.each(sampled(Object.keys(gallery), step, releases.indexOf(release)))('scenario %s is valid and produces the same run', (file) => {
     const { text, hashes } = gallery[file]!;
     const { scenarios, problems } = loadScenarios({ file, text, registry: defaultRegistry() });
     const errors = problems.filter(({ severity }) => severity === 'error');
@@ -74,7 +83,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
   });
 
   it.each(Object.entries(options))('command %s has all its options', (command, known) => {
-    const { stdout } = splitbrain([command, '--help']);
+    const stdout = helpOf(command);
     expect(known.filter((option) => !new RegExp(`(^|[ ,])${option}\\b`, 'm').test(stdout))).toEqual([]);
   });
 
