@@ -2,6 +2,7 @@ import { LimitExceeded } from '../../../os/errno.js';
 import type { Storage } from '../../../os/fs/storage.js';
 import type { Sockets } from '../../../os/net/sockets.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
+import { NotSimulatedError } from '../../shared/errors.js';
 import type { UnixSocket } from '../descriptions/unix-socket.js';
 import { E, resultOf } from '../errno.js';
 import { Files } from '../files/files.js';
@@ -58,7 +59,7 @@ export class Kernel {
   constructor(parts: KernelParts) {
     this.parts = parts;
     this.lastId = parts.firstId;
-    const steps = { step: (thread: Thread) => this.step(thread), finish, interrupt, continues: parts.continues };
+    const steps = { step: (thread: Thread) => this.guardedStep(thread), finish, interrupt, continues: parts.continues };
     this.scheduler = new Scheduler(this.clock, parts.random, steps, parts.stalls);
     this.futexes = new Futexes(this.scheduler);
     this.files = new Files(this);
@@ -100,6 +101,16 @@ export class Kernel {
   onProcessEnd(process: Process): void {
     this.gaps.onEnded(process);
     this.parts.onProcessEnd(process);
+  }
+
+  /** No code of the user's runs in this process during a step, so an exception is never the program's failure. */
+  private guardedStep(thread: Thread): void {
+    try {
+      this.step(thread);
+    } catch (error) {
+      if (error instanceof LimitExceeded) throw error;
+      throw new NotSimulatedError(`met an error in the simulator: ${(error as Error).stack ?? JSON.stringify(error)}`);
+    }
   }
 
   /** Runs a thread up to its next stop, and handles that stop. */

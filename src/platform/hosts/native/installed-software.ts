@@ -1,5 +1,16 @@
 /** The read-only view of the real machine that native programs have. */
-import { closeSync, existsSync, lstatSync, openSync, readdirSync, readlinkSync, readSync, realpathSync } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readlinkSync,
+  readSync,
+  realpathSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
 import type { InstalledEntry, Software } from '../../../hosts/native/tracer.js';
@@ -104,6 +115,7 @@ export class InstalledSoftware implements Software {
       const target = stats.isSymbolicLink() ? readlinkSync(wide(realPath), 'latin1') : null;
       if (stats.isDirectory()) return { ...onTheWay, mode: DIRECTORY, isAncestor: !isReadable };
       if (!stats.isFile() && target === null) return null;
+      if (target === null) accessSync(wide(realPath), constants.R_OK);
       return {
         mode: stats.mode,
         size: stats.size,
