@@ -41,6 +41,7 @@ function asScript(module) {
 function asCall(type, text) {
   if (text === 'import.meta') return 'importMeta';
   if (type === 'dynamic') return text.replace('import', 'importLater');
+  if (text.startsWith('import "')) return text.replace(/^import (".*")/, 'importNow($1)');
   return text.replace(/^import (.*) from (".*")/, (_, names, from) => {
     return `const ${renamed(names, '$1: $2')} = importNow(${from})`;
   });
