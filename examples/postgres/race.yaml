@@ -2,6 +2,7 @@
 scenario: postgres-race
 protocol:
   speaks: sockets
+  prepare: { db: ./prepare.sh }
   run: { db: ./start.sh, test: ./race.sh }
 network: { latency: 100us..300us }
 run: { for: 60s, settle: 1s, seeds: 1..5, tests: [test] }

@@ -8,6 +8,8 @@ export type Command = readonly string[];
 /** The fields of `protocol` in a scenario with `speaks: sockets`. */
 export interface ServerOptions {
   readonly run: Command | Readonly<Record<string, Command>>;
+  /** The command that creates a node's initial files, for all servers or by role. */
+  readonly prepare?: ServerOptions['run'];
   readonly driver: string | null;
   readonly env: Readonly<Record<string, string>>;
   /** The contents of each file by its absolute path, as text or as a file next to the scenario. */
@@ -21,6 +23,10 @@ export interface ServerOptions {
   readonly stalls?: boolean;
   /** The options that async programs receive in `node.options`. */
   readonly options: Readonly<Record<string, unknown>>;
+}
+
+export function commandFor(commands: ServerOptions['run'] | undefined, role: string): Command | undefined {
+  return Array.isArray(commands) ? commands : (commands as Readonly<Record<string, Command>> | undefined)?.[role];
 }
 
 /** Replaces `{name}` and `{ip}` in an argument, a variable or a file. */

@@ -6,6 +6,8 @@ import type { ServerProgram } from './guest.js';
 export interface Resources {
   /** Returns null if the path names no server. */
   program(path: string): ServerProgram | null;
+  /** The files that `prepare` has left, by everything that they depend on. */
+  readonly prepared: Map<string, DirectoryImage>;
   asyncProgram(path: string): AsyncClass;
   /** Returns the contents of a file, with one character per byte. */
   file(path: string): string;

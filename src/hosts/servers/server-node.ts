@@ -1,4 +1,4 @@
-import { WORKING_DIRECTORY } from '../../os/fs/image.js';
+import { type DirectoryImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
 import { EPOCH_US, Machine } from '../../os/machine.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import { randomStream } from '../../sim/random/random.js';
@@ -6,8 +6,10 @@ import type { Status } from '../../sim/world.js';
 import { ProgramError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { createDriver, type Driver } from './driver.js';
+import type { ServerProgram } from './guest.js';
 import { rootImage } from './installed-files.js';
-import { type Command, expand, type ServerOptions } from './options.js';
+import { type Command, commandFor, expand, type ServerOptions } from './options.js';
+import { type Preparation, prepare } from './preparation.js';
 import type { Resources } from './resources.js';
 import { ServerProcess } from './server-process.js';
 
@@ -34,26 +36,51 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
 
   override onStart(): void {
     const { host, resources, options, machine } = this;
-    const { run, driver, env } = options;
+    const { run, driver } = options;
     const name = host.nodeName!(this.id);
-    const [path, ...args] = Array.isArray(run) ? (run as Command) : (run as Record<string, Command>)[this.fixedRole]!;
-    const program = resources.program(path!);
-    if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
-    const variables = Object.entries({ PWD: HOME, HOME, ...program.variables, HOSTNAME: name, ...env });
+    const { program, ...command } = this.resolve(commandFor(run, this.fixedRole)!, name);
     const random = randomStream(`${this.random()} ${this.random()}`, 'process');
-    machine.mount(
-      { durability: options.fileSystem, image: () => rootImage(host, options, resources, program) },
-      random,
-    );
-    this.#process = new ServerProcess(program, {
-      ...{ name, host, machine, options, random },
-      args: [path!, ...args.map((word) => expand(word, host))],
-      variables: variables.map(([key, value]) => `${key}=${expand(value, host)}`),
-    });
+    machine.mount({ durability: options.fileSystem, image: () => this.initialFiles(program) }, random);
+    this.#process = new ServerProcess(program, { ...command, name, host, machine, options, random });
     this.#process.run();
     if (driver === null || !this.hasDriver || this.#process.hasEnded) return;
     this.#driver = createDriver(resources.asyncProgram(driver), host, machine);
     this.#driver.onStart();
+  }
+
+  private resolve([path, ...args]: Command, name: string): Pick<Preparation, 'program' | 'args' | 'variables'> {
+    const { host, resources, options } = this;
+    const program = resources.program(path!);
+    if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
+    const variables = Object.entries({ PWD: HOME, HOME, ...program.variables, HOSTNAME: name, ...options.env });
+    return {
+      program,
+      args: [path!, ...args.map((word) => expand(word, host))],
+      variables: variables.map(([key, value]) => `${key}=${expand(value, host)}`),
+    };
+  }
+
+  /** Nodes share one preparation, unless `{name}` or `{ip}` makes their commands or files differ. */
+  private initialFiles(server: ServerProgram): DirectoryImage {
+    const { host, resources, options } = this;
+    const command = commandFor(options.prepare, this.fixedRole);
+    if (command === undefined) return rootImage(host, options, resources, server);
+    const resolved = this.resolve(command, 'prepare');
+    const texts = Object.values(options.files).map((content) =>
+      typeof content === 'string' ? content : (resources.file(content.from) ?? ''),
+    );
+    const names = host.nodes.map((node) => host.nodeName!(node));
+    const key = JSON.stringify([
+      resolved.args,
+      resolved.variables,
+      options.cpus,
+      options.files,
+      texts.map((text) => expand(text, host)),
+      names,
+    ]);
+    const image = () => rootImage(host, options, resources, resolved.program);
+    if (!resources.prepared.has(key)) resources.prepared.set(key, prepare({ ...resolved, options, image }));
+    return resources.prepared.get(key)!;
   }
 
   private get driver(): Driver | null {

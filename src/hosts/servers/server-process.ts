@@ -67,7 +67,8 @@ export class ServerProcess {
     });
   }
 
-  private describeGaps(): string | null {
+  /** Explains why the simulator may have caused a failure, or returns null. */
+  describeGaps(): string | null {
     const { name, log } = this.context;
     const { refused = [], missingPaths = [] } = this.guest.gaps?.() ?? {};
     if (refused.length === 0) return null;

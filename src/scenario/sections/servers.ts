@@ -1,7 +1,7 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
 import { isAsyncProgram } from '../../hosts/servers/index.js';
 import type { LogPattern } from '../../hosts/servers/log-patterns.js';
-import type { ServerOptions } from '../../hosts/servers/options.js';
+import { type Command, commandFor, type ServerOptions } from '../../hosts/servers/options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import { readLeaf } from '../fields/leaf.js';
 import type { ServerSupport } from '../registry.js';
@@ -23,6 +23,7 @@ const FIELDS = [
   'fileSystem',
   'options',
   'survives',
+  'prepare',
   'mounts',
   'cpus',
   'stalls',
@@ -64,8 +65,10 @@ export function readServers(
     ...(cpus !== null && { cpus: readLeaf(cpus, CPUS, problems) as number }),
     ...(stalls !== null && { stalls: readLeaf(stalls, STALLS, problems) as boolean }),
     // A build may take minutes, so the program is built only if the other fields have no errors.
-    run: readRun(tree, problems.errors.length > before ? null : support, problems),
+    run: readCommands('run', tree, problems.errors.length > before ? null : support, problems),
+    ...(field('prepare') !== null && { prepare: readCommands('prepare', tree, support, problems) }),
   };
+  if (problems.errors.length === before) checkPreparation(options, tree, problems);
   const faultModel = readFaultModel(field('survives'), reading);
   if (problems.errors.length > before) return null;
 
@@ -99,13 +102,35 @@ export function readServers(
   return { protocol: withAliases({ ...protocol, ...clientsOf(root, protocol, reading) }), options: { ...options } };
 }
 
+function checkPreparation({ prepare, run }: ServerOptions, protocol: MapTree, problems: Problems): void {
+  if (prepare === undefined) return;
+  const { span } = valueAt(protocol, 'prepare')!;
+  const commands = Array.isArray(prepare)
+    ? [[null, prepare] as const]
+    : Object.entries(prepare as Record<string, Command>);
+  for (const [role, [program]] of commands) {
+    const server = role === null ? null : Array.isArray(run) ? undefined : commandFor(run, role)?.[0];
+    if (isAsyncProgram(program!))
+      problems.error(span, `${program} cannot prepare a node`, { expected: `[node, ${program}]` });
+    if (server === undefined || (server !== null && isAsyncProgram(server)))
+      problems.error(span, `'run' has no server with the role '${role}'`, {
+        expected: 'a command, or one for each role that needs it',
+      });
+  }
+}
+
 function hasNoClients(clients: MapTree): boolean {
   const count = valueAt(clients, 'count');
   return count !== null && dataOf(count) === 0;
 }
 
 /** @param support null to check only the form of the commands */
-function readRun(protocol: MapTree, support: ServerSupport | null, problems: Problems): ServerOptions['run'] {
+function readCommands(
+  name: string,
+  protocol: MapTree,
+  support: ServerSupport | null,
+  problems: Problems,
+): ServerOptions['run'] {
   const read = (tree: Tree | null) => {
     const command = readCommand(tree, protocol, problems);
     const [program] = command;
@@ -117,7 +142,7 @@ function readRun(protocol: MapTree, support: ServerSupport | null, problems: Pro
     if (problem != null) problems.error(tree!.span, problem);
     return command;
   };
-  const run = valueAt(protocol, 'run');
+  const run = valueAt(protocol, name);
   if (run?.kind !== 'map' || run.entries.length === 0) return read(run);
   checkRoleNames(run.entries, problems);
   return Object.fromEntries(run.entries.map(({ key, value }) => [key, read(value)]));

@@ -95,6 +95,16 @@ describe.runIf(isSupported)('a native program', () => {
     ]);
   });
 
+  it('starts every seed with the files that `prepare` has left', async () => {
+    const prepare = shell('sleep 30; od -An -N8 -tx8 /dev/urandom > {name}; echo once >> {name}; sync');
+    const file = scenario(shell('cat n1; echo changed > n1'), { protocol: { prepare } });
+    const [first, second] = [await replay(file), await replay(file, 2)];
+    expect(first.log).toEqual([expect.stringMatching(/\w{16}/), 'once']);
+    expect(second.log).toEqual(first.log);
+    const failed = await replay(scenario(shell('true'), { protocol: { prepare: shell('exit 3') } }));
+    expect(failed.violations[0]!.message).toContain('prepare exited with code 3');
+  });
+
   it('keeps its node alive as a daemon, and gets SIGTERM from a stop', async () => {
     const daemon = shell('(trap "echo stopping; exit" TERM; while :; do sleep 1; done) &');
     expect((await replay(scenario(daemon, { faults: [{ at: '2s', stop: 'n1', for: 'forever' }] }))).log).toEqual([

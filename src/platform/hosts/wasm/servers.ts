@@ -34,6 +34,7 @@ export class Servers implements ServerSupport {
   private readonly resources: Resources = {
     program: (path) =>
       this.modules.has(path) ? goServer(this.modules.get(path)!.pool()) : (this.executables.get(path) ?? null),
+    prepared: new Map(),
     asyncProgram: (path) => this.programs.get(path)!.node,
     file: (path) => this.files.get(path)!,
     directory: (path) => this.directories.get(path) ?? null,

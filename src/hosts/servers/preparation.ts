@@ -1,0 +1,78 @@
+/** Runs `protocol.prepare` on a machine of its own, and keeps the files that it leaves for every seed. */
+import type { DirectoryImage } from '../../os/fs/image.js';
+import { imageOf } from '../../os/fs/inodes.js';
+import { EPOCH_US, Machine } from '../../os/machine.js';
+import { NodeDisk } from '../../sim/disk/node-disk.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { Host } from '../../sim/node.js';
+import { randomStream } from '../../sim/random/random.js';
+import { NotSimulatedError, ProgramError } from '../shared/errors.js';
+import type { ServerProgram } from './guest.js';
+import type { ServerOptions } from './options.js';
+import { ServerProcess } from './server-process.js';
+
+/** Preparation starts this long before the run and must end in time, so that no file has a date in the future. */
+const PREPARATION_US = 600_000_000;
+
+export interface Preparation {
+  readonly program: ServerProgram;
+  readonly args: readonly string[];
+  readonly variables: readonly string[];
+  readonly options: ServerOptions;
+  /** The files before the command runs. */
+  readonly image: () => DirectoryImage;
+}
+
+/**
+ * The result depends on no seed, and the command can reach no node.
+ *
+ * @throws ProgramError if the command fails, or NotSimulatedError if the simulator may be the cause
+ */
+export function prepare({ program, image, options, ...command }: Preparation): DirectoryImage {
+  const name = 'prepare';
+  const disk = new NodeDisk(true);
+  const clock = { nowUs: 0, wakesAtUs: null as Microseconds | null };
+  const ignore = () => {};
+  const host = {
+    ...{
+      id: 0 as NodeId,
+      nodes: [0 as NodeId],
+      incarnation: 0,
+      nodeName: () => name,
+      now: () => clock.nowUs,
+      wallClock: () => clock.nowUs,
+    },
+    ...{ sendUnforced: ignore, becomes: ignore, mark: ignore, quit: ignore, cancelTimer: ignore },
+    setTimer(timer, delayUs) {
+      if (timer === 'Wake') clock.wakesAtUs = clock.nowUs + delayUs;
+    },
+    fileStore: (create) => disk.mount(create, { now: () => clock.nowUs, isEnding: () => false }),
+    operatingSystem: (create) => create(),
+  } satisfies Partial<Host> as unknown as Host;
+  const machine = Machine.of(host, EPOCH_US.compiled - PREPARATION_US);
+  const random = randomStream(name, 'process');
+  machine.mount({ durability: options.fileSystem, image }, random);
+  const process = new ServerProcess(program, {
+    ...command,
+    name,
+    host,
+    machine,
+    random,
+    options: { ...options, stalls: false, exitCodes: [] },
+  });
+  try {
+    for (process.run(); !process.hasEnded; process.onWakeTimeout()) {
+      if (clock.wakesAtUs === null || clock.wakesAtUs > PREPARATION_US)
+        throw new ProgramError(
+          `'prepare' did not end within ${PREPARATION_US / 1e6} virtual seconds. It must stop any server that it starts.`,
+        );
+      [clock.nowUs, clock.wakesAtUs] = [clock.wakesAtUs, null];
+    }
+    return imageOf(machine.storage.root) as DirectoryImage;
+  } catch (error) {
+    const gap = error instanceof ProgramError ? process.describeGaps() : null;
+    throw gap === null ? error : new NotSimulatedError(gap);
+  } finally {
+    process.release();
+  }
+}
