@@ -343,6 +343,19 @@ describe('a real-world history', () => {
     expect(check(read, '--initial', '5').code).toBe(0);
   });
 
+  it.each([
+    ['failed', ['invoke read nil', 'invoke write 5', 'fail write 5', 'ok read 5']],
+    ['later', ['invoke read nil', 'ok read 5', 'invoke write 5', 'ok write 5']],
+  ])('does not get the value of a %s write as a suggested initial value', (_, events) => {
+    const { code, stdout } = check(
+      events
+        .map((event) => event.split(' '))
+        .map(([type, f, value]) => `{:process ${f === 'read' ? 0 : 1}, :type :${type}, :f :${f}, :value ${value}}`),
+    );
+    expect(code).toBe(1);
+    expect(stdout).not.toContain('--initial');
+  });
+
   it('is distinguished from a write that was reported as failed', () => {
     const { code, stdout } = check([
       '{:process 0, :type :invoke, :f :write, :value 9}',

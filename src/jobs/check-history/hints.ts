@@ -35,23 +35,25 @@ const CANDIDATE_BUDGET = 5_000_000;
 
 /**
  * Suggests an initial value for the model. Candidates are values that a read returned before any write completed, and
- * values that no client wrote.
+ * values that no client wrote. A value that any write has, even a failed or later one, is never suggested, because
+ * reading it is more likely to be the violation.
  */
 function initialHint({ history, model, options }: Checked): string | null {
   if (options.initial !== undefined || options.independent) return null;
+  const written = writtenValues(history, model);
   const beforeWrites = new Set<string>();
   const candidates = new Set<string>();
-  const written = new Set<string>();
+  let hasWrite = false;
   let hasCompletedWrite = false;
   for (let index = 0; index < history.length && candidates.size < MOST_CANDIDATES; index++) {
     const { type, f, value } = history.at(index) as HistoryEvent;
     if (!model.operations[f]!.readOnly) {
-      written.add(canonicalText((f === 'cas' && Array.isArray(value) ? value[1] : value) ?? null));
+      hasWrite = true;
       hasCompletedWrite ||= type === 'ok';
     } else if (type === 'ok' && value !== undefined) {
       const text = canonicalText(value as Json);
-      if (written.size === 0) beforeWrites.add(text);
-      if (!hasCompletedWrite || (model.initial === null && !written.has(text))) candidates.add(text);
+      if (!hasWrite) beforeWrites.add(text);
+      if ((!hasCompletedWrite || model.initial === null) && !written.has(text)) candidates.add(text);
     }
   }
   const explains = (text: string) => {
@@ -63,9 +65,19 @@ function initialHint({ history, model, options }: Checked): string | null {
   };
   const [first] = beforeWrites;
   const initial = beforeWrites.size === 1 ? first : [...candidates].find(explains);
-  if (initial === undefined || initial === canonicalText(model.initial)) return null;
+  if (initial === undefined || initial === canonicalText(model.initial) || written.has(initial)) return null;
   const when = beforeWrites.size === 1 ? 'before the first write' : 'that no write explains';
   return `A read returned ${initial} ${when}. If that was the initial value of the ${model.name}, use --initial ${quoted(initial)}.`;
+}
+
+function writtenValues(history: ColumnHistory, model: Model): ReadonlySet<string> {
+  const written = new Set<string>();
+  for (let index = 0; index < history.length; index++) {
+    const { f, value } = history.at(index) as HistoryEvent;
+    if (model.operations[f]!.readOnly) continue;
+    written.add(canonicalText((f === 'cas' && Array.isArray(value) ? value[1] : value) ?? null));
+  }
+  return written;
 }
 
 /**
