@@ -138,10 +138,10 @@ it.skipIf(process.platform === 'win32')('completes commands, flags, names and fi
   const script = `splitbrain() { "${process.execPath}" "${binary}" "$@"; }
     eval "$(splitbrain completion bash)"
     try() { COMP_WORDS=(splitbrain "$@"); COMP_CWORD=$#; _splitbrain; echo "\${COMPREPLY[*]}"; }
-    try val; try run --wa; try run --reporter cs; try replay raft-leader-cr`;
+    try val; try run --wa; try run --reporter cs; try grade --reporter g; try replay raft-leader-cr`;
   const { stdout } = spawnSync('bash', ['-c', script], {
     cwd: directoryWith({ 'raft-leader-crawl.yaml': '' }),
     encoding: 'utf8',
   });
-  expect(stdout).toBe('validate\n--watch\ncsv\nraft-leader-crash raft-leader-crawl.yaml\n');
+  expect(stdout).toBe('validate\n--watch\ncsv\ngradescope\nraft-leader-crash raft-leader-crawl.yaml\n');
 });

@@ -99,6 +99,8 @@ async function namesOf(kind: string | null): Promise<readonly string[]> {
 async function valuesOf(option: string, flags: string, command: string): Promise<readonly string[]> {
   if (command === 'maelstrom' && option === 'workload')
     return Object.keys((await import('../../workloads/maelstrom/generators.js')).generators);
+  if (command === 'grade' && option === 'reporter')
+    return Object.keys((await import('../../report/grades/formats.js')).gradeFormats);
   if (['bug', 'reporter', 'protocol', 'workload'].includes(option)) return namesOf(`${option}s`);
   if (option === 'trend') return namesOf('metrics');
   return /file|directory|report/i.test(flags) ? [FILES] : [];
