@@ -27,8 +27,11 @@ const RECOVERY_MS = 10_000;
 /** The limit on Maelstrom's final Kafka polls. */
 const FINAL_POLLS_MS = 10_000;
 
-/** Maelstrom initializes all nodes before the first partition. This delay lets their first messages arrive. */
-const FIRST_PARTITION = '100ms';
+/** Maelstrom initializes all nodes before the first fault. This delay lets their first messages arrive. */
+const FIRST_FAULT = '100ms';
+
+/** The fault for each value of `--nemesis`. */
+const FAULTS = { partition: { partition: 'jepsen' }, kill: { crash: 'any' }, pause: { pause: 'any' } };
 
 /** The quantiles that Maelstrom reports. */
 const STABLE_LATENCIES = Object.fromEntries(
@@ -130,11 +133,13 @@ function nemesisOf({ nemesis, nemesisInterval }: TestFlags, nodes: number): obje
   const intervalMs = Math.round(1000 * decimal('--nemesis-interval', nemesisInterval));
   if (intervalMs === 0) throw invalid('--nemesis-interval', nemesisInterval, 'a number of seconds from 0.001');
   if (nemesis === undefined) return {};
-  for (const fault of listOf(nemesis)) choice('--nemesis', fault, [partition.verb]);
-  // A single node cannot be partitioned.
-  if (nodes === 1) return {};
+  const names = listOf(nemesis).map((name) => choice('--nemesis', name, Object.keys(FAULTS)));
   const pause = `0s..${duration(2 * intervalMs)}`;
-  return { nemesis: [{ partition: 'jepsen', for: pause, gap: pause, between: [FIRST_PARTITION, 'end'] }] };
+  const entries = Object.entries(FAULTS)
+    // A single node cannot be partitioned.
+    .filter(([name]) => names.includes(name) && (nodes > 1 || name !== partition.verb))
+    .map(([, fault]) => ({ ...fault, for: pause, gap: pause, between: [FIRST_FAULT, 'end'] }));
+  return entries.length === 0 ? {} : { nemesis: entries };
 }
 
 function modelsOf(models: string): readonly string[] {

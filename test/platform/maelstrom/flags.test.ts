@@ -32,7 +32,7 @@ describe('maelstrom test', () => {
   it.each([
     ['', 'lin-kv needs a multiple of 10 clients'],
     ['-w brodcast', "--workload does not support 'brodcast'"],
-    ['-w echo --nemesis partition,kill', "--nemesis does not support 'kill'"],
+    ['-w echo --nemesis partition,clock', "--nemesis does not support 'clock'"],
     ['-w txn-rw-register --consistency-models causal-cerone', "--consistency-models does not support 'causal-cerone'"],
     ['-w echo --nodes a,b', '--nodes does not support the names a, b'],
     ['-w echo --availability 2', '--availability takes total or a number from 0 to 1'],

@@ -60,6 +60,15 @@ describe('broadcast', () => {
     for (let seed = 1; seed <= 12; seed += 1) expect(runTest(flooding, flags, seed).faults).not.toEqual([]);
   });
 
+  it.each([
+    ['kill', ['nothing-lost']],
+    ['pause', []],
+  ])('with --nemesis %s, and messages kept in memory, violates %j', (fault, properties) => {
+    const run = runTest(flooding, `-w broadcast --time-limit 10 --nemesis ${fault} --nemesis-interval 1`);
+    expect(run.faults.length).toBeGreaterThan(2);
+    expect(violated(run)).toEqual(properties);
+  });
+
   it('reads every node at the end, even with one client', () => {
     expect(runTest(flooding, '-w broadcast --time-limit 2 --concurrency 1').verdict).toBe('pass');
   });
