@@ -14,8 +14,9 @@ import { loadEsbuild } from '../hosts/async/tools.js';
 import { importUserFile } from '../load/custom-protocol.js';
 import { importsOf } from '../load/imports.js';
 
-/** The Node.js modules that a submission may import. They give no access to other nodes or to earlier incarnations. */
+/** The Node.js modules that a submission may use. They give no access to other nodes or to earlier incarnations. */
 const PURE_MODULES = ['assert', 'assert/strict', 'buffer', 'crypto', 'events', 'path', 'util'];
+const PERMITTED = `It may use splitbrain, its own files and these modules of Node: ${PURE_MODULES.join(', ')}.`;
 
 /**
  * The globals that are passed to the submission as parameters. Other globals are slower, because the `with` statement
@@ -30,12 +31,14 @@ export interface CompiledSubmission {
   readonly files: readonly string[];
   /** Evaluates the files again, and returns the exports of each. */
   readonly evaluate: () => readonly Exports[];
+  /** Describes the last use of a forbidden module since the previous call, even if the code caught the exception. */
+  readonly takeRefusal: () => string | null;
 }
 
 /**
  * @param labFiles the absolute paths of the lab's own files
  * @param library the exports of `splitbrain`
- * @throws UsageError with the file and line of a syntax error, a missing file or a forbidden import
+ * @throws UsageError with the file and line of a syntax error, a missing file or an import of a package
  */
 export async function compileSubmission(
   protocol: string,
@@ -51,7 +54,15 @@ export async function compileSubmission(
   const inScope = new Function('scope', `with (scope) { ${body} }`);
   // A definition was validated when its file was loaded. Only its node classes are needed here.
   const modules = { __esModule: true, ...library, defineProtocol: (source: unknown) => source };
-  const load = (name: string) => (name === 'splitbrain' ? modules : module.createRequire(protocol)(name));
+  let refusal: string | null = null;
+  const nodeModules = nodeModulesOf(code, (name) => {
+    refusal = `A submission cannot use '${name}'. ${PERMITTED}`;
+    throw new Error(refusal);
+  });
+  const load = (name: string) => {
+    if (name !== 'splitbrain' && !nodeModules.has(name)) throw new Error(`Cannot import '${name}'. ${PERMITTED}`);
+    return nodeModules.get(name) ?? modules;
+  };
   const evaluate = () => {
     const scope = Object.create(globalThis);
     for (const name of ['globalThis', 'global']) Object.defineProperty(scope, name, { value: scope });
@@ -59,7 +70,39 @@ export async function compileSubmission(
     inScope(scope)(loaded, load, labModules, ...Object.values(COMMON_GLOBALS));
     return loaded.exports.default;
   };
-  return { files, evaluate };
+  try {
+    // Node is about to import the files with the real modules, so a top-level use must be refused first.
+    if (![...nodeModules.keys()].every(isPure)) evaluate();
+  } catch {
+    // Node's import reports any other error, with its position.
+  }
+  if (refusal !== null) throw new UsageError(refusal);
+  const takeRefusal = () => {
+    const taken = refusal;
+    refusal = null;
+    return taken;
+  };
+  return { files, evaluate, takeRefusal };
+}
+
+/**
+ * Returns the modules of Node that a bundle imports. Unless a module is pure, each of its exports calls `refuse` when it
+ * is used, so that an import left over from debugging costs no points.
+ */
+function nodeModulesOf(code: string, refuse: (name: string) => never): ReadonlyMap<string, unknown> {
+  const names = [...code.matchAll(/require\("([\w:/]+)"\)/g)].map(([, name]) => name!).filter(module.isBuiltin);
+  return new Map(
+    names.map((name) => {
+      const real = module.createRequire(import.meta.url)(name);
+      if (isPure(name)) return [name, real];
+      const getters = Object.keys(real).map((key) => [key, { get: () => refuse(name), enumerable: true }]);
+      return [name, Object.freeze(Object.defineProperties({}, Object.fromEntries(getters)))];
+    }),
+  );
+}
+
+function isPure(name: string): boolean {
+  return PURE_MODULES.includes(name.replace(/^node:/, ''));
 }
 
 /** Replaces each lab file that the submission imports with its exports, which are added to `loaded`. */
@@ -88,7 +131,7 @@ async function bundle(files: readonly string[], plugin: Esbuild.Plugin): Promise
       write: false,
       format: 'cjs',
       platform: 'neutral',
-      external: ['splitbrain', ...PURE_MODULES.flatMap((name) => [name, `node:${name}`])],
+      external: ['splitbrain', 'node:*', ...module.builtinModules],
       plugins: [plugin],
       tsconfigRaw: {},
       logLevel: 'silent',
@@ -106,7 +149,7 @@ function describeBuildError(text: string, { file, line, column, lineText, length
   if (!text.startsWith('Could not resolve')) return `${place}: ${text}\n  ${line} | ${lineText.slice(0, 200)}`;
   const name = lineText.slice(column + 1, column + length - 1);
   if (name.startsWith('.')) return `${basename(name)} is missing, or is not a regular file (imported at ${place}).`;
-  return `${place}: cannot import '${name}'. A submission may import splitbrain, its own files and these modules of Node: ${PURE_MODULES.join(', ')}.`;
+  return `${place}: a submission cannot import '${name}'. ${PERMITTED}`;
 }
 
 /**

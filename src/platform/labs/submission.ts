@@ -69,6 +69,11 @@ export class Submission {
     return { graded, ordinary, changedVariables: () => [...this.watchers.get(file)!(), ...this.globals.names] };
   }
 
+  /** Describes a use of a forbidden module since the previous call, or returns null if there was none. */
+  takeRefusal(): string | null {
+    return [...this.compiled.values()].map((each) => each.takeRefusal()).find((text) => text !== null) ?? null;
+  }
+
   /** Runs `work` while the submission uses the process's real globals instead of isolated ones. */
   asOrdinary<Result>(work: () => Promise<Result>): Promise<Result> {
     return this.globals.visibleIn(work);

@@ -43,8 +43,11 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
     const end = await runInThread('seeds', unrepeated, input, { onUpdate: (each) => collector.take(0, each) });
     if (end.kind !== 'done') throw new Error('out of memory');
     const added = submission.sharedObjects.takeAdditions();
-    if (added.length === 0) continue;
-    const reason = `shared-memory: a server stored data in ${added.join(', ')}, which all servers can read. ${ADVICE}`;
+    // A refusal gets no feedback run, because the ordinary scenario has the real modules.
+    const refusal = submission.takeRefusal();
+    if (added.length === 0 && refusal === null) continue;
+    const reason =
+      refusal ?? `shared-memory: a server stored data in ${added.join(', ')}, which all servers can read. ${ADVICE}`;
     await send({ kind: 'outcome', outcome: { reason, seed } });
     return false;
   }

@@ -35,6 +35,25 @@ describe('createLab', () => {
 });
 
 describe('grade', () => {
+  it("refuses the use of Node's other modules, but not their import", async () => {
+    const gradeWith = async (edits: [string, string][]) => {
+      const folder = solution('raft', edits);
+      appendFileSync(join(folder, 'raft.mjs'), "import fs, { existsSync } from 'node:fs';\nimport 'perf_hooks';\n");
+      return (await grade(folder, { ...quick, lab: teachersLab(), stage: undefined })).submissions[0]!;
+    };
+    expect(await gradeWith([])).toMatchObject({ error: null, points: 7 });
+    const written = join(temporaryDirectory(), 'written');
+    const write = `fs.writeFileSync(${JSON.stringify(written)}, '')`;
+    const atTop = await gradeWith([['export ', `${write};\nexport `]]);
+    expect(JSON.stringify(atTop)).toContain("cannot use 'node:fs'");
+    const count = 'this.votes.length < this.majority';
+    for (const use of ["existsSync('absent')", write]) {
+      const { points, stages } = await gradeWith([[count, `${use} || ${count}`]]);
+      expect([points, stages[0]!.scenarios[0]!.reason]).toEqual([0, expect.stringContaining("cannot use 'node:fs'")]);
+    }
+    expect(existsSync(written)).toBe(false);
+  });
+
   it("ignores the student's scenarios, checks and manifest", async () => {
     const folder = solution('raft', [['this.votes.length < this.majority', 'false']]);
     const lenient = 'scenario: easy\nprotocol: raft\nrun: { for: 1s }\n';

@@ -31,7 +31,7 @@ describe.each(readdirSync(join(root, 'labs')))('the %s lab', (lab) => {
       const stage = each.evades.length === 1 ? each.evades[0] : undefined;
       const { stages, error } = (await library.grade(folder, { stage })).submissions[0]!;
       // A shortcut that does not load would prove nothing.
-      expect(error?.includes("cannot import 'node:fs'") ?? true, error ?? '').toBe(true);
+      expect(error).toBeNull();
       const evaded = stages.filter(({ name }) => each.evades.includes(name));
       expect(evaded).toHaveLength(each.evades.length);
       expect(evaded.reduce((sum, { points }) => sum + points, 0)).toBeLessThanOrEqual(10);
