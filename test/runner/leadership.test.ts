@@ -169,3 +169,15 @@ describe('two nodes that both claim leadership', () => {
     expect(measured('two-phase-commit', [forASecond('crash: coordinator')], 3)('split-brain-time')).toEqual([]);
   });
 });
+
+it.each([
+  ['raft', [], 0],
+  ['raft', ['isolate: follower'], 0],
+  ['raft', ['crash: leader'], 1],
+  ['raft', ['crash: leader', 'pause: leader'], 2],
+  ['primary-backup', ['crash: primary'], 1],
+])('counts the changes of leader in %s under %j', (protocol, faults, changes) => {
+  const entries = faults.map((fault, index) => `{ at: ${1 + 2 * index}s, ${fault}, for: 1s }`);
+  const text = `scenario: a\nprotocol: ${protocol}\nrun: { for: 5s, settle: 1s }\nfaults: [${entries}]`;
+  expect(runSeed(scenariosOf(text)[0]!, 1).result.metrics['leader-changes']).toMatchObject([{ value: changes }]);
+});

@@ -37,6 +37,12 @@ export const leaderRole = defineMetrics(
       appliesTo: hasFailovers,
       afterFault: { name: 'failover', about: (holder) => `new ${holder} elected` },
     },
+    'leader-changes': {
+      unit: 'count',
+      about: 'Per run: how often a different node became the leader. The first election and re-elections do not count.',
+      appliesTo: hasFailovers,
+      isDetail: true,
+    },
     'leaderless-time': {
       unit: 'ms',
       about: 'Per run: time in which there is no leader or it is disabled, including start-up.',
@@ -77,6 +83,7 @@ class LeadershipMeter implements Meter {
       'failover-time': failoversAmong(lost, leadership).map((episode) =>
         since(episode, successorOf(episode, leadership)?.timeUs, episode.hitUs),
       ),
+      'leader-changes': hasFailovers(protocol) ? [changesAmong(leadership.entries)] : [],
       'leaderless-time': ifAny(this.watch?.total() ?? null),
     };
   }
@@ -90,6 +97,18 @@ class LeadershipMeter implements Meter {
       }),
     );
   }
+}
+
+/** Counts the changes of leader. A node that takes the role in an earlier epoch replaces nobody. */
+function changesAmong(entries: readonly Entry[]): number {
+  let changes = 0;
+  let [latest] = entries;
+  for (const entry of entries) {
+    if (entry.epoch < latest!.epoch) continue;
+    if (entry.node !== latest!.node) changes += 1;
+    latest = entry;
+  }
+  return changes;
 }
 
 /** Returns the faults that ended a leader's term. If several faults disabled the leader, only the first is returned. */
