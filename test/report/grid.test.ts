@@ -100,7 +100,10 @@ describe('the table of variants and matrix', () => {
   });
 
   it('joins all axes but the last in its rows, and counts seeds if no metric is expected', () => {
-    const place = (variant: string, nodes: string, loss: string) => cell({ variant, nodes, loss }, {});
+    const place = (variant: string, nodes: string, loss: string) => ({
+      ...cell({ variant, nodes, loss }, {}),
+      metrics: {},
+    });
     const family = ['a', 'b'].flatMap((variant) => ['1%', '5%'].map((loss) => place(variant, '3', loss)));
     expect(report(family).split('\n').slice(2, 6)).toEqual([
       '                 loss',
@@ -108,6 +111,25 @@ describe('the table of variants and matrix', () => {
       'a, 3             ✔ PASS  3/3   ✔ PASS  3/3',
       'b, 3             ✔ PASS  3/3   ✔ PASS  3/3',
     ]);
+  });
+
+  it('shows the main figures in every layout, unless the file chooses metrics', () => {
+    const measured = (variant: string, ms: number, chosen = {}): ScenarioResult => {
+      const sample = { count: 3, censored: 0, min: 0, mean: 1, p50: 2, p90: 3, p99: 4, max: ms };
+      const metrics = {
+        'recovery-time': { ...sample, unit: 'ms' },
+        'longest-outage': { ...sample, unit: 'ms' },
+      } as const;
+      return { ...cell({ variant }, chosen), metrics };
+    };
+    const family = [measured('near', 311), measured('far', 950)];
+    expect(report(family).split('\n').slice(2, 5)).toEqual([
+      'variant   verdict   seeds   recovery-time   longest-outage',
+      'near      ✔ PASS    3/3     2 ms            311 ms',
+      'far       ✔ PASS    3/3     2 ms            950 ms',
+    ]);
+    for (const columns of [50, 40, 20]) expect(report(family, columns)).toMatch(/311 ms[\s\S]*950 ms/);
+    expect(report([family[0]!, measured('far', 950, { availability: '99 %' })])).not.toContain('longest-outage');
   });
 
   it('appears alongside scenarios from other files, and still reports failed runs in full', () => {

@@ -20,6 +20,7 @@ export const availability = defineMetrics(
     },
     'abort-rate': {
       unit: 'share',
+      mainFigure: { rank: 6, statistic: 'mean' },
       about: "The fraction of a run's finished transactions that were aborted.",
       words: ['abort', 'aborts', 'aborted'],
       appliesTo: ({ transactions }) => transactions !== undefined,

@@ -9,6 +9,7 @@ export const lostWrites = defineMetrics(
   {
     'lost-writes': {
       unit: 'count',
+      mainFigure: { rank: 3, statistic: 'max' },
       about:
         'Per run: the number of acknowledged writes that no live replica holds, or that were discarded in favour of an earlier write.',
       revision: 2,

@@ -11,6 +11,7 @@ export const operationLatency = defineMetrics(
   {
     [LATENCY]: {
       unit: 'ms',
+      mainFigure: { rank: 7, statistic: 'p50' },
       about: 'Per successful operation: time from invocation to response, including retries.',
       words: ['latency', 'latencies', 'response', 'duration'],
     },

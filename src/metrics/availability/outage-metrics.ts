@@ -11,6 +11,7 @@ export const recovery = defineMetrics(
       about: 'Per disruptive fault: time until service has resumed and stays up.',
       revision: 3,
       words: ['recovery', 'recover', 'mttr', 'rto'],
+      mainFigure: { rank: 1, statistic: 'p50' },
       afterFault: { name: 'recovery', about: () => 'service up and stable' },
     },
     'recovery-time.leader': {
@@ -70,6 +71,7 @@ export const outages = defineMetrics(
   {
     'longest-outage': {
       unit: 'ms',
+      mainFigure: { rank: 2, statistic: 'max' },
       about: 'Per run: the longest outage, or the longest stall if there is no outage.',
       revision: 2,
       words: ['outage', 'outages', 'downtime', 'interruption'],

@@ -22,6 +22,7 @@ export const leaderRole = defineMetrics(
   {
     'detection-time': {
       unit: 'ms',
+      mainFigure: { rank: 4, statistic: 'p50' },
       about: 'Per fault that disables the leader: time until the leader is suspected or steps down.',
       revision: 3,
       words: ['detection', 'detect', 'suspicion', 'mttd'],

@@ -14,6 +14,7 @@ export const detectors = defineMetrics(
   {
     'mistake-rate': {
       unit: '1/s',
+      mainFigure: { rank: 5, statistic: 'mean' },
       about: 'The number of false suspicions per second for each pair of running nodes, averaged over the run (λ_M).',
       words: ['mistakes'],
       appliesTo,
