@@ -1,6 +1,7 @@
 import { entering } from '../runner/checks/running-property.js';
 import { isWrittenByUser, needsHistory, whyNothingIsChecked } from '../runner/sweep/missing-evidence.js';
 import type { Interruptible } from '../runner/turns.js';
+import { explorationVerdict } from '../runner/verdict.js';
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
 import { listenerMethod } from '../sim/listening/listener.js';
 import type { Observation } from '../sim/listening/observation.js';
@@ -11,13 +12,7 @@ import { watchingTime } from './properties/time-watch.js';
 import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
 import { Divergence } from './replay/replay.js';
 import { type Schedule, scheduledSteps } from './replay/schedule.js';
-import {
-  type Coverage,
-  type ExplorationResult,
-  explorationVerdict,
-  type FoundRun,
-  type PartCovered,
-} from './result.js';
+import type { Coverage, ExplorationResult, FoundRun, PartCovered } from './result.js';
 import { type Method, Pass } from './search/bounded-search.js';
 import { type BudgetLevel, budgetLevels } from './search/budget-levels.js';
 import { NEVER } from './search/budgets.js';

@@ -62,17 +62,3 @@ export interface ExplorationResult {
   readonly unconfirmed: string | null;
   readonly verdict: Verdict;
 }
-
-type Facts = Omit<ExplorationResult, 'verdict'>;
-
-/** Computes the verdict of an exploration. Reports and exit codes are derived from this verdict. */
-export function explorationVerdict({ question, plan, coverage, found, unconfirmed }: Facts): Verdict {
-  const { isComplete, covered, states, unchecked } = coverage;
-  if (found !== null) return found.finding.property === question.goal ? 'pass' : 'fail';
-  if (unconfirmed !== null || (unchecked.length > 0 && plan.allowUnchecked !== true)) return 'inconclusive';
-  if (question.goal !== null) return isComplete ? 'fail' : 'inconclusive';
-  if (isComplete) return states === 1 ? 'inconclusive' : 'pass';
-  // If the user set a bound, the search must reach it. Otherwise, the headline states the bound that was reached.
-  const required = Number.isFinite(question.most) ? question.most : question.by === 'steps' ? 1 : 0;
-  return covered >= required ? 'pass' : 'inconclusive';
-}

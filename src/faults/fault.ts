@@ -87,6 +87,8 @@ export interface NemesisPlan {
   readonly entries: readonly NemesisEntry[];
   /** Additional network degradation, or null to use the scenario's network settings unchanged. */
   readonly network: WorseNetwork | null;
+  /** The name from which the entries were expanded, such as `default`. */
+  readonly mix?: string;
 }
 
 /** Degrades all links until the settle phase begins, by a random amount that is chosen per seed. */

@@ -22,6 +22,8 @@ export interface Changes {
   readonly variant: string | null;
   /** See `LoadInput.isStored`. */
   readonly isStored?: true;
+  /** See `LoadInput.withoutDefaultFaults`. */
+  readonly withoutDefaultFaults?: true;
 }
 
 /**

@@ -1,8 +1,10 @@
 import type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
+import { seedsVerdict } from '../runner/verdict.js';
 import type { Painter } from './painter.js';
+import { duration } from './quantities.js';
 import type { CommandReport, ReportCase, ReportSuite } from './reporters/command-report.js';
 import { quoted } from './reproduce.js';
-import { hang, left, plural, printable, stack, widest, wrap } from './terminal/text.js';
+import { hang, left, plural, printable, stack, widest, withCommas, wrap } from './terminal/text.js';
 import { diagnosticText, glyphOf } from './terminal/verdict.js';
 
 /** Converts the result of `hunt` to the format that reporters accept. */
@@ -23,6 +25,7 @@ export function huntText(result: HuntResult, painter: Painter, columns: number):
   const unreachedMarks = seeds.failed > 0 ? [] : result.unreachedMarks;
   return stack([
     [headline(result, painter)],
+    findings.length === 0 ? evidenceLines(result, columns) : [],
     diagnostics.flatMap((each) => hang('◌ ', wrap(diagnosticText(each), columns - 2))),
     unreachedMarks.length === 0 ? [] : wrap(printable(`never reached: ${unreachedMarks.join(', ')}`), columns),
     ...regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => text.split('\n')),
@@ -42,6 +45,24 @@ function headline(result: HuntResult, painter: Painter): string {
   const failing = regressions.filter((each) => each.verdict === 'fail').length;
   const kept = failing === 0 ? '' : `; ${plural(failing, 'kept regression')} ${failing === 1 ? 'fails' : 'fail'}`;
   return `${glyphOf(verdict, painter)} ${word}  ${name}  ${scopeOf(result)}${kept}`;
+}
+
+/** Shows what a hunt without findings has exercised. */
+function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readonly string[] {
+  if (evidence === undefined || seeds.run === 0) return [];
+  const { virtualTimeMs, operations, faults } = evidence;
+  const byCount = Object.entries(faults).sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
+  const rows = [
+    ['time', `${duration(virtualTimeMs * 1000)} virtual`],
+    [
+      'operations',
+      operations.invoked === 0
+        ? 'none'
+        : `${withCommas(operations.succeeded)} of ${withCommas(operations.invoked)} succeeded`,
+    ],
+    ['faults', byCount.map(([verb, count]) => `${verb} ${withCommas(count)}`).join(', ') || 'none'],
+  ] as const;
+  return rows.flatMap(([label, text]) => hang(left(label, 12), wrap(printable(text), columns - 12)));
 }
 
 function scopeOf({ seeds, generatedScenarios, stopped }: HuntResult & { readonly stopped?: string | null }): string {
@@ -101,7 +122,7 @@ function commandFor(file: string): string {
 
 function searchSuite(result: HuntResult): ReportSuite {
   const { name, target, seeds, findings, diagnostics } = result;
-  const verdict = seeds.failed > 0 ? 'fail' : seeds.passed === 0 || seeds.passed < seeds.run ? 'inconclusive' : 'pass';
+  const verdict = seedsVerdict(seeds);
   const cases: readonly ReportCase[] = [
     { name: 'every seed', verdict, message: scopeOf(result), text: '' },
     ...findings.map(({ property, message, file, text }): ReportCase => {

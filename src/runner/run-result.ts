@@ -71,6 +71,8 @@ export interface RunResult {
   readonly outages?: readonly ClientOutage[];
   /** Probable errors in the protocol's code or definition, such as a misspelled role. Absent if there are none. */
   readonly warnings?: readonly string[];
+  /** In a hunt: a property that failed with a settle phase of `missedUs`, but held with one of `metUs`. */
+  readonly slow?: { readonly property: string; readonly missedUs: number; readonly metUs: number };
 }
 
 /** A period in which a client waited and received no response. */

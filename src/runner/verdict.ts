@@ -18,6 +18,16 @@ export function seedVerdict({ violations, inconclusive }: Pick<RunResult, 'viola
   return inconclusive.length > 0 ? 'inconclusive' : 'pass';
 }
 
+/** The verdict on the seeds of a sweep or a hunt. */
+export function seedsVerdict({
+  run,
+  failed,
+  inconclusive,
+}: Pick<ScenarioResult['seeds'], 'run' | 'failed' | 'inconclusive'>): Verdict {
+  if (failed > 0) return 'fail';
+  return run === 0 || inconclusive > 0 ? 'inconclusive' : 'pass';
+}
+
 /** The verdict on a scenario: the worst of its seeds, its expectations and its diagnostics. */
 export function scenarioVerdict({
   seeds,
@@ -25,8 +35,7 @@ export function scenarioVerdict({
   diagnostics,
 }: Pick<ScenarioResult, 'seeds' | 'expectations' | 'diagnostics'>): Verdict {
   const outcomes = [...expectations.map(({ verdict }) => verdict), ...diagnostics.map(({ severity }) => severity)];
-  if (seeds.failed > 0 || outcomes.includes('fail')) return 'fail';
-  return seeds.run === 0 || seeds.inconclusive > 0 || outcomes.includes('inconclusive') ? 'inconclusive' : 'pass';
+  return worstVerdict([seedsVerdict(seeds), ...outcomes.filter((each) => each === 'fail' || each === 'inconclusive')]);
 }
 
 /**
@@ -35,6 +44,46 @@ export function scenarioVerdict({
  */
 export function isVacuousPass({ verdict, expectations }: Pick<ScenarioResult, 'verdict' | 'expectations'>): boolean {
   return verdict === 'pass' && !expectations.some((expectation) => expectation.verdict === 'pass');
+}
+
+/** The verdict that a page shows for one run. */
+export function shownVerdict(result: Pick<ScenarioResult, 'verdict' | 'expectations'>): Verdict {
+  return isVacuousPass(result) ? 'inconclusive' : result.verdict;
+}
+
+/** The combined verdict on all the consistency conditions that were checked against a history. */
+export function historyVerdict({
+  judgements,
+}: {
+  readonly judgements: readonly { readonly verdict: Verdict }[];
+}): Verdict {
+  return worstVerdict(judgements.map(({ verdict }) => verdict));
+}
+
+/** The parts of an exploration that decide its verdict. */
+interface Explored {
+  readonly question: { readonly goal: string | null; readonly most: number; readonly by: string };
+  readonly plan: { readonly allowUnchecked?: boolean | null | undefined };
+  readonly coverage: {
+    readonly isComplete: boolean;
+    readonly covered: number;
+    readonly states: number;
+    readonly unchecked: readonly unknown[];
+  };
+  readonly found: { readonly finding: { readonly property: string } } | null;
+  readonly unconfirmed: string | null;
+}
+
+/** The verdict on an exploration. */
+export function explorationVerdict({ question, plan, coverage, found, unconfirmed }: Explored): Verdict {
+  const { isComplete, covered, states, unchecked } = coverage;
+  if (found !== null) return found.finding.property === question.goal ? 'pass' : 'fail';
+  if (unconfirmed !== null || (unchecked.length > 0 && plan.allowUnchecked !== true)) return 'inconclusive';
+  if (question.goal !== null) return isComplete ? 'fail' : 'inconclusive';
+  if (isComplete) return states === 1 ? 'inconclusive' : 'pass';
+  // If the user set a bound, the search must reach it. Otherwise, the headline states the bound that was reached.
+  const required = Number.isFinite(question.most) ? question.most : question.by === 'steps' ? 1 : 0;
+  return covered >= required ? 'pass' : 'inconclusive';
 }
 
 /**

@@ -20,6 +20,7 @@ function bundled(name: string, changes: object = {}): string {
 const raft = (changes?: object) => bundled('raft/leader-crash', changes);
 const tooTight = { metrics: { 'first-leader-time.max': { atMost: '1ms' } } };
 const idleHeal = { faults: [{ at: '1s', heal: 'all' }] };
+const unusedSetting = { clients: { count: 1, arrivals: 'open', rate: '10/s', think: '10ms' } };
 
 /** A protocol whose worker exits, so that its seeds have no result. */
 const exits = `import { defineProtocol, Node } from 'splitbrain';
@@ -61,8 +62,14 @@ const cases: Readonly<Record<string, Case>> = {
     reason: 'never fired',
     needsAllSeeds: true,
   },
-  'a warning': { text: raft(idleHeal), verdict: 'pass', reason: 'had no effect' },
-  'a denied warning': { text: raft(idleHeal), verdict: 'fail', reason: 'had no effect', denyWarnings: true },
+  'a fault without effect': {
+    text: raft(idleHeal),
+    verdict: 'inconclusive',
+    reason: 'had no effect',
+    needsAllSeeds: true,
+  },
+  'a warning': { text: raft(unusedSetting), verdict: 'pass', reason: 'has no effect' },
+  'a denied warning': { text: raft(unusedSetting), verdict: 'fail', reason: 'has no effect', denyWarnings: true },
   'lost seeds': {
     text: 'scenario: exits\nprotocol: { use: ./exits.js }\nrun: { seeds: 1..2 }\n',
     verdict: 'inconclusive',

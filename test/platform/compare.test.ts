@@ -95,10 +95,26 @@ describe('a metric', () => {
     expect(text).toContain('Reproduce: npx splitbrain replay a.yaml --seed 17 --variant big --set nodes=7\n');
   });
 
-  it('is skipped if its definition was revised', async () => {
+  it('lists a seed that became much worse although the mean did not', async () => {
+    const after = scenario({ 'recovery-time': (seed) => (seed === 17 ? 1500 : noisy(seed)) });
+    const { verdict, scenarios, text } = await compared(recovery(), after);
+    expect({ verdict, seeds: scenarios[0]!.worseSeeds }).toEqual({ verdict: 'pass', seeds: [17] });
+    expect(text).toContain('seed 17 is much worse');
+  });
+
+  it('is skipped if its definition was revised and the runs are the same', async () => {
+    const hashed = (each: ReturnType<typeof recovery>) => ({
+      ...each,
+      runs: each.runs.map((run) => ({ ...run, hash: `h${run.seed}` })),
+    });
+    const revised = recovery(2, { metricRevisions: { 'recovery-time': 2 } });
+    expect((await compared(hashed(recovery()), hashed(revised))).verdict).toBe('pass');
+  });
+
+  it('is inconclusive if its definition was revised and the runs may differ', async () => {
     const { verdict, text } = await compared(recovery(), recovery(2, { metricRevisions: { 'recovery-time': 2 } }));
-    expect(verdict).toBe('pass');
-    expect(text).toMatch(/record a new baseline\):\s+recovery-time/);
+    expect(verdict).toBe('inconclusive');
+    expect(text).toMatch(/definitions differ:\s+recovery-time\.\s+Record\s+a\s+new\s+baseline/);
   });
 
   it('gets a wider interval with more tests, but not with more identical scenarios', async () => {

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../src/options/usage-error.js';
 import { parseConfig } from '../../src/platform/formats/product-config.js';
 import { configPathsOf, withBases } from '../../src/platform/load/bases.js';
+import { withConfigOfFlag } from '../../src/platform/load/config-files.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import { temporaryDirectory } from '../cli/binary.js';
 
@@ -93,9 +94,48 @@ describe('a configuration file', () => {
     expect(() => loaded(`protocol: { preset: etcd, config: ${name} }`, text ? { [name]: text } : {})).toThrow(message);
   });
 
-  it('gets a warning if it is empty', () => {
-    const { warnings } = loaded('protocol: { preset: etcd, config: a.yml }', { 'a.yml': '' });
-    expect(warnings).toMatchObject([{ message: expect.stringContaining('empty') }]);
+  it.each([
+    ['a.yml', '', /a\.yml is empty/],
+    ['pod.yaml', 'apiVersion: v1\nspec: { containers: [{ name: etcd }] }', /no key that the preset recognises/],
+    ['a.env', 'ETCD_CONFIG_FILE=/etc/etcd.yml\nETCD_PRE_VOTE=0', /etcd ignores its other settings/],
+  ])('%s is refused, because the preset would keep its defaults', (name, text, message) => {
+    expect(() => loaded(`protocol: { preset: etcd, config: ${name} }`, { [name]: text })).toThrow(message);
+  });
+
+  it.each([
+    ['etcd', 'a.flags', 'etcd --heartbeat-interval=50 \\\n  --election-timeout 700 # ms', { heartbeat: 50_000 }],
+    ['etcd', 'a.env', 'ETCD_PRE_VOTE=0', { preVote: false }],
+    ['zookeeper', 'zoo.cfg', 'tickTime:1000', { syncLimit: 5e6 }],
+    ['zookeeper', 'zoo.cfg', 'tickTime 1000', { syncLimit: 5e6 }],
+    ['zookeeper', 'zoo.cfg', 'tickTime=\\\n  1000', { syncLimit: 5e6 }],
+    ['zookeeper', 'zoo.cfg', 'syncLimit=5', { syncLimit: 15e6 }],
+    ['patroni', 'a.yml', 'synchronous_mode: Quorum', { mode: 'semi-synchronous' }],
+    ['patroni', 'a.yml', 'synchronous_mode: 1', { mode: 'synchronous' }],
+    ['consul', 'a.json', '{ "performance": [{ "raft_multiplier": 1 }] }', { heartbeat: 100_000 }],
+  ])('of %s in %s is read as the product reads it: %j', (preset, name, text, options) => {
+    const { scenarios, warnings } = loaded(`protocol: { preset: ${preset}, config: ${name} }`, { [name]: text });
+    expect(scenarios[0]!.options).toMatchObject(options);
+    expect(warnings).toEqual([]);
+  });
+
+  it.each([
+    ['etcd', 'election-timout: 2500\nname: a', { suggestion: "Did you mean 'election-timeout'?" }, {}],
+    ['patroni', 'scope: a\nttl: 60', { message: expect.stringContaining('bootstrap.dcs') }, { deadAfter: 30e6 }],
+  ])('of %s gets a real warning for a setting that has no effect', (preset, text, warning, options) => {
+    const { scenarios, warnings } = loaded(`protocol: { preset: ${preset}, config: a.yml }`, { 'a.yml': text });
+    expect(warnings.filter(({ isNote }) => !isNote)).toMatchObject([warning]);
+    expect(scenarios[0]!.options).toMatchObject(options);
+  });
+
+  it('can be named by --set', () => {
+    const { source } = loaded('protocol: { preset: etcd }', { 'b.yml': 'heartbeat-interval: 20' });
+    const overrides = [{ path: 'protocol.config', value: './b.yml' }];
+    const { scenarios } = loadScenarios({
+      ...withConfigOfFlag(source, overrides),
+      overrides,
+      registry: defaultRegistry(),
+    });
+    expect(scenarios[0]!.options).toMatchObject({ heartbeat: 20_000 });
   });
 
   it('of any content is parsed or refused', () => {

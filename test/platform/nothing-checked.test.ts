@@ -134,8 +134,9 @@ it.each([
   [[], 'pass'],
   [['--deny-warnings'], 'fail'],
 ])('merges shards that have a warning and ran with %j to %s', async (deny, verdict) => {
-  const faults = [{ at: '100ms', heal: 'all' }];
-  const file = written({ 'a.yaml': JSON.stringify({ ...scenarioOf('heartbeat', []), faults }) });
+  const rule = { from: 'all', to: 'all', latency: '1ms' };
+  const network = { links: [rule, rule] };
+  const file = written({ 'a.yaml': JSON.stringify({ ...scenarioOf('heartbeat', []), network }) });
   const report = `${file}.json`;
   const flags = ['--jobs', '1', '--shard', '1/1', '--defer-verdict', ...deny, '--reporter', `json=${report}`];
   expect(splitbrain(['run', file, ...flags]).code).toBe(0);

@@ -3,10 +3,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { PropertyContext } from '../../src/checkers/property.js';
 import { BaseScenario } from '../../src/jobs/hunt/base-scenario.js';
+import { extendedFor } from '../../src/jobs/hunt/endings.js';
 import { runGenerated } from '../../src/jobs/hunt/hunt-job.js';
 import { probe } from '../../src/jobs/hunt/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/jobs/hunt/result.js';
-import { ScenarioGenerator } from '../../src/jobs/hunt/scenario-generator.js';
+import { type GeneratedScenario, ScenarioGenerator } from '../../src/jobs/hunt/scenario-generator.js';
 import { HuntTally } from '../../src/jobs/hunt/tally.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { protocols } from '../../src/protocols/registry.js';
@@ -162,6 +163,24 @@ describe('generated scenarios', () => {
     expect(firstViolation(generatorOf({ protocol: { use }, bug }), kind, 1000)).toBe(property);
   });
 
+  it('count a replica that catches up late as slow convergence, not as a failure', () => {
+    const base = baseOf(RAFT);
+    const document = {
+      ...RAFT,
+      scenario: 'late',
+      clients: { count: 1, rate: '2/s' },
+      run: { for: '3s', settle: '1s' },
+      faults: [{ at: '1s', crash: 'follower' }],
+      expect: { eventually: [{ converged: true, within: '100us', after: 'settle' }] },
+    };
+    const draft = { document, scenario: base.load(document).scenarios[0]! };
+    const resultOf = (generated: GeneratedScenario) =>
+      withoutPause(runGenerated(generated, 1, { strict: false, checkDeterminism: false })).result;
+    expect(resultOf({ kind: 'late', ...draft }).verdict).toBe('fail');
+    const extended = resultOf({ kind: 'late', ...draft, extendedFor: (run) => extendedFor(run, draft, base) });
+    expect(extended).toMatchObject({ verdict: 'pass', slow: { property: 'converged' } });
+  });
+
   it("make a client's clock jump only if servers see that clock", () => {
     const jumps = (use: string) => {
       const generator = generatorOf({ protocol: { use } });
@@ -233,8 +252,9 @@ describe('a protocol without `survives`', () => {
     expect(verbs).toEqual(expect.arrayContaining(['crash', 'isolate', 'link', 'message']));
   });
 
-  it('keeps the runs that it had with a named nemesis', () => {
-    expect(base({ nemesis: 'default' }).scenario.nemesis?.entries).toEqual([]);
+  it('gets the default faults from a named nemesis', () => {
+    const verbs = base({ nemesis: 'default' }).scenario.nemesis!.entries.map(({ verb }) => verb);
+    expect(verbs).toEqual(expect.arrayContaining(['crash', 'pause', 'partition']));
   });
 });
 

@@ -1,13 +1,19 @@
+import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
 import { worstVerdict } from '../../runner/verdict.js';
 import { displayLabel } from '../../text/names.js';
+import { seedsInWords } from '../seeds/seeds.js';
 import { ALPHA, compareMetric, isTestable } from './compare-metric.js';
 import type { Comparison, ScenarioComparison } from './result.js';
-import { LEAST_SEEDS, type ReportedScenario, seriesOf } from './series.js';
+import { LEAST_SEEDS, type ReportedScenario, type Skipped, seriesOf } from './series.js';
 import type { Tolerance } from './tolerance.js';
+import { type WorseSeed, worseSeeds } from './worse-seeds.js';
 
 type Remark = ScenarioComparison['remarks'][number];
+
+/** The number of much worse seeds that get a remark of their own. */
+const LISTED_SEEDS = 3;
 
 /** The results of one scenario in the two reports. At least one of the two results is present. */
 interface Pair {
@@ -30,18 +36,30 @@ export function compareScenarios(
     const scenario = (after ?? before)!;
     const replayOf = (seed: number) => replayCommand(scenario, seed);
     const metrics = series.map((each) => compareMetric(each, { tests, tolerance: tolerance(each.name), replayOf }));
+    const worse = before && after ? worseSeeds(before, after, metrics) : [];
     const remarks = [
       ...remarksOn({ before, after }),
       ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
       ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
-      ...[...skipped].map(([reason, names]) => remark('note', `skipped, because ${reason}: ${names.join(', ')}`)),
+      ...skipped.map(skippedRemark),
+      ...worseRemarks(worse, replayOf),
     ];
     const verdict = worstVerdict([
       metrics.some(({ outcome }) => outcome === 'regression') ? 'fail' : 'pass',
       ...remarks.map(({ severity }) => (severity === 'note' ? 'pass' : severity)),
     ]);
     const { name, variant, file } = scenario;
-    return { name, variant, file, verdict, before: summaryOf(before), after: summaryOf(after), remarks, metrics };
+    const compared = {
+      name,
+      variant,
+      file,
+      verdict,
+      before: summaryOf(before),
+      after: summaryOf(after),
+      remarks,
+      metrics,
+    };
+    return worse.length === 0 ? compared : { ...compared, worseSeeds: worse.map(({ seed }) => seed) };
   });
   return { verdict: worstVerdict(scenarios.map(({ verdict }) => verdict)), confidence: 1 - ALPHA, tests, scenarios };
 }
@@ -116,6 +134,31 @@ function uncheckedOf(before: ReportedScenario, after: ReportedScenario): readonl
     (role) => before.mainFunctions[role] && !after.mainFunctions[role],
   );
   return [...unchecked.map(({ name }) => name), ...roles.map((role) => `the main function of ${role}`)];
+}
+
+function skippedRemark({ reason, remedy, names }: Skipped): Remark {
+  const list = names.map(displayLabel).join(', ');
+  return remedy === null
+    ? remark('note', `skipped, because ${reason}: ${list}`)
+    : remark('inconclusive', `not compared, because ${reason}: ${list}. ${remedy}`);
+}
+
+function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => string): readonly Remark[] {
+  const listed = seeds.slice(0, LISTED_SEEDS).map(({ seed, metrics: [first, ...others] }): Remark => {
+    const { name, unit, value, worstBefore } = first!;
+    const also = others.length === 0 ? '' : ` (also ${others.map((other) => displayLabel(other.name)).join(', ')})`;
+    const message =
+      `seed ${seed} is much worse than any seed of the baseline: ` +
+      `${displayLabel(name)} is ${figure(value, unit)}, against ${figure(worstBefore, unit)} at worst${also}`;
+    return { severity: 'note', message, replay: replayOf(seed) };
+  });
+  const rest = seeds
+    .slice(LISTED_SEEDS)
+    .map(({ seed }) => seed)
+    .sort((a, b) => a - b);
+  return rest.length === 0
+    ? listed
+    : [...listed, remark('note', `other seeds that are much worse: ${seedsInWords(rest)}`)];
 }
 
 function listed(what: string, names: readonly string[]): readonly Remark[] {

@@ -35,6 +35,8 @@ export interface ScenarioComparison {
     readonly replay: string | null;
   }[];
   readonly metrics: readonly MetricComparison[];
+  /** The seeds that are much worse than any seed of the baseline, in a metric that is not a regression. */
+  readonly worseSeeds?: readonly number[];
 }
 
 /** The comparison of one metric between the two reports. Each seed contributes one value, the mean of its samples. */

@@ -25,6 +25,8 @@ export interface ReportedScenario extends ReplayTarget {
 
 export interface ReportedRun {
   readonly seed: number;
+  /** The trace hash, if the report has it. */
+  readonly hash?: string | undefined;
   /** The properties that the run violated unexpectedly. */
   readonly violated: readonly string[];
   /** Times are in milliseconds. A censored sample is null. */
@@ -45,15 +47,28 @@ export const LEAST_SEEDS = 10;
 export const FAILING_SEEDS = 'failing-seeds';
 export const NOT_REACHED = '.not-reached';
 
-/**
- * Returns a scenario's comparable series, the metrics that only the baseline has measured, and the other skipped
- * metrics. The skipped metrics are grouped by the reason for skipping them.
- */
+/** A reason why metrics were not compared. */
+export interface Skipped {
+  readonly reason: string;
+  /** Null if the metrics are known not to have changed. */
+  readonly remedy: string | null;
+  readonly names: string[];
+}
+
+const NEW_BASELINE = 'Record a new baseline';
+
+/** Returns a scenario's comparable series, the metrics that only the baseline has measured, and the skipped metrics. */
 export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   const series: Series[] = [];
   const unmeasured: string[] = [];
-  const skipped = new Map<string, string[]>();
-  const skip = (name: string, reason: string) => skipped.set(reason, [...(skipped.get(reason) ?? []), name]);
+  const skipped: Skipped[] = [];
+  const isSame = hasEqualRuns(before, after, ({ hash }) => hash);
+  const skip = (name: string, reason: string, advice: string | null) => {
+    const remedy = isSame ? null : advice;
+    const group = skipped.find((each) => each.reason === reason && each.remedy === remedy);
+    if (group === undefined) skipped.push({ reason, remedy, names: [name] });
+    else group.names.push(name);
+  };
   const bySeed = (value: (run: ReportedRun) => number | null) => ({
     before: valuesOf(before, value),
     after: valuesOf(after, value),
@@ -65,22 +80,41 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
     const isRevised = (before.metricRevisions[name] ?? 1) !== (after.metricRevisions[name] ?? 1);
     const sampled = bySeed(({ samples }) => samples[name]?.length || null);
     if (!isRevised && hasVanished(sampled, after)) unmeasured.push(name);
-    else if (isRevised || (before.units[name] ?? unit) !== unit)
-      skip(name, 'the definitions differ (record a new baseline)');
-    else if (moreIsBetter === undefined) skip(name, 'neither report says whether higher or lower values are better');
+    else if (isRevised || (before.units[name] ?? unit) !== unit) skip(name, 'the definitions differ', NEW_BASELINE);
+    else if (moreIsBetter === undefined)
+      skip(name, 'neither report says whether higher or lower values are better', NEW_BASELINE);
     else {
       const measured = bySeed(({ samples }) => meanOf((samples[name] ?? []).filter((value) => value !== null)));
-      const short = shortageIn(measured);
-      if (short === null) series.push({ name, unit, moreIsBetter, ...measured });
-      else skip(name, `fewer than ${LEAST_SEEDS} seeds have a value in ${short}`);
       // The fraction of censored samples is compared too. Otherwise, a system that never recovers would have no
       // samples, and no regression would be detected.
       const censored = bySeed(({ samples }) => meanOf((samples[name] ?? []).map((value) => Number(value === null))));
-      if (isEverPositive(censored) && shortageIn(censored) === null)
-        series.push({ name: name + NOT_REACHED, unit: 'share', moreIsBetter, ...censored });
+      const hasCensored = isEverPositive(censored) && shortageIn(censored) === null;
+      const short = shortageIn(measured);
+      if (short === null) series.push({ name, unit, moreIsBetter, ...measured });
+      else {
+        const isCovered =
+          hasCensored || hasEqualRuns(before, after, ({ samples }) => JSON.stringify(samples[name] ?? []));
+        const remedy =
+          sampled.before.size === 0 ? NEW_BASELINE : 'Record the baseline and the new report with more seeds';
+        skip(name, `fewer than ${LEAST_SEEDS} seeds have a value in ${short}`, isCovered ? null : remedy);
+      }
+      if (hasCensored) series.push({ name: name + NOT_REACHED, unit: 'share', moreIsBetter, ...censored });
     }
   }
   return { series, unmeasured, skipped };
+}
+
+/** Whether the reports have enough seeds in common, and each of these seeds has the same key in both. */
+function hasEqualRuns(
+  before: ReportedScenario,
+  after: ReportedScenario,
+  keyOf: (run: ReportedRun) => string | undefined,
+): boolean {
+  const keys = new Map(before.runs.map((run) => [run.seed, keyOf(run)]));
+  const paired = after.runs.filter(({ seed }) => keys.has(seed));
+  return (
+    paired.length >= LEAST_SEEDS && paired.every((run) => keyOf(run) !== undefined && keyOf(run) === keys.get(run.seed))
+  );
 }
 
 /**

@@ -43,7 +43,10 @@ export const huntJob: Job<SeedsInput & { readonly settings: GeneratorSettings },
   }
 };
 
-/** Runs one seed. A failure always comes from the full scenario, so that its document reproduces the failure. */
+/**
+ * Runs one seed. A failure always comes from the full scenario, so that its document reproduces the failure. A loss or
+ * a divergence that a much longer run cures is not a failure.
+ */
 export function* runGenerated(
   generated: GeneratedScenario,
   seed: number,
@@ -51,12 +54,19 @@ export function* runGenerated(
   isSample = false,
 ): Interruptible<SeedOutcome> {
   const { screening } = generated;
-  // A hunt reports no metrics, so the first run skips them. A failing seed runs again with metrics, because its
-  // artifact includes them.
-  const outcome = yield* runOne(screening ?? generated.scenario, seed, { ...options, withoutMetrics: true }, isSample);
-  const { verdict } = outcome.result;
-  if (verdict === 'pass' || isVacuous(outcome.result) || (screening === undefined && verdict !== 'fail'))
-    return outcome;
+  // A hunt reports no metrics, so only a failing seed is measured, because its artifact includes the metrics.
+  const unmeasured = { ...options, withoutMetrics: true };
+  const first = yield* runOne(screening ?? generated.scenario, seed, unmeasured, isSample);
+  const { verdict } = first.result;
+  if (verdict === 'pass' || isVacuous(first.result) || (screening === undefined && verdict !== 'fail')) return first;
   yield 'events';
-  return yield* runOne(generated.scenario, seed, options, isSample);
+  const full = yield* runOne(generated.scenario, seed, options, isSample);
+  const extended = full.result.verdict === 'fail' ? generated.extendedFor?.(full.result) : null;
+  if (extended == null) return full;
+  yield 'events';
+  const late = yield* runOne(extended, seed, unmeasured);
+  if (late.result.verdict !== 'pass') return full;
+  const { property } = full.result.violations[0]!;
+  const slow = { property, missedUs: generated.scenario.run.settleUs, metUs: extended.run.settleUs };
+  return { ...late, result: { ...late.result, slow } };
 }

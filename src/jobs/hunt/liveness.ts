@@ -68,6 +68,11 @@ export function withLiveness(
   return { short: null, long: version(Math.min(CONFIRMATION, Math.floor(settleUs / boundUs))) };
 }
 
+/** Replicas that are compared by their whole state may never be equal while clients keep writing. */
+export function needsQuietClients({ protocol, clients }: Scenario): boolean {
+  return protocol.convergesOn !== undefined && clients.count > 0 && clients.untilUs == null && clients.finaleUs == null;
+}
+
 function propertiesOf(scenario: Scenario, base: BaseScenario, converges: boolean): readonly LivenessProperty[] {
   const { protocol, clients, faults, options } = scenario;
   const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
@@ -80,6 +85,7 @@ function propertiesOf(scenario: Scenario, base: BaseScenario, converges: boolean
     .map((name) => findLiveness(name, protocol)!)
     .filter(({ name, needsClients }) => {
       if (needsClients && (clients.count === 0 || clients.untilUs != null)) return false;
+      if (name === converged.name && needsQuietClients(scenario)) return false;
       // A node that is up but cut off does not catch up.
       if (isPartlyCut) return name === progress.name;
       // If some faults never heal, skip the protocol's own properties, which may assume that every node returns.

@@ -15,10 +15,7 @@ const WITH_LIVENESS = 0.2;
 const WITH_EVENTS = 0.5;
 /** The fraction of scenarios that use `nemesis: hostile`. */
 const WITH_NEMESIS = 0.15;
-/**
- * The fraction of scenarios in which a secondary role, such as the coordinator, has several nodes. A secondary role is
- * any role other than the counted role.
- */
+/** The fraction of scenarios in which the roles in `scalableRoles` have several nodes. */
 const SEVERAL_OF_A_ROLE = 0.25;
 const CLUSTER_SIZES = [
   [3, 60],
@@ -110,23 +107,15 @@ function randomClients(
   };
 }
 
-/**
- * Chooses the number of nodes per role. Roles other than the counted role usually get one node. If such a role has
- * several nodes, those nodes must agree with each other or they will interfere with each other.
- */
+/** Chooses the number of nodes per role. A role keeps its declared count unless the definition allows others. */
 export function nodesWith(
   count: number,
   draws: Draws,
-  { roles, countedRole, singleRoles = [], appointingRole }: ProtocolDefinition,
+  { roles, countedRole, scalableRoles = [] }: ProtocolDefinition,
 ): unknown {
   if (roles === undefined || countedRole === undefined || !draws.chance(SEVERAL_OF_A_ROLE)) return count;
   const others = Object.entries(roles).filter(([role]) => role !== countedRole);
-  const counts = others.map(([role, usual]) => {
-    return [
-      role,
-      usual === 0 || singleRoles.includes(role) || role === appointingRole ? usual : draws.pick([2, 3]),
-    ] as const;
-  });
+  const counts = others.map(([role, usual]) => [role, scalableRoles.includes(role) ? draws.pick([2, 3]) : usual]);
   return { ...Object.fromEntries(counts), [countedRole]: count };
 }
 

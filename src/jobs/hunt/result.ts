@@ -4,8 +4,8 @@ import type { Diagnostic, Verdict } from '../../runner/result.js';
 export const SEEDS_PER_SCENARIO = 4;
 
 /**
- * External programs run so slowly that loading is negligible. For these programs, generator 2 therefore generates one
- * scenario per seed.
+ * External programs run so slowly that loading is negligible. For these programs, every generator but the first
+ * therefore generates one scenario per seed.
  */
 export function seedsPerScenario(
   { runsPrograms }: { readonly runsPrograms?: boolean },
@@ -56,6 +56,14 @@ export interface Regression {
   readonly text: string;
 }
 
+/** Totals over all seeds of a hunt. */
+export interface HuntEvidence {
+  readonly virtualTimeMs: number;
+  readonly operations: { readonly invoked: number; readonly succeeded: number };
+  /** The number of faults of each kind, such as `{ crash: 120 }`. */
+  readonly faults: Readonly<Record<string, number>>;
+}
+
 /** The findings and seed counts of a hunt. */
 export interface HuntResult {
   readonly name: string;
@@ -80,6 +88,8 @@ export interface HuntResult {
     readonly earlier: number;
   };
   readonly generatedScenarios: number;
+  /** What the seeds exercised. Reports of earlier versions omit this field. */
+  readonly evidence?: HuntEvidence | undefined;
   /** The number of failing seeds for each `property` in the findings. */
   readonly failures: Readonly<Record<string, number>>;
   readonly findings: readonly Finding[];

@@ -3,11 +3,14 @@ import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import { MAIN_FUNCTIONS } from '../../runner/run-result.js';
 import { ExaminedTotals } from '../../runner/sweep/examined-totals.js';
+import { idleFaults, silentEntries } from '../../runner/sweep/idle-faults.js';
 import { missingEvidence } from '../../runner/sweep/missing-evidence.js';
+import { entryOf } from '../../runner/sweep/tally.js';
+import { seedCount } from '../../runner/sweep/wording.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Document } from '../../scenario/text/document.js';
 import { isAboutLateReplies } from '../../workloads/late-replies.js';
-import type { Finding } from './result.js';
+import type { Finding, HuntEvidence } from './result.js';
 
 /** A failing seed of a hunt. */
 export interface Failure extends Pick<Finding, 'property' | 'message' | 'seed'> {
@@ -39,6 +42,11 @@ export class HuntTally {
   private warnings: readonly string[] = [];
   private firstUndecided: RunResult | null = null;
   private firstVacuous: RunResult | null = null;
+  private slow: { seeds: number; readonly first: RunResult } | null = null;
+  private readonly totals = { virtualTimeUs: 0, invoked: 0, succeeded: 0 };
+  private readonly faultsByVerb = new Map<string, number>();
+  /** How often each fault entry fired. The user's own entries have the same paths in every generated scenario. */
+  private readonly fired = new Map<string, { episodes: number; withoutEffect: number }>();
 
   /** @param document the fields that the user set, which are the same in all generated scenarios */
   constructor(scenario: Scenario, document: Document = {}) {
@@ -66,6 +74,8 @@ export class HuntTally {
   add(run: RunResult): void {
     for (const mark of run.marks) this.marks.add(mark);
     this.examined.add(run);
+    this.addEvidence(run);
+    if (run.slow !== undefined) this.slow = { seeds: (this.slow?.seeds ?? 0) + 1, first: this.slow?.first ?? run };
     if (this.warnings.length === 0 && run.warnings !== undefined)
       this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
     const failure = this.failureIn(run);
@@ -82,9 +92,43 @@ export class HuntTally {
     } else this.counts.passed += 1;
   }
 
+  private addEvidence({ virtualTimeUs, operations: { ok, fail, info }, faults }: RunResult): void {
+    this.totals.virtualTimeUs += virtualTimeUs;
+    this.totals.invoked += ok + fail + info;
+    this.totals.succeeded += ok;
+    for (const { verb, entry, noEffect } of faults) {
+      this.faultsByVerb.set(verb, (this.faultsByVerb.get(verb) ?? 0) + 1);
+      const fired = entryOf(this.fired, entry, () => ({ episodes: 0, withoutEffect: 0 }));
+      fired.episodes += 1;
+      if (noEffect) fired.withoutEffect += 1;
+    }
+  }
+
+  get evidence(): HuntEvidence {
+    const { virtualTimeUs, ...operations } = this.totals;
+    return {
+      virtualTimeMs: Math.round(virtualTimeUs / 1000),
+      operations,
+      faults: Object.fromEntries(this.faultsByVerb),
+    };
+  }
+
   /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
   get diagnostics(): readonly Diagnostic[] {
     const diagnostics = [...this.withoutEvidence];
+    // A failure ends the search early, so the remaining seeds might have fired the user's faults.
+    if (this.counts.failed === 0) {
+      const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };
+      diagnostics.push(...idleFaults(this.scenario, firings, { seeds: this.counts.run, isPartial: false }));
+    }
+    if (this.slow !== null) {
+      const { seed, slow } = this.slow.first;
+      const [missed, met] = [slow!.missedUs, slow!.metUs].map((timeUs) => `${Math.round(timeUs / 100_000) / 10}s`);
+      const message =
+        `slow convergence in ${seedCount(this.slow.seeds)}. In seed ${seed}, ${slow!.property} failed with a settle ` +
+        `phase of ${missed}, but held with one of ${met}. To make such a delay fail, set run.settle`;
+      diagnostics.push({ code: 'protocol', severity: 'warning', message, line: null });
+    }
     if (this.seeds.inconclusive > 0) {
       const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;
       const { property, why } = inconclusive[0]!;

@@ -29,6 +29,11 @@ export interface Artifact {
    * unmodified Go runtime.
    */
   readonly patchesGo?: true;
+  /**
+   * Set if the protocol omits `survives`, and a named nemesis injects the default faults. An artifact of such a protocol
+   * that lacks this field is replayed without them.
+   */
+  readonly hasDefaultFaults?: true;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];
   /** The command that generated the scenario, such as `splitbrain hunt raft`. */
@@ -44,6 +49,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
   const { property, kind, atUs, nodes, message } = unexpected[0] ?? {};
   const violation =
     property === undefined ? null : { property, kind: kind!, atUs: atUs!, nodes: nodes!, message: message! };
+  const { omitsSurvives, nemesisFaults } = scenario.protocol;
   return {
     schemaVersion: SCHEMA,
     kind: 'failure',
@@ -53,6 +59,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     hash: run.hash,
     binaries: binariesOf(scenario.protocol),
     ...(scenario.protocol.goBuild && { patchesGo: true }),
+    ...(omitsSurvives && nemesisFaults === undefined && { hasDefaultFaults: true }),
     strict,
     violation,
     faults: run.faults,

@@ -4,16 +4,36 @@ import { UsageError } from '../../options/usage-error.js';
 type Value = string | number | boolean | null;
 
 /**
- * Parses the configuration file of a product into values by dotted key. A list counts as one key without a value.
- * The formats are YAML and JSON (etcd, Patroni, Consul), HCL (Consul), and `key=value` lines (ZooKeeper, and etcd's
- * environment file).
+ * Parses the configuration file of a product into values by dotted key. A list of plain values counts as one key without a value.
+ * The formats are YAML and JSON (etcd, Patroni, Consul), HCL (Consul), Java properties (ZooKeeper), and etcd's
+ * environment file or command-line flags.
  *
  * @throws UsageError if the text is malformed
  */
 export function parseConfig(path: string, text: string): ReadonlyMap<string, Value> {
   if (/\.hcl$/i.test(path)) return parseHcl(path, text);
-  const isYaml = /\.(ya?ml|json)$/i.test(path) || !/^\s*(export\s+)?[\w.-]+\s*=/m.test(text);
-  return isYaml ? parseYaml(path, text) : parseProperties(path, text);
+  if (/\.(ya?ml|json)$/i.test(path)) return parseYaml(path, text);
+  const isProperties = /\.(cfg|properties)$/i.test(path) || /^\s*(export\s+)?\w[\w.-]*\s*=/m.test(text);
+  if (isProperties) return parseProperties(path, text);
+  return /(^|\s)--[a-z]/.test(withoutComments(text)) && !/^[\w.-]+:(\s|$)/m.test(text)
+    ? parseFlags(text)
+    : parseYaml(path, text);
+}
+
+function withoutComments(text: string): string {
+  return text.replace(/(^|\s)#.*/g, '');
+}
+
+/** Reads `--key=value`, `--key value` and `--flag`. Other words, such as the program's name, are skipped. */
+function parseFlags(text: string): ReadonlyMap<string, Value> {
+  const words = withoutComments(text).match(/(?:[^\s"'\\]|"[^"]*"|'[^']*')+/g) ?? [];
+  const values = new Map<string, Value>();
+  for (const [index, word] of words.entries()) {
+    const [, key, value] = /^--?([a-z][\w.-]*)(?:=(.*))?$/s.exec(word) ?? [];
+    const next = words[index + 1] ?? '-';
+    if (key !== undefined) values.set(key, scalarOf(value ?? (next.startsWith('-') ? 'true' : next)));
+  }
+  return values;
 }
 
 function parseYaml(path: string, text: string): ReadonlyMap<string, Value> {
@@ -27,6 +47,9 @@ function parseYaml(path: string, text: string): ReadonlyMap<string, Value> {
     Object.entries(map).flatMap(([key, value]) => {
       // An alias can make a map contain itself.
       if (isMap(value) && depth < 8) return entriesOf(value, `${prefix}${key}.`, depth + 1);
+      // Consul accepts a block as a list of objects, which is the JSON form of HCL.
+      if (Array.isArray(value) && value.length > 0 && value.every(isMap) && depth < 8)
+        return value.flatMap((item) => entriesOf(item, `${prefix}${key}.`, depth + 1));
       return [[prefix + key, value instanceof Object ? null : value] as const];
     });
   let root: unknown;
@@ -42,15 +65,15 @@ function parseYaml(path: string, text: string): ReadonlyMap<string, Value> {
 
 function parseProperties(path: string, text: string): ReadonlyMap<string, Value> {
   const values = new Map<string, Value>();
-  let isContinued = false;
-  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
-    const isSkipped: boolean = isContinued || /^\s*([#!]|$)/.test(line);
-    isContinued = line.endsWith('\\') && (isContinued || !isSkipped);
-    if (isSkipped) continue;
-    const [, key, value] = /^\s*(?:export\s+)?([\w.-]+)\s*[=:\s]\s*(.*?)\s*$/.exec(line) ?? [];
+  const lines = text.split(/\r\n?|\n/);
+  for (let index = 0; index < lines.length; index += 1) {
+    let line = lines[index]!;
+    if (/^\s*([#!]|$)/.test(line)) continue;
+    while (line.endsWith('\\') && index + 1 < lines.length) line = line.slice(0, -1) + lines[++index]!.trimStart();
+    const [, key, value] = /^\s*(?:export\s+)?([\w.-]+)(?:\s*[=:]|\s|$)(.*)$/.exec(line) ?? [];
     if (key === undefined) throw new UsageError(`${path}:${index + 1} is not of the form 'key=value'.`);
     const name = key.startsWith('ETCD_') ? key.slice(5).toLowerCase().replaceAll('_', '-') : key;
-    values.set(name, scalarOf(value!));
+    values.set(name, scalarOf(value!.trim()));
   }
   return values;
 }

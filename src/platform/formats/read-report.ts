@@ -92,10 +92,11 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
 
 type ComparedRun = v.InferOutput<typeof comparedReport>['scenarios'][number]['runs'][number];
 
-function reportedRun({ seed, violations, metrics, latency }: ComparedRun): ReportedRun {
+function reportedRun({ seed, hash, violations, metrics, latency }: ComparedRun): ReportedRun {
   const samples = Object.entries(metrics).map(([name, all]) => [name, all.map((s) => s.valueMs ?? s.value ?? null)]);
   return {
     seed,
+    hash,
     violated: violations.filter(({ expected }) => !expected).map(({ property }) => property),
     samples: { ...Object.fromEntries(samples), [LATENCY]: latency?.meanMs === undefined ? [] : [latency.meanMs] },
   };

@@ -215,6 +215,7 @@ export const comparedReport = v.object({
       runs: v.array(
         v.object({
           ...v.pick(runFields, ['seed', 'payloadHash']).entries,
+          hash: v.optional(text),
           violations: v.array(v.object({ property: text, expected: flag })),
           metrics: v.record(text, v.array(v.object({ value: v.nullish(finite), valueMs: v.nullish(finite) }))),
           latency: v.nullish(v.object({ meanMs: v.optional(finite) })),
@@ -249,6 +250,9 @@ export const huntShardReport = v.object({
   stopped: v.nullable(text),
   seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),
   generatedScenarios: count,
+  evidence: v.optional(
+    v.object({ virtualTimeMs: count, operations: v.object({ invoked: count, succeeded: count }), faults: counts }),
+  ),
   failures: v.record(text, count),
   findings: v.array(finding),
   regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),

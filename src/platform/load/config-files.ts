@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import type { Override, ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
-import { presets } from '../../protocols/presets/index.js';
-import { settingAt } from '../../protocols/presets/preset.js';
+import { findPreset, presets } from '../../protocols/presets/index.js';
+import { kindOfKey, type Preset, settingAt } from '../../protocols/presets/preset.js';
 import { type ConfigFile, configFilesOf, mapConfigs, withConfigFile } from '../../scenario/text/config-files.js';
+import { parseExtended } from '../../scenario/text/extends.js';
 import { Problems, positionOf } from '../../scenario/text/problem.js';
-import { type ScalarTree, sourceOf, valueAt } from '../../scenario/text/tree.js';
+import { type MapTree, type ScalarTree, sourceOf, textOf, valueAt } from '../../scenario/text/tree.js';
 import { parseYaml } from '../../scenario/text/yaml.js';
 import { readText } from '../files/text-file.js';
 import { parseConfig } from '../formats/product-config.js';
@@ -17,37 +19,87 @@ import { parseConfig } from '../formats/product-config.js';
  */
 export function withConfigFiles(file: string, text: string): string {
   if (configFilesOf(text).length > 0) return text;
-  return configsNamedIn(file, text).reduce((all, named) => withConfigFile(all, read(file, named)), text);
-}
-
-function configsNamedIn(file: string, text: string): readonly ScalarTree[] {
-  const tree = text.includes('config') ? parseYaml(sourceOf(file, text, null), new Problems()) : null;
-  if (tree?.kind !== 'map') return [];
-  // Ignore `config` if the scenario names a protocol instead of a preset, because that protocol may have its own option
-  // with this name.
-  const protocol = valueAt(tree, 'protocol');
-  const has = (key: string) => protocol?.kind === 'map' && valueAt(protocol, key) !== null;
-  if (!has('preset') && (protocol?.kind === 'scalar' || ['use', 'main', 'run'].some(has))) return [];
+  const tree = text.includes('config') ? treeOf(file, text) : null;
+  if (tree === null || !mayUsePreset(tree)) return text;
   const named: ScalarTree[] = [];
   mapConfigs(tree, (config) => {
     if (config.kind === 'scalar' && typeof config.value === 'string') named.push(config);
     return config;
   });
-  return named;
+  const files = named.map(({ text: path, span }) =>
+    read(file, path, `${file}:${positionOf(span).line}`, presetsOf(tree)),
+  );
+  return files.reduce(withConfigFile, text);
 }
 
-function read(scenario: string, { text: path, span }: ScalarTree): ConfigFile {
+/**
+ * Reads the file that `--set protocol.config=PATH` names, and appends its keys to the scenario's text.
+ *
+ * @throws UsageError if the file is missing or malformed
+ */
+export function withConfigOfFlag(source: ScenarioSource, overrides: readonly Override[]): ScenarioSource {
+  const { file, text } = source;
+  const given = overrides.findLast(({ path }) => path === 'protocol.config')?.value;
+  const value = given === undefined ? null : parseYaml(sourceOf(file, given, null), new Problems());
+  if (value?.kind !== 'scalar' || typeof value.value !== 'string') return source;
+  if (configFilesOf(text).some(({ isOfFlag }) => isOfFlag)) return source;
+  const tree = parseExtended(file, text, new Problems());
+  const preset = overrides.findLast(({ path }) => path === 'protocol.preset')?.value;
+  if (tree === null || (preset === undefined && !mayUsePreset(tree))) return source;
+  const config = read(file, value.text, `--set protocol.config=${given}`, presetsOf(tree, preset));
+  return { file, text: withConfigFile(text, { ...config, isOfFlag: true }) };
+}
+
+function treeOf(file: string, text: string): MapTree | null {
+  const tree = parseYaml(sourceOf(file, text, null), new Problems());
+  return tree?.kind === 'map' ? tree : null;
+}
+
+/** A scenario that names a protocol instead of a preset may use that protocol's own option `config`. */
+function mayUsePreset(tree: MapTree): boolean {
+  const protocol = valueAt(tree, 'protocol');
+  const has = (key: string) => protocol?.kind === 'map' && valueAt(protocol, key) !== null;
+  return has('preset') || !(protocol?.kind === 'scalar' || ['use', 'main', 'run'].some(has));
+}
+
+/** The presets that may read a file. If a base or a variant may choose the preset, every preset is possible. */
+function presetsOf(tree: MapTree, override?: string): readonly Preset[] {
+  const protocol = valueAt(tree, 'protocol');
+  const isFixed = protocol?.kind === 'map' && valueAt(tree, 'variants') === null && valueAt(tree, 'matrix') === null;
+  const preset = findPreset(override ?? (isFixed ? textOf(valueAt(protocol, 'preset')) : null) ?? '');
+  return preset === null ? presets : [preset];
+}
+
+/** @param place where the file is named, for errors */
+function read(scenario: string, path: string, place: string, readers: readonly Preset[]): ConfigFile {
   const file = resolve(dirname(scenario), path.replaceAll('\\', '/'));
   try {
-    const entries = [...parseConfig(path, readText(file))];
+    const values = parseConfig(path, readText(file));
+    requireUsable(path, [...values.keys()], readers);
     const isUsed = (key: string) => presets.some((preset) => settingAt(preset, key) !== null);
-    return { path, values: Object.fromEntries(entries.map(([key, value]) => [key, isUsed(key) ? value : null])) };
+    return { path, values: Object.fromEntries([...values].map(([key, value]) => [key, isUsed(key) ? value : null])) };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const isMissing = !existsSync(file);
     throw new UsageError(
-      `${scenario}:${positionOf(span).line}: cannot use this configuration file. ${error.message}`,
-      isMissing ? 'The path is relative to the scenario file that contains it.' : error.hint,
+      `${place}: cannot use this configuration file. ${error.message}`,
+      existsSync(file) ? error.hint : 'The path is relative to the scenario file that contains it.',
     );
   }
+}
+
+/** Refuses a file that would leave the preset with its defaults, although the product runs with other settings. */
+function requireUsable(path: string, keys: readonly string[], readers: readonly Preset[]): void {
+  const redirected = readers.find(({ redirect }) => redirect !== undefined && keys.includes(redirect));
+  if (redirected !== undefined) {
+    throw new UsageError(
+      `${path} sets '${redirected.redirect}', so ${redirected.name} ignores its other settings.`,
+      "Set 'config' to the file that it names.",
+    );
+  }
+  if (keys.some((key) => readers.some((preset) => kindOfKey(preset, key) !== 'unknown'))) return;
+  const found = keys.length === 0 ? 'is empty' : `has no key that the preset recognises (the first is '${keys[0]}')`;
+  throw new UsageError(
+    `${path} ${found}.`,
+    "Name the product's own configuration file, not a deployment manifest, or write the settings under 'protocol'.",
+  );
 }

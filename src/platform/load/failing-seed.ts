@@ -1,5 +1,5 @@
 import { parseInteger } from '../../jobs/seeds/seeds.js';
-import type { Subject } from '../../jobs/subject.js';
+import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Artifact } from '../formats/artifact.js';
@@ -62,7 +62,12 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
     );
   }
   const { source, changes, seed, strict } = artifact;
-  const subject = onlySubject(await selectScenarios(source, { ...changes, isStored: true }, options), command);
+  const stored: Changes = {
+    ...changes,
+    isStored: true,
+    ...(artifact.hasDefaultFaults ? {} : { withoutDefaultFaults: true }),
+  };
+  const subject = onlySubject(await selectScenarios(source, stored, options), command);
   for (const warning of changedBinaries(artifact.binaries, subject.scenario.protocol)) options.onWarning?.(warning);
   return { subject, seed, strict, artifact };
 }

@@ -16,6 +16,7 @@ import { readText } from '../files/text-file.js';
 import type { Servers } from '../hosts/wasm/servers.js';
 import { PROJECT_FILES } from '../project/names.js';
 import { baseFilesOf, withBases } from './bases.js';
+import { withConfigOfFlag } from './config-files.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
 
 export type { Changes, ScenarioSource };
@@ -107,10 +108,12 @@ function readSource(file: string): ScenarioSource | UsageError {
  */
 export function readSources(
   inputs: readonly (string | ScenarioSource)[],
+  overrides: readonly Override[] = [],
 ): readonly { readonly file: string; readonly source: ScenarioSource | UsageError }[] {
   const read = inputs.map((input) => {
-    if (typeof input === 'string') return { file: input, source: readSource(input) };
-    return { file: input.file, source: caught(() => withBases(input)) };
+    const source = typeof input === 'string' ? readSource(input) : caught(() => withBases(input));
+    const file = typeof input === 'string' ? input : input.file;
+    return { file, source: source instanceof UsageError ? source : caught(() => withConfigOfFlag(source, overrides)) };
   });
   const bases = new Set(read.flatMap(({ source }) => (source instanceof UsageError ? [] : baseFilesOf(source))));
   return read.filter(({ file, source }) => {

@@ -74,7 +74,7 @@ export async function selectScenarios(
   const { files, emptyPaths, mistakes } =
     paths.length > 0 ? findFiles(paths) : { files: [], emptyPaths: [], mistakes: [] };
   const wanted = [...files.filter((file) => !skip?.(file)), ...inline];
-  const read = [...mistakes, ...readSources(wanted).map(({ source }) => source)];
+  const read = [...mistakes, ...readSources(wanted, changes.overrides).map(({ source }) => source)];
   const problems = read.filter((each) => each instanceof UsageError).map(({ text }) => visibleLines(text));
   const sources = read.filter((each): each is ScenarioSource => !(each instanceof UsageError));
   // A Go package must be built before a worker loads it, or the worker would build it too.

@@ -1,6 +1,5 @@
 import { totalmem } from 'node:os';
 import { type Question, twoLeaders } from '../../explorer/exploration.js';
-import { explorationVerdict } from '../../explorer/result.js';
 import type { ExploreEnd, ExploreState } from '../../jobs/explore.js';
 import { parseInteger } from '../../jobs/seeds/seeds.js';
 import type { Subject } from '../../jobs/subject.js';
@@ -9,6 +8,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { type Explored, exploredReport } from '../../report/explored.js';
 import { labelOf } from '../../report/label.js';
 import { plainPainter } from '../../report/painter.js';
+import { explorationVerdict } from '../../runner/verdict.js';
 import { OutputError } from '../files/write-all.js';
 import {
   artifactNames,

@@ -174,6 +174,7 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
         isUnreliable,
         seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
         generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
+        evidence: tally.evidence,
         failures: countByProperty(failures),
         findings,
         regressions: kept.results.map(({ scenario: { file, bug }, verdict: each }, index) => {

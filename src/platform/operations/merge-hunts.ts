@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Finding, HuntResult } from '../../jobs/hunt/result.js';
+import type { Finding, HuntEvidence, HuntResult } from '../../jobs/hunt/result.js';
 import { huntText } from '../../report/hunt.js';
 import { plainPainter } from '../../report/painter.js';
 import type { Diagnostic } from '../../runner/result.js';
@@ -45,6 +45,7 @@ export async function mergeHunts(
       earlier: seeds('earlier'),
     },
     generatedScenarios: sum(({ generatedScenarios }) => generatedScenarios),
+    evidence: totalEvidence(shards.map(({ evidence }) => evidence)),
     failures: Object.fromEntries([...properties].map((each) => [each, sum(({ failures }) => failures[each] ?? 0)])),
     findings: distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
     regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
@@ -52,6 +53,21 @@ export async function mergeHunts(
     unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
   };
   return { ...result, text: `${huntText(result, painter, 80)}\n` };
+}
+
+/** The total is unknown if a shard of an earlier version has no evidence. */
+function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEvidence | undefined {
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  const sum = (of: (part: HuntEvidence) => number) => parts.reduce((total, part) => total + of(part), 0);
+  const verbs = new Set(parts.flatMap(({ faults }) => Object.keys(faults)));
+  return {
+    virtualTimeMs: sum(({ virtualTimeMs }) => virtualTimeMs),
+    operations: {
+      invoked: sum(({ operations }) => operations.invoked),
+      succeeded: sum(({ operations }) => operations.succeeded),
+    },
+    faults: Object.fromEntries([...verbs].map((verb) => [verb, sum(({ faults }) => faults[verb] ?? 0)])),
+  };
 }
 
 function differenceOf(a: HuntShard, b: HuntShard): string | null {

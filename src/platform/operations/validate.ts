@@ -37,7 +37,8 @@ export async function validate(
   const found = paths.length > 0 ? findFiles(paths) : { files: [], emptyPaths: [], mistakes: [], missing: [] };
   const files = found.mistakes.map((error, index) => unreadable(found.missing[index]!, error, options));
   for (const place of found.emptyPaths) options.onWarning?.(`warning: ${nothingIn(place)}`);
-  for (const { file, source } of readSources([...found.files, ...all.filter((each) => typeof each !== 'string')])) {
+  const wanted = [...found.files, ...all.filter((each) => typeof each !== 'string')];
+  for (const { file, source } of readSources(wanted, parseChanges(options).overrides)) {
     if (source instanceof UsageError) files.push(unreadable(file, source, options));
     else if (options.fix && found.files.includes(file)) {
       const { fixed, changes } = await fixFile(source, parseChanges(options));

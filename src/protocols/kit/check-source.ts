@@ -28,6 +28,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   roles: rules.optional(rules.counts),
   countedRole: rules.optional(rules.text),
   singleRoles: rules.optional(rules.names),
+  scalableRoles: rules.optional(rules.names),
   appointingRole: rules.optional(rules.text),
   notFuzzed: rules.optional(rules.names),
   notInGenerator1: rules.optional(rules.names),
@@ -51,9 +52,11 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   liveness: rules.optional(rules.liveness),
   promisesEventually: rules.optional(rules.callable),
   warnings: rules.optional(rules.callable),
+  ineffectiveOptions: rules.optional(rules.callable),
   monitors: rules.optional(rules.monitors),
   survives: rules.optional(rules.names),
   nemesisFaults: rules.optional(rules.names),
+  omitsSurvives: rules.optional(rules.flag),
   survivesToo: rules.optional(rules.callable),
   lies: rules.optional(rules.callables),
   tolerates: rules.optional(rules.callable),
@@ -107,7 +110,8 @@ export function checkSource(source: unknown): void {
   const report: Report = (problem) => problems.push(problem);
   const isRight = checkFields(source, report);
   if (isRight('node')) {
-    if (['roles', 'countedRole', 'singleRoles', 'heldRoles', 'leaderRole'].every(isRight)) checkRoles(source, report);
+    if (['roles', 'countedRole', 'singleRoles', 'scalableRoles', 'heldRoles', 'leaderRole'].every(isRight))
+      checkRoles(source, report);
     if (['receives', 'timers'].every(isRight)) checkHandlers(source, report);
   }
   if (isRight('options')) {
@@ -155,7 +159,7 @@ function nameAsWritten(source: Readonly<Record<string, unknown>>, name: string):
 
 /** Checks that each fixed role has a class and a count, and that `countedRole` is one of them. */
 function checkRoles(source: Readonly<Record<string, unknown>>, report: Report): void {
-  const { node, roles, countedRole, singleRoles, leaderRole, heldRoles } = withAliases(source);
+  const { node, roles, countedRole, singleRoles, scalableRoles, leaderRole, heldRoles } = withAliases(source);
   const fixed = isRecord(roles) ? Object.keys(roles) : [];
   if (!isClass(node)) {
     const classes = Object.keys(node as object);
@@ -173,8 +177,10 @@ function checkRoles(source: Readonly<Record<string, unknown>>, report: Report): 
   if (typeof countedRole === 'string' && !fixed.includes(countedRole)) {
     report(unknownName(`'countedRole' is '${countedRole}', which is not in 'roles'`, countedRole, fixed));
   }
-  for (const role of (singleRoles as readonly string[] | undefined) ?? []) {
-    if (!fixed.includes(role)) report(unknownName(`'singleRoles' has '${role}', which is not in 'roles'`, role, fixed));
+  for (const [field, listed] of Object.entries({ singleRoles, scalableRoles })) {
+    for (const role of (listed as readonly string[] | undefined) ?? []) {
+      if (!fixed.includes(role)) report(unknownName(`'${field}' has '${role}', which is not in 'roles'`, role, fixed));
+    }
   }
   const held = [...fixed, ...((heldRoles as readonly string[] | undefined) ?? ['node'])];
   if (typeof leaderRole === 'string' && !held.includes(leaderRole)) {

@@ -36,9 +36,7 @@ export function defineProtocol<Received extends Message, TimerName extends strin
     marks: {},
     disk: [],
     survives: crashRecovery,
-    // If the definition omits `survives`, a named nemesis such as `default` does not inject the default fault types.
-    // Injecting them would change the runs that stored seeds produce.
-    ...(source.survives === undefined && { nemesisFaults: [] }),
+    ...(source.survives === undefined && { omitsSurvives: true as const }),
     cooperates: [],
     bugs: [],
     replicatedLog: null,

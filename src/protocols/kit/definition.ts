@@ -105,8 +105,12 @@ export interface ProtocolDefinition {
   /** Fixed roles that at most one node may have, because other nodes rely on a single authority. */
   readonly singleRoles?: readonly string[];
   /**
-   * The fixed role that appoints the leader. Default: the first of `singleRoles`. Generated scenarios do not vary the
-   * number of nodes with this role.
+   * Fixed roles, besides the counted role, that work with any number of nodes. `hunt` sometimes starts two or three
+   * nodes with such a role. Every other role keeps the count that `roles` gives it.
+   */
+  readonly scalableRoles?: readonly string[];
+  /**
+   * The fixed role that appoints the leader. Default: the first of `singleRoles`.
    */
   readonly appointingRole?: string;
   /** Names of options, roles, messages and coverage marks that `hunt` leaves out of the scenarios that it generates. */
@@ -190,6 +194,11 @@ export interface ProtocolDefinition {
   readonly promisesEventually?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /** Returns warnings about options that conflict with each other or with the scenario's environment. */
   readonly warnings?: (options: Readonly<Record<string, unknown>>, surroundings: Surroundings) => readonly string[];
+  /** @internal Returns warnings about options that have no effect. `hunt` accepts scenarios with these warnings. */
+  readonly ineffectiveOptions?: (
+    options: Readonly<Record<string, unknown>>,
+    surroundings: Surroundings,
+  ) => readonly string[];
   /** The protocol's custom liveness properties, by name. */
   readonly monitors?: Readonly<Record<string, LivenessProperty>>;
   /**
@@ -199,6 +208,8 @@ export interface ProtocolDefinition {
   readonly survives: readonly string[];
   /** The fault types that `nemesis: default` and `nemesis: hostile` inject. Default: `survives`. */
   readonly nemesisFaults?: readonly string[];
+  /** @internal Set by `defineProtocol` if `survives` has its default value. */
+  readonly omitsSurvives?: true;
   /** Returns additional fault types that the protocol tolerates under these options. */
   readonly survivesToo?: (options: Readonly<Record<string, unknown>>) => readonly string[];
   /**

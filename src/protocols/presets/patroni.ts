@@ -3,6 +3,8 @@ import { definePreset } from './preset.js';
 const DAY = 86_400;
 /** This limit exceeds the number of standbys in any scenario, so every standby receives updates. */
 const ALL_STANDBYS = 1000;
+/** These keys occur in a member's own file, but not in the dynamic configuration that `patronictl show-config` prints. */
+const MEMBER_KEYS = /^(scope|name|namespace|(bootstrap|restapi|etcd3?|consul|zookeeper|kubernetes)\..*)$/;
 
 /**
  * Sources: docs/dynamic_configuration.rst, `_validate_and_adjust_timeouts` and `_ReplicaList` in patroni/patroni. The view service models Patroni's distributed
@@ -46,6 +48,10 @@ export const patroni = definePreset({
     },
     synchronous_node_count: { kind: 'count', default: 1, atLeast: 1, about: 'number of synchronous standbys' },
   },
+  whyIgnored: (key, keys) =>
+    !key.includes('.') && keys.some((other) => MEMBER_KEYS.test(other))
+      ? "in a member's own file, Patroni reads this setting only under 'bootstrap.dcs'"
+      : null,
   options({ ttl, loop_wait, retry_timeout, synchronous_mode, synchronous_mode_strict, synchronous_node_count }) {
     const isQuorum = synchronous_mode === 'quorum';
     const isSynchronous = synchronous_mode === 'on' || synchronous_mode === 'true';

@@ -14,6 +14,12 @@ export interface Preset<Settings extends Fields = Fields> {
   readonly irrelevant: RegExp;
   /** Matches the configuration keys that affect failover or availability but are not modelled. */
   readonly notModelled: RegExp;
+  /** The product's defaults for settings that a configuration file omits, if they differ from those in `settings`. */
+  readonly fileDefaults?: Partial<ValuesOf<Settings>>;
+  /** Returns the reason why the product ignores a setting under this key, in a file with these keys, or null. */
+  whyIgnored?(key: string, keys: readonly string[]): string | null;
+  /** A key that names another configuration file, which the product then reads instead. */
+  readonly redirect?: string;
   /** Some products correct invalid settings instead of rejecting them. Returns the corrected values. */
   adjusted?(settings: ValuesOf<Settings>): Partial<ValuesOf<Settings>>;
   /** Options of the protocol, written as in a scenario file. */
@@ -37,4 +43,11 @@ export function withoutSection({ section }: Preset, key: string): string {
 export function settingAt(preset: Preset, key: string): string | null {
   const name = withoutSection(preset, key);
   return Object.hasOwn(preset.settings, name) ? name : null;
+}
+
+/** Classifies a dotted configuration key. */
+export function kindOfKey(preset: Preset, key: string): 'setting' | 'irrelevant' | 'not modelled' | 'unknown' {
+  if (settingAt(preset, key) !== null) return 'setting';
+  const name = withoutSection(preset, key);
+  return preset.irrelevant.test(name) ? 'irrelevant' : preset.notModelled.test(name) ? 'not modelled' : 'unknown';
 }

@@ -26,6 +26,8 @@ export const zookeeper = definePreset({
       about: 'ticks of silence after which a leader and a follower disconnect',
     },
   },
+  // The sample file sets 2000, but the server's own default is 3000.
+  fileDefaults: { tickTime: 3000 },
   options: ({ tickTime, initLimit, syncLimit }) => ({
     // The leader pings twice per tick.
     tickTime: `${tickTime * 500}us`,

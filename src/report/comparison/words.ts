@@ -20,7 +20,9 @@ export function summaryOf({ scenarios }: Comparison): string {
     ...(regressions === 0 ? [] : [plural(regressions, 'regression')]),
     ...(open === 0 ? [] : [`${open} inconclusive`]),
   ];
-  return `${plural(scenarios.length, 'scenario')} against the baseline: ${parts.join(', ') || 'no regression'}`;
+  const worse = scenarios.flatMap(({ worseSeeds = [] }) => worseSeeds).length;
+  const tail = worse === 0 ? '' : `; ${plural(worse, 'seed')} much worse`;
+  return `${plural(scenarios.length, 'scenario')} against the baseline: ${parts.join(', ') || 'no regression'}${tail}`;
 }
 
 export function legendOf({ confidence, tests }: Comparison): string {

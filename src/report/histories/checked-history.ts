@@ -41,12 +41,6 @@ export function shownEvents(judgements: readonly ConditionVerdict[]): readonly n
   });
 }
 
-/** Returns the combined verdict for all the consistency conditions that were checked. */
-export function verdictOf({ judgements }: Pick<CheckedHistory, 'judgements'>): CheckVerdict {
-  const verdicts = judgements.map(({ verdict }) => verdict);
-  return verdicts.includes('fail') ? 'fail' : verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
-}
-
 /**
  * Replaces event indexes in a message with line numbers. Messages use event indexes if the history has no timestamps.
  */

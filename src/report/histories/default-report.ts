@@ -1,9 +1,10 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
 import type { LinearizabilityViolation, Witness } from '../../checkers/linearizability/index.js';
+import { historyVerdict } from '../../runner/verdict.js';
 import { shortenedApart } from '../../text/shorten.js';
 import type { Painter } from '../painter.js';
 import { hang, left, plural, printable, stack, widest, wrap } from '../terminal/text.js';
-import { type CheckedHistory, verdictOf, withLines } from './checked-history.js';
+import { type CheckedHistory, withLines } from './checked-history.js';
 import { labelOf, shortNames, timeDiagram } from './diagram.js';
 import { drawnOperations } from './diagram-operations.js';
 
@@ -31,7 +32,7 @@ export function historyReport(
   { painter, columns, isOneOfMany }: HistoryReportOptions,
 ): string {
   const { judgements, remarks } = checked;
-  if (isOneOfMany && verdictOf(checked) === 'pass') return `${headline(checked, painter)}\n`;
+  if (isOneOfMany && historyVerdict(checked) === 'pass') return `${headline(checked, painter)}\n`;
   const width = widest(judgements.map(({ condition }) => condition));
   const blocks = judgements.flatMap((judgement) => {
     return [
@@ -56,7 +57,7 @@ function paintOf(verdict: ConditionVerdict['verdict'], painter: Painter): (text:
 
 function headline(checked: CheckedHistory, painter: Painter): string {
   const { file, model, counts } = checked;
-  const verdict = verdictOf(checked);
+  const verdict = historyVerdict(checked);
   const operations = counts.ok + counts.fail + counts.info + counts.open;
   const unknown = counts.info + counts.open;
   const facts = [

@@ -1,7 +1,8 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
+import { historyVerdict } from '../../runner/verdict.js';
 import type { JsonObject, JsonValue } from '../reporters/json-report.js';
 import { headDocument } from '../reporters/json-report.js';
-import { type CheckedHistory, verdictOf, withLines } from './checked-history.js';
+import { type CheckedHistory, withLines } from './checked-history.js';
 import type { Excerpt } from './excerpt.js';
 
 /**
@@ -14,7 +15,7 @@ export function historyDocument(checked: CheckedHistory, version: string): JsonO
   return {
     ...headDocument(version),
     history: { file, format, model, operations: { ok, fail, info, open }, processes, keys, ignored },
-    verdict: verdictOf(checked),
+    verdict: historyVerdict(checked),
     conditions: judgements.map((judgement) => conditionDocument(judgement, checked)),
     remarks: [...remarks],
   };

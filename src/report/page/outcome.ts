@@ -1,5 +1,5 @@
 import type { RunResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import { isVacuousPass } from '../../runner/verdict.js';
+import { shownVerdict } from '../../runner/verdict.js';
 import { reasonsOf } from '../terminal/expectations.js';
 
 /** The verdict that a page shows for one run, and its reasons in decreasing order of severity. */
@@ -9,18 +9,15 @@ export interface Outcome {
 }
 
 export function outcomeOfSeed(checked: ScenarioResult): Outcome {
-  const reasons = reasonsOf(checked);
-  if (!isVacuousPass(checked)) return { verdict: checked.verdict, reasons };
-  return {
-    verdict: 'inconclusive',
-    reasons: ['nothing is checked: this run neither meets nor violates any expectation', ...reasons],
-  };
+  const verdict = shownVerdict(checked);
+  const vacuous =
+    verdict === checked.verdict ? [] : ['nothing is checked: this run neither meets nor violates any expectation'];
+  return { verdict, reasons: [...vacuous, ...reasonsOf(checked)] };
 }
 
 /** As in `replay`, only the safety properties decide the verdict of a schedule. */
-export function outcomeOfSchedule({ verdict, inconclusive }: RunResult, { expectations }: ScenarioResult): Outcome {
-  if (isVacuousPass({ verdict, expectations })) {
-    return { verdict: 'inconclusive', reasons: ['no safety property had anything to check'] };
-  }
-  return { verdict, reasons: inconclusive.map(({ property, why }) => `${property} (${why})`) };
+export function outcomeOfSchedule(run: RunResult, { expectations }: ScenarioResult): Outcome {
+  const verdict = shownVerdict({ verdict: run.verdict, expectations });
+  if (verdict !== run.verdict) return { verdict, reasons: ['no safety property had anything to check'] };
+  return { verdict, reasons: run.inconclusive.map(({ property, why }) => `${property} (${why})`) };
 }

@@ -1,10 +1,10 @@
-import { describeFault } from '../../faults/describe-fault.js';
-import { expectedEffects } from '../../faults/effects.js';
 import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { misleadingMetrics } from '../../metrics/misleading.js';
 import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
+import { idleFaults } from './idle-faults.js';
 import { missingEvidence } from './missing-evidence.js';
+import { seedCount, withCommas } from './wording.js';
 
 type Facts = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
 
@@ -27,8 +27,14 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
     ...circumstances.reported,
     ...missingSeeds(facts, circumstances),
     ...realTime(facts),
-    ...neverFired(facts, circumstances),
-    ...withoutEffect(facts, circumstances),
+    ...idleFaults(
+      facts.scenario,
+      { fired: facts.evidence.fired, neverFired: facts.neverFired },
+      {
+        seeds: facts.seeds.run,
+        isPartial: circumstances.seedsArePartial,
+      },
+    ),
     ...undecided(facts),
     ...facts.evidence.examined.tests.diagnostics(facts.scenario),
     ...withoutEvidence(facts, circumstances),
@@ -55,33 +61,6 @@ function realTime({ scenario: { protocol, options } }: Facts): readonly Diagnost
   if (protocol.keepsRealTime?.(options) !== true) return [];
   const message = 'the nodes run in real time, so running the same seed again may give a different result';
   return [{ code: 'real-time', severity: 'note', message, line: null }];
-}
-
-function neverFired(facts: Facts, { seedsArePartial }: RunConditions): readonly Diagnostic[] {
-  const { scenario, seeds } = facts;
-  // The fault might have fired in seeds that did not run. If only one seed ran, it is possible that no node held the
-  // fault's target role in that seed.
-  const severity = seedsArePartial ? 'note' : seeds.run === 1 ? 'warning' : 'inconclusive';
-  const where = seeds.run === 1 ? 'this seed' : `any of ${seedCount(seeds.run)}`;
-  return facts.neverFired.map((path) => {
-    const entry = [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].find((each) => each.path === path);
-    const fault = entry === undefined ? path : `${path} (${describeFault(entry)})`;
-    return { code: 'never-fired', severity, message: `never fired: ${fault}, in ${where}`, line: null };
-  });
-}
-
-function withoutEffect(
-  { scenario, seeds, evidence }: Facts,
-  { seedsArePartial }: RunConditions,
-): readonly Diagnostic[] {
-  const where = seeds.run === 1 ? 'this seed' : `any of ${seedCount(seeds.run)}`;
-  return scenario.faults.flatMap((entry) => {
-    const fired = evidence.fired.get(entry.path);
-    if (fired === undefined || fired.withoutEffect < fired.episodes) return [];
-    const reason = expectedEffects(entry)?.missing ?? 'it changed nothing';
-    const message = `${entry.path} (${describeFault(entry)}) had no effect in ${where}: ${reason}`;
-    return { code: 'no-effect', severity: seedsArePartial ? 'note' : 'warning', message, line: null };
-  });
 }
 
 function withoutEvidence(
@@ -145,9 +124,11 @@ function misleading({ scenario, evidence: { fired, samples } }: Facts): readonly
 }
 
 function scenarioWarnings({ scenario }: Facts): readonly Diagnostic[] {
-  return (scenario.warnings ?? []).map(({ message, suggestion, flag, file, line, isNote, base }) => ({
+  // A variant may set a fault to 0 on purpose, as the control for the other variants.
+  const isControl = scenario.variant !== null;
+  return (scenario.warnings ?? []).map(({ message, suggestion, flag, file, line, isNote, base, code }) => ({
     code: 'scenario',
-    severity: isNote ? 'note' : 'warning',
+    severity: isNote ? 'note' : code === 'zero-fault' && !isControl ? 'inconclusive' : 'warning',
     message: `${flag === null ? '' : `${flag}: `}${base ? `${file}:${line}: ` : ''}${message}${suggestion === null ? '' : `. ${suggestion}`}`,
     line: flag === null ? (base?.extendsLine ?? line) : null,
   }));
@@ -155,12 +136,4 @@ function scenarioWarnings({ scenario }: Facts): readonly Diagnostic[] {
 
 function protocolWarnings({ evidence }: Facts): readonly Diagnostic[] {
   return (evidence.warnings ?? []).map((message) => ({ code: 'protocol', severity: 'warning', message, line: null }));
-}
-
-function seedCount(seeds: number): string {
-  return seeds === 1 ? '1 seed' : `${withCommas(seeds)} seeds`;
-}
-
-function withCommas(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -5,6 +5,7 @@ import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../resul
 import { scenarioVerdict } from '../verdict.js';
 import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence.js';
+import { silentEntries } from './idle-faults.js';
 
 /**
  * Stores the runs of a sweep for reports that list every run. An implementation may keep them in memory, write them to
@@ -72,7 +73,7 @@ export class Sweep {
     const { runs, verdicts } = evidence;
     const metrics = statisticsByMetric(evidence);
     // If no seed ran, there is nothing to report about faults and expectations.
-    const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence);
+    const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence.fired);
     const isOutOfTime = plan?.limitedBy === 'time-budget';
     const check = isOutOfTime ? checkOutOfTime : plan?.limitedBy === 'seed' ? checkOneSeed : checkExpectations;
     const expectations = runs === 0 ? [] : check({ scenario, evidence, metrics, seedsArePartial });
@@ -118,16 +119,6 @@ export class MemoryStore implements RunStore {
   [Symbol.iterator](): Iterator<RunResult> {
     return this.runs[Symbol.iterator]();
   }
-}
-
-/**
- * Returns the fault entries that never fired in any seed. Nemesis entries fire at random, so they are included only if
- * none of them fired.
- */
-function silentEntries({ faults, nemesis }: Scenario, { fired }: Evidence): readonly string[] {
-  const scripted = faults.map(({ path }) => path).filter((path) => !fired.has(path));
-  const random = nemesis?.entries.map(({ path }) => path) ?? [];
-  return random.some((path) => fired.has(path)) ? scripted : [...scripted, ...random];
 }
 
 function statisticsByMetric({ metrics, samples }: Evidence): Record<string, Statistics> {

@@ -30,7 +30,9 @@ export function readExplore(
   const { problems } = reading;
   const given = readSection(asMap(tree, 'explore', problems), EXPLORE_FIELDS, 'explore', problems);
   const { timers, commands, duplicates, changes, ...counts } = given;
-  const survivesLinks = (protocol?.nemesisFaults ?? protocol?.survives)?.includes(link.verb) === true;
+  // Duplicates multiply the number of states, so they are explored by default only if the definition lists them.
+  const listed = protocol?.nemesisFaults ?? (protocol?.omitsSurvives ? [] : protocol?.survives);
+  const survivesLinks = listed?.includes(link.verb) === true;
   return {
     ...counts,
     ...(protocol === null ? {} : { builtIn: builtInCode(protocol, reading.registry) }),

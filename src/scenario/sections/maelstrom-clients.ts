@@ -30,7 +30,7 @@ export function readMaelstromClients(
   }
   for (const { key, keySpan } of clients.entries) {
     if (Object.hasOwn(CLIENT_FIELDS, key) && !SHARED.includes(key))
-      problems.warning(keySpan, `'${key}' has no effect together with 'maelstrom'`);
+      problems.warning(keySpan, `'${key}' has no effect together with 'maelstrom'`, { code: 'unused-setting' });
   }
   return {
     maelstrom: { ...keys, ratePerSecond: rate, untilUs: forUs, finalUs: forUs + recovery },

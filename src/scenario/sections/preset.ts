@@ -1,9 +1,10 @@
 import type { Field, Fields, ValuesOf } from '../../options/fields.js';
+import { nearest } from '../../options/nearest.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
-import { type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
+import { kindOfKey, type Preset, settingAt, withoutSection } from '../../protocols/presets/preset.js';
 import { findProtocol } from '../registry.js';
 import { flattened } from '../text/config-files.js';
-import type { Problems } from '../text/problem.js';
+import { didYouMean, type Problems } from '../text/problem.js';
 import { checkKeys, listed, readSection, unknownName } from '../text/section.js';
 import { described, isNothing, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
@@ -28,11 +29,12 @@ export function readPreset(tree: MapTree, name: Tree, { problems, registry }: Re
   const isOption = ({ key }: MapEntry) => !Object.hasOwn(preset.settings, key) && Object.hasOwn(protocol.options, key);
   const isOwn = ({ key }: MapEntry) => ['use', 'preset', 'config'].includes(key);
   const written = flattened({ ...tree, entries: tree.entries.filter((entry) => !isOwn(entry) && !isOption(entry)) });
-  const isKnown = ({ key }: MapEntry) => kindOf(preset, key) !== 'unknown';
+  const isKnown = ({ key }: MapEntry) => kindOfKey(preset, key) !== 'unknown';
   const names = [...new Set(['config', ...Object.keys(preset.settings), ...Object.keys(protocol.options)])];
   checkKeys({ ...tree, entries: written.filter((entry) => !isKnown(entry)) }, names, what, problems);
   // A setting in the scenario overrides the one in the configuration file.
-  const given = [...configOf(tree, problems), ...written.filter(isKnown)];
+  const config = configOf(tree, problems);
+  const given = [...(config === null ? [] : asProductApplies(preset, config, problems)), ...written.filter(isKnown)];
   noteIgnored(preset, given, problems);
 
   const errors = problems.errors.length;
@@ -50,24 +52,48 @@ export function readPreset(tree: MapTree, name: Tree, { problems, registry }: Re
   return { protocol, options: readSection(overrides, Object.fromEntries(fields), what, problems), preset: preset.name };
 }
 
-function kindOf(preset: Preset, key: string): 'setting' | 'irrelevant' | 'not modelled' | 'unknown' {
-  if (settingAt(preset, key) !== null) return 'setting';
-  const name = withoutSection(preset, key);
-  return preset.irrelevant.test(name) ? 'irrelevant' : preset.notModelled.test(name) ? 'not modelled' : 'unknown';
-}
-
-/** The keys of `config`. The loader has already replaced a path with the keys of its file. */
-function configOf(protocol: MapTree, problems: Problems): readonly MapEntry[] {
+/** The keys of `config`, or null if there is none. The loader has already replaced a path with the keys of its file. */
+function configOf(protocol: MapTree, problems: Problems): MapTree | null {
   const config = valueAt(protocol, 'config');
-  if (config === null || isNothing(config)) return [];
+  if (config === null || isNothing(config)) return null;
   if (config.kind === 'map') {
     if (config.entries.length === 0) problems.warning(config.span, 'the configuration is empty, so the defaults apply');
-    return flattened(config);
+    return { ...config, entries: flattened(config) };
   }
   problems.error(config.span, `the configuration file ${described(config)} was not loaded`, {
-    expected: "one path, written under 'protocol' or in a variant of a scenario file",
+    expected: "one path, written under 'protocol', in a variant or in --set",
   });
-  return [];
+  return null;
+}
+
+/** Returns the entries of a configuration that the product applies, after the product's own defaults. */
+function asProductApplies(preset: Preset, { entries, span }: MapTree, problems: Problems): readonly MapEntry[] {
+  const keys = entries.map(({ key }) => key);
+  const applied = entries.filter(({ key, keySpan }) => {
+    const kind = kindOfKey(preset, key);
+    if (kind === 'unknown') {
+      const meant = didYouMean(nearest(withoutSection(preset, key).replace(/^.*\./, ''), Object.keys(preset.settings)));
+      problems.warning(keySpan, `preset ${preset.name} does not recognise the key '${key}', and ignores it`, {
+        suggestion:
+          meant ?? 'Check its spelling and its section. If it does not affect failover, use a copy without it.',
+      });
+    }
+    const why = kind === 'setting' ? (preset.whyIgnored?.(key, keys) ?? null) : null;
+    if (why !== null)
+      problems.warning(keySpan, `'${key}' is ignored: ${why}`, { suggestion: 'Move it, or remove it.' });
+    return kind !== 'unknown' && why === null;
+  });
+  const defaults = Object.entries(preset.fileDefaults ?? {}).map(([key, value]): MapEntry => {
+    return {
+      key,
+      keySpan: span,
+      value: { kind: 'scalar', value: value as number, text: String(value), span, size: 1 },
+    };
+  });
+  return [
+    ...defaults,
+    ...applied.filter(({ key, value }) => kindOfKey(preset, key) !== 'setting' || !isNothing(value)),
+  ];
 }
 
 /**
@@ -75,12 +101,11 @@ function configOf(protocol: MapTree, problems: Problems): readonly MapEntry[] {
  * the model are listed by name. If many keys are irrelevant to failover, they are counted instead of listed.
  */
 function noteIgnored(preset: Preset, entries: readonly MapEntry[], problems: Problems): void {
-  const ignored = entries.filter(({ key }) => kindOf(preset, key) !== 'setting');
-  const keysOf = (kind: string) => ignored.filter(({ key }) => kindOf(preset, key) === kind).map(({ key }) => key);
+  const ignored = entries.filter(({ key }) => kindOfKey(preset, key) !== 'setting');
+  const keysOf = (kind: string) => ignored.filter(({ key }) => kindOfKey(preset, key) === kind).map(({ key }) => key);
   const irrelevant = keysOf('irrelevant');
   const parts = [
     ['not modelled', keysOf('not modelled').join(', ')],
-    ['not recognised', keysOf('unknown').join(', ')],
     ['irrelevant to failover', irrelevant.length > 3 ? `${irrelevant.length} other keys` : irrelevant.join(', ')],
   ].filter(([, keys]) => keys !== '');
   if (parts.length === 0) return;
@@ -114,11 +139,15 @@ function settingsOf(preset: Preset, given: MapTree, problems: Problems): ValuesO
   return { ...read, ...Object.fromEntries(changes) } as ValuesOf<Fields>;
 }
 
-/** Patroni reads YAML 1.1, in which `yes`, `no`, `on` and `off` are flags. Templates often quote numbers. */
+/**
+ * Accepts the products' own spellings: flags as in YAML 1.1 (Patroni) and Go (etcd), choices in any case, and quoted
+ * numbers, which templates often produce.
+ */
 function asProductReads(tree: Tree, { kind }: Field): Tree {
   if (tree.kind !== 'scalar') return tree;
   if (kind === 'count') return /^\d{1,15}$/.test(tree.text) ? { ...tree, value: Number(tree.text) } : tree;
-  if (!/^(yes|no|on|off|true|false)$/i.test(tree.text)) return tree;
-  const value = /^(yes|on|true)$/i.test(tree.text);
+  const text = tree.text.toLowerCase();
+  if (!/^(yes|no|on|off|t(rue)?|f(alse)?|1|0)$/.test(text)) return { ...tree, value: text, text };
+  const value = /^(yes|on|t|1)/.test(text);
   return { ...tree, value, text: String(value) };
 }

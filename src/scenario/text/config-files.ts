@@ -1,4 +1,4 @@
-import type { MapTree, Span, Tree } from './tree.js';
+import { type MapTree, type Span, type Tree, textOf } from './tree.js';
 
 // `protocol: { preset: etcd, config: ./etcd.conf.yml }` names a product's own configuration file. The loader appends the
 // file's keys to the scenario's text as a comment, so that workers, artifacts and pages need no other file.
@@ -8,6 +8,8 @@ export interface ConfigFile {
   /** The path as the scenario gives it. */
   readonly path: string;
   readonly values: Readonly<Record<string, string | number | boolean | null>>;
+  /** Set if `--set protocol.config` names the file. */
+  readonly isOfFlag?: true;
 }
 
 const MARKER = '# splitbrain: configuration file ';
@@ -44,9 +46,15 @@ export function withConfigsInline(root: MapTree): MapTree {
   const files = configFilesOf(root.span.source.text);
   if (files.length === 0) return root;
   return mapConfigs(root, (config) => {
-    const file = files.find(({ path }) => config.kind === 'scalar' && path === config.text);
+    const file = files.find(({ path, isOfFlag }) => !isOfFlag && config.kind === 'scalar' && path === config.text);
     return file === undefined ? config : treeOf(file, config.span);
   });
+}
+
+/** Replaces the value of `--set protocol.config` with the keys of its file, which is embedded in the scenario's text. */
+export function configOfFlag(value: Tree, text: string): Tree {
+  const file = configFilesOf(text).find(({ path, isOfFlag }) => isOfFlag && path === textOf(value));
+  return file === undefined ? value : treeOf(file, value.span);
 }
 
 function treeOf({ values }: ConfigFile, span: Span): MapTree {

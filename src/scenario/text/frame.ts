@@ -23,7 +23,7 @@ export function formatProblem(problem: Problem, text: string, { colour }: { colo
   const paint = colour ?? PLAIN;
   const tint = problem.severity === 'error' ? paint.red : paint.yellow;
   const place = problem.flag ?? `${problem.file}:${problem.line}:${problem.column}`;
-  const kind = problem.severity === 'warning' ? 'warning: ' : '';
+  const kind = problem.severity === 'error' ? '' : problem.isNote ? 'note: ' : 'warning: ';
   const heading = `${paint.bold(printable(place))}  ${tint(kind + printable(sentences(problem)))}`;
   if (problem.flag !== null) return heading;
   const { line, pointer } = excerpt(lineOf(text, problem.line + (problem.base?.linesBefore ?? 0)), problem);

@@ -1,6 +1,12 @@
 import { type Edit, type Fix, replacing, suggestionOf } from '../fixes/fix.js';
 import type { BasePosition, Span } from './tree.js';
 
+/**
+ * The kinds of warning that code acts on. `unused-setting` is a setting that other settings make irrelevant, and
+ * `zero-fault` is a fault whose size or duration is 0.
+ */
+export type WarningCode = 'unused-setting' | 'zero-fault';
+
 /** An error or warning in a scenario, with its position and a suggested fix. */
 export interface Problem {
   readonly severity: 'error' | 'warning';
@@ -23,6 +29,7 @@ export interface Problem {
    * warnings.
    */
   readonly isNote?: true;
+  readonly code?: WarningCode;
   /** Set if `file` is a file that the scenario extends. */
   readonly base?: BasePosition;
   /** The edits that `validate --fix` makes. They are set only if exactly one correction works. */
@@ -55,6 +62,7 @@ export interface Advice {
   readonly choices?: string | null;
   readonly isNote?: true;
   readonly isSyntax?: true;
+  readonly code?: WarningCode;
 }
 
 /** Collects the problems of one file and removes duplicates. */
@@ -107,6 +115,7 @@ export class Problems {
       ...(advice.isSyntax && { isSyntax: true }),
       flag: source.flag,
       ...(advice.isNote && { isNote: true }),
+      ...(advice.code && { code: advice.code }),
       ...(source.base && { base: source.base }),
     };
     this.keep(problem);

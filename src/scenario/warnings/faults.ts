@@ -16,7 +16,8 @@ export function warnAboutFaults(scenario: Scenario, verbs: readonly VerbPart[], 
   for (const [index, entry] of scenario.faults.entries()) {
     const { verbEntry } = verbs[index]!;
     const zero = zeroField(entry);
-    if (zero !== null) problems.warning(verbEntry.keySpan, `this fault has no effect, because '${zero}' is 0`);
+    if (zero !== null)
+      problems.warning(verbEntry.keySpan, `this fault has no effect, because '${zero}' is 0`, { code: 'zero-fault' });
     warnAboutCutShort(entry, verbEntry, scenario, problems);
     warnAboutRollout(entry, verbEntry, scenario, problems);
     warnAboutLinkEnds(entry, verbEntry, problems);

@@ -37,6 +37,7 @@ export function warnAboutShadowedRules(
     const first = rules.findIndex((other) => includes(other.rule.from, rule.from) && includes(other.rule.to, rule.to));
     if (first === index) continue;
     problems.warning(span, `this rule has no effect, because links[${first}] matches all of its links first`, {
+      code: 'unused-setting',
       suggestion: 'Put the more specific rule first.',
     });
   }

@@ -14,7 +14,9 @@ export function warnAboutUnusedOptions(
     for (const [other, values] of Object.entries(protocol.options[key]?.onlyWith ?? {})) {
       if (values.includes(options[other] as string | boolean)) continue;
       const needed = values.map((value) => `'${other}: ${value}'`).join(' or ');
-      problems.warning(keySpan, `'${key}' has no effect here: it applies only with ${needed}`);
+      problems.warning(keySpan, `'${key}' has no effect here: it applies only with ${needed}`, {
+        code: 'unused-setting',
+      });
     }
   }
 }

@@ -2,6 +2,7 @@
 export const commitSites = {
   roles: { coordinator: 1, participant: 3 },
   countedRole: 'participant',
+  scalableRoles: ['coordinator'],
   nodes: 3,
   heldRoles: ['coordinator', 'participant'],
   leaderRole: 'coordinator',

@@ -22,14 +22,16 @@ import { type TwoPhaseOptions, twoPhaseOptions } from './options.js';
 import { TwoPhaseParticipant } from './participant.js';
 
 /** Warns about option values that are valid but probably unintended. */
+function ineffectiveOptions({ initiator, onePhase }: Readonly<Record<string, unknown>>): readonly string[] {
+  if (!onePhase || initiator !== 'participant') return [];
+  return [
+    "'onePhase' has no effect with 'initiator: participant', because the initiating participant votes without receiving Prepare",
+  ];
+}
+
 function warningsFor(options: Readonly<Record<string, unknown>>, { latency }: Surroundings): readonly string[] {
-  const { initiator, onePhase, decisionTimeout } = options as Omit<TwoPhaseOptions, 'model'>;
+  const { decisionTimeout } = options as Omit<TwoPhaseOptions, 'model'>;
   const warnings: string[] = [];
-  if (onePhase && initiator === 'participant') {
-    warnings.push(
-      "'onePhase' has no effect with 'initiator: participant', because the initiating participant votes without receiving Prepare",
-    );
-  }
   if (decisionTimeout < 2 * latency.minUs) {
     warnings.push(
       "'decisionTimeout' is shorter than the fastest round trip on this network, so messages will be resent before a reply can arrive",
@@ -54,6 +56,7 @@ export const twoPhaseCommit = defineBuiltInProtocol<
   ...commitSites,
   options: twoPhaseOptions,
   warnings: warningsFor,
+  ineffectiveOptions,
   receives: {
     Execute: true,
     Executed: true,

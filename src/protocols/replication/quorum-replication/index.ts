@@ -48,15 +48,17 @@ function promisedInTime(options: Readonly<Record<string, unknown>>): readonly st
   return read + write > replicas && !writeBack ? [progress.name, repaired.name] : [progress.name];
 }
 
-function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
-  const { replicas, read, write, sloppy } = options as QuorumOptions;
+function ineffectiveOptions(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  const { replicas, sloppy } = options as QuorumOptions;
+  if (!sloppy || nodes === null || nodes > replicas) return [];
+  return ["'sloppy' has no effect if every node is a replica, because there are no fallback nodes"];
+}
+
+function warningsFor(options: Readonly<Record<string, unknown>>): readonly string[] {
+  const { replicas, read, write } = options as QuorumOptions;
   const cases: readonly (readonly [boolean, string])[] = [
     [read + write <= replicas, "'read' + 'write' is not greater than 'replicas', so a read may miss the latest write"],
     [Math.max(read, write) > replicas, "'read' or 'write' exceeds 'replicas', so operations wait for all replicas"],
-    [
-      sloppy && nodes !== null && nodes <= replicas,
-      "'sloppy' has no effect if every node is a replica, because there are no fallback nodes",
-    ],
   ];
   return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
 }
@@ -99,6 +101,7 @@ export const quorumReplication = defineBuiltInProtocol<QuorumMessage | Request, 
   liveness: [progress, handedOver, repaired],
   promisesEventually: promisedInTime,
   warnings: warningsFor,
+  ineffectiveOptions,
   losses: (world) => new AcknowledgedWrites(world),
   survives: crashRecovery,
   picture: quorumPicture,

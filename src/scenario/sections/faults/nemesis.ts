@@ -37,7 +37,7 @@ export function readNemesis(tree: Tree | null, context: EntryContext): ReadNemes
   const { problems } = context;
   if (tree === null || isNone(tree)) return { plan: null, verbs: [] };
   const mix = readMix(tree, context);
-  if (mix !== null) return readEntries(mix.entries, mix.swarm, context);
+  if (mix !== null) return readEntries(mix.entries, mix.swarm, context, mix.name);
   if (tree.kind === 'scalar') {
     const expected = `${Object.keys(mixes).join(', ')}, a list of random faults, or { swarm: true, faults: [ … ] }`;
     problems.error(tree.span, `${described(tree)} is not a valid nemesis`, { expected });
@@ -63,7 +63,7 @@ function readRandomFaults(tree: MapTree, swarm: boolean, context: EntryContext):
       expected: `a list of random faults, or ${Object.keys(mixes).join(' or ')}`,
     });
   const mix = faults === null ? null : readMix(faults, context);
-  if (mix !== null) return readEntries(mix.entries, swarm, context);
+  if (mix !== null) return readEntries(mix.entries, swarm, context, mix.name);
   return readEntries(asList(faults, 'faults', problems), swarm, context);
 }
 
@@ -84,16 +84,16 @@ function readWorseNetwork(entry: MapEntry, context: EntryContext): { network: Wo
 function readMix(
   tree: Tree,
   { cast, problems, registry }: EntryContext,
-): { readonly swarm: boolean; readonly entries: readonly Tree[] } | null {
+): { readonly name: string; readonly swarm: boolean; readonly entries: readonly Tree[] } | null {
   const mix = tree.kind === 'scalar' ? mixNamed(tree.text) : undefined;
   if (mix === undefined) return null;
   const { span } = tree;
   const entries = cast === null ? [] : mix.entries(cast.protocol, registry.faults);
   const trees = entries.map((entry) => parseYaml(sourceOf(span.source.file, entry, span.source.flag), problems));
-  return { swarm: mix.swarm, entries: trees.flatMap((each) => each ?? []) };
+  return { name: textOf(tree)!, swarm: mix.swarm, entries: trees.flatMap((each) => each ?? []) };
 }
 
-function readEntries(items: readonly Tree[], swarm: boolean, context: EntryContext): ReadNemesis {
+function readEntries(items: readonly Tree[], swarm: boolean, context: EntryContext, mix?: string): ReadNemesis {
   const read = items.flatMap((item, index) => {
     if (isNone(item)) return [];
     const map = asMap(item, 'nemesis', context.problems, 'an entry such as { crash: any, every: 3s, for: 1s }');
@@ -101,7 +101,7 @@ function readEntries(items: readonly Tree[], swarm: boolean, context: EntryConte
     return entry === null ? [] : [entry];
   });
   return {
-    plan: { swarm, entries: read.map(({ entry }) => entry), network: null },
+    plan: { swarm, entries: read.map(({ entry }) => entry), network: null, ...(mix !== undefined && { mix }) },
     verbs: read.map(({ verb }) => verb),
   };
 }
