@@ -72,11 +72,21 @@ export async function gradeFolder(folder: string, name: string, plan: GradingPla
     const scenarios: ScenarioGrade[] = [];
     for (const [scenario, maxPoints] of Object.entries(worth)) {
       const outcome: ScenarioOutcome = outcomes.get(scenario) ?? { reason: error, isSkipped: true };
-      const { reason, seed = null, text = '', isSkipped = false } = outcome;
+      const { reason, seed = null, text = '', isSkipped = false, skippedSearches } = outcome;
       if (outcome.isUnloadable) error ??= reason;
       const links = await writeFeedback(outcome, { stage, scenario, runnable, output }, plan);
       const points = reason === null ? maxPoints : 0;
-      scenarios.push({ name: scenario, points, maxPoints, reason, seed, skipped: isSkipped, text, ...links });
+      scenarios.push({
+        name: scenario,
+        points,
+        maxPoints,
+        reason,
+        seed,
+        skipped: isSkipped,
+        text,
+        ...links,
+        ...(skippedSearches && { skippedSearches }),
+      });
     }
     stages.push({ name: stage, ...total(scenarios), scenarios });
   }

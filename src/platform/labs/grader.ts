@@ -35,9 +35,12 @@ async function gradeScenario(submission: Submission, request: GraderRequest): Pr
   }
   resetResponseTimeout();
   for (const trial of trials) if (!(await runSeeds({ submission, trial, send }, seeds))) return;
+  const skipped = new Map<string, string>();
+  const onSkip = (search: string, reason: string) => void skipped.set(search, reason);
   for (const trial of trials)
-    if (!(await searchSystematically({ submission, trial, send }, request, trials.length))) return;
-  await send({ kind: 'outcome', outcome: { reason: null } });
+    if (!(await searchSystematically({ submission, trial, send }, request, trials.length, onSkip))) return;
+  const skippedSearches = [...skipped].map(([search, reason]) => ({ search, reason }));
+  await send({ kind: 'outcome', outcome: { reason: null, ...(skipped.size > 0 && { skippedSearches }) } });
 }
 
 /** Resolves once the message has been sent, so that the message is not lost if the next handler hangs. */

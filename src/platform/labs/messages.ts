@@ -1,3 +1,4 @@
+import type { ScenarioGrade } from '../../report/grades/grades.js';
 import type { Order } from '../../report/page/opening.js';
 import type { Artifact } from '../formats/artifact.js';
 import type { Lab } from './lab.js';
@@ -26,6 +27,7 @@ export interface ScenarioOutcome {
   readonly isUnloadable?: true;
   /** True if the scenario was not run, because of an earlier failure. */
   readonly isSkipped?: true;
+  readonly skippedSearches?: NonNullable<ScenarioGrade['skippedSearches']>;
   readonly seed?: number;
   /** The counterexample. */
   readonly text?: string;

@@ -24,33 +24,42 @@ const LEAST_PER_TURN = 500;
 /** The fraction of the `reorder` steps that go to the exhaustive search, in which each new state is a step. */
 const EXHAUSTIVE_SHARE = 0.02;
 
+const NO_SNAPSHOTS = 'the state of a program cannot be saved and restored';
+
 /**
  * Searches orders of events for a fixed number of steps: the shortest deviations exhaustively, and then random walks. If
  * it finds a counterexample, sends the outcome and returns false. A counterexample costs points only if the kernel
  * reproduces it on isolated nodes with accurate clocks.
  *
  * @param variants the number of trials that share the steps
+ * @param onSkip called for each search that could not finish, with the reason
  */
 export async function searchSystematically(
   grading: Grading,
   request: GraderRequest,
   variants: number,
+  onSkip: (search: Sampling['walk'], reason: string) => void,
 ): Promise<boolean> {
   const { submission, trial } = grading;
   const { ordinary, graded } = trial;
-  // Skip the search for programs, whose state cannot be saved and restored.
-  if (graded === ordinary) return true;
   const { scenario } = ordinary;
   const {
     seeds: seed = '',
     search: { reorder = 0, partition = 0 },
   } = request;
+  if (graded === ordinary) {
+    if (reorder > 0) onSkip('reorder', NO_SNAPSHOTS);
+    if (partition > 0) onSkip('partition', NO_SNAPSHOTS);
+    return true;
+  }
   const fails = (schedule: Schedule) => schedule.clocks === 'true' && failureOf(graded.scenario, schedule) !== null;
   // The searches use the ordinary scenario instead of the isolated one, because snapshots compare classes by identity.
-  const search = (turns: Interruptible<Schedule | null>) => submission.asOrdinary(() => finished(turns, grading));
+  const search = (kind: Sampling['walk'], turns: Interruptible<Schedule | null>) =>
+    submission.asOrdinary(() => finished(turns, grading, (reason) => onSkip(kind, reason)));
   const walk = (kind: Sampling['walk'], steps: number) =>
-    search(sampleSchedules(scenario, { walk: kind, seed, steps: steps / variants }, fails));
-  let schedule = reorder === 0 ? null : await search(explore(scenario, (EXHAUSTIVE_SHARE * reorder) / variants));
+    search(kind, sampleSchedules(scenario, { walk: kind, seed, steps: steps / variants }, fails));
+  let schedule =
+    reorder === 0 ? null : await search('reorder', explore(scenario, (EXHAUSTIVE_SHARE * reorder) / variants));
   if (schedule === null || !fails(schedule) || !fails(withDistinctDraws(schedule, scenario)))
     schedule = (await walk('reorder', (1 - EXHAUSTIVE_SHARE) * reorder)) ?? (await walk('partition', partition));
   const confirmed = schedule && failureOf(graded.scenario, schedule);
@@ -80,15 +89,20 @@ async function sendCounterexample(
   await send({ kind: 'outcome', outcome: { reason: reasonOf(violation), text, order, artifact } });
 }
 
-/** Returns null if the explorer cannot handle the submission, for example because its messages contain timestamps. */
-async function finished(turns: Interruptible<Schedule | null>, { send }: Grading): Promise<Schedule | null> {
+/** Reports an error and returns null if the explorer cannot handle the submission, for example because it calls `work()`. */
+async function finished(
+  turns: Interruptible<Schedule | null>,
+  { send }: Grading,
+  onError: (reason: string) => void,
+): Promise<Schedule | null> {
   try {
     for (;;) {
       await send({ kind: 'running' });
       const turn = turns.next();
       if (turn.done) return turn.value;
     }
-  } catch {
+  } catch (error) {
+    onError(error instanceof Error ? error.message : String(error));
     return null;
   }
 }

@@ -44,7 +44,10 @@ function submissionText({ error, stages, points, maxPoints }: SubmissionGrade, p
     scenarios.map((each) => markOf(each, painter)).join('  '),
   ]);
   const table = tableLines([...rows, ['total', `${points}/${maxPoints}`, '']], { gap: 2, align: ['left', 'right'] });
-  return `${stack([...(failures.length > 0 || error === null ? failures : [[visibleLines(error)]]), table]).trimEnd()}\n`;
+  const skips = stages.flatMap(({ scenarios }) =>
+    scenarios.flatMap((each) => skipsOf(each).map((skip) => printable(`◌ ${each.name}: ${skip}`))),
+  );
+  return `${stack([...(failures.length > 0 || error === null ? failures : [[visibleLines(error)]]), skips, table]).trimEnd()}\n`;
 }
 
 function markOf({ name, reason, skipped }: ScenarioGrade, painter: Painter): string {
@@ -52,12 +55,18 @@ function markOf({ name, reason, skipped }: ScenarioGrade, painter: Painter): str
   return reason === null ? painter.good(`✔ ${name}`) : painter.bad(`✖ ${name}`);
 }
 
-function feedback({ reason, text, reproduce, page }: ScenarioGrade, place: 'here' | 'inLab' = 'here'): string {
+function skipsOf({ skippedSearches = [] }: ScenarioGrade): readonly string[] {
+  return skippedSearches.map(({ search, reason }) => `the ${search} search was skipped, because ${reason}`);
+}
+
+function feedback(grade: ScenarioGrade, place: 'here' | 'inLab' = 'here'): string {
+  const { reason, text, reproduce, page } = grade;
+  if (reason === null) return skipsOf(grade).join('\n');
   const links = [
     ...(reproduce === null ? [] : [`Reproduce: ${reproduce[place]}`]),
     ...(page === null || place === 'inLab' ? [] : [`Watch:     ${page}`]),
   ];
-  return [...(text === '' ? [reason ?? ''] : [text.trimEnd(), '']), ...links].join('\n').trimEnd();
+  return [...(text === '' ? [reason] : [text.trimEnd(), '']), ...links].join('\n').trimEnd();
 }
 
 /** Builds the table of grades for the class. A cell is empty if the stage is omitted for the submission's language. */

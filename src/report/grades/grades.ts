@@ -15,6 +15,8 @@ export interface ScenarioGrade extends Points {
   readonly seed: number | null;
   /** True if the scenario was not run, because of an earlier failure in its stage. */
   readonly skipped: boolean;
+  /** The searches that could not run or finish, such as `reorder`. They cost no points. Absent if there are none. */
+  readonly skippedSearches?: readonly { readonly search: string; readonly reason: string }[];
   /** The counterexample, or an empty string. */
   readonly text: string;
   /**

@@ -155,6 +155,14 @@ describe('grade', () => {
     expect(submission!.stages[0]!.scenarios.map(({ points }) => points)).toEqual([0, 10]);
   });
 
+  it('says which searches were skipped, and why', async () => {
+    const folder = solution('raft', [['onStart() {', "onIdleDone() {}\nonStart() { this.work('Idle', 10);"]]);
+    const lab = teachersLab('{ a: { election-quiet: 1 } }\nsearch: { election-quiet: { reorder: 2000 } }');
+    const report = await grade(folder, { lab, seeds: 1 });
+    expect(report.submissions[0]!.points).toBe(1);
+    expect(gradeFormats['default']!(report, plainPainter)).toMatch(/reorder search was skipped, because .*work\(\)/);
+  });
+
   it('stops a submission that hangs', async () => {
     const folder = solution('raft', [['onStart() {', 'onStart() { for (;;);']]);
     const report = await grade(folder, { lab: teachersLab(), timeout: '2s' });
