@@ -9,6 +9,7 @@ import { firstReason } from '../../report/reporters/csv.js';
 import { stack, wrap } from '../../report/terminal/text.js';
 import type { RunViolation, ScenarioResult } from '../../runner/result.js';
 import type { SeedRun } from '../../runner/run.js';
+import { scenarioVerdict } from '../../runner/verdict.js';
 import { displayName } from '../../text/names.js';
 import { recordingOf } from '../formats/recording.js';
 import { pageOrder } from '../load/page-request.js';
@@ -53,7 +54,9 @@ export async function runSeeds(grading: Grading, given: string | undefined): Pro
   }
   collector.end();
   const result = collector.results[0]!;
-  if (result.verdict === 'pass') return true;
+  // A student cannot change the lab's faults, so a fault that has no effect on their design costs no points.
+  const diagnostics = result.diagnostics.filter(({ code }) => code !== 'no-effect');
+  if (scenarioVerdict({ ...result, diagnostics }) === 'pass') return true;
   const failure = result.evidence.firstFailure;
   const reason = failure === null ? (firstReason(result) ?? result.verdict) : reasonOf(failure.violation);
   // Send the outcome first, so that the grade does not depend on the reruns that produce the feedback.

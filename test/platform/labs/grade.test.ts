@@ -156,7 +156,7 @@ describe('grade', () => {
   });
 
   it('says which searches were skipped, and why', async () => {
-    const folder = solution('raft', [['onStart() {', "onIdleDone() {}\nonStart() { this.work('Idle', 10);"]]);
+    const folder = solution('raft', [['onStart() {', "onIdleTimeout() {}\nonStart() { this.work('Idle', 10);"]]);
     const lab = teachersLab('{ a: { election-quiet: 1 } }\nsearch: { election-quiet: { reorder: 2000 } }');
     const report = await grade(folder, { lab, seeds: 1 });
     expect(report.submissions[0]!.points).toBe(1);
