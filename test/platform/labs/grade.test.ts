@@ -157,7 +157,7 @@ describe('grade', () => {
 
   it('says which searches were skipped, and why', async () => {
     const folder = solution('raft', [['onStart() {', "onIdleTimeout() {}\nonStart() { this.work('Idle', 10);"]]);
-    const lab = teachersLab('{ a: { election-quiet: 1 } }\nsearch: { election-quiet: { reorder: 2000 } }');
+    const lab = teachersLab('{ a: { election-isolation: 1 } }\nsearch: { election-isolation: { reorder: 2000 } }');
     const report = await grade(folder, { lab, seeds: 1 });
     expect(report.submissions[0]!.points).toBe(1);
     expect(gradeFormats['default']!(report, plainPainter)).toMatch(/reorder search was skipped, because .*work\(\)/);
