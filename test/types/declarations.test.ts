@@ -28,9 +28,6 @@ const ACCEPTED: Readonly<Record<string, RegExp>> = {
   '0.1.0.json': /^splitbrain\/ProtocolDefinition \.monitors \[\]/,
   // Calls of these members are untyped: see `AddedMembers`.
   '0.2.0.json': /^splitbrain\/Host \.(sign|signedBy) /,
-  // Only splitbrain's own Node.js host and diagnostics used these members. The changelog lists their removal.
-  '0.4.0.json':
-    /^splitbrain\/(Host: finishesLoading\? |ScenarioResult \.evidence \.examined(: | \.)unfinishedScripts )/,
 };
 
 /** `Outages` is exported only as a type, so no program can call its constructor. */

@@ -14,6 +14,7 @@ export class ExaminedTotals {
   readonly idle = new Map<string, SeedTally & { readonly why: string }>();
   readonly tests = new TestTotals();
   private readonly checks = new Map<string, { readonly counts: Record<string, number>; runs: number }>();
+  private readonly scripts = new Map<string, SeedTally>();
   private readonly invoked: Record<string, number> = {};
   private readonly succeeded: Record<string, number> = {};
   private readonly model: Model | undefined;
@@ -27,6 +28,9 @@ export class ExaminedTotals {
     const { seed, examined = {}, idle = [], invoked, succeeded, operations, eventually } = run;
     this.tests.add(run);
     this.runs += 1;
+    const waiting = run.programs?.filter(({ isFinished, isLoaded }) => !isFinished && !isLoaded) ?? [];
+    for (const role of new Set(waiting.map((program) => program.role)))
+      entryOf(this.scripts, role, () => new SeedTally()).add(seed);
     for (const [name, counts] of Object.entries(examined)) {
       const check = entryOf(this.checks, name, () => ({ counts: {}, runs: 0 }));
       check.runs += 1;
@@ -48,6 +52,15 @@ export class ExaminedTotals {
   /** For each role of an async program, the number of nodes whose main function finished. */
   get mainFunctions(): Counts | undefined {
     return this.of(MAIN_FUNCTIONS);
+  }
+
+  /**
+   * The roles whose script did not reach its end, each with the seeds in which the script was unfinished.
+   *
+   * @deprecated Read `programs` in the result of a run.
+   */
+  get unfinishedScripts(): readonly { role: string; tally: SeedTally; isEverySeed: boolean }[] {
+    return [...this.scripts].map(([role, tally]) => ({ role, tally, isEverySeed: tally.seeds === this.runs }));
   }
 
   /**
