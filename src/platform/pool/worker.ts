@@ -17,6 +17,7 @@ allowEngineFlags('worker');
 containUserCode((reason) => void send({ kind: 'end', end: { kind: 'lost', reason, isRepeatable: true } }));
 
 const beat = startHeartbeat();
+userCode.onProgress = () => beat('events');
 let isAborted = false;
 /** Consecutive jobs nearly always use the same scenario source, so only the most recently loaded source is cached. */
 let cached: { readonly key: string; readonly loaded: Promise<Loaded> } | null = null;

@@ -11,6 +11,7 @@ import { get64 } from './linux.js';
 import { type Ptrace, R, REGISTER_WORDS } from './ptrace.js';
 
 export const [SIGTRAP, TICK] = [5, 26];
+const CHUNK = 2 ** 18;
 const LONGEST_LOOP = 1500;
 const VECTOR_REGISTERS = 0x202;
 
@@ -64,25 +65,37 @@ export class Stepper {
     return this.stepTo(state, length) !== null;
   }
 
-  /** Returns the loop that the thread cannot leave by itself, or null. */
-  findLoop(): Loop | null {
+  /**
+   * Returns the loop that the thread cannot leave by itself, or null.
+   *
+   * @param proven the loops of this process that are known to change no memory. Reading all memory is slow.
+   */
+  findLoop(proven: Set<string>): Loop | null {
     const first = this.step();
     const states = first === null ? null : this.stepTo(first, LONGEST_LOOP);
     if (states === null) return null;
     const state = states.toSorted().find((each, at, all) => each !== all[at - 1] && each !== all[at + 1])!;
     const loop = { state, length: states.length };
     if (!this.repeats(loop)) return null;
-    const before = this.digest();
-    return this.repeats(loop) && this.digest() === before ? loop : null;
+    const instructions = states
+      .map((each) => each.slice(8 * R.ip, 8 * R.ip + 8))
+      .sort()
+      .join();
+    const isProven = proven.has(instructions);
+    const before = this.digest(!isProven);
+    if (!this.repeats(loop) || this.digest(!isProven) !== before) return null;
+    proven.add(instructions);
+    return loop;
   }
 
-  /** Returns a hash of the vector registers and of all writable memory. */
-  private digest(): string {
+  /** Returns a hash of the vector registers and optionally of all writable memory. */
+  private digest(withMemory: boolean): string {
     const { thread } = this;
     const hash = createHash('sha1').update(thread.registerSet(VECTOR_REGISTERS));
-    for (const region of regionsOf(thread.pid)) {
+    for (const region of withMemory ? regionsOf(thread.pid) : []) {
       if (region.permissions[1] !== 'w') continue;
-      for (const [start, end] of touchedRanges(thread.pid, region)) hash.update(thread.read(start, end - start) ?? '');
+      for (const [start, end] of touchedRanges(thread.pid, region))
+        for (let at = start; at < end; at += CHUNK) hash.update(thread.read(at, Math.min(CHUNK, end - at)) ?? '');
     }
     return hash.digest('hex');
   }

@@ -9,6 +9,7 @@ import {
   type TracedThread,
 } from '../../../../hosts/native/tracer.js';
 import { LimitExceeded } from '../../../../os/errno.js';
+import { userCode } from '../../../load/load-settings.js';
 import { regionsOf, residentBytes } from './address-space.js';
 import { type Loop, SIGTRAP, Stepper, TICK } from './busy-loops.js';
 import { get64, SYS, set64 } from './linux.js';
@@ -34,6 +35,7 @@ interface RealProcess {
   readonly threads: Tracee[];
   /** The number of stops for which CPUID is still trapped. */
   cpuidStops: number;
+  readonly provenLoops: Set<string>;
 }
 
 /** One real thread under ptrace. */
@@ -56,7 +58,7 @@ export class Tracee implements TracedThread {
 
   /** Installs the virtual clock in a new program, and replaces what Linux has told it about the real machine. */
   static started(supervisor: Supervisor, thread: Ptrace, random: Uint8Array): Tracee {
-    const tracee = new Tracee(supervisor, thread, { threads: [], cpuidStops: CPUID_STOPS });
+    const tracee = new Tracee(supervisor, thread, { threads: [], cpuidStops: CPUID_STOPS, provenLoops: new Set() });
     tracee.load();
     tracee.set(R.ax, 0);
     const [entry, stack] = [tracee.get(R.ip), tracee.get(R.sp)];
@@ -135,6 +137,8 @@ export class Tracee implements TracedThread {
 
   resume(clock: SharedClock, signal: Delivery | number | null): number {
     const { shared } = this.supervisor;
+    // The host has its own limits, and every stop advances the clock, so the worker is not hung.
+    userCode.onProgress?.();
     // An injected call would discard the fault at which the thread has stopped.
     if (typeof signal !== 'number') this.updateCpuid();
     if (typeof signal === 'object' && signal !== null) this.stopAtDelivery(signal);
@@ -165,7 +169,7 @@ export class Tracee implements TracedThread {
       this.checkLimits(ticks);
       // The first tick may come at any time. Later searches become rarer, so that they slow a long computation little.
       const stepper = ticks > 1 && (ticks & (ticks - 1)) === 0 ? new Stepper(thread) : null;
-      const found = stepper?.findLoop();
+      const found = stepper?.findLoop(this.process.provenLoops);
       if (found) return this.waitIn(found, STOP.spins);
       event = stepper?.event ?? thread.proceed();
     }
@@ -299,7 +303,7 @@ export class Tracee implements TracedThread {
     const child = new Tracee(
       supervisor,
       new Ptrace(supervisor.linux, isThread ? thread.pid : tid, tid),
-      isThread ? process : { threads: [], cpuidStops: process.cpuidStops },
+      isThread ? process : { threads: [], cpuidStops: process.cpuidStops, provenLoops: new Set() },
     );
     child.thread.wait();
     const fs = child.thread.register(R.fs);
