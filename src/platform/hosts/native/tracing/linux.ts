@@ -1,5 +1,4 @@
 /** The supervisor's own system calls, which it makes through the FFI package koffi. */
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { packageRoot } from '../../../files/package-root.js';
 
@@ -59,7 +58,9 @@ export class Linux {
   readonly base: number;
   readonly bytes: Buffer;
   readonly words: Int32Array;
-  private readonly koffi = createRequire(join(packageRoot(), 'package.json'))('koffi') as Koffi;
+  private readonly koffi = process.getBuiltinModule('node:module').createRequire(join(packageRoot(), 'package.json'))(
+    'koffi',
+  ) as Koffi;
   private readonly libc = this.koffi.load('libc.so.6');
   private readonly mmap = this.libc.func<Numbers<Pointer>>('void *mmap(long, long, int, int, int, long)');
   private readonly posixSpawn = this.libc.func<Numbers<number>>('int posix_spawn(long, long, long, long, long, long)');
