@@ -54,6 +54,8 @@ export interface ServerSupport {
   problemWithProgram(path: string): string | null;
   problemWithFile(path: string): string | null;
   problemWithMount?(path: string): string | null;
+  /** Whether a program that has been loaded runs on the native host. */
+  isNative?(path: string): boolean;
 }
 
 export function findProtocol(registry: Registry, name: string): ProtocolDefinition | null {

@@ -69,6 +69,7 @@ export function readServers(
     ...(field('prepare') !== null && { prepare: readCommands('prepare', tree, support, problems) }),
   };
   if (problems.errors.length === before) checkPreparation(options, tree, problems);
+  if (problems.errors.length === before) checkNativeFields(options, tree, support, problems);
   const faultModel = readFaultModel(field('survives'), reading);
   if (problems.errors.length > before) return null;
 
@@ -116,6 +117,23 @@ function checkPreparation({ prepare, run }: ServerOptions, protocol: MapTree, pr
       problems.error(span, `'run' has no server with the role '${role}'`, {
         expected: 'a command, or one for each role that needs it',
       });
+  }
+}
+
+function checkNativeFields(
+  options: ServerOptions,
+  protocol: MapTree,
+  support: ServerSupport,
+  problems: Problems,
+): void {
+  const commands = [options.run, options.prepare ?? {}].flatMap((each): readonly Command[] =>
+    Array.isArray(each) ? [each] : Object.values(each),
+  );
+  if (commands.some(([program]) => support.isNative?.(program!) ?? true)) return;
+  for (const { key, keySpan } of protocol.entries.filter(({ key }) => ['mounts', 'cpus', 'stalls'].includes(key))) {
+    problems.error(keySpan, `'${key}' applies only to native programs, and 'run' names none`, {
+      suggestion: `Remove '${key}', or name a Linux executable in 'run'.`,
+    });
   }
 }
 

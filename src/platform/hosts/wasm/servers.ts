@@ -81,6 +81,10 @@ export class Servers implements ServerSupport {
     return null;
   }
 
+  isNative(program: string): boolean {
+    return this.executables.has(program);
+  }
+
   problemWithMount(path: string): string | null {
     if (!existsSync(resolve(this.directory, path))) return `there is no ${path} to mount`;
     this.native.mount(path);
