@@ -1,3 +1,4 @@
+import type { Reply } from '../models/client.js';
 import { canonicalText, isArray } from '../models/json.js';
 import type { Json } from '../models/model.js';
 import type { Listener } from '../sim/listening/listener.js';
@@ -33,6 +34,8 @@ class NothingLost implements Listener {
   private readonly writes: Write[] = [];
   /** For each server, the most recent read response that it has given since the last write was invoked. */
   private readonly last = new Map<NodeId, Read>();
+  /** The real servers that have redirected a client since they last answered one. */
+  private readonly redirecting = new Set<NodeId>();
   /** The sender of the message that is being delivered. */
   private server: NodeId | null = null;
 
@@ -40,8 +43,11 @@ class NothingLost implements Listener {
     this.context = context;
   }
 
-  onDeliver(from: NodeId, _to: NodeId, _message: Message): void {
+  onDeliver(from: NodeId, _to: NodeId, message: Message): void {
     this.server = from;
+    if (this.context.entryServers === undefined || message.type !== 'Reply') return;
+    if ((message as Reply).result.outcome === 'redirect') this.redirecting.add(from);
+    else this.redirecting.delete(from);
   }
 
   onInvoke(client: NodeId, { process, f, value }: Observations['invoke']): void {
@@ -69,9 +75,13 @@ class NothingLost implements Listener {
   }
 
   onEnd(): void {
-    const { world, inconclusive } = this.context;
+    const { world, inconclusive, entryServers } = this.context;
     if (this.writes.length === 0) return;
-    const unread = world.servers.filter((server) => !this.last.has(server));
+    // A real server that is down, or that redirects clients, no longer speaks for the system. One of them must.
+    const serving = entryServers?.filter((server) => !world.isDown(server) && !this.redirecting.has(server));
+    for (const server of this.redirecting) this.last.delete(server);
+    const asked = serving?.length === 0 ? entryServers! : (serving ?? world.servers);
+    const unread = asked.filter((server) => !this.last.has(server));
     if (unread.length > 0)
       inconclusive(`no final read succeeded on ${unread.map((node) => world.nameOf(node)).join(', ')}`);
     for (const read of this.last.values()) this.checkRead(read);

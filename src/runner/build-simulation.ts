@@ -17,6 +17,7 @@ import { Client } from '../workloads/client.js';
 import { CommandClient } from '../workloads/command-client.js';
 import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
 import { OpenClient } from '../workloads/open-client.js';
+import { startsFirst } from './start-up.js';
 
 /** Builds the simulation of one run: its servers, clients and links. */
 export function simulationOf(
@@ -76,9 +77,9 @@ function serverOptions(scenario: Scenario): Readonly<Record<string, unknown>> {
   return options;
 }
 
-function optionsFor(scenario: Scenario, name: string): Readonly<Record<string, unknown>> {
-  const own = scenario.nodeOptions?.[name];
-  return own === undefined ? serverOptions(scenario) : { ...serverOptions(scenario), ...own };
+function optionsFor(scenario: Scenario, { name, role }: ServerPlan): Readonly<Record<string, unknown>> {
+  const [ofRole, own] = [scenario.roleOptions?.[role ?? ''], scenario.nodeOptions?.[name]];
+  return (ofRole ?? own) === undefined ? serverOptions(scenario) : { ...serverOptions(scenario), ...ofRole, ...own };
 }
 
 function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copies: boolean): NodePlan {
@@ -91,7 +92,10 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copie
   const plays = [...rolesPlayed(scenario, server, index), ...regionsOf(scenario, name)];
   const lies = (protocol.lies ?? {}) as Readonly<Record<string, Lie>>;
   const capacity = (protocol.capacity?.({ ...options, ...scenario.nodeOptions?.[name] }) ?? {}) as Capacity;
-  return { name, role: start, plays, node: own, options: optionsFor(scenario, name), capacity, lies, joins, copies };
+  return {
+    ...{ name, role: start, plays, node: own, options: optionsFor(scenario, server), capacity, lies, joins, copies },
+    startsFirst: startsFirst(scenario, role),
+  };
 }
 
 function classFor(source: NodeClass | Readonly<Record<string, NodeClass>>, role: string | null): NodeClass | undefined {

@@ -33,10 +33,6 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
           protected get fixedRole() {
             return role;
           }
-
-          protected get hasDriver() {
-            return role === first;
-          }
         };
   const byRole = <Value>(valueFor: (role: string, command: readonly string[]) => Value) =>
     Object.fromEntries(roles.map(([role, command]) => [role, valueFor(role, command)]));

@@ -5,7 +5,10 @@ import type { LogPattern } from './log-patterns.js';
 
 export type Command = readonly string[];
 
-/** The fields of `protocol` in a scenario with `speaks: sockets`. */
+/** The mark with which a node that starts first reports that the run can begin. */
+export const READY = 'ready';
+
+/** The fields of `protocol` in a scenario with `speaks: sockets`, after those of a node's role have been applied. */
 export interface ServerOptions {
   readonly run: Command | Readonly<Record<string, Command>>;
   /** The command that creates a node's initial files, for all servers or by role. */

@@ -28,7 +28,6 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
   protected abstract get resources(): Resources;
   /** The key of this node's command, if `run` has one per role. */
   protected abstract get fixedRole(): string;
-  protected abstract get hasDriver(): boolean;
 
   protected get machine(): Machine {
     return this.#machine;
@@ -43,7 +42,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     machine.mount({ durability: options.fileSystem, image: () => this.initialFiles(program) }, random);
     this.#process = new ServerProcess(program, { ...command, name, host, machine, options, random });
     this.#process.run();
-    if (driver === null || !this.hasDriver || this.#process.hasEnded) return;
+    if (driver === null || this.#process.hasEnded) return;
     this.#driver = createDriver(resources.asyncProgram(driver), host, machine);
     this.#driver.onStart();
   }

@@ -63,6 +63,7 @@ export class ServerProcess {
         isLoaded: false,
       }),
       distortion: () => this.describeGaps(),
+      lastLines: () => this.context.log.excerpt(readableLine),
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
     });
   }

@@ -67,7 +67,18 @@ export function observersOf(
   const model = clients.workload?.model ?? null;
   const judge = new PropertyChecker(
     checkedProperties(scenario),
-    { world, model, leaderRole: protocol.leaderRole, options: scenario.options, history, inspections, searchBudget },
+    {
+      ...{
+        world,
+        model,
+        leaderRole: protocol.leaderRole,
+        options: scenario.options,
+        history,
+        inspections,
+        searchBudget,
+      },
+      entryServers: protocol.goBuild === 'sockets' ? replicasOf(scenario, world) : undefined,
+    },
     record !== false,
   );
   const permanentFailures = new PermanentFailures(world);

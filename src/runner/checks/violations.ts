@@ -63,7 +63,7 @@ const TRACKED: PropertyDescriptorMap = {
 };
 
 /** The parts of a run that properties check. */
-interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options'> {
+interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options' | 'entryServers'> {
   readonly searchBudget?: number | undefined;
   readonly history: HistoryRecorder;
   /** Returns how often the state of a node has been read. */
@@ -161,7 +161,7 @@ export class PropertyChecker {
 
   private contextOf(running: RunningProperty, base: Watched): PropertyContext {
     const { name } = running;
-    const { world, model, leaderRole = null, options = {}, history, searchBudget } = base;
+    const { world, model, leaderRole = null, options = {}, history, searchBudget, entryServers } = base;
     const violate: PropertyContext['violate'] = (nodes, message, atUs = world.now(), evidence = () => [], logIndex) => {
       if (!Array.isArray(nodes) || typeof message !== 'string') {
         throw new Error(
@@ -180,6 +180,7 @@ export class PropertyChecker {
       office: leaderRole,
       options,
       searchBudget,
+      entryServers,
       shared: (key, create) => {
         const listener = this.shared(key, create);
         running.shared.push(listener);

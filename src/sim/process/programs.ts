@@ -26,6 +26,8 @@ export interface Program {
   waits(): readonly Wait[];
   /** Describes a limitation of the simulator that may have made other programs fail, if there is one. */
   distortion?(): string | null;
+  /** The last lines of the program's log. */
+  lastLines?(): readonly string[];
 }
 
 /** What the programs of a run have reported. Reports do not affect the run. */

@@ -32,6 +32,13 @@ export class NodeClock {
     return this.rate === 1 ? localDelay : Math.ceil(localDelay / this.rate);
   }
 
+  /** Makes local time 0 at a given virtual time, without changing the wall clock. */
+  zeroAt(time: Microseconds): void {
+    this.offset += this.localAt(time);
+    this.anchorLocal = 0;
+    this.anchorTime = time;
+  }
+
   /** Changes the clock rate by the fraction `by`, starting at `time`. Drifts are cumulative. */
   addDrift(time: Microseconds, by: number): void {
     this.anchorLocal = this.localAt(time);

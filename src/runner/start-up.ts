@@ -1,0 +1,46 @@
+// The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
+import { READY } from '../hosts/servers/options.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Listener } from '../sim/listening/listener.js';
+import type { NodeId } from '../sim/message.js';
+import type { Simulation } from '../sim/simulation.js';
+import { distortionIn } from './checks/tests.js';
+
+/** The property name under which a seed whose start-up does not end is inconclusive. */
+export const START_UP = 'start-up';
+export const LONGEST_START_UP_US = 120_000_000;
+
+export function startsFirst({ startsFirst }: Scenario, role: string | null): boolean {
+  return startsFirst?.includes(role ?? 'node') === true;
+}
+
+export class StartUp implements Listener {
+  private readonly waiting: Set<NodeId>;
+
+  constructor(scenario: Scenario) {
+    const { nodes } = scenario;
+    this.waiting = new Set(nodes.flatMap(({ role }, id) => (startsFirst(scenario, role) ? (id as NodeId) : [])));
+  }
+
+  onMark(node: NodeId, { name }: { readonly name: string }): void {
+    if (name === READY) this.waiting.delete(node);
+  }
+
+  get isComplete(): boolean {
+    return this.waiting.size === 0;
+  }
+
+  /** Explains why the run did not begin. */
+  describeDelay(simulation: Simulation): string {
+    const nodes = [...this.waiting];
+    const names = nodes.map((node) => simulation.nameOf(node));
+    const logged = simulation.programsOf(nodes[0]!)[0]?.lastLines?.() ?? [];
+    return [
+      `${names.join(', ')} did not become ready within ${LONGEST_START_UP_US / 1e6} virtual seconds, so the run did not begin.`,
+      distortionIn(simulation) ??
+        (logged.length === 0 ? [] : [`From the log of ${names[0]}:`, ...logged.map((line) => `  ${line}`)]),
+    ]
+      .flat()
+      .join('\n');
+  }
+}
