@@ -23,6 +23,7 @@ export function expectSchemas(registry: Registry, protocol: ProtocolDefinition |
   return {
     properties: namesSchema(violable),
     'properties-or-all': { anyOf: [{ const: 'all' }, namesSchema(withAll)] },
+    findings: namesSchema(null),
     marks: namesSchema(protocol === null ? null : { ...protocol.marks, ...worldMarks }),
     eventually: { type: 'array', items: eventuallySchema(liveness, registry, protocol === null) },
     ...(protocol === null ? { metrics: metricsSchema(metricsKnownTo(registry)) } : {}),

@@ -180,6 +180,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<SpecialName, string>> = {
   properties: 'a list of properties',
   'properties-or-all': 'a list of properties, or `all`',
   marks: 'a list of coverage marks',
+  findings: 'a list of property names, or parts of the causes of exceptions and exits',
   eventually: '`[{ progress: true, within: 1s, after: settle }]`',
   metrics: '`{ recovery-time.p99: { atMost: 900ms } }`',
   variants: '`{ lossy: { network.loss: 5% } }`',

@@ -1,5 +1,5 @@
 import type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
-import { seedsVerdict } from '../runner/verdict.js';
+import { findingOf, seedsVerdict } from '../runner/verdict.js';
 import type { Painter } from './painter.js';
 import { duration } from './quantities.js';
 import type { CommandReport, ReportCase, ReportSuite } from './reporters/command-report.js';
@@ -84,20 +84,22 @@ function counterexampleLines({
 }: Finding): readonly string[] {
   if (counterexample !== null) return counterexample.split('\n');
   if (isKnown) return [];
-  const summary = printable(`✖ ${property === 'lost-seed' ? `LOST  seed ${seed}` : property}: ${message}`);
+  const label = property === 'lost-seed' ? `LOST  seed ${seed}` : property;
+  const summary = hang('✖ ', `${label}: ${message}`.split('\n').map(printable));
   const scenario = ['', ...text.trimEnd().split('\n')];
-  if (file === null) return [summary, ...scenario];
+  if (file === null) return [...summary, ...scenario];
   // An artifact holds the scenario as it was before shrinking, so the shrunk scenario is printed as well.
-  return [summary, `Reproduce: ${commandFor(file)}`, ...(isShrunk && isArtifact(file) ? scenario : [])];
+  return [...summary, `Reproduce: ${commandFor(file)}`, ...(isShrunk && isArtifact(file) ? scenario : [])];
 }
 
-function findingLines({ findings, failures }: HuntResult, columns: number): readonly string[] {
-  const properties = [...new Set(findings.map(({ property }) => property))];
-  const width = widest(properties) + 2;
-  return properties.flatMap((property) => [
-    left(property, width) + plural(failures[property] ?? 0, 'seed'),
+function findingLines({ findings, failures, causes }: HuntResult, columns: number): readonly string[] {
+  const kinds = new Map(findings.map((finding) => [findingOf(finding), finding]));
+  const width = widest(findings.map(({ property }) => property)) + 2;
+  return [...kinds].flatMap(([name, { property, cause }]) => [
+    left(property, width) + plural((cause === undefined ? failures[property] : causes?.[cause]) ?? 0, 'seed'),
+    ...wrap(printable(cause ?? ''), columns - 2).map((line) => `  ${line}`),
     ...findings
-      .filter((finding) => finding.property === property)
+      .filter((finding) => findingOf(finding) === name)
       .flatMap(({ file, seed, needs, isKnown, bug, continueWith }) => [
         `  ${withNotes(file ?? `seed ${seed}, not saved`, isKnown, bug)}`,
         // Shrinking may have run out of time, so not everything in the scenario is known to be necessary.
@@ -125,9 +127,9 @@ function searchSuite(result: HuntResult): ReportSuite {
   const verdict = seedsVerdict(seeds);
   const cases: readonly ReportCase[] = [
     { name: 'every seed', verdict, message: scopeOf(result), text: '' },
-    ...findings.map(({ property, message, file, text }): ReportCase => {
+    ...findings.map(({ property, cause, message, file, text }): ReportCase => {
       return {
-        name: property,
+        name: cause === undefined ? property : `${property}: ${cause}`,
         verdict: property === 'lost-seed' ? 'inconclusive' : 'fail',
         message,
         text: file === null ? text : `Reproduce: ${commandFor(file)}`,

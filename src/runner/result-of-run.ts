@@ -9,6 +9,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
 import { examinedIn } from './checks/examined.js';
+import { endsAtKnownFinding, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
 import type { PropertyChecker } from './checks/violations.js';
 import { NodeNames } from './recording/node-names.js';
@@ -51,8 +52,10 @@ export function resultOfRun(run: ObservedRun): RunResult {
     scenario.protocol.asyncPrograms !== undefined &&
     evidence.idle?.some(({ property }) => property === name) === true &&
     judge.properties.some((each) => each.name === name && each.user === null);
+  // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.
+  const undecided = endsAtKnownFinding({ violations }) ? [] : judge.inconclusive;
   const inconclusive = [
-    ...judge.inconclusive.filter(({ property }) => !(judge.isCutShort && isUnused(property))),
+    ...undecided.filter(({ property }) => !(judge.isCutShort && isUnused(property))),
     ...problems.flatMap(({ property, why, isDecisive }) => (isDecisive ? { property, why } : [])),
   ];
   const warnings = [
@@ -110,12 +113,15 @@ function violationResult(
   violation: PropertyChecker['violations'][number],
 ): RunViolation {
   const names = new NodeNames(simulation, scenario.protocol.nodeFields);
-  const { property, kind, nodes, atUs, message, status, evidence, logIndex, awaitsNoMessage } = violation;
+  const { property, kind, nodes, atUs, message, cause, status, evidence, logIndex, awaitsNoMessage } = violation;
+  const known = isKnown(violation, scenario.expect);
   const moments = evidence.map((each) => ({ node: simulation.nameOf(each.node), atUs: each.atUs }));
   return {
     property,
     kind,
-    expected: scenario.expect.violated.some((expectation) => expectation.property === property),
+    expected: known || scenario.expect.violated.some((expectation) => expectation.property === property),
+    ...(known && { known }),
+    ...(cause !== undefined && { cause }),
     atUs,
     nodes: nodes.map((node) => simulation.nameOf(node)),
     message,

@@ -107,8 +107,12 @@ export interface FaultEpisode {
 export interface RunViolation {
   readonly property: string;
   readonly kind: 'safety' | 'liveness' | 'error';
-  /** True if the scenario lists the property under `violated`. */
+  /** True if the scenario lists the property under `violated`, or the finding under `known`. */
   readonly expected: boolean;
+  /** Set if the scenario lists the finding under `known`. */
+  readonly known?: true;
+  /** For an exception or an exit: its message without numbers, and its top frame. Reports group failures by it. */
+  readonly cause?: string;
   readonly atUs: number;
   readonly nodes: readonly string[];
   readonly message: string;

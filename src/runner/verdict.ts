@@ -139,3 +139,14 @@ export function commandVerdict(results: readonly Pick<ScenarioResult, 'verdict' 
 export function isUnreliable({ code }: Diagnostic): boolean {
   return code === 'lost-seeds' || code === 'nondeterminism';
 }
+
+/** Returns the name under which reports count a failure. */
+export function findingOf({
+  property,
+  cause,
+}: {
+  readonly property: string;
+  readonly cause?: string | undefined;
+}): string {
+  return cause ?? property;
+}

@@ -54,7 +54,7 @@ export function addHunt(program: Command, answer: Answer): void {
     .option(...options.outputDir)
     .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')
     .option('--bail', 'stop at the first failing seed')
-    .option('--max-failures <n>', 'stop after this many failing seeds', '20')
+    .option('--max-failures <n>', 'stop after this many failing seeds (default: 20)')
     .option(...options.jobs)
     .option(...options.reporter)
     .addHelpText(

@@ -174,7 +174,9 @@ export abstract class ProgramNode extends Node<Passed | Message, ProgramOptions>
       return wait();
     } catch (error) {
       const hint = error instanceof ProgramError ? this.requests.hintAfterCrash() : null;
-      throw hint === null ? error : new ProgramError(`${(error as Error).message}\n${hint}`);
+      throw hint === null
+        ? error
+        : new ProgramError(`${(error as Error).message}\n${hint}`, (error as ProgramError).cause);
     } finally {
       this.host.stderr?.(() => this.child!.stderr?.() ?? []);
     }

@@ -154,7 +154,10 @@ export class ServerProcess {
     if (!(error instanceof GuestFailure)) throw error;
     const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
     const lines = [`${name} ${error.message}.`, ...(logged.length === 0 ? [] : ['From its log:', ...logged])];
-    throw new ProgramError([...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'));
+    throw new ProgramError(
+      [...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'),
+      log.causeOf(error, readableLine),
+    );
   }
 
   /**

@@ -12,8 +12,12 @@ export const NOT_SIMULATED = 'program';
  * show only splitbrain's code.
  */
 export class ProgramError extends Error {
-  constructor(message: string) {
+  /** The line by which failures are grouped, if it is not the first line of the message. */
+  override readonly cause: string | undefined;
+
+  constructor(message: string, cause?: string) {
     super(message);
+    this.cause = cause;
     this.name = 'ProgramError';
     this.stack = message;
   }
@@ -33,9 +37,11 @@ export class GuestFailure extends Error {
 export class GuestExit extends GuestFailure {
   /** After a signal, the code is 128 plus the number of the signal, as in a shell. */
   readonly code: number;
+  readonly signal: number | null;
 
   constructor(code: number, signal: number | null = null) {
     super(signal === null ? `exited with code ${code}` : `was ended by signal ${signal}`);
     this.code = signal === null ? code : 128 + signal;
+    this.signal = signal;
   }
 }

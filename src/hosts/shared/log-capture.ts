@@ -1,5 +1,6 @@
 import { Bytes } from './bytes.js';
-import { GuestFailure } from './errors.js';
+import { causeOfEnding } from './causes.js';
+import { GuestExit, GuestFailure } from './errors.js';
 import { STDERR_BYTES_PER_EVENT, stderrLines } from './stderr.js';
 
 /** The bytes that a program may log in one event. */
@@ -52,13 +53,22 @@ export class LogCapture {
 
   /** The lines that best explain a failure: the start of a Go panic, or else the last lines. */
   excerpt(format = (line: string) => line): readonly string[] {
-    const linesOf = ({ content }: Bytes) => stderrLines(decoder.decode(content));
     const lines =
       this.panic === null
         ? withShortStacks(linesOf(this.tail)).slice(-LINES_SHOWN)
         : linesOf(this.panic).slice(0, LINES_SHOWN);
     return lines.map((line) => format(line).slice(0, CHARACTERS_SHOWN));
   }
+
+  /** @param frame where the program was when it ended, if the host knows that */
+  causeOf(failure: GuestFailure, format = (line: string) => line, frame?: string): string {
+    const ending = { text: failure.message, isExit: failure instanceof GuestExit && failure.signal === null, frame };
+    return causeOfEnding(ending, linesOf(this.panic ?? this.tail).map(format));
+  }
+}
+
+function linesOf({ content }: Bytes): readonly string[] {
+  return stderrLines(decoder.decode(content));
 }
 
 /** Node.js and Java print an error before its stack, so a long stack would push the error out of an excerpt. */

@@ -66,7 +66,8 @@ export class WasmProcess implements Child {
     }
   }
 
-  private describe({ message: what, hint }: GuestFailure, message: string | null): ProgramError {
+  private describe(failure: GuestFailure, message: string | null): ProgramError {
+    const { message: what, hint } = failure;
     const logged = this.wasi.log.excerpt().map((line) => `  ${line}`);
     return new ProgramError(
       [
@@ -75,6 +76,7 @@ export class WasmProcess implements Child {
         ...(logged.length === 0 ? [] : ['On standard error:', ...logged]),
         ...[hint, this.hint].filter((each) => each !== null),
       ].join('\n'),
+      this.wasi.log.causeOf(failure),
     );
   }
 

@@ -121,7 +121,8 @@ export class BaseScenario {
 function fixedIn({ run, expect, ...rest }: Document): Document {
   const { seeds: _seeds, seed: _seed, ...lengths } = (run ?? {}) as Document;
   const kept = Object.entries((expect ?? {}) as Document).filter(
-    ([kind, list]) => kind === 'always' || kind === 'never' || (kind === 'eventually' && equalJson(list as Json, [])),
+    ([kind, list]) =>
+      ['always', 'never', 'known'].includes(kind) || (kind === 'eventually' && equalJson(list as Json, [])),
   );
   return { ...rest, run: lengths, ...(kept.length === 0 ? {} : { expect: Object.fromEntries(kept) }) };
 }

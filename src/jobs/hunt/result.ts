@@ -18,6 +18,8 @@ export function seedsPerScenario(
 export interface Finding {
   /** The violated property, `never MARK` for a forbidden mark, or `lost-seed` if the seed crashed or hung its worker. */
   readonly property: string;
+  /** For an exception or an exit: its message without numbers, and its top frame. */
+  readonly cause?: string;
   readonly message: string;
   /** The seed with which the hunt found this failure. */
   readonly seed: number;
@@ -42,7 +44,8 @@ export interface Finding {
    */
   readonly isKnown: boolean;
   /**
-   * The output of `splitbrain run` for `file`. This field is set only for the smallest new finding of each property.
+   * The output of `splitbrain run` for `file`. This field is set only for the smallest new finding of each property
+   * and cause.
    */
   readonly counterexample: string | null;
 }
@@ -92,6 +95,8 @@ export interface HuntResult {
   readonly evidence?: HuntEvidence | undefined;
   /** The number of failing seeds for each `property` in the findings. */
   readonly failures: Readonly<Record<string, number>>;
+  /** The number of failing seeds for each `cause` in the findings. Omitted if no finding has one. */
+  readonly causes?: Readonly<Record<string, number>>;
   readonly findings: readonly Finding[];
   readonly regressions: readonly Regression[];
   readonly diagnostics: readonly Diagnostic[];

@@ -1,5 +1,6 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
+import { Findings } from '../../runner/checks/findings.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import { MAIN_FUNCTIONS } from '../../runner/run-result.js';
 import { ExaminedTotals } from '../../runner/sweep/examined-totals.js';
@@ -13,7 +14,7 @@ import { isAboutLateReplies } from '../../workloads/late-replies.js';
 import type { Finding, HuntEvidence } from './result.js';
 
 /** A failing seed of a hunt. */
-export interface Failure extends Pick<Finding, 'property' | 'message' | 'seed'> {
+export interface Failure extends Pick<Finding, 'property' | 'cause' | 'message' | 'seed'> {
   /**
    * The failing run, or null if the failure is not a property violation, for example if the worker died or a forbidden
    * coverage mark was reached. Such failures cannot be shrunk.
@@ -39,6 +40,7 @@ export class HuntTally {
   private readonly scenario: Scenario;
   private readonly document: Document;
   private readonly examined: ExaminedTotals;
+  private readonly findings = new Findings();
   private warnings: readonly string[] = [];
   private firstUndecided: RunResult | null = null;
   private firstVacuous: RunResult | null = null;
@@ -71,10 +73,21 @@ export class HuntTally {
       : { ...seeds, inconclusive: seeds.inconclusive + vacuous };
   }
 
+  /**
+   * The number of failing seeds, without those that repeat the cause of an earlier one. A frequent and harmless exit
+   * then cannot end the search before a rare one is found. If every seed fails, searching on is pointless.
+   */
+  get distinctFailures(): number {
+    const { failures, counts } = this;
+    if (counts.failed === counts.run) return failures.length;
+    return new Set(failures.map(({ cause, seed }) => cause ?? seed)).size;
+  }
+
   add(run: RunResult): void {
     for (const mark of run.marks) this.marks.add(mark);
     this.examined.add(run);
     this.addEvidence(run);
+    this.findings.add(run);
     if (run.slow !== undefined) this.slow = { seeds: (this.slow?.seeds ?? 0) + 1, first: this.slow?.first ?? run };
     if (this.warnings.length === 0 && run.warnings !== undefined)
       this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
@@ -115,7 +128,7 @@ export class HuntTally {
 
   /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
   get diagnostics(): readonly Diagnostic[] {
-    const diagnostics = [...this.withoutEvidence];
+    const diagnostics = [...this.withoutEvidence, ...this.findings.diagnostics(this.scenario.expect, false)];
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {
       const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };
@@ -203,7 +216,10 @@ export class HuntTally {
   private failureIn(run: RunResult): Failure | null {
     const { seed } = run;
     const violation = run.violations.find(({ expected }) => !expected);
-    if (violation !== undefined) return { property: violation.property, message: violation.message, seed, run };
+    if (violation !== undefined) {
+      const { property, cause, message } = violation;
+      return { property, ...(cause !== undefined && { cause }), message, seed, run };
+    }
     const mark = this.scenario.expect.never.find((each) => run.marks.includes(each.mark))?.mark;
     if (mark === undefined) return null;
     return { property: `never ${mark}`, message: `the mark '${mark}' was reached`, seed, run: null };

@@ -183,6 +183,10 @@ function withExplicitFields(
       settle: asDuration(run.settleUs),
       seeds: (document.run as { readonly seeds: string }).seeds,
     },
-    expect: { always: kind === 'safety' ? [property] : [], eventually },
+    expect: {
+      always: kind === 'safety' ? [property] : [],
+      eventually,
+      ...(expect.known && { known: expect.known.map(({ text }) => text) }),
+    },
   };
 }

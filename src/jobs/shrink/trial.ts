@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 export interface Wanted {
   readonly property: string;
   readonly kind: RunViolation['kind'];
+  readonly cause?: string | undefined;
 }
 
 /** A scenario that reproduces the violation. */
@@ -65,7 +66,8 @@ export class Trial {
     return null;
   }
 
-  private isWanted({ property, kind, expected }: RunViolation): boolean {
-    return property === this.plan.wanted.property && kind === this.plan.wanted.kind && !expected;
+  private isWanted({ property, kind, cause, expected }: RunViolation): boolean {
+    const { wanted } = this.plan;
+    return property === wanted.property && kind === wanted.kind && cause === (wanted.cause ?? cause) && !expected;
   }
 }

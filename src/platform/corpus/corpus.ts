@@ -16,6 +16,7 @@ export interface Candidate {
   /** The name of the scenario in which the failure was found. */
   readonly name: string;
   readonly property: string;
+  readonly cause?: string | undefined;
   /** The scenario as YAML, with paths that are relative to the corpus directory. */
   readonly text: string;
 }
@@ -89,7 +90,7 @@ export class Corpus {
     }
   }
 
-  private async reproduces(file: string, { property, text }: Candidate, plan: RerunPlan): Promise<boolean> {
+  private async reproduces(file: string, { property, cause, text }: Candidate, plan: RerunPlan): Promise<boolean> {
     try {
       if (!isSameKind(signatureOf(readText(file)), signatureOf(text))) return false;
       if (!this.results.has(file)) await this.rerun([file], plan);
@@ -98,9 +99,11 @@ export class Corpus {
       throw error;
     }
     return (this.results.get(file) ?? []).some((result) => {
-      const violated = result.evidence.firstFailure?.violation.property;
+      const violated = result.evidence.firstFailure?.violation;
       const { verdict, isUnreliable } = commandVerdict([result]);
-      return violated === undefined ? verdict === 'fail' || isUnreliable : violated === property;
+      return violated === undefined
+        ? verdict === 'fail' || isUnreliable
+        : violated.property === property && violated.cause === (cause ?? violated.cause);
     });
   }
 

@@ -6,6 +6,7 @@ import { type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import type { RunResult } from '../../runner/result.js';
+import { findingOf } from '../../runner/verdict.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
 import { OutputError } from '../files/write-all.js';
 import { artifactOf, artifactPath, writeArtifact } from '../formats/artifact.js';
@@ -54,13 +55,13 @@ const SHRINK_MS = { least: 1500, tooShort: 500 } as const;
 /** The time limit for rerunning a saved scenario to see whether it still fails. */
 const RERUN_MS = 10_000;
 
-/** Orders failures round-robin by property, so that a failure of each property is shrunk before time runs out. */
+/** Orders failures round-robin by property and cause, so that one of each is shrunk before time runs out. */
 export function worthShrinking(failures: readonly Failure[]): readonly Failure[] {
   const counts = new Map<string, number>();
   return failures
     .map((failure) => {
-      const turn = counts.get(failure.property) ?? 0;
-      counts.set(failure.property, turn + 1);
+      const turn = counts.get(findingOf(failure)) ?? 0;
+      counts.set(findingOf(failure), turn + 1);
       return { failure, turn };
     })
     .filter(({ failure, turn }) => turn < (failure.run === null ? 1 : PER_PROPERTY))
@@ -87,7 +88,7 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
   await Promise.all(Array.from({ length: lanes }, work));
   const findings: Finding[] = [];
   for (const draft of distinct(drafts)) {
-    const isSmallest = !findings.some(({ property }) => property === draft.property);
+    const isSmallest = !findings.some((each) => findingOf(each) === findingOf(draft));
     findings.push(await save(draft, isSmallest, plan));
   }
   return findings;
@@ -148,16 +149,25 @@ function distinct(drafts: readonly Draft[]): readonly Draft[] {
   const kept: Draft[] = [];
   const bySize = (a: Draft, b: Draft) => a.signature.faults - b.signature.faults || a.seed - b.seed;
   for (const draft of drafts.toSorted((a, b) => Number(b.isShrunk) - Number(a.isShrunk) || bySize(a, b))) {
-    const related = kept.filter(({ property }) => property === draft.property);
+    const related = kept.filter((each) => findingOf(each) === findingOf(draft));
     if (!related.some(({ signature }) => !draft.isShrunk || isSameKind(signature, draft.signature))) kept.push(draft);
   }
   return kept.sort((a, b) => (a.property < b.property ? -1 : a.property > b.property ? 1 : 0));
 }
 
 async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise<Finding> {
-  const { property, message, seed, text, isShrunk, signature, artifact } = draft;
+  const { property, cause, message, seed, text, isShrunk, signature, artifact } = draft;
   const { corpus, subject, pool, strict } = plan;
-  const finding = { property, message, seed, needs: signature.needs, bug: signature.bug, text, isShrunk };
+  const finding = {
+    property,
+    ...(cause !== undefined && { cause }),
+    message,
+    seed,
+    needs: signature.needs,
+    bug: signature.bug,
+    text,
+    isShrunk,
+  };
   const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
   if (!corpus?.accepts(subject)) return unsaved;
   const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
@@ -165,7 +175,7 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
   // cannot hang, because the same run has already finished once.
   const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
   try {
-    const added = await corpus.add({ name: subject.scenario.name, property, text }, again);
+    const added = await corpus.add({ name: subject.scenario.name, property, cause, text }, again);
     const isFinished = added.isKnown || draft.cutOffAfter === null;
     const saved = isFinished
       ? added

@@ -34,7 +34,10 @@ export async function keepFailures(
         notKept(lost ?? 'shrinking was stopped');
         continue;
       }
-      const { file, isKnown } = await corpus.add({ name, property: violation.property, text: shrunk.text }, plan);
+      const { file, isKnown } = await corpus.add(
+        { name, property: violation.property, cause: violation.cause, text: shrunk.text },
+        plan,
+      );
       onWarning(
         isKnown
           ? `${file} already reproduces the failure of ${failure}: nothing new to keep.`

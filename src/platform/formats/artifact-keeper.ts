@@ -1,12 +1,13 @@
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import { findingOf } from '../../runner/verdict.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { OutputError } from '../files/write-all.js';
 import type { Selection } from '../load/select.js';
 import type { OnWarning } from '../operations/options.js';
 import { artifactNames, artifactOf, artifactPath, type OutputOptions, outputDirOf, writeArtifact } from './artifact.js';
 
-/** The number of failing seeds that are kept per scenario. */
-const KEPT_MOST = 5;
+/** The number of failing seeds that are kept per scenario. The first seed of a new finding has a higher limit. */
+const KEPT_MOST = { seeds: 5, withNewFindings: 20 } as const;
 
 /** Keeps the first failing seeds of each scenario, and writes them to files. */
 export class ArtifactKeeper {
@@ -33,7 +34,10 @@ export class ArtifactKeeper {
   take(scenario: Scenario, run: RunResult): void {
     if (run.verdict !== 'fail') return;
     const kept = this.failures.get(scenario) ?? [];
-    if (kept.length < KEPT_MOST) this.failures.set(scenario, [...kept, run]);
+    const seen = kept.flatMap(({ violations }) => violations.map(findingOf));
+    const isNew = run.violations.some((violation) => !violation.expected && !seen.includes(findingOf(violation)));
+    if (kept.length < (isNew ? KEPT_MOST.withNewFindings : KEPT_MOST.seeds))
+      this.failures.set(scenario, [...kept, run]);
   }
 
   /** A failed write is only a warning, so that the report is still produced. */

@@ -47,6 +47,8 @@ const violation = object(
     property: text,
     kind: v.picklist(['safety', 'liveness', 'error']),
     expected: flag,
+    known: v.exactOptional(v.literal(true)),
+    cause: v.exactOptional(text),
     atMs: time,
     nodes: texts,
     message: text,
@@ -227,6 +229,7 @@ export const comparedReport = v.object({
 
 const finding = v.object({
   property: text,
+  cause: v.exactOptional(text),
   message: text,
   seed: count,
   needs: text,
@@ -254,6 +257,7 @@ export const huntShardReport = v.object({
     v.object({ virtualTimeMs: count, operations: v.object({ invoked: count, succeeded: count }), faults: counts }),
   ),
   failures: v.record(text, count),
+  causes: v.exactOptional(counts),
   findings: v.array(finding),
   regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),
   diagnostics: v.array(diagnostic),

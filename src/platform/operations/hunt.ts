@@ -54,7 +54,7 @@ export interface HuntOptions extends CommonOptions, OutputOptions {
   readonly writeArtifacts?: boolean | undefined;
   /** Stops at the first failing seed. */
   readonly bail?: boolean | undefined;
-  /** Default: 20. */
+  /** Default: 20, where the seeds in which a program exits for the same cause count as one. */
   readonly maxFailures?: number | string | undefined;
   readonly strict?: boolean | undefined;
   /**
@@ -138,6 +138,7 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
       );
       const failures = [...tally.failures, ...lost];
       const chosen = worthShrinking(failures);
+      const causes = failures.flatMap(({ cause }) => cause ?? []);
       const soonMs = performance.now() + SHRINKING.leastMs;
       const untilMs = signal?.aborted ? soonMs : Math.max(soonMs, endMs);
       const { seeds } = tally;
@@ -175,7 +176,8 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
         seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
         generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
         evidence: tally.evidence,
-        failures: countByProperty(failures),
+        failures: counted(failures.map(({ property }) => property)),
+        ...(causes.length > 0 && { causes: counted(causes) }),
         findings,
         regressions: kept.results.map(({ scenario: { file, bug }, verdict: each }, index) => {
           return { file, verdict: each, bug: bug?.name ?? null, text: each === 'pass' ? '' : keptTexts[index]! };
@@ -236,7 +238,8 @@ async function search(
   const isTimed = Number.isFinite(budgetMs);
   const stop = new Stop(signal, isTimed ? budgetMs : null);
   const searching = new Stop(undefined, isTimed ? budgetMs - reserveMs : null);
-  const isFull = () => tally.failures.length >= maxFailures;
+  const skipsRepeats = subject.scenario.protocol.runsPrograms && !options.bail && options.maxFailures === undefined;
+  const isFull = () => (skipsRepeats ? tally.distinctFailures : tally.failures.length) >= maxFailures;
   const stopIfDue = () => {
     if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
   };
@@ -255,7 +258,7 @@ async function search(
       stop,
       pool,
       strict,
-      maxFailures,
+      maxFailures: skipsRepeats ? Number.POSITIVE_INFINITY : maxFailures,
       jobs: pool.size,
       hunt: settings,
       record: false,
@@ -325,9 +328,9 @@ function flagsOf({ variant, bug, overrides }: Changes): readonly string[] {
   ];
 }
 
-function countByProperty(failures: readonly Failure[]): Readonly<Record<string, number>> {
+function counted(names: readonly string[]): Readonly<Record<string, number>> {
   const counts = new Map<string, number>();
-  for (const { property } of failures) counts.set(property, (counts.get(property) ?? 0) + 1);
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return Object.fromEntries(counts);
 }
 

@@ -3,7 +3,7 @@ import type { Finding, HuntEvidence, HuntResult } from '../../jobs/hunt/result.j
 import { huntText } from '../../report/hunt.js';
 import { plainPainter } from '../../report/painter.js';
 import type { Diagnostic } from '../../runner/result.js';
-import { worstVerdict } from '../../runner/verdict.js';
+import { findingOf, worstVerdict } from '../../runner/verdict.js';
 import { isSameKind, signatureOf } from '../corpus/signature.js';
 import { findReports } from '../files/files.js';
 import { requireAllShards } from '../formats/match-shards.js';
@@ -27,6 +27,7 @@ export async function mergeHunts(
   const sum = (of: (shard: HuntShard) => number) => shards.reduce((total, shard) => total + of(shard), 0);
   const seeds = (key: keyof HuntResult['seeds']) => sum((shard) => shard.seeds[key]);
   const properties = new Set(shards.flatMap(({ failures }) => Object.keys(failures)));
+  const causes = new Set(shards.flatMap((shard) => Object.keys(shard.causes ?? {})));
   const interrupted = shards.filter(({ stopped }) => stopped === 'interrupt').map(interruptionOf);
   const diagnostics = [...shards.flatMap((shard) => shard.diagnostics), ...interrupted];
   const regressions = shards.flatMap((shard) => shard.regressions);
@@ -47,6 +48,9 @@ export async function mergeHunts(
     generatedScenarios: sum(({ generatedScenarios }) => generatedScenarios),
     evidence: totalEvidence(shards.map(({ evidence }) => evidence)),
     failures: Object.fromEntries([...properties].map((each) => [each, sum(({ failures }) => failures[each] ?? 0)])),
+    ...(causes.size > 0 && {
+      causes: Object.fromEntries([...causes].map((each) => [each, sum((shard) => shard.causes?.[each] ?? 0)])),
+    }),
     findings: distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
     regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
     diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
@@ -99,7 +103,7 @@ function distinct(findings: readonly Finding[]): readonly Finding[] {
   return firstOfEach(
     ranked,
     (earlier, later) =>
-      earlier.property === later.property && (!later.isShrunk || isSameKind(earlier.signature, later.signature)),
+      findingOf(earlier) === findingOf(later) && (!later.isShrunk || isSameKind(earlier.signature, later.signature)),
   ).map(({ signature: _signature, ...finding }) => finding);
 }
 

@@ -65,7 +65,7 @@ export function* jsonReportChunks(
 }
 
 /** The JSON keys whose values are written with one element per line. */
-const listed: readonly string[] = ['expectations', 'diagnostics', 'metrics'];
+const listed: readonly string[] = ['expectations', 'diagnostics', 'metrics', 'findings'];
 
 function* scenarioChunks(result: ScenarioResult, provenance: JsonObject | undefined): Generator<string> {
   yield '{\n';

@@ -109,6 +109,7 @@ const diagnosticNames: Readonly<Record<Diagnostic['code'], string>> = {
   'seeds-not-run': 'every planned seed runs',
   'real-time': 'every seed is deterministic',
   'never-fired': 'every fault fires',
+  'known-finding': 'some seed gets past the known findings',
   'no-effect': 'every fault has an effect',
   undecided: 'every property is decided',
   'nothing-checked': 'something is checked',

@@ -28,10 +28,14 @@ export function checkExpectations(all: Case): readonly ExpectationResult[] {
       all.evidence.undecided.has(NOT_SIMULATED) && verdicts.includes(result.verdict)
         ? { ...result, verdict: 'inconclusive', detail: 'not decided: a run ended early' }
         : result;
+  const unlessKnown = (result: ExpectationResult): ExpectationResult =>
+    result.verdict === 'fail' && all.evidence.findings.known.has(result.name)
+      ? { ...result, verdict: 'not-judged', detail: 'known to fail', firstSeed: null }
+      : result;
   return [
-    ...always.map((expectation) => checkAlways(all, expectation)),
+    ...always.map((expectation) => unlessKnown(checkAlways(all, expectation))),
     ...eventually.flatMap((expectation, index) =>
-      isControl(expectation.property) ? [] : [checkEventually(all, expectation, index)],
+      isControl(expectation.property) ? [] : [unlessKnown(checkEventually(all, expectation, index))],
     ),
     ...sometimes.map(({ mark, position }) => checkSometimes(all, mark, position)).map(undecidedIf('fail')),
     ...never.map(({ mark, position }) => checkNever(all, mark, position)).map(undecidedIf('pass')),

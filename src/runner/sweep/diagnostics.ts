@@ -36,6 +36,10 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
       },
     ),
     ...undecided(facts),
+    ...facts.evidence.findings.diagnostics(
+      facts.scenario.expect,
+      circumstances.seedsArePartial && !circumstances.isOneSeed,
+    ),
     ...facts.evidence.examined.tests.diagnostics(facts.scenario),
     ...withoutEvidence(facts, circumstances),
     ...turnedOff(facts),

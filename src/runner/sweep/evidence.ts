@@ -1,6 +1,7 @@
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { Findings } from '../checks/findings.js';
 import type { ClientOutage, RunResult, RunViolation, Verdict } from '../run-result.js';
 import { BoundWatch } from './bounds.js';
 import { FaultFreeResponses } from './calm.js';
@@ -67,6 +68,7 @@ export class Evidence {
   readonly violated = new Map<string, SeedTally & { expected: boolean }>();
   /** For each property, the seeds in which the check was inconclusive, and the reason given by the first such seed. */
   readonly undecided = new Map<string, SeedTally & { why: string }>();
+  readonly findings = new Findings();
   readonly examined: ExaminedTotals;
   /** The fault entries that fired, in the order in which they first fired. */
   readonly fired = new Map<string, FiredEntry>();
@@ -115,6 +117,7 @@ export class Evidence {
     this.examined.add(run);
     this.warnings ??= run.warnings;
     this.addViolations(run);
+    this.findings.add(run);
     this.addFaults(run);
     this.addWindows(run);
     for (const bound of this.bounds) bound.add(run);

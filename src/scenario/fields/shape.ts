@@ -32,6 +32,7 @@ export type SpecialName =
   | 'properties'
   | 'properties-or-all'
   | 'marks'
+  | 'findings'
   | 'eventually'
   | 'metrics'
   | 'variants'

@@ -3,6 +3,7 @@ import { closeSync, fstatSync, openSync, readSync, unlinkSync, writeSync } from 
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { type Child, isIdle, type Time } from '../../../hosts/programs/child.js';
+import { causeOfEnding } from '../../../hosts/shared/causes.js';
 import { ProgramError } from '../../../hosts/shared/errors.js';
 import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../../hosts/shared/stderr.js';
 import type { Guard } from './guard.js';
@@ -248,6 +249,7 @@ export class ProgramProcess implements Child {
         ...(logged.length === 0 ? [] : ['On standard error:', ...logged.map(indented)]),
         ...(isNew ? this.hintFor(what, printed) : []),
       ].join('\n'),
+      causeOfEnding({ text: `${what}${ending}`, isExit: what === ENDED }, logged),
     );
   }
 

@@ -1,0 +1,94 @@
+/**
+ * A cause is one line that tells a failure apart from other failures: what ended the program, its message, and its top
+ * frame. It omits whatever differs between seeds that meet the same bug.
+ */
+import { goroutinesIn, pythonFrameOf } from './printed-stacks.js';
+
+const MESSAGE_CHARACTERS = 160;
+/** The start of a log line, up to its time of day. */
+const TIMESTAMP = /^.{0,40}?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d| UTC)?["\]]*\s*/;
+const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
+const NUMBER = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{6,}\b|(?:(?<![\w-])-)?\d+(?:\.\d+)*/gi;
+const ERROR = /\b(error|err|fatal|ftl|panic|crit|critical|assertion|fail|failed|exception)\b/i;
+/** A server may log this many lines between an error and its exit. */
+const FAREWELL_LINES = 3;
+/** The frames of runtimes that raise an error on behalf of their caller. */
+const RUNTIME_FRAME = /^(runtime[./]|panic |log\.|internal\/)|(^|\()node:|\((<anonymous>|native)\)$/;
+
+/** Replaces numbers, addresses and IDs with `N`. */
+export function withoutNumbers(text: string): string {
+  return text.replace(UUID, 'N').replace(NUMBER, 'N').replace(/\s+/g, ' ').trim();
+}
+
+function causeOf(ending: string, message: string, frame: string | undefined): string {
+  const text = withoutNumbers(message.slice(0, 4 * MESSAGE_CHARACTERS)).slice(0, MESSAGE_CHARACTERS);
+  // Directories differ between machines, and a column adds nothing to its line.
+  const place = frame
+    ?.replace(/(?<=^|\()[^()]*\/(?=[^/()]*:\d+)/, '')
+    .replace(/(?:\?[^:]*)?(:\d+)(?::\d+)?(\)?)$/, '$1$2');
+  return `${[ending, text].filter(Boolean).join(': ')}${place === undefined ? '' : ` at ${place}`}`;
+}
+
+/** Returns the innermost frame of the program's own code in a stack of JavaScript or Java. */
+function topFrameIn(lines: readonly string[]): string | undefined {
+  const frames = lines.flatMap((line) => /^\s+at (.+?)(?: \{)?$/.exec(line)?.[1] ?? []);
+  return frames.find((frame) => !RUNTIME_FRAME.test(frame));
+}
+
+/** @param stack an error's message, followed by its frames */
+export function causeOfException(stack: string): string {
+  const [message, ...lines] = stack.split('\n');
+  return causeOf('', message!, topFrameIn(lines));
+}
+
+/** How a program ended, without its log. */
+export interface Ending {
+  /** Such as `exited with code 1`. */
+  readonly text: string;
+  /** Whether the program chose to exit, so that its last line probably gives the reason. */
+  readonly isExit: boolean;
+  /** The innermost frame of the program's own code, if the host knows it. */
+  readonly frame?: string | undefined;
+}
+
+/** @param log the last lines that the program wrote, or its panic report */
+export function causeOfEnding({ text, isExit, frame }: Ending, log: readonly string[]): string {
+  const report = goPanicIn(log) ?? tracebackIn(log) ?? rustPanicIn(log) ?? uncaughtErrorIn(log);
+  if (report !== null) return causeOf('', ...report);
+  const last = log.slice(-1 - FAREWELL_LINES).map((line) => line.replace(TIMESTAMP, ''));
+  const error = last.findLast((line) => ERROR.test(line));
+  const lines = new Set([error, isExit ? last.at(-1) : undefined]);
+  return causeOf(text, [...lines].filter(Boolean).join(' … '), frame);
+}
+
+type Report = readonly [message: string, frame: string | undefined] | null;
+
+function goPanicIn(log: readonly string[]): Report {
+  if (!/^(panic|fatal error): /.test(log[0] ?? '')) return null;
+  return [log[0]!, goroutinesIn(log)[0]?.frames.find((frame) => !RUNTIME_FRAME.test(frame))];
+}
+
+/** Python prints the innermost frame last, and then the exception. */
+function tracebackIn(log: readonly string[]): Report {
+  const at = log.findLastIndex((line) => pythonFrameOf(line) !== null);
+  const message = log.findIndex((line, index) => index > at && /^\S/.test(line));
+  return at < 0 || message < 0 || !isNearEnd(log, message) ? null : [log[message]!, pythonFrameOf(log[at]!)!];
+}
+
+function rustPanicIn(log: readonly string[]): Report {
+  const at = log.findLastIndex((line) => /^thread '.*panicked at \S+:$/.test(line));
+  return at < 0 ? null : [`panic: ${log[at + 1] ?? ''}`, log[at]!.split(' ').at(-1)!.slice(0, -1)];
+}
+
+/** Node.js and Java print an error, its frames, and then perhaps its fields. */
+function uncaughtErrorIn(log: readonly string[]): Report {
+  const isFrame = (line: string) => /^\s+at \S/.test(line);
+  const end = log.findLastIndex(isFrame);
+  const start = log.findLastIndex((line, index) => index < end && /^\S*(Error|Exception)\b|^Caused by: /.test(line));
+  return start < 0 || !isNearEnd(log, end) ? null : [log[start]!, topFrameIn(log.slice(start))];
+}
+
+/** An error that the program logged and survived is not the cause of its end. */
+function isNearEnd(log: readonly string[], index: number): boolean {
+  return log.slice(index + 1).filter((line) => /^\S/.test(line)).length <= FAREWELL_LINES;
+}

@@ -1,0 +1,23 @@
+/** Reads the stacks that language runtimes print. */
+import type { Wait } from '../../sim/process/programs.js';
+
+/** Reads Go's traceback, in which each frame is a line with a function and an indented line with its position. */
+export function goroutinesIn(lines: readonly string[]): readonly Wait[] {
+  const waits: (Wait & { readonly frames: string[] })[] = [];
+  for (const [index, line] of lines.entries()) {
+    // The state may be followed by the time for which the goroutine has waited.
+    const state = /^goroutine \d+ [^[]*\[([^,\]]*)/.exec(line)?.[1];
+    if (state !== undefined) waits.push({ what: 'goroutine', reason: state, frames: [] });
+    const position = /^\t(.+:\d+)(?: .*)?$/.exec(line)?.[1];
+    const call = lines[index - 1] ?? '';
+    if (position === undefined || call.startsWith('created by ')) continue;
+    waits.at(-1)?.frames.push(`${call.replace(/\([^()]*\)$/, '')} (${position.slice(position.lastIndexOf('/') + 1)})`);
+  }
+  return waits;
+}
+
+/** Reads a frame of a Python traceback. Returns null for any other line. */
+export function pythonFrameOf(line: string): string | null {
+  const [, file, number, name] = /^\s+File "(.+)", line (\d+),? in (.+)$/.exec(line) ?? [];
+  return file === undefined ? null : `${name} (${file.slice(file.lastIndexOf('/') + 1)}:${number})`;
+}

@@ -1,0 +1,69 @@
+// Failures with the same property and the same cause are one finding. A scenario can list findings as known.
+
+import { withoutNumbers } from '../../hosts/shared/causes.js';
+import type { Expectations } from '../../scenario/scenario.js';
+import type { Diagnostic, RunResult, RunViolation } from '../result.js';
+import { entryOf, SeedTally } from '../sweep/tally.js';
+import { seedCount } from '../sweep/wording.js';
+import { findingOf } from '../verdict.js';
+
+type Failure = { readonly property: string; readonly cause?: string | undefined };
+
+/** An entry of `expect.known` is the name of a property, or a part of a cause. Numbers are ignored. */
+function matches(text: string, { property, cause }: Failure): boolean {
+  if (cause === undefined) return text === property;
+  return withoutNumbers(cause).includes(withoutNumbers(text));
+}
+
+export function isKnown(failure: Failure, { known = [] }: Expectations): boolean {
+  return known.some(({ text }) => matches(text, failure));
+}
+
+/** Whether a known exception has ended the run, so that no property was checked to the end. */
+export function endsAtKnownFinding({ violations }: Pick<RunResult, 'violations'>): boolean {
+  return violations.some(({ known, kind }) => known && kind === 'error');
+}
+
+/** Counts the seeds of each finding. */
+export class Findings {
+  /** The findings that fail their seeds, by name. */
+  readonly unknown = new Map<string, SeedTally & Failure>();
+  readonly known = new Map<string, SeedTally & Failure>();
+  private runs = 0;
+  private endedEarly = 0;
+
+  add(run: RunResult): void {
+    this.runs += 1;
+    if (endsAtKnownFinding(run)) this.endedEarly += 1;
+    for (const violation of run.violations) {
+      if (violation.known) count(this.known, violation, run.seed);
+      else if (!violation.expected) count(this.unknown, violation, run.seed);
+    }
+  }
+
+  /** @param isPartial true if other seeds may still meet a known finding, or run to their end */
+  diagnostics({ known = [] }: Expectations, isPartial: boolean): readonly Diagnostic[] {
+    const note = (message: string, line: number | null = null): Diagnostic => {
+      return { code: 'known-finding', severity: 'note', message, line };
+    };
+    const met = [...this.known].map(([name, { seeds, lowest }]) =>
+      note(
+        `known finding in ${seeds === 1 ? `seed ${lowest}` : `${seedCount(seeds)}, first in seed ${lowest}`}: ${name}`,
+      ),
+    );
+    if (isPartial || this.runs === 0) return met;
+    const absent = known
+      .filter(({ text }) => ![...this.known.values()].some((failure) => matches(text, failure)))
+      .map(({ text, position }) => note(`no seed met the known finding '${text}'`, position?.line));
+    const message = 'every seed ended at a known finding, so no property was checked to the end';
+    return [
+      ...met,
+      ...absent,
+      ...(this.endedEarly < this.runs ? [] : [{ ...note(message), severity: 'inconclusive' } as const]),
+    ];
+  }
+}
+
+function count(tallies: Findings['known'], { property, cause }: RunViolation, seed: number): void {
+  entryOf(tallies, findingOf({ property, cause }), () => Object.assign(new SeedTally(), { property, cause })).add(seed);
+}
