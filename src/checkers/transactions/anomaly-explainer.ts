@@ -1,9 +1,11 @@
 import { whoIs } from '../../text/process-names.js';
 import { seconds } from '../wording.js';
 import type { CycleEdge } from './cycles.js';
-import { PROCESS, REALTIME, RW, RW_IN_TIME, WR, WW, WW_UNSURE } from './digraph.js';
+import { PROCESS, REALTIME, RW, RW_IN_SESSION, RW_IN_TIME, WR, WW, WW_IN_SESSION, WW_UNSURE } from './digraph.js';
 import { DIVERGENT, INITIAL, UNKNOWN } from './list-orders.js';
+import { committedOf } from './outcomes.js';
 import type { ExplainedEdge, ExplainedTransaction } from './result.js';
+import { sessionOrdersOf } from './session-orders.js';
 import { type TransactionLog, WRITE } from './transaction-log.js';
 import { NONE } from './versions.js';
 
@@ -18,6 +20,7 @@ const MOST_ELEMENTS = 6;
 export class AnomalyExplainer {
   private readonly log: TransactionLog;
   private readonly names = new Map<number, string>();
+  private sessionSteps: ReadonlyMap<string, number> | undefined;
 
   /** @param transactions the transactions in the anomaly, which are named T1, T2 and so on in this order */
   constructor(log: TransactionLog, transactions: readonly number[]) {
@@ -88,6 +91,17 @@ export class AnomalyExplainer {
     if (kind === WR) return { ...ends, kind: 'wr', key, why: this.reads(from, to, reason) };
     if (kind === RW) return { ...ends, kind: 'rw', key, why: this.missing(from, to, reason) };
     if (kind === RW_IN_TIME) return { ...ends, kind: 'rw', key, why: this.stale(from, to, reason) };
+    if (kind === WW_IN_SESSION) {
+      const earlier = this.lastWriteOf(from, this.log.key.at(reason));
+      const why = `${ends.from} wrote ${this.valueOf(earlier)} to ${key}, ${this.replacedInSession(earlier, to, reason)}`;
+      return { ...ends, kind: 'ww', key, why };
+    }
+    if (kind === RW_IN_SESSION) {
+      const earlier = this.log.version.at(reason);
+      const step = this.sessionStep(earlier, this.lastWriteOf(to, this.log.key.at(reason)));
+      const why = `${ends.from} read ${this.reading(reason)}, ${this.replacedInSession(earlier, to, step)}`;
+      return { ...ends, kind: 'rw', key, why };
+    }
     throw new Error(`there is no edge of kind ${kind}`);
   }
 
@@ -135,6 +149,26 @@ export class AnomalyExplainer {
     const after = `called ${this.callOf(to)} after ${this.nameOf(writer)} completed ${this.endOf(writer)}`;
     const wrote = this.valueOf(this.lastWriteOf(to, this.log.key.at(step)));
     return `${this.nameOf(from)} read ${this.reading(step)}; ${this.nameOf(to)} was ${after}, and overwrote that value with ${wrote}`;
+  }
+
+  /** @param step the step in which a process met the version of `writer`, after it had met the earlier version */
+  private replacedInSession(earlier: number, writer: number, step: number): string {
+    const { log } = this;
+    const witness = log.transactionOf(step);
+    const later = this.valueOf(log.version.at(step));
+    const met = `${log.role.at(step) === WRITE ? 'wrote' : 'read'} ${later} ${this.callOf(witness)}`;
+    const process = whoIs(log, log.process.at(witness));
+    return `which ${this.nameOf(writer)} overwrote with ${later}: ${process} ${met}, after it had seen ${this.valueOf(earlier)}`;
+  }
+
+  private sessionStep(earlier: number, later: number): number {
+    this.sessionSteps ??= new Map(
+      Array.from(sessionOrdersOf(this.log, committedOf(this.log)), (each) => [
+        `${each.earlier} ${each.later}`,
+        each.step,
+      ]),
+    );
+    return this.sessionSteps.get(`${earlier} ${later}`)!;
   }
 
   /** Describes the read that established an element's position in its list. */

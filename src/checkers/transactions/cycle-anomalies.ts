@@ -2,14 +2,17 @@ import { cyclicComponents } from './components.js';
 import { type CycleEdge, CycleSearch } from './cycles.js';
 import type { Link } from './dependency-graph.js';
 import {
+  ANTI_DEPENDENCIES,
   type Digraph,
   inducedBy,
   PROCESS,
   REALTIME,
   RW,
+  RW_IN_SESSION,
   RW_IN_TIME,
   WR,
   WW,
+  WW_IN_SESSION,
   WW_UNSURE,
   withoutAdjacentAntiDependencies,
 } from './digraph.js';
@@ -38,7 +41,7 @@ export const DEFAULT_BUDGET = 50_000_000;
  * needs fewer assumptions is more informative.
  */
 export function nameCycles(graph: Digraph, lostUpdates: readonly LostUpdate[], budget = DEFAULT_BUDGET): NamedCycles {
-  const suspects = cyclicComponents(graph, WRITES | WR | RW | PROCESS | IN_TIME).flat();
+  const suspects = cyclicComponents(graph, WRITES | WR | RW | IN_SESSION | IN_TIME).flat();
   if (suspects.length === 0) return { cycles: [], shortest: true };
   return new CycleNaming(inducedBy(graph, suspects), lostUpdates, budget).run();
 }
@@ -51,10 +54,13 @@ const WRITES = WW | WW_UNSURE;
  */
 const IN_TIME = REALTIME | RW_IN_TIME;
 
+/** The dependency edges that are valid only if the transactions of each process take effect in order. */
+const IN_SESSION = PROCESS | WW_IN_SESSION | RW_IN_SESSION;
+
 const orders: readonly (readonly [Variant, number])[] = [
   ['', 0],
-  ['-process', PROCESS],
-  ['-realtime', IN_TIME],
+  ['-process', IN_SESSION],
+  ['-realtime', IN_TIME | WW_IN_SESSION | RW_IN_SESSION],
 ];
 
 /**
@@ -90,7 +96,7 @@ class CycleNaming {
 
   run(): NamedCycles {
     for (const [variant, order] of orders) {
-      const withoutRW = order & ~RW_IN_TIME;
+      const withoutRW = order & ~ANTI_DEPENDENCIES;
       this.nameComponents('G0', variant, WW | withoutRW);
       this.nameComponents('G0', variant, WRITES | withoutRW);
       this.nameComponents('G1c', variant, WRITES | WR | withoutRW);
@@ -121,8 +127,8 @@ class CycleNaming {
 
   /** Finds cycles without adjacent anti-dependencies, preferring those with exactly one. */
   private nameSingle(variant: Variant, order: number): void {
-    const antiDependencies = RW | (order & RW_IN_TIME);
-    const others = WRITES | WR | (order & ~RW_IN_TIME);
+    const antiDependencies = RW | (order & ANTI_DEPENDENCIES);
+    const others = WRITES | WR | (order & ~ANTI_DEPENDENCIES);
     for (const doubled of cyclicComponents(this.doubled, antiDependencies | others)) {
       const members = [...new Set(doubled.map((node) => node >> 1))];
       if (this.anyNamed(members, variant)) continue;

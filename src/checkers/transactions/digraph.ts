@@ -13,6 +13,10 @@ export const REALTIME = 16;
 export const RW_IN_TIME = 32;
 /** A write-write dependency that involves a transaction whose outcome is unknown. */
 export const WW_UNSURE = 64;
+/** Dependencies between versions of a register whose order is known only from the order within a process. */
+export const WW_IN_SESSION = 128;
+export const RW_IN_SESSION = 256;
+export const ANTI_DEPENDENCIES = RW | RW_IN_TIME | RW_IN_SESSION;
 
 /**
  * A directed graph in compressed sparse row form. A node is either a transaction or an auxiliary node. Auxiliary nodes
@@ -24,7 +28,7 @@ export interface Digraph {
   readonly first: Int32Array;
   /** Each edge's target, its kind, and the read or version that justifies it (-1 if none is needed). */
   readonly to: Int32Array;
-  readonly kind: Uint8Array;
+  readonly kind: Uint16Array;
   readonly reason: Int32Array;
   /** The transaction of each node, or `NONE` for an auxiliary node. */
   readonly transaction: Int32Array;
@@ -34,7 +38,7 @@ export interface Digraph {
 export class Edges {
   readonly from = new Column(Int32Array);
   readonly to = new Column(Int32Array);
-  readonly kind = new Column(Uint8Array);
+  readonly kind = new Column(Uint16Array);
   readonly reason = new Column(Int32Array);
 
   add(from: number, to: number, kind: number, reason: number = NONE): void {
@@ -53,7 +57,7 @@ export function digraphOf(transaction: Int32Array, { from, to, kind, reason }: E
   for (let edge = 0; edge < edges; edge++) first[from.at(edge) + 1]!++;
   for (let node = 0; node < nodes; node++) first[node + 1]! += first[node]!;
   const next = first.slice(0, nodes);
-  const columns = { to: new Int32Array(edges), kind: new Uint8Array(edges), reason: new Int32Array(edges) };
+  const columns = { to: new Int32Array(edges), kind: new Uint16Array(edges), reason: new Int32Array(edges) };
   for (let edge = 0; edge < edges; edge++) {
     const place = next[from.at(edge)]!++;
     columns.to[place] = to.at(edge);
@@ -91,7 +95,7 @@ export function withoutAdjacentAntiDependencies(graph: Digraph): Digraph {
     for (let edge = graph.first[node]!; edge < graph.first[node + 1]!; edge++) {
       const to = 2 * graph.to[edge]!;
       const [kind, reason] = [graph.kind[edge]!, graph.reason[edge]!];
-      if ((kind === RW || kind === RW_IN_TIME) && !passesOn) {
+      if ((kind & ANTI_DEPENDENCIES) !== 0 && !passesOn) {
         edges.add(2 * node, to + 1, kind, reason);
         continue;
       }

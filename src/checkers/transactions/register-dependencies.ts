@@ -1,15 +1,17 @@
 import type { DependencyGraph, Link } from './dependency-graph.js';
-import { RW, RW_IN_TIME, WR } from './digraph.js';
+import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.js';
 import { INITIAL, UNKNOWN } from './list-orders.js';
 import { eachStep } from './outcomes.js';
+import { type SessionOrder, sessionOrdersOf } from './session-orders.js';
 import { OK, READ, type TransactionLog, WRITE } from './transaction-log.js';
 import { NONE } from './versions.js';
 
 /**
  * Infers the dependencies of read-write register transactions. The initial value precedes all other versions, and the
  * version that a transaction read precedes the version that it wrote (Kingsbury & Alvaro 2020, section 4.2.2). The
- * second rule follows from the write-read dependency under read committed and stronger levels. If real-time order
- * applies, versions are also ordered by when they were written.
+ * second rule follows from the write-read dependency under read committed and stronger levels. If session order
+ * applies, versions are also ordered as each process saw them. If real-time order applies, they are ordered by when they
+ * were written.
  */
 export class RegisterDependencies {
   private readonly log: TransactionLog;
@@ -20,6 +22,8 @@ export class RegisterDependencies {
    * is `-1 - key`.
    */
   private readonly successors = new Map<number, Link[]>();
+  /** For each version, the writers of the versions that follow it in some process. */
+  private readonly inSession = new Map<number, Link[]>();
   private readonly readers = new Map<number, Link[]>();
 
   constructor(log: TransactionLog, committed: Uint8Array, graph: DependencyGraph) {
@@ -30,10 +34,21 @@ export class RegisterDependencies {
 
   add(): void {
     eachStep(this.log, this.committed, WRITE, (transaction, step) => this.addWrite(transaction, step));
+    for (const order of sessionOrdersOf(this.log, this.committed)) this.addSessionOrder(order);
     eachStep(this.log, this.committed, READ, (transaction, step) => this.addRead(transaction, step));
     for (const [place, readers] of this.readers) {
       this.graph.linkAll(readers, this.successors.get(place) ?? [], RW);
+      const writers = new Map((this.inSession.get(place) ?? []).map((link) => [link.transaction, link]));
+      this.graph.linkAll(readers, [...writers.values()], RW_IN_SESSION);
     }
+  }
+
+  private addSessionOrder({ earlier, later, step }: SessionOrder): void {
+    const { versions, role } = this.log;
+    const transaction = versions.writerOf(later);
+    append(this.inSession, earlier, { transaction, reason: later });
+    // If the process wrote the later version, process order already leads to its writer.
+    if (role.at(step) === READ) this.graph.addEdge(versions.writerOf(earlier), transaction, WW_IN_SESSION, step);
   }
 
   private addWrite(transaction: number, step: number): void {
@@ -57,7 +72,8 @@ export class RegisterDependencies {
     const writer = this.log.versions.writerOf(version);
     if (writer === NONE || this.committed[writer] === 0) return;
     if (writer !== transaction) this.graph.addEdge(writer, transaction, WR, step);
-    if (this.successors.has(version)) append(this.readers, version, { transaction, reason: step });
+    if (this.successors.has(version) || this.inSession.has(version))
+      append(this.readers, version, { transaction, reason: step });
     for (const later of this.nextInTime(writer, this.log.key.at(step))) {
       if (later !== transaction) this.graph.addEdge(transaction, later, RW_IN_TIME, step);
     }

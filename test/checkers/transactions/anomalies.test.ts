@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { checkLevel } from '../../../src/checkers/transactions/check-level.js';
 import type { AnomalyName, Level, TransactionModel } from '../../../src/checkers/transactions/index.js';
+import { sessionLevels } from '../../../src/checkers/transactions/levels.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';
 import { judge } from './judge.js';
 import { historyOf, overlapping } from './notation.js';
@@ -225,5 +227,33 @@ describe('the classification of a cycle', () => {
     const inOrder = anomalies.filter(({ name }) => name.endsWith('-process'));
     expect(inOrder.length).toBeGreaterThan(0);
     for (const { cycle } of inOrder) expect(cycle.map(({ kind }) => kind)).toContain('process');
+  });
+});
+
+describe('the order of versions within a process', () => {
+  const verdictsOf = (lines: readonly string[]) => {
+    const history = historyOf(
+      lines
+        .map((line) => `${line[0]} invoke ${line.slice(2).replace(/(r \w) \d/g, '$1')}\n${line[0]} ok ${line.slice(2)}`)
+        .join('\n'),
+    );
+    const result = judge(history, 'rw-register');
+    const levels = ['serializable', ...sessionLevels] as const;
+    return { result, verdicts: levels.map((level) => checkLevel(result, level).verdict) };
+  };
+
+  it.each([
+    ['crossed reads', ['0 w x 1', '1 w x 2', '0 r x 2', '1 r x 1'], 'process 0 read 2 at 0.005 s, after it had seen 1'],
+    ['a read of its own older write', ['0 w x 1', '0 w x 2', '0 r x 1'], 'after it had seen 2'],
+    ['readers that disagree', ['0 w x 1', '1 w x 2', '2 r x 1', '2 r x 2', '3 r x 2', '3 r x 1'], 'after it had seen'],
+    ['a stale read by another process', ['0 w x 1', '0 w x 2, w y 3', '1 r y 3, r x 1'], 'process 0 wrote 2'],
+  ])('refutes only the session levels for %s', (_, lines, why) => {
+    const { result, verdicts } = verdictsOf(lines);
+    expect(verdicts).toEqual(['pass', 'fail', 'fail']);
+    expect(result.anomalies[0]!.message).toContain(why);
+  });
+
+  it('accepts reads that agree on an order that differs from real time', () => {
+    expect(verdictsOf(['0 w x 1', '1 w x 2', '1 r x 1', '0 r x 1']).verdicts).toEqual(['pass', 'pass', 'pass']);
   });
 });

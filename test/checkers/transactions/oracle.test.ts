@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Level, TransactionModel } from '../../../src/checkers/transactions/index.js';
+import { refutes, type SessionLevel } from '../../../src/checkers/transactions/levels.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';
 import { sized } from '../../size.js';
 import { pick, type Random, randomOf } from '../linearizability/generate.js';
@@ -47,10 +48,12 @@ function everythingWasRead(history: readonly HistoryEvent[]): boolean {
 }
 
 /** The levels that can be checked by brute force. */
-const oracles: readonly (readonly [Level, (history: readonly HistoryEvent[]) => boolean])[] = [
+const oracles: readonly (readonly [Level | SessionLevel, (history: readonly HistoryEvent[]) => boolean])[] = [
   ['serializable', (history) => isSerializable(history, false)],
   ['strict-serializable', (history) => isSerializable(history, true)],
   ['snapshot-isolation', isSnapshotIsolated],
+  ['strong-session-serializable', (history) => isSerializable(history, false, true)],
+  ['strong-session-snapshot-isolation', (history) => isSnapshotIsolated(history, true)],
 ];
 
 describe.each(['list-append', 'rw-register'] as const)('%s histories against the oracle', { timeout }, (model) => {
@@ -58,15 +61,16 @@ describe.each(['list-append', 'rw-register'] as const)('%s histories against the
     const tallies = oracles.map(() => ({ good: 0, bad: 0, missed: 0 }));
     for (let seed = 0; seed < HISTORIES; seed++) {
       const history = smallHistory(model, seed);
-      const { refuted, anomalies } = judge(history, model);
+      const { anomalies } = judge(history, model);
       oracles.forEach(([level, oracle], index) => {
         const tally = tallies[index]!;
         const holds = oracle(history);
-        const isRefuted = refuted.includes(level);
+        const isRefuted = anomalies.some((anomaly) => refutes(anomaly, level));
         tally[holds ? 'good' : 'bad']++;
         if (!holds && !isRefuted) tally.missed++;
         // Lists reveal the full order, except that snapshot isolation leaves unread appends unordered.
-        const mayMiss = model === 'rw-register' || (level === 'snapshot-isolation' && !everythingWasRead(history));
+        const mayMiss =
+          model === 'rw-register' || (level.endsWith('snapshot-isolation') && !everythingWasRead(history));
         if (isRefuted !== holds || (!holds && mayMiss)) return;
         const events = history.map((event) => JSON.stringify(event)).join('\n');
         expect.fail(`seed ${seed}, ${level}: oracle ${holds}, found ${JSON.stringify(anomalies)} in\n${events}`);

@@ -4,6 +4,7 @@ import type { HistoryEvent } from '../../../src/workloads/history.js';
 type Step = readonly [f: string, key: string, value: unknown];
 
 interface Tried {
+  readonly process: number;
   readonly steps: readonly Step[];
   readonly outcome: 'ok' | 'info';
   /** The positions of the call and the response in the history. The latter is Infinity if there is none. */
@@ -15,10 +16,11 @@ interface Tried {
 type State = Readonly<Record<string, readonly unknown[]>>;
 
 /**
- * Tries every serial order and returns true if one explains all reads. If `strict`, it must also respect real time.
+ * Tries every serial order and returns true if one explains all reads. If `strict`, it must also respect real time. If
+ * `inSessions`, it must respect the order within each process.
  * Failed transactions are excluded, and those with unknown outcomes are optional.
  */
-export function isSerializable(history: readonly HistoryEvent[], strict: boolean): boolean {
+export function isSerializable(history: readonly HistoryEvent[], strict: boolean, inSessions = false): boolean {
   const transactions = triedOf(history);
   const placed = new Set<Tried>();
   const search = (state: State): boolean => {
@@ -26,6 +28,7 @@ export function isSerializable(history: readonly HistoryEvent[], strict: boolean
     if (rest.every(({ outcome }) => outcome === 'info')) return true;
     for (const next of rest) {
       if (strict && rest.some((other) => other !== next && other.outcome === 'ok' && other.end < next.call)) continue;
+      if (inSessions && rest.some((other) => precedes(other, next))) continue;
       const after = run(next.steps, state, state);
       if (after === null) continue;
       placed.add(next);
@@ -40,9 +43,10 @@ export function isSerializable(history: readonly HistoryEvent[], strict: boolean
 
 /**
  * Checks snapshot isolation by trying every order of begins and commits. Each transaction reads what was committed when
- * it began, and only one of two overlapping writers of a key commits (Berenson et al. 1995).
+ * it began, and only one of two overlapping writers of a key commits (Berenson et al. 1995). If `inSessions`, a
+ * transaction begins after the earlier ones of its process have committed.
  */
-export function isSnapshotIsolated(history: readonly HistoryEvent[]): boolean {
+export function isSnapshotIsolated(history: readonly HistoryEvent[], inSessions = false): boolean {
   const transactions = triedOf(history);
   const begun = new Map<Tried, { readonly writes: State; readonly overwritten: Set<string> }>();
   const committed = new Set<Tried>();
@@ -54,6 +58,7 @@ export function isSnapshotIsolated(history: readonly HistoryEvent[]): boolean {
     });
   };
   const begin = (each: Tried, state: State): boolean => {
+    if (inSessions && transactions.some((other) => precedes(other, each) && !committed.has(other))) return false;
     const writes = run(each.steps, state, {});
     if (writes === null) return false;
     begun.set(each, { writes, overwritten: new Set() });
@@ -84,6 +89,10 @@ export function isSnapshotIsolated(history: readonly HistoryEvent[]): boolean {
   return search({});
 }
 
+function precedes(one: Tried, other: Tried): boolean {
+  return one.process === other.process && one.outcome === 'ok' && one.call < other.call;
+}
+
 /** Runs a transaction and returns the resulting state, or null if its reads do not match. */
 function run(steps: readonly Step[], state: State, onto: State): State | null {
   const own: Record<string, readonly unknown[]> = {};
@@ -108,7 +117,15 @@ function triedOf(history: readonly HistoryEvent[]): readonly Tried[] {
       if (f !== 'r') return [f, key, each];
       return [f, key, isOk ? contentOf(each) : undefined];
     });
-    return [{ steps, outcome: isOk ? 'ok' : 'info', call, end: isOk ? end : Number.POSITIVE_INFINITY }];
+    return [
+      {
+        process: event.process,
+        steps,
+        outcome: isOk ? 'ok' : 'info',
+        call,
+        end: isOk ? end : Number.POSITIVE_INFINITY,
+      },
+    ];
   });
 }
 
