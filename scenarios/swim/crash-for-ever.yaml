@@ -16,6 +16,7 @@ expect:
   never: [heard-of-own-death]
   metrics:
     detection-time.mean: { atMost: 500ms }
+    detection-time.last: {}
     mistake-rate: { atMost: 0/s }
     # Two messages per member per period, plus indirect probes and reconnection attempts for the dead member.
     message-rate: { atMost: 13.5/s }

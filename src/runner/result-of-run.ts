@@ -4,6 +4,8 @@ import type { Injector } from '../faults/injector.js';
 import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.js';
 import { Outages } from '../metrics/availability/outages.js';
 import { Service } from '../metrics/availability/service.js';
+import type { MeasuredRun } from '../metrics/metric.js';
+import { omissionsFor } from '../metrics/omissions.js';
 import { recoveryAllowanceUs } from '../scenario/recovery-allowance.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
@@ -39,7 +41,7 @@ export function resultOfRun(run: ObservedRun): RunResult {
   const service = new Service(operations, Math.max(1, simulation.now()), outageRuleOf(scenario));
   const outages = run.withoutMetrics ? null : new Outages({ service, episodes: observers.episodes.episodes });
   const latencies = latenciesOf(service);
-  const metrics = outages === null ? {} : measure(run, service, outages);
+  const measured = outages === null ? { metrics: {} } : measure(run, service, outages);
   const violations = judge.violations.map((each) => violationResult(run, each)).sort((a, b) => a.atUs - b.atUs);
   // Only successful operations have a latency.
   const ok = latencies.length;
@@ -78,7 +80,7 @@ export function resultOfRun(run: ObservedRun): RunResult {
     violations,
     inconclusive,
     ...evidence,
-    metrics,
+    ...measured,
     latencies,
     latencyRange: rangeOf(latencies),
     marks: [...observers.marks.names, ...worldMarks].sort(),
@@ -91,10 +93,14 @@ export function resultOfRun(run: ObservedRun): RunResult {
   };
 }
 
-function measure({ scenario, observers }: ObservedRun, service: Service, outages: Outages): RunResult['metrics'] {
+function measure(
+  { scenario, observers }: ObservedRun,
+  service: Service,
+  outages: Outages,
+): Pick<RunResult, 'metrics' | 'omitted'> {
   const { measurement, episodes, redundancy, judge } = observers;
   const bounds = scenario.expect.eventually.filter(({ property }) => property === progress.name);
-  return measurement.samples({
+  const run: MeasuredRun = {
     settleUs: scenario.run.forUs,
     endUs: service.endUs,
     episodes: episodes.episodes,
@@ -105,7 +111,12 @@ function measure({ scenario, observers }: ObservedRun, service: Service, outages
     boundUs: bounds[0]?.withinUs ?? Math.max(usualWithinUs(progress), recoveryAllowanceUs(scenario)),
     attemptUs: scenario.clients.timeoutUs,
     unsafe: judge.violations.some(({ kind }) => kind !== 'liveness'),
-  });
+  };
+  const metrics = measurement.samples(run);
+  const omitted = omissionsFor(scenario.expect.metrics)
+    .map(({ name, measure }) => [name, measure(run, measurement.context, metrics)] as const)
+    .filter(([, values]) => values.length > 0);
+  return omitted.length === 0 ? { metrics } : { metrics, omitted: Object.fromEntries(omitted) };
 }
 
 function violationResult(

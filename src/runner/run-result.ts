@@ -52,6 +52,10 @@ export interface RunResult {
   readonly succeeded?: Counts;
   /** Samples by metric name. */
   readonly metrics: Readonly<Record<string, readonly Sample[]>>;
+  /** The samples that the metrics leave out, by the kind of omission. Absent if there are none. */
+  readonly omitted?: Readonly<Record<string, readonly Sample['value'][]>>;
+  /** The rerun with shifted faults. Only the first seeds of a sweep have one. */
+  readonly shifted?: ShiftedRun;
   /** The samples of `operation-latency` in microseconds, one per successful operation. */
   readonly latencies: Float64Array;
   /**
@@ -73,6 +77,15 @@ export interface RunResult {
   readonly warnings?: readonly string[];
   /** In a hunt: a property that failed with a settle phase of `missedUs`, but held with one of `metUs`. */
   readonly slow?: { readonly property: string; readonly missedUs: number; readonly metUs: number };
+}
+
+/** A rerun of a seed in which every scripted fault starts later. */
+export interface ShiftedRun {
+  readonly byUs: number;
+  /** The width of the range from which the shift was chosen. */
+  readonly spanUs: number;
+  /** The values of the rerun's samples, by metric. */
+  readonly samples: Readonly<Record<string, readonly Sample['value'][]>>;
 }
 
 /** A period in which a client waited and received no response. */
@@ -101,6 +114,8 @@ export interface FaultEpisode {
   readonly match?: number;
   /** Set if a scripted fault had no observable effect, such as a cut link that no message used. */
   readonly noEffect?: true;
+  /** Set if the fault started after every test had ended, and no test ran again. */
+  readonly afterTests?: true;
 }
 
 /** A violation of a property in a run. */

@@ -80,14 +80,4 @@ describe('a warning', () => {
     expect(warningsWith('availability: { atLeast: 80% }')).toEqual([expect.stringContaining('hides an outage')]);
     expect(warningsWith('availability: { atLeast: 20% }')).toEqual([]);
   });
-
-  it('says that a fault is in step with a timer', () => {
-    const warningsAt = (at: string) =>
-      swept(`
-protocol: { use: heartbeat, period: 1s, shift: 3s }
-faults: [{ at: ${at}, crash: n3, for: forever }]
-expect: { metrics: { detection-time.max: { atMost: 4s } } }`).warnings;
-    expect(warningsAt('5s')).toEqual([expect.stringContaining("'at: 5000..6000ms'")]);
-    expect(warningsAt('5000..6000ms')).toEqual([]);
-  });
 });

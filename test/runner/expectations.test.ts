@@ -166,7 +166,9 @@ describe('metrics', () => {
     expect(raft('{ operation-latency.p50: { atMost: 1s, atLeast: 1ms } }').verdict).toBe('pass');
     expect(raft('{ operation-latency.p50: { atMost: 1ms } }').verdict).toBe('fail');
     expect(raft('{ operation-latency.max: { atMost: 1us } }').verdict).toBe('fail');
-    expect(first(raft('{ operation-latency: { atMost: 1us } }'))).toEqual({ verdict: 'fail', firstSeed: 1 });
+    const failed = raft('{ operation-latency: { atMost: 1us } }');
+    const [slowest] = [...failed.runs].sort((a, b) => b.latencyRange!.maxUs - a.latencyRange!.maxUs);
+    expect(first(failed)).toEqual({ verdict: 'fail', firstSeed: slowest!.seed });
   });
 
   it('without a bound are reported and never fail', () => {
@@ -183,7 +185,7 @@ describe('metrics', () => {
     expect(raft('{ recovery-time: { atMost: 1s } }').verdict).toBe('inconclusive');
     expect(raft('{ recovery-time: { atMost: 1s } }', { partial: true }).verdict).toBe('pass');
     const open = raft('{ operation-latency.p50: { atMost: 1us } }', { partial: true });
-    expect([open.verdict, first(open)]).toEqual(['pass', { verdict: 'not-judged', firstSeed: 1 }]);
+    expect([open.verdict, first(open)]).toEqual(['pass', { verdict: 'not-judged', firstSeed: 2 }]);
   });
 
   it('fail in a partial sweep if one sample decides the bound', () => {

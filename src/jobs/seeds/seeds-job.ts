@@ -1,4 +1,5 @@
 import { runSeedInterruptibly } from '../../runner/run.js';
+import { runShifted, SHIFTS } from '../../runner/shifted-faults.js';
 import type { Interruptible } from '../../runner/turns.js';
 import { seedVerdict } from '../../runner/verdict.js';
 import type { Isolation, Job } from '../job.js';
@@ -10,6 +11,8 @@ export interface SeedsInput extends SeedOptions {
   readonly sample: number | null;
   /** The first seed of the sweep. */
   readonly first?: number | undefined;
+  /** The seeds that are run again with shifted faults, one for each of `SHIFTS`. */
+  readonly shifted?: readonly number[];
   /** If true, the job also sends updates of the type `EarlyWarning`. */
   readonly warnsEarly?: boolean;
 }
@@ -32,7 +35,10 @@ export const seedsJob = (isolation: Isolation | null): Job<SeedsInput, SeedOutco
     const warn = input.warnsEarly ? (warning: string) => report?.({ warning } satisfies EarlyWarning) : undefined;
     for (const seed of input.seeds) {
       yield 'events';
-      const outcome = yield* runOne(scenario, seed, input, seed === input.sample, warn);
+      const ran = yield* runOne(scenario, seed, input, seed === input.sample, warn);
+      const fraction = SHIFTS[input.shifted?.indexOf(seed) ?? -1];
+      const shifted = fraction === undefined ? null : yield* runShifted(scenario, ran.result, fraction);
+      const outcome = shifted === null ? ran : { ...ran, result: { ...ran.result, shifted } };
       const isRepeated = isolation !== null && seed < (input.first ?? seed) + ISOLATED_SEEDS;
       yield isRepeated ? yield* withSharingChecked(outcome, isolation) : outcome;
     }

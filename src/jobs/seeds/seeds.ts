@@ -14,6 +14,8 @@ export interface SeedSelection {
    * also have just one seed.
    */
   readonly isOneSeed?: true;
+  /** For a shard, the seeds of the whole sweep. */
+  readonly whole?: readonly SeedRange[];
 }
 
 /** The values of `--seed` and `--seeds`. */
@@ -112,7 +114,7 @@ export function selectSeeds(
     return { ranges: [{ first: seed, last: seed }], partial: true, isOneSeed: true };
   }
   const ranges = options.seeds === undefined ? own : parseRanges(options.seeds);
-  return shard === null ? { ranges, partial: false } : { ranges: partOf(ranges, shard), partial: true };
+  return shard === null ? { ranges, partial: false } : { ranges: partOf(ranges, shard), partial: true, whole: ranges };
 }
 
 /** Returns the consecutive seeds that belong to a shard. Shard sizes differ by at most one. */
@@ -134,6 +136,13 @@ export function partOf(ranges: readonly SeedRange[], { index, of }: Shard): read
 
 export function* eachSeed(ranges: readonly SeedRange[]): Generator<number> {
   for (const { first, last } of ranges) for (let seed = first; seed <= last; seed++) yield seed;
+}
+
+/** The first seeds of a sweep, which are the same for all of its shards. A seed that was selected alone has no sweep. */
+export function openingSeeds({ ranges, whole = ranges, isOneSeed }: SeedSelection, most: number): readonly number[] {
+  const seeds: number[] = [];
+  for (const seed of isOneSeed ? [] : eachSeed(whole)) if (seeds.push(seed) === most) break;
+  return seeds;
 }
 
 /** The maximum number of seed ranges that a message lists. */

@@ -44,6 +44,14 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
   });
 }
 
+/** The outages that begin after the first fault and belong to no fault. */
+export function unownedOutages({ episodes, service, outages: { periods } }: MeasuredRun) {
+  if (episodes.length === 0 || periods.length === 0) return [];
+  const { deadlineUs } = service.rule;
+  const faults = onsetsOf(episodes, periods, deadlineUs);
+  return periods.filter((each) => each.fromUs > episodes[0]!.startUs && ownersOf(each, faults, deadlineUs).size === 0);
+}
+
 /**
  * A fault may disable the leader some time after it starts. Recovery is then measured from that time, or from the
  * beginning of the fault's first outage if that is earlier, so that a recovery time leaves out no outage.

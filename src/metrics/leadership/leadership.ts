@@ -23,7 +23,8 @@ export const leaderRole = defineMetrics(
     'detection-time': {
       unit: 'ms',
       mainFigure: { rank: 4, statistic: 'p50' },
-      about: 'Per fault that disables the leader: time until the leader is suspected or steps down.',
+      about:
+        'Per fault that disables the leader: time until the leader is suspected or steps down. For a failure detector, per server that a fault disables: time until the first observer suspects it.',
       revision: 3,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: ({ leaderRole, runsPrograms, asyncPrograms, isDetector }) =>
@@ -69,15 +70,7 @@ class LeadershipMeter implements Meter {
   samples({ episodes }: MeasuredRun) {
     const { leadership, protocol, watch } = this;
     const lost = watch !== null && hasFailovers(protocol) ? lostTerms(episodes, leadership, watch) : [];
-    const detections = episodes.flatMap((episode) => {
-      if (!episode.disablesLeader) return [];
-      const detectedUs = detectedAt(episode, leadership);
-      // Detection is needed only until the leader is replaced or has recovered.
-      const neededUs = lost.includes(episode) ? successorOf(episode, leadership)?.timeUs : episode.endUs;
-      if (lost.includes(episode) && neededUs === undefined) return [since(episode, detectedUs, episode.hitUs)];
-      const isInTime = detectedUs !== null && detectedUs <= (neededUs ?? Number.POSITIVE_INFINITY);
-      return isInTime ? [since(episode, detectedUs, episode.hitUs)] : [];
-    });
+    const detections = episodes.flatMap((episode) => detectionOf(episode, lost, leadership) ?? []);
     return {
       // A failure detector is measured on every server, not only on a leader.
       'detection-time': protocol.isDetector ? this.detections(episodes) : detections,
@@ -98,6 +91,44 @@ class LeadershipMeter implements Meter {
       }),
     );
   }
+}
+
+function detectionOf(episode: MeasuredEpisode, lost: readonly MeasuredEpisode[], log: LeadershipLog): Sample | null {
+  if (!episode.disablesLeader) return null;
+  const detectedUs = detectedAt(episode, log);
+  // Detection is needed only until the leader is replaced or has recovered.
+  const neededUs = lost.includes(episode) ? successorOf(episode, log)?.timeUs : episode.endUs;
+  if (lost.includes(episode) && neededUs === undefined) return since(episode, detectedUs, episode.hitUs);
+  const isInTime = detectedUs !== null && detectedUs <= (neededUs ?? Number.POSITIVE_INFINITY);
+  return isInTime ? since(episode, detectedUs, episode.hitUs) : null;
+}
+
+/** For each fault that disabled the leader without a failover, the time until the same node could lead again. */
+export function withoutFailover(episodes: readonly MeasuredEpisode[], context: MetricsContext): readonly number[] {
+  const [log, watch] = [leadershipLogOf(context), leadershipWatchOf(context)];
+  if (watch === null || !hasFailovers(context.protocol)) return [];
+  const lost = lostTerms(episodes, log, watch);
+  return episodes.flatMap((episode) => {
+    const { disablesLeader, holder, hitUs, endUs } = episode;
+    if (!disablesLeader) return [];
+    if (leaderSurvived(episode, episodes, log, watch)) return endUs === null ? [] : [endUs - hitUs];
+    const successor = successorOf(episode, log);
+    return lost.includes(episode) && successor?.node === holder ? [successor.timeUs - hitUs] : [];
+  });
+}
+
+/** For each fault that disabled the leader and has no detection time, the time for which it went undetected. */
+export function withoutDetection(episodes: readonly MeasuredEpisode[], context: MetricsContext): readonly number[] {
+  const [log, watch] = [leadershipLogOf(context), leadershipWatchOf(context)];
+  if (watch === null || context.protocol.isDetector) return [];
+  const lost = hasFailovers(context.protocol) ? lostTerms(episodes, log, watch) : [];
+  return episodes.flatMap((episode) => {
+    const { disablesLeader, hitUs, endUs } = episode;
+    if (!disablesLeader || endUs === null || detectionOf(episode, lost, log) !== null) return [];
+    // A later fault on a leader that is already suspected needs no detection.
+    if (!lost.includes(episode) && !leaderSurvived(episode, episodes, log, watch)) return [];
+    return [Math.min(endUs, successorOf(episode, log)?.timeUs ?? endUs) - hitUs];
+  });
 }
 
 /** Counts the changes of leader. A node that takes the role in an earlier epoch replaces nobody. */
@@ -178,7 +209,7 @@ function beforeNextHit({ hitAgainUs }: MeasuredEpisode, timeUs: Microseconds | n
  * Returns the time at which a node was running again after this fault and any overlapping faults, or Infinity if it
  * never recovered.
  */
-function backAt(node: NodeId, { endUs }: MeasuredEpisode, episodes: readonly MeasuredEpisode[]): Microseconds {
+export function backAt(node: NodeId, { endUs }: MeasuredEpisode, episodes: readonly MeasuredEpisode[]): Microseconds {
   let back = endUs ?? Number.POSITIVE_INFINITY;
   for (const { nodes, startUs, endUs: nextUs } of episodes) {
     if (startUs <= back && nodes.includes(node)) back = Math.max(back, nextUs ?? Number.POSITIVE_INFINITY);

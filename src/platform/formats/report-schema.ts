@@ -38,6 +38,7 @@ const fault = object(
     endMs: v.nullable(time),
     waitedMs: time,
     noEffect: v.exactOptional(v.literal(true)),
+    afterTests: v.exactOptional(v.literal(true)),
   },
   ({ startMs, endMs, waitedMs, ...rest }) => ({ ...rest, startUs: startMs, endUs: endMs, waitedUs: waitedMs }),
 );
@@ -67,6 +68,23 @@ const outage = object(
   ({ fromMs, lengthMs, ...rest }) => ({ ...rest, fromUs: fromMs, lengthUs: lengthMs }),
 );
 
+const program = v.object({
+  node: text,
+  role: text,
+  kind: v.picklist(['test', 'server', 'unknown']),
+  isFinished: v.boolean(),
+  isLoaded: v.optional(v.boolean()),
+  where: v.optional(text),
+});
+
+const values = v.record(text, v.array(v.nullable(finite)));
+
+const shifted = object({ byMs: time, spanMs: time, samples: values }, ({ byMs, spanMs, samples }) => ({
+  byUs: byMs,
+  spanUs: spanMs,
+  samples,
+}));
+
 const runFields = v.object({
   seed: count,
   verdict: verdict,
@@ -80,21 +98,12 @@ const runFields = v.object({
   inconclusive: v.array(v.object({ property: text, why: text })),
   idle: v.optional(v.array(v.object({ property: text, why: text }))),
   examined: v.optional(v.record(text, counts)),
-  programs: v.optional(
-    v.array(
-      v.object({
-        node: text,
-        role: text,
-        kind: v.picklist(['test', 'server', 'unknown']),
-        isFinished: v.boolean(),
-        isLoaded: v.optional(v.boolean()),
-        where: v.optional(text),
-      }),
-    ),
-  ),
+  programs: v.optional(v.array(program)),
   invoked: v.optional(counts),
   succeeded: v.optional(counts),
   metrics: v.record(text, v.array(sample)),
+  omitted: v.optional(values),
+  shifted: v.optional(shifted),
   latency: v.nullable(
     object({ minMs: time, maxMs: time, meanMs: v.optional(time) }, ({ minMs, maxMs, meanMs }) => ({
       minUs: minMs,

@@ -3,10 +3,11 @@ import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
 import { Collector, type CollectorPlan, type ScenarioSeeds } from '../../jobs/seeds/collector.js';
 import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
 import { type Batch, SeedQueue } from '../../jobs/seeds/seed-queue.js';
-import type { SeedSelection } from '../../jobs/seeds/seeds.js';
+import { openingSeeds, type SeedSelection } from '../../jobs/seeds/seeds.js';
 import type { EarlyWarning, SeedsInput } from '../../jobs/seeds/seeds-job.js';
 import type { Subject } from '../../jobs/subject.js';
 import type { RunRecord, RunResult } from '../../runner/result.js';
+import { SHIFTS } from '../../runner/shifted-faults.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { nextTurn } from '../pool/drive.js';
@@ -232,6 +233,7 @@ class SweepRun {
     const { subject, seeds: all } = this.sweeps[job]!;
     const hasSample = subject.isUserCode && countSeeds(all.ranges) >= MANY_FOR_A_SAMPLE;
     const first = all.ranges[0]?.first;
-    return { seeds, strict, checkDeterminism, record, first, sample: hasSample ? first! : null };
+    const shifted = openingSeeds(all, SHIFTS.length);
+    return { seeds, strict, checkDeterminism, record, first, shifted, sample: hasSample ? first! : null };
   }
 }

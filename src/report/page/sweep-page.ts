@@ -128,7 +128,7 @@ export function seedsToWatch({ runs, expectations }: ScenarioResult): ScenarioPa
     if (failing.length === SEEDS) break;
   }
   if (failing.length > 0 || first === null) return failing;
-  // If the sweep failed even though every run passed, the best example is the first seed that is outside the bound.
+  // If the sweep failed even though every run passed, the best example is the seed that is furthest outside the bound.
   const missed = expectations.find(({ verdict, firstSeed }) => verdict === 'fail' && firstSeed !== null);
   return [{ seed: missed?.firstSeed ?? first, violated: null }];
 }

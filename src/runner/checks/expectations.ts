@@ -2,6 +2,7 @@ import { findLiveness } from '../../checkers/liveness/registry.js';
 import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
+import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
@@ -167,16 +168,13 @@ function checkViolated(all: Case, name: string, position: Position | null) {
 
 function checkMetric(all: Case, expectation: MetricExpectation, index: number): ExpectationResult {
   const { evidence, metrics, seedsArePartial } = all;
-  const { name, metric, stat, atMost, atLeast, position } = expectation;
+  const { name, metric, stat, position } = expectation;
   const common = { kind: 'metric', name, line: lineOf(position) } as const;
   const statistics = metrics[metric];
-  const statistic = (which: NonNullable<typeof stat>): number => {
-    const percent = percentOf(which);
-    if (percent === null) return statistics![which as 'min' | 'mean' | 'max']!;
-    return percentileOf(evidence.samples.of(metric).counted(), percent, statistics!.unit);
-  };
+  const samples = evidence.samples.of(metric);
   if (isOnlyShown(expectation)) {
-    const detail = statistics === undefined ? 'no samples' : figureOf(statistics, stat && statistic(stat));
+    const detail =
+      statistics === undefined ? 'no samples' : figureOf(statistics, stat && statisticOf(stat, samples, statistics));
     return { ...common, verdict: 'not-judged', detail, firstSeed: null };
   }
   if (statistics === undefined) {
@@ -187,18 +185,29 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
       firstSeed: null,
     };
   }
-  // If the expectation names no statistic, the bound applies to every sample.
-  const highest = statistic(stat ?? 'max');
-  const lowest = statistic(stat ?? 'min');
-  const tooHigh = atMost !== null && highest > atMost;
-  const tooLow = atLeast !== null && lowest < atLeast;
-  const said = tooHigh || atLeast === null ? highest : lowest;
-  const detail = measured(said, statistics);
-  if (!tooHigh && !tooLow) return { ...common, verdict: 'pass', detail, firstSeed: null };
+  const { isMet, tooHigh, tooLow, value } = judged(expectation, samples, statistics.unit);
+  const detail = measured(value, statistics);
+  if (isMet) return { ...common, verdict: 'pass', detail, firstSeed: null };
   // If the bound applies to the worst sample, running more seeds cannot reverse a failure.
   const decides = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
   const isOpen = seedsArePartial && !(decides && evidence.samples.hasSettledOn(metric));
   return { ...common, verdict: isOpen ? 'not-judged' : 'fail', detail, firstSeed: evidence.firstOutside(index) };
+}
+
+/** Compares samples, of which there must be at least one, with a bound. `value` is the figure to report. */
+export function judged({ stat, atMost, atLeast }: MetricExpectation, samples: SampleCounts, unit: Statistics['unit']) {
+  const statistics = samples.statistics(unit);
+  // If the expectation names no statistic, the bound applies to every sample.
+  const highest = statisticOf(stat ?? 'max', samples, statistics);
+  const lowest = statisticOf(stat ?? 'min', samples, statistics);
+  const tooHigh = atMost !== null && highest > atMost;
+  const tooLow = atLeast !== null && lowest < atLeast;
+  return { isMet: !tooHigh && !tooLow, tooHigh, tooLow, value: tooHigh || atLeast === null ? highest : lowest };
+}
+
+function statisticOf(which: NonNullable<MetricExpectation['stat']>, samples: SampleCounts, all: Statistics): number {
+  const percent = percentOf(which);
+  return percent === null ? all[which as 'min' | 'mean' | 'max']! : percentileOf(samples.counted(), percent, all.unit);
 }
 
 /** Formats the statistic, or the range of all samples. */
@@ -243,7 +252,7 @@ function inMilliseconds(timeUs: number): string {
 }
 
 /** Formats a value with three significant digits. JSON reports have full precision. */
-function inUnit(value: number, unit: Statistics['unit']): string {
+export function inUnit(value: number, unit: Statistics['unit']): string {
   if (unit === 'ms') return inTimeUnit(value);
   return unit === 'share' ? `${Number((value * 100).toPrecision(4))} %` : String(threeDigits(value));
 }

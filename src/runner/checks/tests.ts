@@ -1,9 +1,12 @@
 // A seed passes only if its tests finished. Hosts say how far each program has got, and this file decides what follows.
+import type { Episode } from '../../faults/episode.js';
+import type { FaultWatcher } from '../../faults/injector.js';
+import { faultOf } from '../../faults/traits.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { ProgramEnd } from '../run-result.js';
+import type { FaultEpisode, ProgramEnd } from '../run-result.js';
 
 /** The property name under which a seed with an unfinished test is inconclusive. */
 export const TESTS = 'tests';
@@ -24,6 +27,41 @@ export function programEnds({ nodes, run, expect }: Scenario, simulation: Simula
     const kind = declared ?? (guess === 'test' && !isFinished ? (excuse ?? guess) : guess);
     if (isFinished) return [{ ...names, kind, isFinished }];
     return kind === 'server' ? [] : [{ ...names, kind, isFinished, isLoaded, where: placeOf(program) }];
+  });
+}
+
+/** Notes the faults that start when every test has ended. */
+export class LateFaults implements FaultWatcher {
+  private readonly late = new Set<number>();
+  private readonly simulation: () => Simulation;
+
+  constructor(simulation: () => Simulation) {
+    this.simulation = simulation;
+  }
+
+  faultStarts({ id, match }: Episode): void {
+    // A trigger fires inside a handler, where a program cannot report its progress.
+    if (match === null && haveTestsEnded(this.simulation())) this.late.add(id);
+  }
+
+  /** Marks the late faults of a run. A fault on a test's own node may start the test again, so it excuses the others. */
+  marked(faults: readonly FaultEpisode[], programs: readonly ProgramEnd[]): readonly FaultEpisode[] {
+    const tests = programs.filter(({ kind }) => kind !== 'server').map(({ node }) => node);
+    const mayRestart = faults.some(
+      ({ nodes, verb }) => !faultOf({ verb }).cutsLinks && nodes.some((node) => tests.includes(node)),
+    );
+    if (tests.length === 0 || mayRestart) return faults;
+    return faults.map((fault) => (this.late.has(fault.id) ? { ...fault, afterTests: true } : fault));
+  }
+}
+
+function haveTestsEnded(simulation: Simulation): boolean {
+  const { servers, programs } = simulation;
+  return servers.every((id) => {
+    if (programs.servers.has(id)) return true;
+    const progress = simulation.programsOf(id)[0]?.progress();
+    if (progress === undefined) return programs.exited.has(id);
+    return progress.kind === 'server' || (progress.isFinished && progress.isDrained === true);
   });
 }
 

@@ -3,9 +3,9 @@ import type { Metric, Sample } from '../../metrics/metric.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import type { RunResult } from '../run-result.js';
 
-/** Records the first seed with a sample outside the bounds of one expectation. */
+/** Records the seed whose sample lies furthest outside the bounds of one expectation. */
 export class BoundWatch {
-  private readonly firstBy = new Map<string, number>();
+  private readonly worstBy = new Map<string, { readonly seed: number; readonly excess: number }>();
   private readonly names: readonly string[];
   readonly expectation: MetricExpectation;
   private readonly unit: Metric['unit'];
@@ -19,26 +19,26 @@ export class BoundWatch {
 
   add({ seed, metrics, latencyRange }: RunResult): void {
     for (const name of this.names) {
-      if (this.firstBy.has(name)) continue;
-      const isBeyond = (value: Sample['value']) => isOutside(this.expectation, this.unit, value);
-      const ofFaults = metrics[name]?.some(({ value }) => isBeyond(value)) ?? false;
       const ends = name === LATENCY && latencyRange !== null ? [latencyRange.minUs, latencyRange.maxUs] : [];
-      if (ofFaults || ends.some(isBeyond)) this.firstBy.set(name, seed);
+      for (const value of [...(metrics[name] ?? []).map((sample) => sample.value), ...ends]) {
+        const excess = excessOf(this.expectation, this.unit, value);
+        if (excess > (this.worstBy.get(name)?.excess ?? 0)) this.worstBy.set(name, { seed, excess });
+      }
     }
   }
 
   /** @param meaning the metric that the expectation's name resolves to */
-  firstSeed(meaning: string | null): number | null {
-    return this.firstBy.get(this.names.find((name) => name === meaning) ?? this.expectation.metric) ?? null;
+  worstSeed(meaning: string | null): number | null {
+    return this.worstBy.get(this.names.find((name) => name === meaning) ?? this.expectation.metric)?.seed ?? null;
   }
 }
 
 /** Whether a sample is outside the bounds. A censored sample counts as infinite. */
-export function isOutside(
-  { atMost, atLeast }: MetricExpectation,
-  unit: Metric['unit'],
-  value: Sample['value'],
-): boolean {
+export function isOutside(bounds: MetricExpectation, unit: Metric['unit'], value: Sample['value']): boolean {
+  return excessOf(bounds, unit, value) > 0;
+}
+
+function excessOf({ atMost, atLeast }: MetricExpectation, unit: Metric['unit'], value: Sample['value']): number {
   const measured = value === null ? Number.POSITIVE_INFINITY : unit === 'ms' ? value / 1000 : value;
-  return (atMost !== null && measured > atMost) || (atLeast !== null && measured < atLeast);
+  return Math.max(atMost === null ? 0 : measured - atMost, atLeast === null ? 0 : atLeast - measured);
 }

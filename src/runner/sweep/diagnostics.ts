@@ -2,6 +2,7 @@ import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { misleadingMetrics } from '../../metrics/misleading.js';
 import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
+import { blindSpotsOf } from './blind-spots.js';
 import { idleFaults } from './idle-faults.js';
 import { missingEvidence } from './missing-evidence.js';
 import { seedCount, withCommas } from './wording.js';
@@ -43,7 +44,7 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
     ...facts.evidence.examined.tests.diagnostics(facts.scenario),
     ...withoutEvidence(facts, circumstances),
     ...turnedOff(facts),
-    ...(circumstances.seedsArePartial ? [] : misleading(facts)),
+    ...(circumstances.seedsArePartial ? [] : [...misleading(facts), ...blindSpotsOf(facts)]),
     ...scenarioWarnings(facts),
     ...protocolWarnings(facts),
   ];
@@ -118,12 +119,10 @@ function undecided({ evidence }: Facts): readonly Diagnostic[] {
   });
 }
 
-function misleading({ scenario, evidence: { fired, samples } }: Facts): readonly Diagnostic[] {
+function misleading({ scenario, evidence: { samples } }: Facts): readonly Diagnostic[] {
   return misleadingMetrics({
     bounds: scenario.expect.metrics,
-    fired: fired.values(),
-    isDetector: scenario.protocol.isDetector === true,
-    statistics: (metric, unit, entry) => samples.of(metric, entry ? new Set([entry]) : undefined).statistics(unit),
+    statistics: (metric, unit) => samples.of(metric).statistics(unit),
   }).map((remark) => ({ code: 'scenario', ...remark, line: null }));
 }
 

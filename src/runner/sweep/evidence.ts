@@ -3,6 +3,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { Findings } from '../checks/findings.js';
 import type { ClientOutage, RunResult, RunViolation, Verdict } from '../run-result.js';
+import { BlindSpots } from './blind-spots.js';
 import { BoundWatch } from './bounds.js';
 import { FaultFreeResponses } from './calm.js';
 import { ExaminedTotals } from './examined-totals.js';
@@ -16,6 +17,8 @@ export interface FiredEntry {
   episodes: number;
   /** The number of episodes that had no observable effect. */
   withoutEffect: number;
+  /** The number of episodes that started after every test had ended. */
+  afterTests?: number;
   /** The earliest and latest start, in microseconds. */
   firstUs: number;
   lastUs: number;
@@ -75,6 +78,8 @@ export class Evidence {
   /** All metrics that apply to the protocol. */
   readonly metrics: readonly Metric[];
   readonly samples: Samples;
+  /** @internal */
+  readonly blindSpots = new BlindSpots();
   readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
   readonly answers: number[] = [];
@@ -122,6 +127,7 @@ export class Evidence {
     this.addWindows(run);
     for (const bound of this.bounds) bound.add(run);
     this.samples.add(run);
+    this.blindSpots.add(run);
     this.calm.add(run);
     for (const outage of run.outages ?? []) {
       const longest = this.outages.get(outage.client)?.outage.lengthUs ?? -1;
@@ -150,22 +156,23 @@ export class Evidence {
     }
   }
 
-  /** The first seed with a sample that lies outside the bounds of a `metrics` expectation. */
+  /** The seed whose sample lies furthest outside the bounds of a `metrics` expectation. */
   firstOutside(expectation: number): number | null {
     const bound = this.bounds[expectation];
-    return bound?.firstSeed(this.samples.meaningOf(bound.expectation.metric)) ?? null;
+    return bound?.worstSeed(this.samples.meaningOf(bound.expectation.metric)) ?? null;
   }
 
   private addFaults({ faults }: RunResult): void {
     const inThisRun = new Set<string>();
     const waitedInThisRun = new Set<string>();
-    for (const { entry, verb, startUs, waitedUs, noEffect } of faults) {
-      const fired = entryOf(this.fired, entry, () => {
+    for (const { entry, verb, startUs, waitedUs, noEffect, afterTests } of faults) {
+      const fired = entryOf(this.fired, entry, (): FiredEntry => {
         const none = { episodes: 0, withoutEffect: 0, seeds: 0, longestWaitUs: 0, seedsThatWaited: 0 };
         return { entry, verb, firstUs: startUs, lastUs: startUs, ...none };
       });
       fired.episodes += 1;
       if (noEffect) fired.withoutEffect += 1;
+      if (afterTests) fired.afterTests = (fired.afterTests ?? 0) + 1;
       fired.firstUs = Math.min(fired.firstUs, startUs);
       fired.lastUs = Math.max(fired.lastUs, startUs);
       fired.longestWaitUs = Math.max(fired.longestWaitUs, waitedUs);

@@ -7,7 +7,7 @@ import type { Diagnostic } from '../result.js';
 import type { FiredEntry } from './evidence.js';
 import { seedCount } from './wording.js';
 
-type Fired = ReadonlyMap<string, Pick<FiredEntry, 'episodes' | 'withoutEffect'>>;
+type Fired = ReadonlyMap<string, Pick<FiredEntry, 'episodes' | 'withoutEffect' | 'afterTests'>>;
 
 interface Firings {
   readonly fired: Fired;
@@ -46,7 +46,12 @@ export function idleFaults(
     const isControl = severity === 'inconclusive' && variant !== null && setsFault(scenario, entry);
     return [{ code: 'no-effect', severity: isControl ? 'warning' : severity, message, line: null }];
   });
-  if (nemesis?.mix === undefined || nemesis.entries.length > 0) return [...silent, ...ineffective];
+  const late = lateEntries(scenario, fired).map((name): Diagnostic => {
+    const message = `${name} started only after every test had finished, so no test met it. Start it earlier, or make the test run for longer`;
+    // A server may still check its own state after the fault, so the pass can be right.
+    return { code: 'no-effect', severity: isPartial ? 'note' : 'warning', message, line: null };
+  });
+  if (nemesis?.mix === undefined || nemesis.entries.length > 0) return [...silent, ...ineffective, ...late];
   const message =
     `the nemesis '${nemesis.mix}' injects nothing, because ${protocol.name} tolerates none of its faults. ` +
     "Add faults such as crash or partition to 'survives', or remove the nemesis";
@@ -65,6 +70,16 @@ export function silentEntries({ faults, nemesis }: Scenario, fired: Fired): read
   const scripted = faults.map(({ path }) => path).filter((path) => !fired.has(path));
   const random = nemesis?.entries.map(({ path }) => path) ?? [];
   return random.some((path) => fired.has(path)) ? scripted : [...scripted, ...random];
+}
+
+/** Names the scripted faults, and the nemesis as a whole, that never started while a test or a client was running. */
+function lateEntries({ faults, nemesis, clients }: Scenario, fired: Fired): readonly string[] {
+  const areLate = (entries: readonly { readonly path: string }[]) => {
+    const counts = entries.flatMap(({ path }) => fired.get(path) ?? []);
+    return clients.count === 0 && counts.length > 0 && counts.every((each) => each.afterTests === each.episodes);
+  };
+  const scripted = faults.filter((entry) => areLate([entry])).map((entry) => `${entry.path} (${describeFault(entry)})`);
+  return areLate(nemesis?.entries ?? []) ? [...scripted, 'the nemesis'] : scripted;
 }
 
 function whyNoEffect(entry: FaultEntry): string {

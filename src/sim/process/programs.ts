@@ -17,6 +17,8 @@ export interface Progress {
   readonly isFinished: boolean;
   /** True if the program has shown that it is past its start-up, so that it may be doing all that it is meant to do. */
   readonly isLoaded: boolean;
+  /** True if no timer or connection is left that could make a finished program do more. */
+  readonly isDrained?: boolean;
 }
 
 /** The view that a host gives of a user's program. These methods never change the run. */

@@ -136,3 +136,28 @@ describe('a script sees what Node gives it', () => {
     expect([form.get('a"'), await (form.get('f') as File).text()]).toEqual(['x', 'y']);
   });
 });
+
+describe('a fault that starts after the tests', () => {
+  async function warningsOf(client: string, fault: object) {
+    const scenario = await scenarioOf(project({ 'server.mjs': SERVER, 'client.mjs': `${HELPERS}\n${client}` }), {
+      protocol: { main: { server: './server.mjs', client: './client.mjs' } },
+      run: { for: '1s', settle: '0s' },
+      faults: [{ at: '500ms', for: '10ms', ...fault }],
+    });
+    const all = new Sweep(scenario, { seedsArePartial: false });
+    for (const seed of [1, 2]) all.add(runSeed(scenario, seed).result);
+    return all.finish().diagnostics.filter(({ message }) => message.includes('after every test had finished'));
+  }
+
+  it.each(Object.entries(STRAIGHT))('with %s gets a warning', async (_, client) => {
+    expect(await warningsOf(client, { kill: 'server' })).toMatchObject([{ severity: 'warning' }]);
+  });
+
+  it.each([
+    ['the test is still running', 'await sleep(800); await ask();', 'server'],
+    ['a timer continues the test', 'export default async () => { setInterval(ask, 300); };', 'server'],
+    ['it starts the test again', 'await ask();', 'client'],
+  ])('gets none if %s', async (_, client, kill) => {
+    expect(await warningsOf(client, { kill })).toEqual([]);
+  });
+});

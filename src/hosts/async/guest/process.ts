@@ -229,7 +229,7 @@ export function createProcess(
   }
 
   function progress(): Progress {
-    if (state.fatal?.error === EXITED) return { kind: 'test', isFinished: true, isLoaded: true };
+    if (state.fatal?.error === EXITED) return { kind: 'test', isFinished: true, isLoaded: true, isDrained: true };
     return progressOf(state, program, {
       hasMainFunction: system.hasMainFunction,
       serves: serves(),

@@ -23,7 +23,12 @@ export function progressOf(state: ProcessState, program: ProgramInfo, loop: Loop
     // A script that uses only callbacks shows its end by leaving the event loop empty.
     const hasEnd = loop.hasMainFunction || calls.hasEntryWaited || roots.length > 1;
     const isFinished = hasEnd || loop.isDrained;
-    return { kind: loop.serves ? 'server' : isFinished ? 'test' : 'unknown', isFinished, isLoaded };
+    return {
+      kind: loop.serves ? 'server' : isFinished ? 'test' : 'unknown',
+      isFinished,
+      isLoaded,
+      isDrained: loop.isDrained,
+    };
   }
   // Any call may be the one that the program waits for, because `Promise.all` hides which calls it combines.
   const mayBeEndless = !loop.isDrained && chainsOfCalls(state).some(isOpenEnded);

@@ -1,0 +1,90 @@
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import { backAt } from '../leadership/leadership.js';
+import type { MeasuredEpisode } from '../measured-episode.js';
+import { defineMetrics, type MeasuredRun, type Meter, since } from '../metric.js';
+
+export const LAST_DETECTION = 'detection-time.last';
+
+/** The detection time of the slowest observer. Chen, Toueg & Aguilera (2002) define T_D for each observer. */
+export const lastDetection = defineMetrics(
+  {
+    [LAST_DETECTION]: {
+      unit: 'ms',
+      about: 'Per server that a fault disables: time until every observer has suspected it.',
+      appliesTo: ({ isDetector }) => isDetector === true,
+      afterFault: { name: 'all know', about: () => 'last observer suspects' },
+    },
+  },
+  ({ world }) => new LastDetection(world),
+);
+
+interface Suspicion {
+  readonly fromUs: Microseconds;
+  untilUs: Microseconds;
+}
+
+class LastDetection implements Listener, Meter {
+  private readonly world: World;
+  /** The suspicions in chronological order, by observer and suspect. */
+  private readonly suspicions: Map<NodeId, Suspicion[]>[];
+
+  constructor(world: World) {
+    this.world = world;
+    this.suspicions = world.servers.map(() => new Map());
+  }
+
+  onSuspect(observer: NodeId, { suspect }: Observations['suspect']): void {
+    const own = this.suspicions[observer];
+    const earlier = own?.get(suspect) ?? [];
+    this.end(earlier);
+    earlier.push({ fromUs: this.world.now(), untilUs: Number.POSITIVE_INFINITY });
+    own?.set(suspect, earlier);
+  }
+
+  onTrust(observer: NodeId, { trusted }: Observations['trust']): void {
+    this.end(this.suspicions[observer]?.get(trusted));
+  }
+
+  onCrash(node: NodeId): void {
+    for (const ofSuspect of this.suspicions[node]?.values() ?? []) this.end(ofSuspect);
+  }
+
+  private end(suspicions: readonly Suspicion[] | undefined): void {
+    const latest = suspicions?.at(-1);
+    if (latest !== undefined) latest.untilUs = Math.min(latest.untilUs, this.world.now());
+  }
+
+  samples({ episodes }: MeasuredRun) {
+    const samples = episodes.flatMap((episode) =>
+      episode.disabled.flatMap(({ node }) => {
+        const backUs = backAt(node, episode, episodes);
+        const times = episode.members.flatMap((observer) => {
+          const timeUs = this.suspectedAt(observer, node, episode.startUs);
+          const isDisabled = wasDisabled(observer, episode.startUs, Math.min(timeUs, backUs), episodes);
+          return isDisabled || this.world.hasLied(observer) ? [] : [timeUs];
+        });
+        const lastUs = Math.max(...times);
+        return times.length === 0 ? [] : [since(episode, lastUs < backUs ? lastUs : null)];
+      }),
+    );
+    return { [LAST_DETECTION]: samples };
+  }
+
+  /** The first time, from `fromUs` on, at which the observer suspects the node, or Infinity if it never does. */
+  private suspectedAt(observer: NodeId, node: NodeId, fromUs: Microseconds): Microseconds {
+    const first = this.suspicions[observer]?.get(node)?.find(({ untilUs }) => untilUs > fromUs);
+    return Math.max(fromUs, first?.fromUs ?? Number.POSITIVE_INFINITY);
+  }
+}
+
+function wasDisabled(node: NodeId, fromUs: Microseconds, untilUs: Microseconds, episodes: readonly MeasuredEpisode[]) {
+  return episodes.some(
+    (episode) =>
+      episode.startUs <= untilUs &&
+      episode.disabled.some((each) => each.node === node) &&
+      backAt(node, episode, episodes) > fromUs,
+  );
+}

@@ -1,0 +1,80 @@
+// A fault at a fixed time meets a periodic timer in the same phase in every seed, so a sweep may measure only the best
+// case. To find out, a few seeds are run again with their faults moved to a later time.
+import type { FaultEntry } from '../faults/fault.js';
+import { metricsOf, REACTION_TIMES } from '../metrics/registry.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Microseconds } from '../sim/message.js';
+import type { Distribution } from '../sim/random/distribution.js';
+import { runSeedInterruptibly } from './run.js';
+import type { RunResult, ShiftedRun } from './run-result.js';
+import type { Interruptible } from './turns.js';
+
+/**
+ * The shift of each rerun, as a fraction of the time that the system takes to react. A timer's period is unknown, so the
+ * fractions are not multiples of each other. The first is small, because a round time is often just before a tick and
+ * the worst case is just after it.
+ */
+export const SHIFTS = [0.031, 0.41, 0.13, 0.79, 0.23, 0.59] as const;
+
+/** The metrics that the reruns measure. Presets and failure detectors exist to predict times, so they need no bound. */
+export function shiftedMetrics({ expect, preset, protocol }: Scenario): readonly string[] {
+  const listed = expect.metrics.map(({ metric }) => metric);
+  return [...new Set([...listed, ...(preset !== undefined || protocol.isDetector ? REACTION_TIMES : [])])];
+}
+
+/** The start time of a scripted fault. A fault at time 0 describes the initial state, so it has no time to shift. */
+export function startOf({ timing }: FaultEntry): Distribution | null {
+  return timing.kind === 'at' && timing.at.max > 0 ? timing.at : null;
+}
+
+/** Whether a start time varies too little to cover the phases of a timer. */
+export function isFixed(at: Distribution | null, spanUs: Microseconds): at is Distribution {
+  return at !== null && at.max - at.min < spanUs / 10;
+}
+
+/** Reruns a seed with all scripted faults delayed by the same time. Returns null if there is nothing to find out. */
+export function* runShifted(scenario: Scenario, run: RunResult, fraction: number): Interruptible<ShiftedRun | null> {
+  const names = shiftedMetrics(scenario).filter((name) => name in run.metrics);
+  if (names.length === 0 || run.verdict !== 'pass' || scenario.protocol.keepsRealTime?.(scenario.options)) return null;
+  const starts = scenario.faults.map(startOf);
+  const roomUs = scenario.run.forUs - Math.max(0, ...starts.map((at) => at?.max ?? 0));
+  const reactionUs = reactionIn(run, names, scenario);
+  const spanUs = roundedDown(Math.min(reactionUs, roomUs / 2));
+  const byUs = roundedDown(spanUs * fraction);
+  if (!(byUs > 0) || !starts.some((at) => isFixed(at, spanUs))) return null;
+  yield 'events';
+  const faults = scenario.faults.map((entry) => delayed(entry, byUs));
+  const { result } = yield* runSeedInterruptibly({ ...scenario, faults }, run.seed);
+  // A run that ended early has no valid samples.
+  if (result.virtualTimeUs < run.virtualTimeUs) return null;
+  // A sample may be censored only because the shift left too little of the run.
+  const hasTime = roomUs - byUs > 2 * reactionUs;
+  const valuesOf = (name: string) => (result.metrics[name] ?? []).map(({ value }) => value);
+  const samples = names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)] as const);
+  return { byUs, spanUs, samples: Object.fromEntries(samples) };
+}
+
+/** The longest time that the run measured after a fault, which is usually at least the period of the relevant timer. */
+function reactionIn({ metrics }: RunResult, names: readonly string[], { protocol }: Scenario): Microseconds {
+  const isTime = (name: string) => metricsOf(protocol).some((each) => each.name === name && each.unit === 'ms');
+  const longestOf = (some: readonly string[]) =>
+    some.flatMap((name) => metrics[name] ?? []).reduce((longest, { value }) => Math.max(longest, value ?? 0), 0);
+  return longestOf([...REACTION_TIMES, ...names.filter(isTime)]) || Number.POSITIVE_INFINITY;
+}
+
+function delayed(entry: FaultEntry, byUs: Microseconds): FaultEntry {
+  const at = startOf(entry);
+  if (at === null) return entry;
+  const later = { min: at.min + byUs, max: at.max + byUs, mean: at.mean + byUs };
+  return {
+    ...entry,
+    timing: { kind: 'at', at: { name: at.name, ...later, quantile: (u) => at.quantile(u) + byUs } },
+  };
+}
+
+/** Keeps whole milliseconds and two significant digits, because reports quote these times. */
+function roundedDown(timeUs: number): Microseconds {
+  let stepUs = 1000;
+  while (timeUs >= 100 * stepUs) stepUs *= 10;
+  return Math.floor(timeUs / stepUs) * stepUs;
+}

@@ -1,0 +1,152 @@
+// Reports a metric that leaves out bad cases: events that its definition omits, and other phases of a periodic timer.
+import { type Metric, metricNamed, type Sample } from '../../metrics/metric.js';
+import { type Omission, omissionsFor } from '../../metrics/omissions.js';
+import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
+import { NOT_REACHED } from '../../metrics/statistics/statistics.js';
+import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
+import { inUnit, judged } from '../checks/expectations.js';
+import type { Diagnostic } from '../result.js';
+import type { RunResult, ShiftedRun } from '../run-result.js';
+import { isFixed, shiftedMetrics, startOf } from '../shifted-faults.js';
+import type { Evidence } from './evidence.js';
+import { entryOf } from './tally.js';
+import { seedCount } from './wording.js';
+
+/** Samples that are not part of a metric's statistics, with the seeds of the highest and the lowest. */
+export class ExtraSamples {
+  readonly counts = new SampleCounts();
+  seeds = 0;
+  highest = { value: Number.NEGATIVE_INFINITY, seed: 0 };
+  lowest = { value: Number.POSITIVE_INFINITY, seed: 0 };
+
+  add(seed: number, values: readonly Sample['value'][]): void {
+    if (values.length > 0) this.seeds += 1;
+    for (const value of values.map((each) => each ?? Number.POSITIVE_INFINITY)) {
+      this.counts.add(value);
+      if (value > this.highest.value) this.highest = { value, seed };
+      if (value < this.lowest.value) this.lowest = { value, seed };
+    }
+  }
+
+  worst({ moreIsBetter }: Metric) {
+    return moreIsBetter ? this.lowest : this.highest;
+  }
+}
+
+/** What the runs of a sweep measured besides their metrics. */
+export class BlindSpots {
+  /** By the name of the omission. */
+  readonly omitted = new Map<string, ExtraSamples>();
+  /** By the name of the metric. */
+  readonly shifted = new Map<string, ExtraSamples>();
+  readonly reruns = new Map<number, ShiftedRun>();
+
+  add({ seed, omitted = {}, shifted }: RunResult): void {
+    for (const [name, values] of Object.entries(omitted))
+      entryOf(this.omitted, name, () => new ExtraSamples()).add(seed, values);
+    if (shifted === undefined) return;
+    this.reruns.set(seed, shifted);
+    for (const [name, values] of Object.entries(shifted.samples))
+      if (values.length > 0) entryOf(this.shifted, name, () => new ExtraSamples()).add(seed, values);
+  }
+}
+
+interface Facts {
+  readonly scenario: Scenario;
+  readonly evidence: Evidence;
+}
+
+export function blindSpotsOf(facts: Facts): readonly Diagnostic[] {
+  const omitted = omissionsFor(facts.scenario.expect.metrics).flatMap((omission) => leftOut(omission, facts));
+  const inStep = shiftedMetrics(facts.scenario).flatMap((name) => inStepWithTimer(name, facts));
+  const warnings = inStep.filter(({ severity }) => severity === 'warning');
+  // All metrics depend on the same fault times, so one note is enough.
+  return [...omitted, ...(warnings.length > 0 ? warnings : inStep.slice(0, 1))];
+}
+
+function leftOut(omission: Omission, facts: Facts): readonly Diagnostic[] {
+  const { name, metrics, what, coveredBy, remedy, isAlwaysReported } = omission;
+  const { evidence } = facts;
+  const extra = evidence.blindSpots.omitted.get(name);
+  if (extra === undefined) return [];
+  const [bound] = metrics.flatMap((metric) =>
+    boundsBrokenBy(together([evidence.samples.of(metric), extra.counts]), metric, facts),
+  );
+  if (bound === undefined && !isAlwaysReported) return [];
+  const metric = metricNamed(bound?.metric ?? metrics[0]!, evidence.metrics);
+  const { value, seed } = extra.worst(metric);
+  const message =
+    `${bound === undefined ? metric.name : `${bound.name} meets its bound only because it`} ${what} ` +
+    `(in ${seedCount(extra.seeds)}). The worst value would be ${inWords(value, metric)}, in seed ${seed}. ` +
+    (remedy ?? `To measure this, add ${coveredBy} to expect.metrics`);
+  return [{ code: 'scenario', severity: severityOf(bound, facts), message, line: lineOf(bound) }];
+}
+
+function inStepWithTimer(name: string, facts: Facts): readonly Diagnostic[] {
+  const { scenario, evidence } = facts;
+  const extra = evidence.blindSpots.shifted.get(name);
+  const { values } = evidence.samples.of(name).counted();
+  if (extra === undefined || values.length === 0) return [];
+  const metric = metricNamed(name, evidence.metrics);
+  const [lowest, highest] = [values[0]!, values.at(-1)!];
+  const { value, seed } = extra.worst(metric);
+  const excessOf = (each: number) => (metric.moreIsBetter ? lowest - each : each - highest);
+  // A rerun that is no worse than some seed shows nothing that the sweep has missed, and one that is may be chance.
+  const worse = [...evidence.blindSpots.reruns.values()].filter(({ samples }) =>
+    samples[name]?.some((each) => excessOf(each ?? Number.POSITIVE_INFINITY) > 0),
+  ).length;
+  // One rerun is enough to refute a bound on every sample.
+  const bound = boundsBrokenBy(extra.counts, name, facts).find(
+    ({ stat }) => worse >= ([null, 'min', 'max'].includes(stat) ? 1 : Math.min(2, extra.seeds)),
+  );
+  // Without a bound, the excess must be large compared with both the value and its variation between seeds.
+  const isLarge = worse >= MANY_RERUNS && excessOf(value) > Math.max(highest - lowest, highest / 10);
+  if (bound === undefined && !isLarge) return [];
+  const { byUs, spanUs } = evidence.blindSpots.reruns.get(seed)!;
+  const fault = scenario.faults.find((entry) => isFixed(startOf(entry), spanUs));
+  if (fault === undefined) return [];
+  const message =
+    `${bound === undefined ? `${name} depends on` : `${bound.name} meets its bound only because of`} the fixed time of ` +
+    `${fault.path}, which may be in step with a timer. The samples are ${rangeOf(lowest, highest, metric)}, but ` +
+    `${rangeOf(extra.lowest.value, extra.highest.value, metric)} in ${seedCount(extra.seeds)} with the faults shifted. ` +
+    `The worst is seed ${seed}, ${byUs / 1000} ms later. Use a range such as 'at: ${timeRange(startOf(fault)!.min, spanUs)}'`;
+  return [{ code: 'scenario', severity: severityOf(bound, facts), message, line: lineOf(bound) }];
+}
+
+/** If this many reruns are worse than every seed, chance is an unlikely explanation. */
+const MANY_RERUNS = 3;
+
+/** Returns the bounds that the sweep meets, and that other samples miss because they are worse. */
+function boundsBrokenBy(other: SampleCounts, name: string, { scenario, evidence }: Facts) {
+  const { unit, moreIsBetter } = metricNamed(name, evidence.metrics);
+  const own = evidence.samples.of(name);
+  return scenario.expect.metrics.filter((bound) => {
+    if (bound.metric !== name || own.count === 0 || !judged(bound, own, unit).isMet) return false;
+    return judged(bound, other, unit)[moreIsBetter ? 'tooLow' : 'tooHigh'];
+  });
+}
+
+/** A scenario that bounds a metric on both sides demonstrates a particular case on purpose. */
+function severityOf(bound: MetricExpectation | undefined, { scenario }: Facts): Diagnostic['severity'] {
+  const all = scenario.expect.metrics.filter(({ metric }) => metric === bound?.metric);
+  const hasBothSides = all.some(({ atMost }) => atMost !== null) && all.some(({ atLeast }) => atLeast !== null);
+  return bound === undefined || hasBothSides ? 'note' : 'warning';
+}
+
+function timeRange(fromUs: number, widthUs: number): string {
+  const milliseconds = [fromUs, fromUs + widthUs].map((timeUs) => Math.round(timeUs / 1000));
+  const areWhole = milliseconds.every((each) => each % 1000 === 0);
+  return areWhole ? `${milliseconds.map((each) => each / 1000).join('..')}s` : `${milliseconds.join('..')}ms`;
+}
+
+function rangeOf(lowest: number, highest: number, metric: Metric): string {
+  return [...new Set([inWords(lowest, metric), inWords(highest, metric)])].join(' to ');
+}
+
+function inWords(value: number, { unit }: Metric): string {
+  return Number.isFinite(value) ? inUnit(unit === 'ms' ? value / 1000 : value, unit) : `∞ (${NOT_REACHED})`;
+}
+
+function lineOf(bound: MetricExpectation | undefined): number | null {
+  return bound?.position?.line ?? null;
+}

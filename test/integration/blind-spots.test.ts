@@ -1,0 +1,168 @@
+// Each scenario meets its bound only because a metric leaves out the bad cases. Its control covers those cases.
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { omissions } from '../../src/metrics/omissions.js';
+import type { RunResult } from '../../src/runner/result.js';
+import { runSeed } from '../../src/runner/run.js';
+import { SHIFTS } from '../../src/runner/shifted-faults.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
+import { directoryWith, splitbrain } from '../cli/binary.js';
+import { library, written } from '../platform/built.js';
+import { scenariosOf } from '../runner/scenario-of.js';
+
+function swept(text: string, metrics: string) {
+  const scenario = scenariosOf(`scenario: a\n${text}\nexpect: { eventually: [], metrics: { ${metrics} } }`)[0]!;
+  const sweep = new Sweep(scenario, { seedsArePartial: false });
+  for (const seed of [1, 2, 3]) sweep.add(runSeed(scenario, seed).result);
+  const result = sweep.finish();
+  return { ...result, warnings: result.diagnostics.filter(({ severity }) => severity === 'warning') };
+}
+
+const raft = 'protocol: raft\nnodes: 3';
+const clients = 'clients: { count: 2, rate: 10/s }';
+const stopping = 'clients: { count: 2, rate: 10/s, until: settle, retry: { attempts: 2 } }';
+const unobserved = `${raft}\n${stopping}\nrun: { for: 3s, settle: 5s }\nfaults: [{ at: 2500ms, crash: [n1, n2], for: forever }]`;
+const slowObserver = `protocol: heartbeat\nnodes: 3\nrun: { for: 6s, settle: 1s }\noptions: { n3: { shift: 3s } }`;
+
+const cases: Readonly<Record<string, readonly [scenario: string, bound: string]>> = {
+  'same-leader': [
+    `protocol: primary-backup\n${clients}\nrun: { for: 6s, settle: 1s }
+faults: [{ at: 1s, crash: primary, for: 500ms }, { at: 3s, crash: { all: backup }, for: 2500ms }, { at: 3500ms, crash: primary, for: 2s }]`,
+    'failover-time: { atMost: 500ms }',
+  ],
+  undetected: [
+    `protocol: { use: raft, electionTimeout: 300..2000ms }\nnodes: 3\n${clients}\nrun: { for: 9s, settle: 2s }
+faults: [${[3, 5, 7].map((at) => `{ at: ${at}s, pause: leader, for: 800ms }`)}]`,
+    'detection-time.p50: { atMost: 750ms }',
+  ],
+  'later-observers': [
+    `${slowObserver}\nfaults: [{ at: 1s, crash: n1, for: forever }]`,
+    'detection-time: { atMost: 250ms }',
+  ],
+  'outages-between-faults': [
+    `protocol: { preset: etcd, heartbeat-interval: 3000, election-timeout: 15000, pre-vote: false }
+clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at: 60s, isolate: follower, for: 70s }]`,
+    'unavailability.min: { atMost: 1s }',
+  ],
+  'short-stalls': [
+    `${raft}\n${clients}\nrun: { for: 5s, settle: 1s }\nnemesis: [{ crash: all, gap: 350ms, for: 450ms, between: [1s, 5s] }]`,
+    'available-time: { atLeast: 95% }',
+  ],
+  'open-stall': [unobserved, 'longest-outage: { atMost: 1500ms }'],
+  'open-stall-time': [unobserved, 'available-time: { atLeast: 95% }'],
+  'time-without-clients': [
+    `${raft}\n${stopping.replace('2 }', '50 }')}\nrun: { for: 4s, settle: 20s }\nfaults: [{ at: 1s, crash: all, for: 1500ms }]`,
+    'available-time: { atLeast: 90% }',
+  ],
+};
+
+describe.each(omissions)('the omission $name', ({ name, what, coveredBy }) => {
+  it('is reported beside a bound that passes, unless the scenario measures the events', () => {
+    const [scenario, bound] = cases[name]!;
+    const { verdict, diagnostics } = swept(scenario, bound);
+    expect(verdict).toBe('pass');
+    const severity = name === 'outages-between-faults' ? 'note' : 'warning';
+    expect(diagnostics).toContainEqual(expect.objectContaining({ severity, message: expect.stringContaining(what) }));
+    if (coveredBy !== undefined)
+      expect(JSON.stringify(swept(scenario, `${bound}, ${coveredBy}: {}`).diagnostics)).not.toContain(what);
+  });
+});
+
+it('an omitted event that is within the bound gets no warning', () => {
+  expect(swept(cases['same-leader']![0], 'failover-time: { atMost: 5s }').warnings).toEqual([]);
+  const oneStall = `${raft}\n${clients}\nrun: { for: 3s, settle: 1s }\nfaults: [{ at: 1s, crash: all, for: 450ms }]`;
+  expect(swept(oneStall, 'available-time: { atLeast: 99% }').warnings).toEqual([]);
+});
+
+describe('detection-time.last', () => {
+  const lastOf = (faults: string) => swept(`${slowObserver}\nfaults: [${faults}]`, '').metrics['detection-time.last']!;
+
+  it('waits for the slowest observer', () => {
+    expect(lastOf('{ at: 1s, crash: n1, for: forever }').min).toBeGreaterThan(2900);
+    expect(lastOf('{ at: 1s, crash: n3, for: forever }').max).toBeLessThan(300);
+  });
+
+  it('is censored if the node is back before an observer suspects it', () => {
+    expect(lastOf('{ at: 1s, crash: n1, for: 1s }')).toMatchObject({ count: 3, censored: 3 });
+  });
+
+  it('does not wait for an observer that fails', () => {
+    const faults = '{ at: 1s, crash: n1, for: forever }, { at: 2s, crash: n3, for: forever }';
+    expect(lastOf(faults)).toMatchObject({ count: 6, censored: 0, max: 100 });
+  });
+});
+
+it('a failed bound names the seed of the value that it shows', () => {
+  const text = `${raft}\n${clients}\nrun: { for: 2s, settle: 1s }\nfaults: [{ at: 1s, crash: leader }]`;
+  const { expectations, runs, metrics } = swept(text, 'failover-time: { atMost: 1ms }, recovery-time: { atLeast: 9s }');
+  const valueIn = (metric: string) => {
+    const { firstSeed } = expectations.find(({ name }) => name === metric)!;
+    return [...runs].find(({ seed }) => seed === firstSeed)!.metrics[metric]![0]!.value! / 1000;
+  };
+  expect(valueIn('failover-time')).toBe(metrics['failover-time']!.max);
+  expect(valueIn('recovery-time')).toBe(metrics['recovery-time']!.min);
+});
+
+describe('a fault that is in step with a timer', () => {
+  // Loss makes the samples differ. The true maximum is the period plus the shift, 3 s.
+  const beat = (at: string, bound = '{ atMost: 2100ms }') => `scenario: beat
+protocol: { use: heartbeat, period: 1s, shift: 2s }
+network: { latency: 1..20ms, loss: 1% }
+run: { for: 20s, seeds: 1..10 }
+faults: [{ at: ${at}, crash: n3, for: forever }]
+expect: { metrics: { detection-time.last.max: ${bound} } }`;
+  const patroni = `scenario: patroni
+protocol: { preset: patroni }
+clients: { count: 1, rate: 1/s }
+run: { for: 120s, seeds: 1..3 }
+faults: [{ at: 40s, crash: primary, for: 60s }]
+expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
+
+  async function outcomeOf(text: string) {
+    const file = written({ 'a.yaml': text });
+    const runs: RunResult[] = [];
+    const [result] = (await library.run(file, { jobs: 1, onRun: (run) => runs.push(run) })).scenarios;
+    const remarks = result!.diagnostics.filter(({ message }) => message.includes('in step with a timer'));
+    return { verdict: result!.verdict, runs, remarks };
+  }
+
+  it.each([beat('10s'), beat('9999..10000ms'), patroni])(
+    'gets a warning, and the suggested range fails',
+    async (text) => {
+      const { verdict, remarks } = await outcomeOf(text);
+      expect({ verdict, remarks }).toMatchObject({ verdict: 'pass', remarks: [{ severity: 'warning' }] });
+      const [, range] = /'(at: [^']+)'/.exec(remarks[0]!.message)!;
+      const varied = text.replace(/at: [^,]+/, range!).replace('1..3', '1..10');
+      expect((await outcomeOf(varied)).verdict).toBe('fail');
+    },
+  );
+
+  it('gets only a note if the bound holds in every phase, or if both sides are bounded', async () => {
+    for (const bound of ['{ atMost: 3100ms }', '{ atLeast: 900ms, atMost: 2100ms }', '{}']) {
+      const text = beat('10s', bound).replace(', loss: 1%', '');
+      expect((await outcomeOf(text)).remarks).toMatchObject([{ severity: 'note' }]);
+    }
+  });
+
+  it('costs a constant number of runs, and none for a range', async () => {
+    const rerun = async (text: string) => (await outcomeOf(text)).runs.filter(({ shifted }) => shifted !== undefined);
+    expect(await rerun(beat('10s'))).toHaveLength(SHIFTS.length);
+    expect(await rerun(beat('10..11s', '{ atMost: 4s }'))).toHaveLength(0);
+  });
+
+  it('leaves the runs of the seeds unchanged', async () => {
+    const [scenario] = scenariosOf(beat('10s'));
+    for (const { seed, hash, metrics } of (await outcomeOf(beat('10s'))).runs)
+      expect(runSeed(scenario!, seed).result).toMatchObject({ hash, metrics });
+  });
+
+  it('gets the same warning from merged shards', async () => {
+    const directory = directoryWith({ 'a.yaml': beat('10s') });
+    for (const part of [1, 2, 3])
+      splitbrain(['run', 'a.yaml', '--shard', `${part}/3`, '--reporter', `json=${part}.json`], { directory });
+    const { stdout } = splitbrain(['merge', '1.json', '2.json', '3.json', '--reporter', 'json'], { directory });
+    const whole = (await library.run(join(directory, 'a.yaml'), { jobs: 1 })).scenarios[0]!;
+    expect(whole.diagnostics).toHaveLength(1);
+    expect(JSON.parse(stdout).scenarios[0].diagnostics).toEqual(whole.diagnostics);
+  });
+});
