@@ -133,6 +133,7 @@ const ASYNC_PROGRAMS = {
       description: "Environment variables. `{name}` in a value stands for the node's name.",
       additionalProperties: { type: ['string', 'number', 'boolean', 'null'] },
     },
+    fileSystem: { enum: ['posix', 'ext4'], description: 'The rules for what a crash leaves of unsynced files.' },
     transactions: { const: 'serial', description: 'Accepts that PostgreSQL runs one transaction at a time.' },
   },
   required: ['main'],

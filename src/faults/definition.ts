@@ -27,6 +27,13 @@ export interface NamedParts {
 export type Modifier =
   | Field
   | {
+      readonly kind: 'text';
+      readonly about: string;
+      readonly default: null;
+      /** The modifiers whose effect this one narrows. It requires one of them, and does not count towards `needs`. */
+      readonly narrows: readonly string[];
+    }
+  | {
       readonly kind: 'special';
       readonly special: keyof NamedParts;
       readonly about: string;
@@ -39,7 +46,7 @@ type ValueOf<M extends Modifier> = M extends { readonly special: infer Special e
   ? NamedParts[Special]
   : M extends Field
     ? NonNullable<ValuesOf<{ readonly value: M }>['value']>
-    : never;
+    : string;
 
 /** The parsed modifiers of a fault entry. Modifiers that the fault entry does not set are absent. */
 export type Given<M extends Modifiers> = string extends keyof M

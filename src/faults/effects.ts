@@ -7,7 +7,7 @@ import type { FaultEntry } from './fault.js';
 import type { FaultWatcher } from './injector.js';
 import { faultOf, isLasting } from './traits.js';
 
-type Effect = FaultEffect | 'dropped' | 'disk-failed' | 'healed';
+type Effect = FaultEffect | 'dropped' | 'disk-failed' | 'corrupted' | 'healed';
 
 /** The events that show that a fault had an effect, and the message to report if none of them occurs. */
 interface ExpectedEffects {
@@ -45,6 +45,13 @@ export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): 
   if (modifiers['slow'] !== undefined || modifiers['sync'] !== undefined) {
     return { anyOf: ['sync-slowed'], missing: "it slowed no disk sync (see 'disk.sync')" };
   }
+  const files = modifiers['path'] === undefined ? 'a file' : `a file that matches '${modifiers['path']}'`;
+  if (modifiers['error'] !== undefined) {
+    const what = modifiers['error'] === 'EIO' ? 'synced new data in' : 'needed space for';
+    return { anyOf: ['io-error'], missing: `no program on the node ${what} ${files}` };
+  }
+  if (modifiers['corrupt'] === 'truncate' || modifiers['path'] !== undefined)
+    return { anyOf: ['corrupted'], missing: `no program on the node had written to ${files}` };
   if (fault.disablesLater?.(modifiers) !== true) return null;
   return { anyOf: ['sync-stalled', 'disk-failed'], missing: 'the node did not sync its disk' };
 }
@@ -109,6 +116,10 @@ export class EffectWatch implements Listener, FaultWatcher {
       const { entry, nodes, leaderRole } = episode as Episode<'membership'>;
       if (isMade(entry.subject.change, nodes[0]!, leaderRole)) this.unmadeChanges.delete(episode);
     }
+  }
+
+  onCorruption(): void {
+    this.note('corrupted');
   }
 
   onDiskFailure(): void {

@@ -110,7 +110,7 @@ export function entryAt(scenario: Scenario, path: string): Pick<FaultEntry, 'ver
   return [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].find((entry) => entry.path === path);
 }
 
-/** Returns the verb for a `crash` row, which also records the end of a program whose machine stays up. */
+/** Returns the verb for a `crash` row, which also records the end of a process whose machine stays up. */
 export function endingOf({ exited, killed }: TraceRow): string {
   return exited === true ? 'exits' : killed === true ? 'is killed' : 'crashes';
 }

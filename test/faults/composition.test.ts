@@ -37,6 +37,7 @@ const faults: readonly string[] = [
   'at: 500ms, disk: any, lying-sync: true, for: 400ms',
   'at: 500ms, disk: n1, corrupt: tail',
   'at: 500ms, disk: n2, corrupt: random',
+  'at: 500ms, disk: n2, error: EIO, path: log, for: 400ms',
   'at: 500ms, flood: leader, rate: 300/s, for: 300ms',
   'when: { send: AppendEntries, nth: 20 }, crash: sender, for: 200ms',
   'when: { deliver: AppendEntries, nth: 20 }, pause: receiver, for: 200ms',

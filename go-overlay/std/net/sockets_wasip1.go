@@ -40,15 +40,25 @@ func setLinger(fd *netFD, seconds int) error {
 	return setOption(fd, syscall.SOL_SOCKET, syscall.SO_LINGER, seconds)
 }
 
+func lacks(feature string) error {
+	syscall.NotSimulated(feature)
+	return nil
+}
+
+func socketOfFile() error {
+	lacks("sockets from files")
+	return syscall.ENOPROTOOPT
+}
+
 func setDefaultSockopts(_, _, _ int, _ bool) error           { return nil }
 func setDefaultListenerSockopts(int) error                   { return nil }
-func setDefaultMulticastSockopts(int) error                  { return nil }
-func setReadBuffer(*netFD, int) error                        { return nil }
-func setWriteBuffer(*netFD, int) error                       { return nil }
+func setDefaultMulticastSockopts(int) error                  { return lacks("multicast") }
+func setReadBuffer(*netFD, int) error                        { return lacks("the size of socket buffers") }
+func setWriteBuffer(*netFD, int) error                       { return lacks("the size of socket buffers") }
 func setNoDelay(*netFD, bool) error                          { return nil }
-func fileConn(*os.File) (Conn, error)                        { return nil, syscall.ENOPROTOOPT }
-func fileListener(*os.File) (Listener, error)                { return nil, syscall.ENOPROTOOPT }
-func filePacketConn(*os.File) (PacketConn, error)            { return nil, syscall.ENOPROTOOPT }
+func fileConn(*os.File) (Conn, error)                        { return nil, socketOfFile() }
+func fileListener(*os.File) (Listener, error)                { return nil, socketOfFile() }
+func filePacketConn(*os.File) (PacketConn, error)            { return nil, socketOfFile() }
 func interfaceMulticastAddrTable(*Interface) ([]Addr, error) { return nil, nil }
 
 func interfaceTable(index int) ([]Interface, error) {

@@ -65,6 +65,7 @@ func flatten(sa Sockaddr) (ip uint32, port int32, err error) {
 		if sa.Addr == [16]byte{15: 1} {
 			b[0] = 127
 		} else if sa.Addr != [16]byte{} && [12]byte(sa.Addr[:12]) != [12]byte{10: 255, 11: 255} {
+			NotSimulated("IPv6")
 			return 0, 0, ENETUNREACH
 		}
 	default:
@@ -81,6 +82,7 @@ func start(p []byte) unsafe.Pointer { return unsafe.Pointer(unsafe.SliceData(p))
 
 func Socket(family, kind, _ int) (int, error) {
 	if family != AF_INET && family != AF_INET6 {
+		NotSimulated("Unix sockets")
 		return -1, EAFNOSUPPORT
 	}
 	var fd int32

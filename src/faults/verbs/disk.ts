@@ -25,18 +25,32 @@ export const disk = defineFault({
     'lying-sync': { kind: 'flag', about: 'syncs report success, but a crash loses their writes', default: null },
     corrupt: {
       kind: 'choice',
-      about: 'flips bits in the last record or in a random record; a checksum detects the corruption at the next read',
+      about:
+        "flips bits in the last record or in a random record, which a checksum detects at the next read; flips a bit in a program's file, or truncates it",
       default: null,
-      of: ['tail', 'random'],
+      of: ['tail', 'random', 'truncate'],
     },
     full: { kind: 'flag', about: 'the next write fails, which crashes the process', default: null },
+    error: {
+      kind: 'choice',
+      about:
+        "a program's writes that need space fail with ENOSPC, or its syncs fail with EIO; the process keeps running",
+      default: null,
+      of: ['ENOSPC', 'EIO'],
+    },
+    path: {
+      kind: 'text',
+      about: "limits `corrupt` or `error` to the program's files that match a pattern, such as '*.wal'",
+      default: null,
+      narrows: ['corrupt', 'error'],
+    },
   },
   needs: 'one',
   momentary: false,
   momentaryWith: ['corrupt'],
   altersDisks: true,
   disablesLater: isUseless,
-  strikesLater: (given) => isSlow(given) || isUseless(given),
+  strikesLater: (given) => isSlow(given) || isUseless(given) || given.error !== undefined,
   /**
    * A slow or stalled disk is equivalent to a pause, and a failing disk is equivalent to a crash. Only data loss and
    * corruption are more severe.
@@ -46,17 +60,19 @@ export const disk = defineFault({
     return isUseless(given) ? crash.verb : 'disk';
   },
   start({ hardware }, { nodes, entry: { modifiers } }) {
-    const { slow, sync, corrupt } = modifiers;
+    const { slow, sync, corrupt, error, path } = modifiers;
     for (const node of nodes) {
       if (isSlow(modifiers)) hardware.slowDisk(node, slow ?? 1, sync);
-      if (corrupt !== undefined) hardware.flipBits(node, corrupt);
+      if (corrupt !== undefined) hardware.flipBits(node, corrupt, path);
+      if (error !== undefined) hardware.startErrors(node, { code: error, path: path ?? null });
       for (const trouble of troubles) if (modifiers[trouble] === true) hardware.startTrouble(node, trouble);
     }
   },
   end({ hardware }, { nodes, entry: { modifiers } }) {
-    const { slow, sync } = modifiers;
+    const { slow, sync, error, path } = modifiers;
     for (const node of nodes) {
       if (isSlow(modifiers)) hardware.endSlowDisk(node, slow ?? 1, sync);
+      if (error !== undefined) hardware.endErrors(node, { code: error, path: path ?? null });
       for (const trouble of troubles) if (modifiers[trouble] === true) hardware.endTrouble(node, trouble);
     }
   },

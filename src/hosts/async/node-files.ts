@@ -79,7 +79,7 @@ export class NodeFiles {
   }
 
   sync(fd: number, blocks: boolean): Sync {
-    return this.storage.sync(this.#inodeOf(fd), { blocks });
+    return this.descriptors.get(fd).sync({ blocks });
   }
 
   /** @param file a path or a descriptor */

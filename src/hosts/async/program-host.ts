@@ -29,6 +29,8 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
   #files: NodeFiles | null = null;
   /** The messages and observations of the process are delayed until this sync is complete. */
   #blockingSync: Sync | null = null;
+  /** A program cannot really block, so its clocks jump to the end of a blocking sync, and wait there. */
+  #blockedUntilUs = 0;
 
   #machine: Machine | null = null;
   readonly #beside: Machine | undefined;
@@ -95,7 +97,8 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
 
   private openFiles(): NodeFiles {
     const image = () => projectImage(this.settings().project);
-    const storage = this.machine.mount({ durability: 'posix', image }, () => this.host.random());
+    const durability = this.processOptions.fileSystem ?? 'posix';
+    const storage = this.machine.mount({ durability, image }, () => this.host.random());
     return new NodeFiles(storage, this.machine.epochUs);
   }
 
@@ -105,6 +108,7 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
     const { env: scenarioEnv, transactions } = this.processOptions;
     const variables = Object.entries({ ...env, ...scenarioEnv });
     const isBlocked = () => this.#blockingSync?.isDone === false;
+    const leadUs = () => (this.#blockedUntilUs === 0 ? 0 : Math.max(0, this.#blockedUntilUs - host.now()));
     const observe = (observation: Observation) =>
       isBlocked() ? host.observeWhenDurable!(observation) : host.observe(observation);
     // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
@@ -137,17 +141,18 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
       },
       blockUntil: (sync) => {
         this.#blockingSync = sync;
+        this.#blockedUntilUs = Math.max(this.#blockedUntilUs, sync.endsAtUs ?? 0);
       },
       nodesOf: (role) => host.nodesOf(role),
-      now: () => host.now(),
-      wallClock: () => host.wallClock(),
+      now: () => host.now() + leadUs(),
+      wallClock: () => host.wallClock() + leadUs(),
       random: () => host.random(),
       send: (to, message) => send(to, encode(message) as Envelope),
       call: (to, type, $call, body) =>
         send(to, body === undefined ? { type, $call } : { type, $call, body: encode(body) }),
       respond: (to, type, $replyTo, body) =>
         send(to, body === undefined ? { type, $replyTo } : { type, $replyTo, body: encode(body) }),
-      setTimer: (name, id, delayUs) => host.setTimer(name, delayUs, id),
+      setTimer: (name, id, delayUs) => host.setTimer(name, delayUs + leadUs(), id),
       cancelTimer: (name, id) => host.cancelTimer(name, id),
       write(write) {
         store.append(encode(write) as Write);

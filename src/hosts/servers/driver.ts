@@ -24,8 +24,8 @@ export function withOwnOptions(base: AsyncClass): AsyncClass {
   return class extends base {
     constructor(host: Host, beside?: Machine) {
       super(host, beside);
-      const { options, env } = host.options as ServerOptions;
-      const process: ProcessOptions = { env, epochUs: EPOCH_US.compiled };
+      const { options, env, fileSystem } = host.options as ServerOptions;
+      const process: ProcessOptions = { env, fileSystem, epochUs: EPOCH_US.compiled };
       Object.assign(this, { options: { ...options, [PROCESS_OPTION]: process } });
     }
   };

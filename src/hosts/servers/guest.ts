@@ -35,6 +35,8 @@ export interface Gaps {
   readonly refused: readonly string[];
   /** The last paths that the program did not find. */
   readonly missingPaths: readonly string[];
+  /** What the user can do instead. */
+  readonly remedy?: string;
 }
 
 /** Everything that a guest can observe and affect. */

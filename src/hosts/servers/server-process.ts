@@ -71,13 +71,18 @@ export class ServerProcess {
   /** Explains why the simulator may have caused a failure, or returns null. */
   describeGaps(): string | null {
     const { name, log } = this.context;
-    const { refused = [], missingPaths = [] } = this.guest.gaps?.() ?? {};
+    const { refused = [], missingPaths = [], remedy } = this.guest.gaps?.() ?? {};
     if (refused.length === 0) return null;
     const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
     const summary = `${name} may have failed because it asked for something that is not simulated: ${refused.join('; ')}`;
     const missing =
       missingPaths.length === 0 ? [] : [`The last paths that it did not find: ${missingPaths.join(', ')}`];
-    return [summary, ...(logged.length === 0 ? [] : ['From its log:', ...logged]), ...missing].join('\n');
+    return [
+      summary,
+      ...(logged.length === 0 ? [] : ['From its log:', ...logged]),
+      ...missing,
+      ...(remedy === undefined ? [] : [remedy]),
+    ].join('\n');
   }
 
   /** The role that the log has last reported, if any. */

@@ -1,3 +1,4 @@
+import type { Durability } from '../../os/fs/durability.js';
 import { baseImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
 import { FILES } from '../../os/fs/storage.js';
 import { EPOCH_US, Machine, processIdOf } from '../../os/machine.js';
@@ -39,7 +40,8 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
         machine: Machine.of(this.host, EPOCH_US.compiled),
         log: new LogCapture(),
       };
-      environment.machine.mount({ durability: 'ext4', image: baseImage }, environment.random);
+      const { fileSystem = 'ext4' } = this.options as { readonly fileSystem?: Durability };
+      environment.machine.mount({ durability: fileSystem, image: baseImage }, environment.random);
       this.#process = new WasmProcess(name, pool, environment, this.now());
       return this.#process;
     };

@@ -4,6 +4,7 @@ import { fail } from '../../os/errno.js';
 import { FileSystem } from '../../os/fs/file-system.js';
 import type { Directory, Inode } from '../../os/fs/inodes.js';
 import { OpenFile } from '../../os/fs/open-file.js';
+import type { Sync } from '../../os/fs/storage.js';
 import type { Machine } from '../../os/machine.js';
 import type { Host } from '../../sim/node.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
@@ -29,7 +30,7 @@ export interface Environment {
 /** The system call in which a process is suspended. */
 export type Wait =
   | { readonly call: 'poll_oneoff'; readonly untilNs: number; readonly subscriptions: number; readonly length: number }
-  | { readonly call: Exclude<BlockingCall, 'poll_oneoff'>; readonly inode: Inode };
+  | { readonly call: Exclude<BlockingCall, 'poll_oneoff'>; readonly file: OpenFile; sync?: Sync };
 
 /** Thrown through the program to suspend it. It is not an Error, because a stack trace would cost time. */
 export const SUSPEND = {};
@@ -74,6 +75,8 @@ export class Wasi {
   private readonly listings = new WeakMap<OpenFile, readonly (readonly [string, Inode])[]>();
   /** Programs seed generators with the time of day, so nodes that start together must not read the same time. */
   private readonly skewNs: number;
+  /** The result of the last write to a file, which is needed again if that write has waited for its sync. */
+  private written = 0;
 
   constructor(memory: Memory, environment: Environment) {
     this.memory = memory;
@@ -235,7 +238,7 @@ export class Wasi {
     if (fd === STDOUT) this.streams.writeOutput(bytes);
     else if (fd === STDERR) this.log.write(bytes);
     else this.writeFile('fd_write', fd, bytes, null, result);
-    this.memory.set32(result, bytes.length);
+    if (fd === STDOUT || fd === STDERR) this.memory.set32(result, bytes.length);
   }
 
   fd_pwrite(fd: number, vector: number, _length: number, offset: bigint, result: number): void {
@@ -249,8 +252,8 @@ export class Wasi {
     offset: number | null,
     result: number,
   ): void {
-    if (this.wait === null) this.opened(fd).write(bytes, offset);
-    this.memory.set32(result, bytes.length);
+    if (this.wait === null) this.written = this.opened(fd).write(bytes, offset);
+    this.memory.set32(result, this.written);
     if (this.opened(fd).mode.sync) this.sync(call, fd);
   }
 
@@ -260,8 +263,9 @@ export class Wasi {
   }
 
   protected sync(call: Exclude<BlockingCall, 'poll_oneoff'>, fd: number): void {
-    if (this.wait === null) this.suspend({ call, inode: this.opened(fd).inode });
+    const wait = this.wait ?? this.suspend({ call, file: this.opened(fd) });
     this.wait = null;
+    if (wait.call !== 'poll_oneoff' && wait.sync?.error) fail(wait.sync.error);
   }
 
   fd_seek(fd: number, offset: bigint, whence: number, result: number): void {

@@ -87,7 +87,7 @@ export class WasmProcess implements Child {
 
   private get pendingSync() {
     const { wait } = this.wasi;
-    return wait !== null && wait.call !== 'poll_oneoff' ? wait.inode : null;
+    return wait !== null && wait.call !== 'poll_oneoff' ? wait : null;
   }
 
   get waitsForDisk(): boolean {
@@ -96,10 +96,10 @@ export class WasmProcess implements Child {
 
   /** Hands the sync for which the process waits, if any, to the disk. */
   startSync(): void {
-    const inode = this.pendingSync;
-    if (inode === null || this.isSyncing) return;
+    const wait = this.pendingSync;
+    if (wait === null || this.isSyncing) return;
     this.isSyncing = true;
-    this.environment.machine.storage.sync(inode);
+    wait.sync = wait.file.sync();
   }
 
   /** Whether the process is blocked in a sync that has completed, so that the next exchange resumes it. */

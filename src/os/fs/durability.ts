@@ -4,6 +4,7 @@
  */
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import { FailedPages } from './failed-pages.js';
 import { type DataChange, undoDataChanges } from './file-crash.js';
 import type { Directory, Inode, RegularFile } from './inodes.js';
 
@@ -58,6 +59,7 @@ export class Unsynced {
   private lastMove: Transaction | undefined;
   /** On ext4, the files that have been truncated to nothing and not closed since. */
   private emptied = new WeakSet<RegularFile>();
+  private readonly failed = new FailedPages();
 
   constructor(durability: Durability) {
     this.durability = durability;
@@ -70,9 +72,22 @@ export class Unsynced {
       else change.after = this.transactions.at(-1);
       if (change.length === null && change.at === 0) this.emptied.add(file);
     }
-    const changes = this.data.get(file);
-    if (changes === undefined) this.data.set(file, [change]);
-    else changes.push(change);
+    const changes = this.data.get(file) ?? [];
+    for (const write of this.failed.redirty(file, change)) changes.push(write);
+    changes.push(change);
+    this.data.set(file, changes);
+  }
+
+  /** Returns the files that have dirty pages, or only `inode` if it is one of them. */
+  dirtyFiles(inode: Inode | null): RegularFile[] {
+    const files = inode === null ? [...this.data.keys()] : inode.type === 'file' ? [inode] : [];
+    return files.filter((file) => this.data.get(file)?.some(({ length }) => length !== null));
+  }
+
+  /** Fails to write the dirty pages of a file. Its size still becomes durable. */
+  failWrites(file: RegularFile, sequence: number): void {
+    this.failed.add(file, this.data.get(file)!);
+    this.sync(file, sequence, false);
   }
 
   /** The second pattern that ext4's default option auto_da_alloc detects: replace-via-truncate. */
@@ -195,6 +210,11 @@ export class Unsynced {
         const what = length === null ? ({ op: 'truncate' } as const) : ({ op: 'write', at, length } as const);
         undone.push([sequence, { ...what, path, inode, missingSync: path }]);
       }
+    }
+    for (const { file, at, length } of this.failed.crash()) {
+      const { path, number: inode } = file;
+      if (file.nameCount > 0)
+        undone.push([0, { op: 'write', at, length, path, inode, missingSync: path, hasFailed: true }]);
     }
     for (const { sequence, names } of lost) {
       if (names === null) continue;

@@ -49,10 +49,6 @@ export function undoDataChanges(
   const count = random === null ? least : random() < 0.25 ? most : least + drawIndex(random, most - least + 1);
   const blockBytes = random !== null && random() < 0.5 ? SECTOR_BYTES : PAGE_BYTES;
   const size = drawSize(changes, count, file.size, blockBytes, random);
-  // Data that was written after a lost truncation went to blocks that the file does not have.
-  const barrier = changes.findIndex(
-    ({ at, length, sizeBefore }, index) => index >= count && length === null && at < sizeBefore,
-  );
   const blocksOf = ({ at, length }: DataChange) => {
     const first = Math.floor(at / blockBytes);
     return Array.from(
@@ -65,10 +61,15 @@ export function undoDataChanges(
   const lastKept = new Map<number, number>();
   const keepRate = random === null ? 0 : [0, 0.5, 0.5, 0.9][drawIndex(random, 4)]!;
   const lastTruncation = changes.findLastIndex(({ length }, index) => length === null && index < count);
+  // Data that was written beyond a lost truncation went to blocks that the file does not have.
+  let barrier = Number.POSITIVE_INFINITY;
   for (const [index, change] of changes.entries()) {
-    if (random === null || index === barrier) break;
+    if (random === null) break;
+    if (index >= count && change.length === null && change.at < change.sizeBefore)
+      barrier = Math.min(barrier, change.at);
     const extendsFile = writesDataFirst && index > lastTruncation && change.sizeBefore < size;
     for (const block of blocksOf(change)) {
+      if ((block + 1) * blockBytes > barrier) break;
       const isCovered = Math.min((block + 1) * blockBytes, change.at + change.length!) > change.sizeBefore;
       if ((extendsFile && isCovered && index <= count) || random() < keepRate) lastKept.set(block, index);
     }

@@ -145,7 +145,11 @@ export class FileSystem {
   private create(place: Place, image: Image, permissions: number | null): Inode {
     if (place.inode !== undefined) fail('EEXIST');
     const mode = permissions === null ? 0o777 : permissions & 0o7777 & ~this.umask;
-    return this.storage.create(this.changeable(place), { ...image, ...this.user, mode });
+    const path = this.changeable(place).directory.pathOf(place.name);
+    // An empty file needs no block, but a directory does.
+    if (image.type === 'directory' && this.storage.isFullFor({ path, isVolatile: place.directory.isVolatile }))
+      this.storage.failForSpace(path, place.directory);
+    return this.storage.create(place, { ...image, ...this.user, mode });
   }
 
   private changeable(place: Place): Place {

@@ -54,6 +54,10 @@ abstract class BaseInode {
 export class RegularFile extends BaseInode {
   readonly type = 'file';
   readonly mappings = new Set<Mapping>();
+  /** How often writing the file back has failed, and how many of these failures a sync has reported. */
+  readonly failures = { count: 0, reported: 0 };
+  /** Up to this offset, `fallocate` has reserved space. */
+  reservedBytes = 0;
   #image: Pick<FileImage, 'size' | 'pages'>;
   #pages: Map<number, Uint8Array> | null = null;
   #size: number | null = null;
@@ -69,6 +73,14 @@ export class RegularFile extends BaseInode {
 
   get allocatedBytes(): number {
     return (this.#pages ?? this.#image.pages).size * PAGE_BYTES;
+  }
+
+  /** Returns how many bytes of a range can be written before the file needs more space. */
+  roomAt(at: number, length: number): number {
+    const pages = this.#pages ?? this.#image.pages;
+    let page = Math.floor(at / PAGE_BYTES);
+    while (page * PAGE_BYTES < at + length && (pages.has(page) || page * PAGE_BYTES < this.reservedBytes)) page += 1;
+    return Math.max(0, Math.min(length, page * PAGE_BYTES - at));
   }
 
   /** Returns the number of bytes read. */
@@ -108,6 +120,7 @@ export class RegularFile extends BaseInode {
     const [before, removed] = [this.size, [] as (readonly [number, Uint8Array])[]];
     this.#size = size;
     if (size >= before) return removed;
+    this.reservedBytes = Math.min(this.reservedBytes, size);
     this.#pages ??= new Map(this.#image.pages);
     const [first, end] = [Math.floor(size / PAGE_BYTES), Math.ceil(before / PAGE_BYTES)];
     const numbers =

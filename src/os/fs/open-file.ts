@@ -2,7 +2,7 @@ import type { Description } from '../descriptors.js';
 import { fail } from '../errno.js';
 import type { Inode, RegularFile } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
-import type { Storage, Sync } from './storage.js';
+import type { Storage, Sync, SyncOptions } from './storage.js';
 
 export interface OpenMode {
   readonly create?: boolean;
@@ -26,12 +26,16 @@ export class OpenFile implements Description {
   mode: OpenMode;
   position = 0;
   private readonly storage: Storage;
+  /** Each open file reports a failure once, even if another one has reported it already. */
+  private reportedFailures = 0;
 
   constructor(storage: Storage, inode: Inode, mode: OpenMode) {
     this.storage = storage;
     this.inode = inode;
     this.mode = mode;
-    if (inode.type === 'file') storage.noteOpen(inode);
+    if (inode.type !== 'file') return;
+    storage.noteOpen(inode);
+    this.reportedFailures = inode.failures.reported;
   }
 
   private get file(): RegularFile {
@@ -47,16 +51,29 @@ export class OpenFile implements Description {
     return count;
   }
 
-  /** @param offset the offset, or null to use and advance the position */
+  /**
+   * Returns the number of bytes written, which is smaller than requested only if the disk is full.
+   *
+   * @param offset the offset, or null to use and advance the position
+   */
   write(bytes: Uint8Array, offset: number | null = null): number {
     if (!this.mode.write) fail('EBADF');
     if ((offset ?? 0) < 0) fail('EINVAL');
     if (bytes.length === 0) return 0;
     const at = this.mode.append ? this.inode.size : (offset ?? this.position);
     if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
-    this.storage.write(this.file, at, bytes);
-    if (offset === null) this.position = at + bytes.length;
-    return bytes.length;
+    const count = this.storage.isFullFor(this.file) ? this.file.roomAt(at, bytes.length) : bytes.length;
+    if (count === 0) this.storage.failForSpace(this.file.path, this.file);
+    this.storage.write(this.file, at, count < bytes.length ? bytes.subarray(0, count) : bytes);
+    if (offset === null) this.position = at + count;
+    return count;
+  }
+
+  /** Reserves the space up to the end of a range, so that writes to it succeed on a full disk. */
+  reserve(at: number, length: number): void {
+    const { file, storage } = this;
+    if (storage.isFullFor(file) && file.roomAt(at, length) < length) storage.failForSpace(file.path, file);
+    file.reservedBytes = Math.max(file.reservedBytes, at + length);
   }
 
   /** @param whence 0 for the start of the file, 1 for the current position and 2 for the end */
@@ -73,8 +90,11 @@ export class OpenFile implements Description {
     this.storage.resize(this.file, size);
   }
 
-  sync(dataOnly = false): Sync {
-    return this.storage.sync(this.inode, { dataOnly });
+  sync(options: SyncOptions = {}): Sync {
+    const { inode } = this;
+    const sync = this.storage.sync(inode, { ...options, reportedFailures: this.reportedFailures });
+    if (inode.type === 'file') this.reportedFailures = inode.failures.count;
+    return sync;
   }
 
   close(): void {

@@ -2,15 +2,16 @@
  * The files of one node, for the whole run. Every change is also a record in the journal of the node's disk, which times
  * the syncs and shows the change in traces.
  */
-import type { DiskDamage } from '../../sim/disk/disk-health.js';
+import type { Corruption, DiskDamage, FileFault } from '../../sim/disk/disk-health.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream, randomStream } from '../../sim/random/random.js';
 import { textOf } from '../data.js';
-import { LimitExceeded } from '../errno.js';
+import { fail, LimitExceeded } from '../errno.js';
 import { type Durability, type NameChange, type Step, Unsynced } from './durability.js';
 import { type DirectoryImage, type Image, PAGE_BYTES } from './image.js';
 import { Directory, type Inode, imageOf, RegularFile, SpecialFile, SymbolicLink } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
+import { matchesPath } from './path-pattern.js';
 
 /** The name under which traces and triggers know the changes to files. */
 export const FILES = 'files';
@@ -22,12 +23,23 @@ export type FileRecord =
       | { readonly op: 'write'; readonly at: number; readonly data: string }
       | { readonly op: 'truncate'; readonly size: number }
       | { readonly op: 'create' | 'mkdir' | 'link' | 'remove' | 'sync' }
+      | { readonly op: 'fail'; readonly code: FileFault['code'] }
       | { readonly op: 'rename'; readonly newPath: string }
     ));
 
 export interface Sync {
   readonly isDone: boolean;
   readonly error: 'EIO' | null;
+  /** For a blocking sync, the node's monotonic time at which it is due to end. */
+  readonly endsAtUs?: number | undefined;
+}
+
+export interface SyncOptions {
+  readonly dataOnly?: boolean;
+  /** Says that the caller continues at once, but would in reality have waited for the sync. */
+  readonly blocks?: boolean;
+  /** How many of the file's failures the caller has seen. Default: those that any sync has reported. */
+  readonly reportedFailures?: number;
 }
 
 interface StartedSync {
@@ -249,27 +261,67 @@ export class Storage implements FileStore {
 
   // --- Syncs ---
 
-  /**
-   * Starts a sync of a file, of a directory or, with null, of everything.
-   *
-   * @param options `blocks` says that the caller continues at once, but would in reality have waited for the sync
-   */
-  sync(inode: Inode | null, { dataOnly = false, blocks = false } = {}): Sync {
+  /** Starts a sync of a file, of a directory or, with null, of everything. */
+  sync(inode: Inode | null, { dataOnly = false, blocks = false, reportedFailures }: SyncOptions = {}): Sync {
     for (const file of inode === null ? this.mapped : inode.type === 'file' ? [inode] : []) this.collect(file);
     if (inode?.isVolatile) return { isDone: true, error: null };
     const { journal } = this.device;
     const { sequence } = this.begin();
+    let hasFailed = this.device.health.errors.length > 0 && this.failWrites(inode, sequence);
+    if (inode?.type === 'file') {
+      const { failures } = inode;
+      hasFailed = failures.count > (reportedFailures ?? failures.reported);
+      failures.reported = failures.count;
+    }
     const record = this.firstUnreal === null ? journal.written + 1 : Number.POSITIVE_INFINITY;
     const sync = { record, sequence, inode, dataOnly, blocks };
     this.syncs = [...this.syncs.filter((each) => each.record > journal.durable), sync];
-    this.record(() => ({ op: 'sync', path: inode?.path ?? '/', inode: inode?.number ?? 0 }), sync);
+    const what = hasFailed ? ({ op: 'fail', code: 'EIO' } as const) : ({ op: 'sync' } as const);
+    this.record(() => ({ ...what, path: inode?.path ?? '/', inode: inode?.number ?? 0 }), sync);
     return {
-      error: null,
+      error: hasFailed ? 'EIO' : null,
+      endsAtUs: blocks && this.firstUnreal === null ? this.device.reserveSync?.() : undefined,
       get isDone() {
         return journal.durable >= record;
       },
     };
   }
+
+  // --- Errors ---
+
+  private hasFault(code: FileFault['code'], file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
+    const applies = (fault: FileFault) => fault.code === code && matchesPath(fault.path ?? '/', file.path);
+    return !file.isVolatile && this.firstUnreal === null && this.device.health.errors.some(applies);
+  }
+
+  isFullFor(file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
+    return this.device.health.errors.length > 0 && this.hasFault('ENOSPC', file);
+  }
+
+  failForSpace(path: string, { number: inode }: Inode): never {
+    this.begin();
+    this.record(() => ({ op: 'fail', code: 'ENOSPC', path, inode }));
+    this.device.onError?.();
+    fail('ENOSPC');
+  }
+
+  /** Fails to write the dirty pages that a sync covers and a fault affects. Returns false if there are none. */
+  private failWrites(inode: Inode | null, sequence: number): boolean {
+    const failing = () => this.unsynced.dirtyFiles(inode).filter((file) => this.hasFault('EIO', file));
+    if (failing().length === 0) return false;
+    // The syncs in progress will report success, so their data must not fail.
+    if (!this.device.journal.isLying)
+      for (const sync of this.syncs) if (sync.record > this.device.journal.durable) this.settle(sync);
+    const files = failing();
+    for (const file of files) {
+      this.unsynced.failWrites(file, sequence);
+      file.failures.count += 1;
+      this.device.onError?.();
+    }
+    return files.length > 0;
+  }
+
+  // --- Bookkeeping ---
 
   /** Whether the disk has completed every sync, and nothing has changed since. */
   get isDurable(): boolean {
@@ -337,7 +389,8 @@ export class Storage implements FileStore {
   writeBack(): void {
     const { health, journal } = this.device;
     this.nextWritebackUs = this.device.now() + WRITEBACK_INTERVAL_US;
-    if (health.stalls === 0 && !health.isBroken && !journal.isLying) this.unsynced.writeBack(this.device.now());
+    const isWorking = health.stalls === 0 && !health.isBroken && !health.errors.some(({ code }) => code === 'EIO');
+    if (health.writesBack && isWorking && !journal.isLying) this.unsynced.writeBack(this.device.now());
   }
 
   endProcess(): void {
@@ -372,12 +425,23 @@ export class Storage implements FileStore {
     return this.unsynced.crash(outcome === 'none' ? null : random);
   }
 
-  corrupt(where: 'tail' | 'random', random: RandomStream): DiskDamage | null {
-    const files = [...this.lastWrites].filter(([file, { at }]) => file.nameCount > 0 && at < file.size);
+  corrupt(how: Corruption, random: RandomStream, path = '/'): DiskDamage | null {
+    const files = [...this.lastWrites].filter(
+      ([file, { at }]) => file.nameCount > 0 && at < file.size && matchesPath(path, file.path),
+    );
     if (files.length === 0) return null;
-    const [file, { at, length }] = files.at(where === 'tail' ? -1 : drawIndex(random, files.length))!;
-    const [from, to] = [where === 'tail' ? at : 0, Math.min(file.size, at + length)];
+    const [file, { at, length }] = files.at(how === 'tail' ? -1 : drawIndex(random, files.length))!;
+    const [from, to] = [how === 'tail' ? at : 0, Math.min(file.size, at + length)];
     const offset = from + drawIndex(random, to - from);
+    if (how === 'truncate') {
+      const { size } = file;
+      // A crash must not bring the removed bytes back, so the truncation and the changes before it are durable.
+      const step = { sequence: ++this.sequence, timeUs: this.device.now() };
+      this.unsynced.addData(file, { ...step, at: offset, length: null, sizeBefore: size, before: file.resize(offset) });
+      this.unsynced.sync(file, step.sequence, false);
+      for (const mapping of file.mappings) mapping.follow(offset, size);
+      return { file: file.path, index: offset, truncated: true };
+    }
     file.write(offset, Uint8Array.of(file.slice(offset, 1)[0]! ^ (1 << drawIndex(random, 8))));
     for (const mapping of file.mappings) mapping.follow(offset, offset + 1);
     return { file: file.path, index: offset };

@@ -245,7 +245,9 @@ export class Endpoint implements ConnectionOwner {
   /** Hands a connection to its listening socket, or resets it if that socket has been closed during the handshake. */
   accept(connection: Connection): void {
     const { localIp, localPort, remotePort } = connection;
+    connection.isQueued = true;
     this.notify(() => {
+      connection.isQueued = false;
       const listener = this.#stack.listenerAt(localIp, localPort, remotePort as number);
       if (listener?.owner === this) listener.receiver(connection);
       else connection.reset();

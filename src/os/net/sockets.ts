@@ -81,13 +81,16 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
       const socket = new TcpSocket(this.sockets);
       socket.attach(connection);
       if (this.keepAlive.isOn) socket.setKeepAlive(this.keepAlive);
+      connection.isQueued = true;
       this.backlog!.push(socket);
       this.arrivals += 1;
     };
   }
 
   accept(): TcpSocket {
-    return (this.backlog ?? fail('EINVAL')).shift() ?? fail('EAGAIN');
+    const socket = (this.backlog ?? fail('EINVAL')).shift() ?? fail('EAGAIN');
+    socket.connection!.isQueued = false;
+    return socket;
   }
 
   connect(to: Address): never {

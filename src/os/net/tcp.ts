@@ -75,6 +75,8 @@ export class Connection {
   remotePort: Service;
   /** Null until the server has accepted the connection, and after the application has closed it. */
   listener: ConnectionListener | null = null;
+  /** Whether the connection waits for the program to accept it. Linux resets such a connection if the process ends. */
+  isQueued = false;
   readonly #owner: ConnectionOwner;
   #labeller: Labeller | null = null;
   #isClosedByProgram = false;
@@ -258,7 +260,7 @@ export class Connection {
   orphan(): OrphanedConnection | null {
     if (this.#state !== 'open') return null;
     const ends = { peer: this.peer, $to: this.#peerId! };
-    if (this.#inbox.length > 0) return { ...ends, segments: null };
+    if (this.#inbox.length > 0 || this.isQueued) return { ...ends, segments: null };
     const last: Outgoing[] = [...this.#unacked.values()].map(({ segment }) => segment);
     // If a fault ends the process at the moment when it sends a segment, the stream ends before that segment.
     if (this.#outbox.length > 0 && !this.#isSending)

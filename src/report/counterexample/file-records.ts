@@ -27,6 +27,8 @@ export function fileRecordInWords(log: unknown, entry: unknown): string | null {
       return `truncates ${path} to ${plural(record.size, 'byte')}`;
     case 'sync':
       return `starts to sync ${path}`;
+    case 'fail':
+      return record.code === 'EIO' ? `fails to sync ${path} (EIO)` : `finds no space for ${path} (ENOSPC)`;
     case 'create':
     case 'link':
       return `creates ${path}`;
@@ -55,7 +57,8 @@ const UNDONE = {
 } as const;
 
 /** Describes a lost change, as in `the creation of /home/journal (/home was not synced)`. */
-export function undoneInWords({ op, path, missingSync }: UndoneChange): string {
+export function undoneInWords({ op, path, missingSync, hasFailed }: UndoneChange): string {
+  if (hasFailed) return printable(`${UNDONE[op]} ${pathInWords(path)} (its sync failed)`);
   const unsynced = missingSync === path ? 'not synced' : `${pathInWords(missingSync)} was not synced`;
   return printable(`${UNDONE[op]} ${pathInWords(path)} (${unsynced})`);
 }

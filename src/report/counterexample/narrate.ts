@@ -2,7 +2,7 @@ import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { endingOf, hitInWords, interceptedInWords } from '../faults-in-words.js';
 import { printable } from '../terminal/text.js';
 import { keyChangeOf } from './disk-changes.js';
-import { fileRecordInWords } from './file-records.js';
+import { fileRecordInWords, pathInWords } from './file-records.js';
 import { alterationOf, contentOf, typeOf } from './message-fields.js';
 import type { Notation } from './notation.js';
 import { fieldsInWords, valueInWords } from './states.js';
@@ -146,6 +146,18 @@ const narrators: Readonly<Record<string, Narrator>> = {
     if (row.exited === true) return say('■', 'plain', 'exits');
     const lost = Number(row.lostWrites ?? 0);
     return say('✖', 'bad', endingOf(row), lost > 0 ? `${lost} unsynced ${lost === 1 ? 'write' : 'writes'} lost` : null);
+  },
+  corruption: ({ file, index, truncated }) => {
+    if (!String(file).startsWith('/'))
+      return say(
+        '✖',
+        'bad',
+        `finds that ${word(file)} is corrupted`,
+        index === null ? null : `at index ${word(index)}`,
+      );
+    const path = printable(pathInWords(String(file)));
+    if (truncated === true) return say('✖', 'bad', `loses the end of ${path}`, `from offset ${word(index)}`);
+    return say('✖', 'bad', `has a flipped bit in ${path}`, `at offset ${word(index)}`);
   },
   restart: () => say('↻', 'plain', 'restarts'),
   disconnect: (row) => say('↛', 'warn', `learns that its connection to ${word(row.disconnected)} broke`),

@@ -2,6 +2,7 @@ import type { TraceRow } from '../../runner/result.js';
 import { changeOf, DISK_WRITES } from '../counterexample/disk-changes.js';
 import { fileRecordOf, undoneIn } from '../counterexample/file-records.js';
 import { valueInWords } from '../counterexample/states.js';
+import { endingOf } from '../faults-in-words.js';
 import { holds, type Sought } from './holds.js';
 
 /** The variables that hold a value, each with the row that wrote it there. */
@@ -34,7 +35,7 @@ export class Copies {
    */
   follow(row: TraceRow, isWritten: boolean): void {
     if (row.kind === 'durable') this.unsynced.splice(0, Number(row.writes));
-    else if (row.kind === 'crash') this.crash(Number(row.lostWrites ?? 0) - undoneIn(row).length);
+    else if (row.kind === 'crash') this.crash(row);
     else if (DISK_WRITES.has(row.kind)) {
       this.unsynced.push(this.holders);
       if (isWritten && fileRecordOf(row.name, row.entry) === null) this.write(row);
@@ -68,10 +69,12 @@ export class Copies {
     this.removals.set(variable, how);
   }
 
-  private crash(lostWrites: number): void {
+  private crash(row: TraceRow): void {
+    const lostWrites = Number(row.lostWrites ?? 0) - undoneIn(row).length;
     const kept = (lostWrites > 0 && this.unsynced.at(-lostWrites)) || this.holders;
     for (const variable of this.holders.keys()) {
-      if (!kept.has(variable)) this.removals.set(variable, `crashes and loses ${variable}, which was not yet durable`);
+      if (!kept.has(variable))
+        this.removals.set(variable, `${endingOf(row)} and loses ${variable}, which was not yet durable`);
     }
     this.holders = kept;
     this.unsynced = [];

@@ -1,5 +1,6 @@
 import type { FileRecord } from '../../os/fs/storage.js';
 import type { TraceRow } from '../../runner/result.js';
+import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { fileRecordInWords, fileRecordOf, undoneIn, undoneInWords } from '../counterexample/file-records.js';
 import { holds, type Sought } from './holds.js';
@@ -65,7 +66,7 @@ export class FileCopies {
     const events: FileEvent[] = [];
     for (const change of undoneIn(row)) {
       const copy = this.copies.get(change.inode);
-      if (copy === undefined || !(change.op === 'create' || (change.op === 'write' && change.at === copy.at))) continue;
+      if (copy === undefined || !(change.op === 'create' || (change.op === 'write' && loses(change, copy)))) continue;
       this.copies.delete(change.inode);
       this.synced.delete(change.inode);
       events.push({ effect: 'loses', text: `crashes and loses ${undoneInWords(change)}` });
@@ -73,6 +74,11 @@ export class FileCopies {
     this.unsynced = [];
     return events;
   }
+}
+
+/** A failed sync loses whole pages, and a crash loses whole writes. */
+function loses({ at = 0, length = 0, hasFailed }: UndoneChange, copy: Write): boolean {
+  return hasFailed ? at < copy.at + copy.data.length && copy.at < at + length : at === copy.at;
 }
 
 function destroys(record: FileRecord, { inode, at, data }: Write): boolean {

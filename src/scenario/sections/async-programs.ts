@@ -7,8 +7,9 @@ import type { Problems } from '../text/problem.js';
 import { asMap, unknownName } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
+import { readFileSystem } from './commands.js';
 
-const FIELDS = ['main', 'replace', 'options', 'env', 'transactions'];
+const FIELDS = ['main', 'replace', 'options', 'env', 'fileSystem', 'transactions'];
 const FILE = 'a file such as ./server.ts';
 
 /** Whether nodes are async programs without a definition file: `{ main: ./server.ts }`. */
@@ -88,7 +89,7 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
   };
 }
 
-/** Reads `env` and `transactions`. */
+/** Reads `env`, `fileSystem` and `transactions`. */
 function processOptionsOf(protocol: MapTree, problems: Problems): Readonly<Record<string, ProcessOptions>> {
   const variables = asMap(valueAt(protocol, 'env'), 'env', problems)?.entries ?? [];
   const env: Record<string, string> = {};
@@ -104,8 +105,9 @@ function processOptionsOf(protocol: MapTree, problems: Problems): Readonly<Recor
     problems.error(transactions.span, `${described(transactions)} is not a value of 'transactions'`, {
       expected: 'serial',
     });
-  if (variables.length === 0 && transactions === null) return {};
-  return { [PROCESS_OPTION]: { env, ...(transactions && { transactions: 'serial' }) } };
+  const files = readFileSystem(protocol, problems);
+  if (variables.length === 0 && transactions === null && files.fileSystem === undefined) return {};
+  return { [PROCESS_OPTION]: { env, ...files, ...(transactions && { transactions: 'serial' }) } };
 }
 
 /**

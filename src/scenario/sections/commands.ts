@@ -1,8 +1,10 @@
 /** The fields that all scenarios with external programs share. */
+import type { ProcessOptions } from '../../hosts/shared/process-options.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { readLeaf } from '../fields/leaf.js';
 import type { Problems } from '../text/problem.js';
 import { asList, unknownName } from '../text/section.js';
-import { described, type MapTree, type Tree, textOf } from '../text/tree.js';
+import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { Reading } from './cast.js';
 
 const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
@@ -19,6 +21,14 @@ export function readFaultModel(tree: Tree | null, { problems, registry }: Readin
   });
   const survives = [...new Set(listedVerbs)];
   return { survives, nemesisFaults: survives };
+}
+
+const FILE_SYSTEM = { kind: 'choice', about: '', of: ['posix', 'ext4'], default: 'posix' } as const;
+
+/** Reads `fileSystem`. Returns nothing if the scenario does not set it. */
+export function readFileSystem(protocol: MapTree, problems: Problems): Pick<ProcessOptions, 'fileSystem'> {
+  const tree = valueAt(protocol, 'fileSystem');
+  return tree === null ? {} : { fileSystem: readLeaf(tree, FILE_SYSTEM, problems) === 'ext4' ? 'ext4' : 'posix' };
 }
 
 /** Reads a command, which is either a list of arguments or a space-separated string. */

@@ -4,13 +4,13 @@ import { readLeaf } from '../fields/leaf.js';
 import { listed, readSection } from '../text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
-import { nameOf, readCommand, readFaultModel } from './commands.js';
+import { nameOf, readCommand, readFaultModel, readFileSystem } from './commands.js';
 import { readServers } from './servers.js';
 
 /** The wire protocols that external programs can use. */
 const LANGUAGES = ['maelstrom', 'sockets'];
 /** The fields of `protocol` that are read here and are not options of the nodes. */
-const OWN_FIELDS = ['run', 'speaks', 'survives', 'goRuntime'];
+const OWN_FIELDS = ['run', 'speaks', 'survives', 'goRuntime', 'fileSystem'];
 const LIMITS = {
   maxStoredBytes: {
     kind: 'count',
@@ -81,8 +81,13 @@ function choiceOf(
   );
   const properties = [...protocol.properties, ...(maxStoredBytes === null ? [] : [boundedStorage(maxStoredBytes)])];
   const faultModel = readFaultModel(valueAt(tree, 'survives'), reading);
+  const files = readFileSystem(tree, reading.problems);
+  if (files.fileSystem !== undefined && protocol.blocksInSyncs !== true)
+    reading.problems.error(valueAt(tree, 'fileSystem')!.span, `the files of ${command[0]} are not simulated`, {
+      suggestion: "Remove 'fileSystem', or name a Go package in 'run'.",
+    });
   return {
     protocol: { ...protocol, ...faultModel, properties, name: nameOf(command) },
-    options: { ...options, run: command },
+    options: { ...options, ...files, run: command },
   };
 }

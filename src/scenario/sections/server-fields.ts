@@ -7,6 +7,7 @@ import type { ServerSupport } from '../registry.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, checkKeys } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
+import { readFileSystem } from './commands.js';
 
 export const NODE_FIELDS = [
   'run',
@@ -20,7 +21,6 @@ export const NODE_FIELDS = [
   'fileSystem',
   'options',
 ];
-const FILE_SYSTEM = { kind: 'choice', about: '', of: ['posix', 'ext4'], default: 'posix' } as const;
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
 const PATTERN = "a pattern such as { match: 'became (?<role>leader|follower) at term (?<epoch>\\d+)' }";
 
@@ -47,15 +47,13 @@ export function readSettings(tree: MapTree, support: ServerSupport, problems: Pr
   const exitCodes = asList(field('exitCodes'), 'exitCodes', problems).map(
     (code) => readLeaf(code, EXIT_CODE, problems) as number,
   );
-  const fileSystem = field('fileSystem');
   return {
     driver: readDriver(field('driver'), support, problems) ?? base.driver,
     env: { ...base.env, ...readVariables(field('env'), problems) },
     files: { ...base.files, ...readFiles(field('files'), support, problems) },
     logs: [...base.logs, ...logs],
     exitCodes: [...base.exitCodes, ...exitCodes],
-    fileSystem:
-      (fileSystem && (readLeaf(fileSystem, FILE_SYSTEM, problems) as NodeSettings['fileSystem'])) ?? base.fileSystem,
+    fileSystem: readFileSystem(tree, problems).fileSystem ?? base.fileSystem,
     options: { ...base.options, ...(given && (dataOf(given) as NodeSettings['options'])) },
   };
 }

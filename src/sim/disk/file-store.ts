@@ -1,6 +1,6 @@
 import type { Microseconds } from '../message.js';
 import type { RandomStream } from '../random/random.js';
-import type { DiskDamage, DiskHealth } from './disk-health.js';
+import type { Corruption, DiskDamage, DiskHealth } from './disk-health.js';
 import type { Journal, StoredHandle } from './journal.js';
 
 /** A change to a file or directory that a crash has undone. Paths are the current ones, with one character per byte. */
@@ -10,6 +10,8 @@ export interface UndoneChange {
   readonly inode: number;
   /** The file or directory whose sync would have made the change durable. */
   readonly missingSync: string;
+  /** Set if the program did sync the file, and the sync failed. */
+  readonly hasFailed?: true;
   /** The range of a write. At least a part of it was lost. */
   readonly at?: number;
   readonly length?: number;
@@ -23,6 +25,10 @@ export interface DiskDevice {
   now(): Microseconds;
   /** Whether a fault has ended the process during the current handler, so that its further actions never happen. */
   isEnding(): boolean;
+  /** Reports that a fault has made an operation fail. */
+  onError?(): void;
+  /** Adds a sync of its own to the disk's work, and returns the node's monotonic time at which it is due to end. */
+  reserveSync?(): Microseconds;
 }
 
 /** A file system on a node's disk. Unlike a log, it decides for itself which unsynced changes survive a crash. */
@@ -40,6 +46,10 @@ export interface FileStore extends StoredHandle {
    * @param isTorn false to also allow that all unsynced changes are kept, or that none is
    */
   crash(kept: number, isTorn: boolean): readonly UndoneChange[];
-  /** Flips one bit. Returns the file and the offset, or null if the node has written no data. */
-  corrupt(where: 'tail' | 'random', random: RandomStream): DiskDamage | null;
+  /**
+   * Damages a file that the node has written. Returns the file and the offset, or null if there is no such file.
+   *
+   * @param path a pattern that the path must match
+   */
+  corrupt(how: Corruption, random: RandomStream, path?: string): DiskDamage | null;
 }

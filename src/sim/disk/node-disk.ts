@@ -40,7 +40,7 @@ export class NodeDisk implements Disk {
 
   mount<Store extends FileStore>(
     create: (device: DiskDevice) => Store,
-    node: Pick<DiskDevice, 'now' | 'isEnding'>,
+    node: Omit<DiskDevice, 'journal' | 'health'>,
   ): Store {
     this.fileStore ??= this.add(create({ ...node, journal: this.journal, health: this.health }));
     return this.fileStore as Store;

@@ -20,6 +20,7 @@ export type FaultEffect =
   | 'release-rolled-back'
   | 'sync-slowed'
   | 'sync-stalled'
+  | 'io-error'
   | 'work-slowed'
   | 'lie-told'
   | 'clock-jumped'

@@ -1,3 +1,4 @@
+import type { DiskDamage } from '../disk/disk-health.js';
 import type { UndoneChange } from '../disk/file-store.js';
 import type { NodeId } from '../message.js';
 
@@ -68,13 +69,16 @@ export interface Observations {
   crash: {
     readonly lostWrites: number;
     readonly exited?: true;
-    /** Set if a `kill` fault ended a program, and its machine kept running. */
+    /** Set if a `kill` fault ended the process, and its machine kept running. */
     readonly killed?: true;
     /** The changes to files that the crash undid. `lostWrites` includes them. */
     readonly undone?: readonly UndoneChange[];
   };
-  /** A disk record failed its checksum. The node stays down unless it implements `onCorruption`. */
-  corruption: { readonly file: string; readonly index: number | null };
+  /**
+   * A disk record failed its checksum, or a fault damaged a program's file. After a failed checksum, the node stays down
+   * unless it implements `onCorruption`.
+   */
+  corruption: DiskDamage;
   /** A write or sync failed, which terminates the process. */
   'disk-failure': object;
   /** The process restarted on the same disk. */

@@ -118,18 +118,16 @@ export class Executor {
     machine.epoch = 0;
     machine.stalledSync = null;
     machine.slowSyncEnds = 0;
+    machine.reservedSyncUs = null;
     const { system } = machine;
     const keepsWrites = system?.keepsWrites === true && machine.disk.journal.outliveProcess();
     const losses = keepsWrites ? { lostWrites: 0 } : this.takeWrites(machine);
-    const isKilled = system !== null && machine.previousEnd === 'killed';
+    const isKilled = machine.previousEnd === 'killed';
     machine.torn = false;
     if (machine.exchange !== null) this.exchangeDisk(machine, machine.exchange);
-    this.core.report(machine.id, {
-      kind: 'crash',
-      ...losses,
-      ...(exited && { exited }),
-      ...(isKilled && { killed: true }),
-    });
+    const ended = { kind: 'crash', ...losses, ...(exited && { exited }) } as const;
+    // Stored payload hashes do not include `killed`.
+    this.core.report(machine.id, isKilled ? { ...ended, killed: true } : ended, ended);
     if (machine.refusesConnections) this.simulation.termination.closeConnections(machine);
     // Restart immediately if the fault ended while the handler was running.
     if (machine.downHolds === 0 && machine.pauseHolds === 0) this.boot(machine);
@@ -199,17 +197,32 @@ export class Executor {
   private startSync(machine: Machine): void {
     const { synced, journal, health } = machine.disk;
     journal.startSync(synced);
-    const duration = this.syncDuration.quantile(machine.diskRandom());
-    const isSlow = health.slowFactors.length > 0;
-    this.core.pushSync(isSlow ? this.slowDown(machine, duration) : duration, machine.id, machine.incarnation);
+    const duration = machine.reservedSyncUs ?? this.drawSync(machine);
+    machine.reservedSyncUs = null;
+    machine.syncEnds = this.core.time + duration;
+    if (health.slowFactors.length > 0) {
+      machine.slowSyncEnds = machine.syncEnds;
+      this.core.tookEffect('sync-slowed');
+    }
+    this.core.pushSync(duration, machine.id, machine.incarnation);
   }
 
-  private slowDown(machine: Machine, duration: Microseconds): Microseconds {
-    const { slowness, leastSyncsUs } = machine.disk.health;
-    const slowed = Math.max(Math.round(duration * slowness), ...leastSyncsUs);
-    machine.slowSyncEnds = this.core.time + slowed;
-    this.core.tookEffect('sync-slowed');
-    return slowed;
+  private drawSync(machine: Machine): Microseconds {
+    const { health } = machine.disk;
+    const duration = this.syncDuration.quantile(machine.diskRandom());
+    if (health.slowFactors.length === 0) return duration;
+    return Math.max(Math.round(duration * health.slowness), ...health.leastSyncsUs);
+  }
+
+  /**
+   * Lengthens the next sync by the duration of one sync, and returns when it is due to end. A process that blocks in
+   * each of its syncs cannot share one with another.
+   */
+  reserveSync(machine: Machine): Microseconds {
+    const { journal } = machine.disk;
+    if (journal.instant) return this.core.time;
+    machine.reservedSyncUs = (machine.reservedSyncUs ?? 0) + this.drawSync(machine);
+    return Math.max(this.core.time, journal.isSyncing ? machine.syncEnds : 0) + machine.reservedSyncUs;
   }
 
   private afterInstantWrites(machine: Machine): void {

@@ -150,8 +150,13 @@ export class LocalHost implements Host, CopyWatcher {
   }
 
   fileStore<Store extends FileStore>(create: (device: DiskDevice) => Store): Store {
-    const { machine, core } = this;
-    return machine.disk.mount(create, { now: () => core.time, isEnding: () => machine.doomed });
+    const { machine, core, simulation } = this;
+    return machine.disk.mount(create, {
+      now: () => core.time,
+      isEnding: () => machine.doomed,
+      onError: () => core.tookEffect('io-error'),
+      reserveSync: () => machine.clock.localAt(simulation.executor.reserveSync(machine)),
+    });
   }
 
   setServiceTime(types: readonly string[], serviceTime: Distribution): void {

@@ -105,6 +105,10 @@ export class Machine {
   stalledSync: SimulationEvent | null = null;
   /** The completion time of the latest sync that a slow disk delayed. */
   slowSyncEnds: Microseconds = 0;
+  /** The time at which the latest sync is due to end. */
+  syncEnds: Microseconds = 0;
+  /** The duration of the next sync, if it stands for syncs that a process has reserved. */
+  reservedSyncUs: Microseconds | null = null;
   /** True if the next crash preserves a random prefix of the unsynced writes. */
   torn = false;
   /** True if the node has been Byzantine at any time in the run, so its reports cannot be trusted. */

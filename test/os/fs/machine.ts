@@ -11,12 +11,13 @@ export class Machine {
   readonly storage: Storage;
   readonly files: FileSystem;
   readonly root: Directory;
+  readonly disk = new NodeDisk(true);
   nowUs = 0;
   undone: ReturnType<Storage['crash']> = [];
 
   constructor(seed: number, durability: Durability = 'ext4', image = baseImage()) {
     const node = { now: () => this.nowUs, isEnding: () => false };
-    this.storage = new NodeDisk(true).mount(
+    this.storage = this.disk.mount(
       (device) => new Storage(device, { durability, image: () => image, epochUs: 0 }),
       node,
     );

@@ -73,6 +73,7 @@ describe('a Go program', { timeout: 600_000 }, () => {
     ['sync', [{ at: '100ms', disk: 'n1', 'fail-sync': true, for: '200ms' }], []],
     ['sync', [{ at: '100ms', disk: 'n1', full: true, for: '200ms' }], []],
     ['sync', [{ at: '100ms', disk: 'n1', 'lying-sync': true, for: '350ms' }, ...crash], ['nothing-lost']],
+    ['sync', [{ at: '100ms', disk: 'n1', error: 'EIO', for: '350ms' }, ...crash], ['nothing-lost']],
     ['no-sync', [{ at: '400ms', kill: 'n1', for: '10ms' }], []],
     ['no-sync', [{ at: '400ms', stop: 'n1', for: '10ms' }], []],
     ['no-sync', crash, ['nothing-lost']],

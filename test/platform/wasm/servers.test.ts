@@ -138,7 +138,7 @@ describe('a Go server', { timeout: 600_000 }, () => {
     ],
   ])('is inconclusive with a %s mapping', async (mode, why) => {
     const { violations, inconclusive } = await resultOf(scenario(['map', mode]));
-    expect([violations, inconclusive[0]?.why]).toEqual([[], why]);
+    expect([violations, inconclusive[0]?.why]).toEqual([[], expect.stringContaining(why)]);
   });
 
   it('calls a TypeScript node, and serves one', async () => {

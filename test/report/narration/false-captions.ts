@@ -44,7 +44,7 @@ function isStopped({ facts, at }: Place, node: string): boolean {
 
 const headlines: readonly Claim[] = [
   [
-    /^(\S+?)(?:, the (\S+),)? (crashes|stops)$/,
+    /^(\S+?)(?:, the (\S+),)? (crashes|is killed|stops)$/,
     (p, node, role, verb) =>
       is(p, 'crash', node) && isLeader(p, node, role) && (verb === 'stops') === isStopped(p, node),
   ],

@@ -48,7 +48,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       const isStopped = facts.activeFaults(at, /^stop$/).some((fault) => targetsOf(fault).includes(node!));
       const count = /^(\d+) unsynced/.exec(note)?.[1];
       const isLossTrue = count ? Number(count) === row.lostWrites : (note === '') === (row.lostWrites === 0);
-      return text === (isStopped ? 'stops' : 'crashes') && isLossTrue;
+      return text === (isStopped ? 'stops' : row.killed ? 'is killed' : 'crashes') && isLossTrue;
     }
     case 'restart':
       return (

@@ -53,8 +53,9 @@ const statx: Call = (thread, base, address, flags, _wanted, at) => {
   );
 };
 
-function putFileSystem({ memory }: Thread, node: FileNode | null, at: number): number {
-  const free = (3 * DISK_BLOCKS) / 4;
+function putFileSystem({ memory, kernel }: Thread, node: FileNode | null, at: number): number {
+  const isFull = node !== null && node.type !== 'virtual' && kernel.parts.storage.isFullFor(node);
+  const free = isFull ? 0 : (3 * DISK_BLOCKS) / 4;
   const type = node?.path.startsWith('/proc') ? PROC : EXT4;
   return memory.put(
     at,

@@ -14,18 +14,16 @@ const SEEK = { data: 3, hole: 4 };
 const ALLOCATE = { keepSize: 1, punchHole: 2, zeroRange: 16 };
 const ZEROES = 2 ** 20;
 
-export function waitForSync(thread: Thread, sync: Sync, result = 0): number {
-  const poll = () => (!sync.isDone ? undefined : sync.error === null ? result : E[sync.error]);
+export function waitForSync(thread: Thread, sync: Sync, result = 0, canFail = true): number {
+  const poll = () => (!sync.isDone ? undefined : sync.error === null || !canFail ? result : E[sync.error]);
   return thread.kernel.scheduler.block(thread, { poll, restarts: 'never' });
 }
 
 function sync(thread: Thread, fd: number, dataOnly: boolean): number {
   const file = thread.at(fd);
-  if (file instanceof DiskFile) return waitForSync(thread, file.file.sync(dataOnly));
+  if (file instanceof DiskFile) return waitForSync(thread, file.file.sync({ dataOnly }));
   return file.flags & O.path ? E.EBADF : file instanceof FileDescription ? 0 : E.EINVAL;
 }
-
-const syncEverything: Call = (thread) => waitForSync(thread, thread.kernel.parts.storage.sync(null));
 
 function diskFileAt(thread: Thread, fd: number): DiskFile {
   const file = thread.at(fd);
@@ -71,6 +69,7 @@ const fallocate: Call = (thread, fd, mode, offset, length) => {
   if (!file.isWritable) return E.EBADF;
   if (mode & ~(ALLOCATE.keepSize | ALLOCATE.punchHole | ALLOCATE.zeroRange))
     return thread.kernel.gaps.refuse(thread.process, `the fallocate mode ${mode | 0}`, E.EOPNOTSUPP);
+  if (!(mode & ALLOCATE.punchHole)) file.file.reserve(offset, length);
   const end = mode & (ALLOCATE.punchHole | ALLOCATE.zeroRange) ? Math.min(offset + length, file.size) : 0;
   for (let at = offset; at < end; at += ZEROES) file.file.write(new Uint8Array(Math.min(ZEROES, end - at)), at);
   if (!(mode & ALLOCATE.keepSize) && offset + length > file.size) file.resize(offset + length);
@@ -85,8 +84,9 @@ export const FILE_CALLS: Readonly<Record<string, Call>> = {
   getdents64: getdents,
   fsync: (thread, fd) => sync(thread, fd, false),
   fdatasync: (thread, fd) => sync(thread, fd, true),
-  sync: syncEverything,
-  syncfs: syncEverything,
+  // Unlike syncfs, sync reports no error.
+  sync: (thread) => waitForSync(thread, thread.kernel.parts.storage.sync(null), 0, false),
+  syncfs: (thread) => waitForSync(thread, thread.kernel.parts.storage.sync(null)),
   ftruncate: (thread, fd, size) => {
     diskFileAt(thread, fd).resize(size);
     return 0;

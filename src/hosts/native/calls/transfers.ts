@@ -90,7 +90,7 @@ export function writeAll(
 
 function afterWrite(thread: Thread, file: DiskFile, count: number, flags = 0): number {
   if (!(file.flags & O.dataSync || flags & (WITH_DATA_SYNC | WITH_SYNC))) return count;
-  return waitForSync(thread, file.file.sync(!(file.flags & O.sync || flags & WITH_SYNC)), count);
+  return waitForSync(thread, file.file.sync({ dataOnly: !(file.flags & O.sync || flags & WITH_SYNC) }), count);
 }
 
 function write(thread: Thread, fd: number, bytes: Uint8Array, flags = 0): number {

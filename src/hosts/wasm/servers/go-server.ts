@@ -1,8 +1,8 @@
 import type { Microseconds } from '../../../sim/message.js';
-import type { Guest, GuestContext, ServerProgram } from '../../servers/guest.js';
+import type { Gaps, Guest, GuestContext, ServerProgram } from '../../servers/guest.js';
 import { GuestExit, GuestFailure } from '../../shared/errors.js';
 import type { Instance, InstancePool } from '../instance.js';
-import { ServerWasi } from './server-wasi.js';
+import { ServerWasi, USE_NATIVE_HOST } from './server-wasi.js';
 
 /**
  * The maximum number of times that a process is resumed in one event. The limit is needed because messages from a
@@ -41,6 +41,7 @@ class GoProcess implements Guest {
       } catch (error) {
         // A trap may leave the instance in any state, so it is not reused.
         if (!(error instanceof GuestExit)) this.instance = null;
+        else if (error.code === 0) wasi.refused.clear();
         throw error;
       }
       context.flush();
@@ -50,6 +51,10 @@ class GoProcess implements Guest {
 
   signal(signal: number): boolean {
     return this.wasi.signal(signal);
+  }
+
+  gaps(): Gaps {
+    return { refused: [...this.wasi.refused], missingPaths: [], remedy: `${USE_NATIVE_HOST}.` };
   }
 
   release(): void {

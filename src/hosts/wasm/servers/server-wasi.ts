@@ -1,4 +1,5 @@
-import { fail } from '../../../os/errno.js';
+import { textOf } from '../../../os/data.js';
+import { fail, SystemError } from '../../../os/errno.js';
 import type { RegularFile } from '../../../os/fs/inodes.js';
 import { OpenFile } from '../../../os/fs/open-file.js';
 import type { Address } from '../../../os/net/names.js';
@@ -16,11 +17,16 @@ const [STATUS_TYPE_AT, STREAM_SOCKET] = [16, 6];
 // The constants of go-overlay/std/syscall.
 const DATAGRAM = 2;
 const [SOCKET_LEVEL, TCP_LEVEL] = [0xffff, 6];
-const OPTION = { keepAlive: 8, linger: 0x80, keepIdle: 4, keepInterval: 5, keepCount: 6 } as const;
+const OPTION = { keepAlive: 8, linger: 0x80, reusePort: 0x200, keepIdle: 4, keepInterval: 5, keepCount: 6 } as const;
 const SHUT = { reading: 1, writing: 2 } as const;
 const LOCK = { exclusive: 2, nonblocking: 4, unlock: 8 } as const;
 const [WRITABLE, SHARED] = [2, 1];
+/** The files that Linux has and a node lacks. WASI's paths are relative to the root directory. */
+const SYSTEM_FILE = /^\/?(dev|proc|sys|usr\/share\/zoneinfo)\//;
 const SIGNAL_ACTIONS = ['terminate', 'notify', 'ignore'] as const;
+
+export const USE_NATIVE_HOST =
+  "The native host lacks fewer features than WebAssembly: build the program with 'go build', and name the binary in 'run' (see docs/native.md)";
 
 /** A descriptor that yields one byte for each event. */
 class Events implements Pollable {
@@ -54,6 +60,11 @@ class Events implements Pollable {
  * adds. Only `poll_oneoff` suspends the whole process. Any other wait blocks only the calling goroutine.
  */
 export class ServerWasi extends Wasi {
+  /**
+   * The missing features that the program has asked for. As for a native program, they excuse a failure until the
+   * program sends data, which shows that it can do without them.
+   */
+  readonly refused = new Set<string>();
   private readonly sockets: Sockets;
   private readonly mappings: Mappings;
   private readonly locks = new Map<number, { readonly inode: number; readonly how: number }>();
@@ -113,6 +124,35 @@ export class ServerWasi extends Wasi {
     this.memory.set32(portAt, port);
   }
 
+  // --- Missing features ---
+
+  feature_missing(at: number, length: number): void {
+    this.refused.add(textOf(this.memory.slice(at, length)));
+  }
+
+  override path_open(...args: Parameters<Wasi['path_open']>): void {
+    this.usingPath(args[2], args[3], () => super.path_open(...args));
+  }
+
+  override path_filestat_get(...args: Parameters<Wasi['path_filestat_get']>): void {
+    this.usingPath(args[2], args[3], () => super.path_filestat_get(...args));
+  }
+
+  private usingPath(at: number, length: number, call: () => void): void {
+    try {
+      call();
+    } catch (error) {
+      const path = textOf(this.memory.slice(at, length));
+      if (error instanceof SystemError && error.code === 'ENOENT' && SYSTEM_FILE.test(path))
+        this.refused.add(`the file /${path.replace(/^\//, '')}`);
+      throw error;
+    }
+  }
+
+  private onSent(): void {
+    if (this.refused.size > 0) this.refused.clear();
+  }
+
   // --- Descriptors ---
 
   /** Standard input is empty, as under a service manager. */
@@ -124,8 +164,10 @@ export class ServerWasi extends Wasi {
 
   /** Both standard streams are the log. */
   override fd_write(fd: number, vector: number, length: number, result: number): void {
-    if (this.findPollable(fd)) this.memory.set32(result, this.pollable(fd).write(this.memory.buffer(vector)));
-    else super.fd_write(Math.max(fd, STDERR), vector, length, result);
+    if (this.findPollable(fd)) {
+      this.memory.set32(result, this.pollable(fd).write(this.memory.buffer(vector)));
+      this.onSent();
+    } else super.fd_write(Math.max(fd, STDERR), vector, length, result);
   }
 
   /** Fails with EINPROGRESS instead of blocking the process. The Go overlay handles that error by syncing the file. */
@@ -188,6 +230,7 @@ export class ServerWasi extends Wasi {
   /** Other options are accepted and have no effect. */
   sock_option(fd: number, level: number, option: number, value: number): void {
     const socket = this.socket(fd);
+    if (level === SOCKET_LEVEL && option === OPTION.reusePort) socket.reusesPort = value !== 0;
     if (!(socket instanceof TcpSocket)) return;
     if (level === SOCKET_LEVEL && option === OPTION.linger) socket.resetsOnClose = value === 0;
     if (level === SOCKET_LEVEL && option === OPTION.keepAlive) socket.setKeepAlive({ isOn: value !== 0 });
@@ -200,6 +243,7 @@ export class ServerWasi extends Wasi {
 
   sock_sendto(fd: number, at: number, length: number, ip: number, port: number): void {
     this.udp(fd).sendTo(this.memory.slice(at, length), { ip: ip >>> 0, port });
+    this.onSent();
   }
 
   sock_recvfrom(fd: number, at: number, length: number, result: number, ip: number, port: number): void {
@@ -218,7 +262,8 @@ export class ServerWasi extends Wasi {
   file_sync_start(fd: number, result: number): void {
     if (fd <= STDERR) fail('EINVAL');
     const sync = this.opened(fd).sync();
-    this.add(new Events(() => (sync.isDone ? 0 : undefined)), result);
+    const next = (peeks: boolean) => (!sync.isDone ? undefined : peeks || sync.error === null ? 0 : fail(sync.error));
+    this.add(new Events(next), result);
   }
 
   file_lock(fd: number, how: number): void {
@@ -228,7 +273,7 @@ export class ServerWasi extends Wasi {
     const isTaken = [...this.locks.values()].some((lock) => lock.inode === inode && (lock.how | how) & LOCK.exclusive);
     if (!isTaken) this.locks.set(fd, { inode, how });
     else if (how & LOCK.nonblocking) fail('EAGAIN');
-    else throw new NotSimulatedError('waited for a file lock, which is not simulated');
+    else throw new NotSimulatedError(`waited for a file lock, which is not simulated. ${USE_NATIVE_HOST}`);
   }
 
   private mappable(fd: number): RegularFile {
@@ -243,7 +288,9 @@ export class ServerWasi extends Wasi {
 
   file_map(fd: number, offset: bigint, length: bigint, at: number, size: number, access: number, flags: number): void {
     if (access & WRITABLE && flags & SHARED)
-      throw new NotSimulatedError(`mapped ${this.opened(fd).inode.path} for writing, which is not simulated`);
+      throw new NotSimulatedError(
+        `mapped ${this.opened(fd).inode.path} for writing, which is not simulated. ${USE_NATIVE_HOST}`,
+      );
     this.mappings.add(at, { file: this.mappable(fd), offset: Number(offset), length: Number(length), size });
   }
 

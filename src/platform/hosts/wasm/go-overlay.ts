@@ -12,7 +12,9 @@ export type Overlay = Record<string, { readonly file: string } | { readonly text
 const OLDEST = { maelstrom: 22, sockets: 25 };
 const NEWEST = 26;
 
-type Edit = readonly [path: string, from: RegExp, to: string];
+type Edit = readonly [path: string, from: RegExp, to: string | ((found: string, library: Library) => string)];
+/** Returns the text of a file in Go's standard library. */
+type Library = (path: string) => string;
 
 interface Changes {
   readonly added: readonly string[];
@@ -22,6 +24,22 @@ interface Changes {
 
 /** Matches the build constraint of a file. */
 export const CONSTRAINT = /^\/\/(go:build| \+build) .*$/gm;
+
+/** Gives each error the text that Go has for it on Linux, because programs match these texts. */
+function withLinuxTexts(table: string, library: Library): string {
+  const linux = library('syscall/zerrors_linux_amd64.go');
+  return table.replace(/(E\w+):\s+".*"/g, (entry, name: string) => {
+    const number = Number(new RegExp(`\\s${name}\\s+= Errno\\((\\w+)\\)`).exec(linux)?.[1]);
+    const text = new RegExp(`var errors = [^}]*?\\s${number}:\\s+(".*")`).exec(linux)?.[1];
+    return text === undefined ? entry : `${name}: ${text}`;
+  });
+}
+
+/** Makes the functions whose names match report that they lack a feature, before they continue as they would have. */
+function lacking(path: string, names: string, feature: string): Edit {
+  const report = path.startsWith('syscall/') ? 'NotSimulated' : 'syscall.NotSimulated';
+  return [path, new RegExp(`^func (${names})\\(.*\\{$`, 'gm'), `$& ${report}("${feature}");`];
+}
 
 const FOR_ALL: Changes = {
   added: ['syscall/process_wasip1.go'],
@@ -35,6 +53,7 @@ const FOR_ALL: Changes = {
       '$1chosen := &pp.runq[(h+cheaprandn(t-h))%uint32(len(pp.runq))]; $3, *chosen = *chosen, $3; $2',
     ],
     ['syscall/syscall_wasip1.go', /(func Getpid\(\) int \{\s+return) 3/, '$1 processID()'],
+    ['syscall/tables_wasip1.go', /var errorstr = [^}]*/, withLinuxTexts],
   ],
 };
 
@@ -59,6 +78,17 @@ const FOR_SOCKETS: Changes = {
     ['syscall/syscall_wasip1.go', /(func Getrlimit.*\s+)return ENOSYS/, '$1*lim = Rlimit{1024, 1024}; return nil'],
     ['syscall/fs_wasip1.go', /func Fsync\(/, 'func blockingFsync('],
     ['syscall/fs_wasip1.go', /(errno := fd_p?write\([^}]*) errnoErr\(errno\)/g, '$1 afterWrite(fd, errno)'],
+    lacking('syscall/syscall_wasip1.go', '(Raw)?Syscall6?', 'raw system calls'),
+    lacking('syscall/syscall_wasip1.go', 'StartProcess', 'child processes'),
+    lacking('syscall/fs_wasip1.go', 'Chmod|Fchmod', 'file permissions'),
+    lacking('syscall/fs_wasip1.go', 'Chown|Fchown|Lchown', 'file owners'),
+    lacking('syscall/fs_wasip1.go', 'Dup2?', 'duplicating a descriptor'),
+    lacking('syscall/fs_wasip1.go', 'Pipe', 'pipes'),
+    lacking('os/pipe_wasm.go', 'Pipe', 'pipes'),
+    ['os/exec/lp_wasm.go', /"errors"/, '"errors"; "syscall"'],
+    lacking('os/exec/lp_wasm.go', '[lL]ookPath', 'child processes'),
+    // A scenario can then supply time zones in `files`, and the simulator notices if it has not.
+    ['time/zoneinfo_wasip1.go', /(platformZoneSources = \[\]string\{)/, '$1"/usr/share/zoneinfo/"'],
     ['os/executable_wasm.go', /return "", (errors.New.*)/, '_ = $1; return "/bin/server", nil'],
     ['os/signal/signal_unix.go', /watchSignalLoop = loop/, 'watchSignalLoop = watch'],
     ...Object.entries({ enable: 'Notify', disable: 'Default', ignore: 'Ignore' }).map(
@@ -90,10 +120,14 @@ export function overlayForLibrary({ settings: { GOROOT, GOVERSION } }: GoTool, k
   const { added, hidden, edits } = kind === 'sockets' ? FOR_SOCKETS : FOR_ALL;
   const inLibrary = (path: string) => join(GOROOT, 'src', path);
   const edited = new Map<string, string>();
+  const library: Library = (path) => (existsSync(inLibrary(path)) ? readFileSync(inLibrary(path), 'utf8') : '');
   for (const [path, from, to] of edits) {
-    const text = edited.get(path) ?? (existsSync(inLibrary(path)) ? readFileSync(inLibrary(path), 'utf8') : '');
+    const text = edited.get(path) ?? library(path);
     if (text.search(from) < 0) throw unsupported(`splitbrain cannot patch Go's source file ${path}`);
-    edited.set(path, text.replace(from, to));
+    edited.set(
+      path,
+      typeof to === 'string' ? text.replace(from, to) : text.replace(from, (found) => to(found, library)),
+    );
   }
   return Object.fromEntries([
     ...added.map((path) => [inLibrary(path), overlayFile(`std/${path}`)]),

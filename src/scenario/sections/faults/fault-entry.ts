@@ -270,9 +270,19 @@ function readModifiers(
     return {};
   }
   const given: Readonly<Record<string, unknown>> = readGiven(mine, definition.modifiers, definition.verb, problems);
-  const set = mine.entries.filter(({ value }) => !(value.kind === 'scalar' && value.value === false));
+  const written = mine.entries.filter(({ value }) => !(value.kind === 'scalar' && value.value === false));
+  const narrowedBy = (name: string) => {
+    const modifier = definition.modifiers[name]!;
+    return modifier.kind === 'text' ? modifier.narrows : null;
+  };
+  const set = written.filter(({ key }) => narrowedBy(key) === null);
+  for (const { key, keySpan } of written) {
+    const narrowed = narrowedBy(key);
+    if (narrowed !== null && !set.some((entry) => narrowed.includes(entry.key)))
+      problems.error(keySpan, `'${key}' applies only to ${narrowed.map((name) => `'${name}'`).join(' and ')}`);
+  }
   if (definition.needs !== undefined && set.length === 0) {
-    const expected = `${definition.needs === 'one' ? 'one' : 'at least one'} of ${names.join(', ')}`;
+    const expected = `${definition.needs === 'one' ? 'one' : 'at least one'} of ${names.filter((name) => narrowedBy(name) === null).join(', ')}`;
     problems.error(verbEntry.keySpan, `'${definition.verb}' requires a modifier`, { expected });
   }
   if (definition.needs === 'one' && set[1] !== undefined) {

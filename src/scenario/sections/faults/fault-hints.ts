@@ -17,8 +17,11 @@ const FORMS: readonly (readonly [RegExp, string, string, string])[] = [
   [/^(network-?|packet-?)corrupt(ion)?$/, 'link', 'corrupt', '10%'],
   [/^(bandwidth|limit-?data)$/, 'link', 'rate', '100KB/s'],
   [/^(slow-?disk|disk-?(slow|latency|delay)|io-?(chaos|latency|delay))$/, 'disk', 'slow', '10x'],
-  [/^(disk-?(full|fill)|fill-?disk|enospc)$/, 'disk', 'full', 'true'],
-  [/^(bit-?flip|truncate|(disk|file)-?corrupt(ion)?|corrupt-?(disk|file))$/, 'disk', 'corrupt', 'random'],
+  [/^(disk-?(full|fill)|fill-?disk)$/, 'disk', 'full', 'true'],
+  [/^enospc$/, 'disk', 'error', 'ENOSPC'],
+  [/^(eio|io-?error)$/, 'disk', 'error', 'EIO'],
+  [/^truncate$/, 'disk', 'corrupt', 'truncate'],
+  [/^(bit-?flip|(disk|file)-?corrupt(ion)?|corrupt-?(disk|file))$/, 'disk', 'corrupt', 'random'],
   [/^(wipe|wipe-?disk|amnesia|disk-?loss)$/, 'restore', 'empty', 'true'],
 ];
 

@@ -31,6 +31,15 @@ function modeOf(flags: string | number): OpenMode {
   return { ...access, create: !has('r'), exclusive: has('x'), truncate: has('w') };
 }
 
+function sync(syscall: string, fd: number): void {
+  if (STANDARD_STREAMS.includes(fd)) return;
+  call(syscall, [], (files) => {
+    syncs.last = files.sync(fd, syncs.areBlocking);
+    if (syncs.areBlocking) system.port.blockUntil(syncs.last);
+    if (syncs.last.error !== null) throw { code: syncs.last.error };
+  });
+}
+
 function withFile<Result>(
   file: File,
   flags: string | number,
@@ -68,11 +77,18 @@ function rangeOf(buffer: Buffer, args: readonly unknown[]): readonly [Buffer, nu
   return [buffer.subarray(start, end), offsetOf(position)];
 }
 
+/** Repeats a short write, as Node does, so that a full disk gives an error. */
+export function writeAll(fd: number, bytes: Buffer, position: number | null = null): void {
+  let done = 0;
+  do done += calls.write(fd, bytes.subarray(done), { position: position === null ? null : position + done });
+  while (done < bytes.length);
+}
+
 function writeFile(file: File, data: unknown, given: Options | string | undefined, usualFlag: string): void {
   const { encoding, flag = usualFlag, flush, mode } = optionsOf(given);
   const bytes = bufferOf(data, encoding);
   const write = (fd: number) => {
-    calls.write(fd, bytes);
+    writeAll(fd, bytes);
     if (flush) calls.fsync(fd);
   };
   withFile(file, flag, write, mode);
@@ -121,21 +137,20 @@ export const calls = {
   write(fd: number, data: unknown, ...rest: unknown[]): number {
     const [bytes, offset] =
       typeof data === 'string' ? [bufferOf(data, rest[1] as string), offsetOf(rest[0])] : rangeOf(bufferOf(data), rest);
-    if (STANDARD_STREAMS.includes(fd)) process.stdout.write(bytes);
-    else {
-      call('write', [], (files) => {
-        files.descriptors.get(fd).write(bytes, offset);
-        if (files.descriptors.get(fd).mode.sync) calls.fsync(fd);
-      });
+    if (STANDARD_STREAMS.includes(fd)) {
+      process.stdout.write(bytes);
+      return bytes.length;
     }
-    return bytes.length;
+    return call('write', [], (files) => {
+      const count = files.descriptors.get(fd).write(bytes, offset);
+      if (files.descriptors.get(fd).mode.sync) sync('write', fd);
+      return count;
+    });
   },
   writev: (fd: number, buffers: readonly ArrayBufferView[], position?: number): number =>
     calls.write(fd, Buffer.concat(buffers.map((each) => bufferOf(each))), { position }),
-  fsync(fd: number): void {
-    if (!STANDARD_STREAMS.includes(fd)) syncs.last = call('fsync', [], (files) => files.sync(fd, syncs.areBlocking));
-  },
-  fdatasync: (fd: number): void => calls.fsync(fd),
+  fsync: (fd: number): void => sync('fsync', fd),
+  fdatasync: (fd: number): void => sync('fdatasync', fd),
   ftruncate: (fd: number, size = 0): void => call('ftruncate', [], (files) => files.descriptors.get(fd).truncate(size)),
   truncate: (path: Path, size = 0): void => withFile(path, 'r+', (fd) => calls.ftruncate(fd, size)),
   realpath: (path: Path, options?: Options | string): string | Buffer =>

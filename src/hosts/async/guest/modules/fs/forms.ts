@@ -12,11 +12,8 @@ const MOST_TURNS = 4;
 
 export function synchronous(operation: Operation): (...args: unknown[]) => unknown {
   return (...args) => {
-    const before = syncs.last;
     syncs.areBlocking = true;
-    const result = operation(...(args as never[]));
-    if (syncs.last !== before) system.port.blockUntil(syncs.last!);
-    return result;
+    return operation(...(args as never[]));
   };
 }
 
@@ -37,7 +34,11 @@ function start(operation: Operation, args: readonly unknown[], done: Done): void
   } catch (error) {
     // Node reports invalid arguments at once.
     if (error instanceof TypeError || error instanceof RangeError) throw error;
-    setImmediate(done, error);
+    const { last } = syncs;
+    system.afterSync(
+      () => last === before || last!.isDone,
+      () => done(error),
+    );
   }
 }
 

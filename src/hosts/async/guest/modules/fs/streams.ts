@@ -2,7 +2,7 @@
 import { Readable, Writable } from 'node:stream';
 import type { Callback } from '../errors.js';
 import { system } from '../support.js';
-import { calls } from './calls.js';
+import { calls, writeAll } from './calls.js';
 import { withCallback } from './forms.js';
 import type { Path } from './system-call.js';
 
@@ -99,7 +99,7 @@ export function WriteStream(this: WriteStream, path: Path, options?: Options | s
 
 Object.assign(Object.setPrototypeOf(WriteStream.prototype, Writable.prototype), shared, {
   _write(this: WriteStream, chunk: Buffer, _encoding: string, done: Callback): void {
-    withCallback(calls.write)(this.fd, chunk, { position: this.pos }, (error: Error | null) => {
+    withCallback(writeAll)(this.fd, chunk, this.pos, (error: Error | null) => {
       if (error === null) this.bytesWritten += chunk.length;
       if (this.pos !== null) this.pos += chunk.length;
       done(error);
