@@ -2,7 +2,6 @@
 # Two sessions charge the same orders, each with one statement that inserts a charge only if there is none yet.
 for directory in /usr/lib/postgresql/*/bin; do PATH=$directory:$PATH; done
 export PGHOST=db PGUSER=postgres
-until pg_isready --quiet; do sleep 1; done
 psql --quiet -c "create table charges (id int $KEY)"
 for id in $(seq 20); do
   echo "select pg_sleep_until(date_trunc('second', now()) + interval '1 second');"

@@ -113,7 +113,7 @@ function having(field: string): JsonSchema {
   return { type: 'object', properties: { [field]: {} }, required: [field] };
 }
 
-const NAMED_PROTOCOL = { anyOf: [{ type: 'string' }, having('use'), having('preset')] };
+const NAMED_PROTOCOL = { anyOf: [{ type: 'string' }, ...['use', 'preset', 'system', 'main', 'run'].map(having)] };
 
 const TAG = { anyOf: [{ type: 'string', pattern: TAG_PATTERN }, { type: 'number' }] };
 

@@ -80,8 +80,8 @@ class NothingLost implements Listener {
     // A real server that is down, or that redirects clients, no longer speaks for the system. One of them must.
     const serving = entryServers?.filter((server) => !world.isDown(server) && !this.redirecting.has(server));
     for (const server of this.redirecting) this.last.delete(server);
-    const asked = serving?.length === 0 ? entryServers! : (serving ?? world.servers);
-    const unread = asked.filter((server) => !this.last.has(server));
+    const unread = (serving ?? world.servers).filter((server) => !this.last.has(server));
+    if (unread.length === 0 && this.last.size === 0) inconclusive('no final read succeeded');
     if (unread.length > 0)
       inconclusive(`no final read succeeded on ${unread.map((node) => world.nameOf(node)).join(', ')}`);
     for (const read of this.last.values()) this.checkRead(read);

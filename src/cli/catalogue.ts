@@ -8,6 +8,7 @@ import { startsNone } from '../hosts/programs/child.js';
 import { programs } from '../hosts/programs/index.js';
 import { type Metric, metricsIn } from '../metrics/metric.js';
 import { commonMetrics } from '../metrics/registry.js';
+import { bundledFolder, bundledSystems, readSystemFolder } from '../platform/hosts/systems/folders.js';
 import type { BugDefinition, ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols as ours } from '../protocols/registry.js';
 import { reporters } from '../report/index.js';
@@ -21,6 +22,7 @@ import { glossary, synonyms } from './glossary.js';
 /** The categories that `list` shows, in order. */
 export const kinds = [
   'protocols',
+  'systems',
   'faults',
   'properties',
   'metrics',
@@ -62,6 +64,7 @@ export function protocolsWith(own: ProtocolDefinition | null): Protocols {
 export function catalogue(protocols: Protocols = ours): readonly Entry[] {
   return [
     ...protocols.map(describeProtocol),
+    ...bundledSystems().map(describeSystem),
     ...faults.map(
       (fault): Entry => ({
         ...{ kind: 'faults', name: fault.verb, about: fault.about, protocols: [], source: null },
@@ -122,6 +125,34 @@ function nodesInWords({ nodes, roles = {} }: ProtocolDefinition): string {
 
 function shownBy(protocol: string, { shownBy }: BugDefinition): readonly string[] {
   return shownBy === undefined ? [] : [`scenarios/${protocol}/${shownBy}.yaml`];
+}
+
+function describeSystem(name: string): Entry {
+  const { about, programs, roles, config, inputs, guarantees, workloads } = readSystemFolder(bundledFolder(name), name);
+  const counts = Object.entries(roles).map(([role, { nodes }]) => `${role}: ${nodes}`);
+  const settings = config.flatMap((file) => Object.entries(file.settings ?? {}));
+  return {
+    ...{ kind: 'systems', name, about, protocols: [], source: guarantees[0]?.source ?? null },
+    details: sections({
+      Example: [
+        `protocol: { system: ${name}${config.length === 0 ? '' : `, config: ./${config[0]!.path.replace(/^.*\//, '')}`} }`,
+      ],
+      Nodes: [`{ ${counts.join(', ')} } by default`],
+      Programs: Object.entries(programs).map(([program, { install }]) => `${program}: ${install}`),
+      'Common settings': settings.map(
+        ([key, setting]) => `${key} (default ${JSON.stringify(setting.default)}): ${setting.about}`,
+      ),
+      Fields: Object.entries(inputs).map(([field, input]) => `${field}: ${input.about}`),
+      'Default checks': guarantees.map(({ when, checks, about }, index) => {
+        const conditions = Object.entries(when ?? {}).map(([key, [value]]) => `${key}: ${value}`);
+        const lead = when === undefined ? (index === 0 ? '' : 'Otherwise: ') : `With { ${conditions.join(', ')} }: `;
+        return `${lead}${[...checks, 'progress'].join(', ')}. ${about}`;
+      }),
+      Workloads: [workloads.join(', ')],
+      Overrides: config.map(({ overrides = {} }) => Object.keys(overrides).join(', ')),
+      'Leaves out': config.map(({ removes = [], includes = [] }) => [...removes, ...includes].join(', ')),
+    }),
+  };
 }
 
 function describeProtocol(protocol: ProtocolDefinition): Entry {

@@ -1,6 +1,7 @@
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { supportFrom } from '../scenario/systems/support.js';
 import { type Document, documentOf } from '../scenario/text/document.js';
 
 /** The text of a scenario file. Runs use this text even if the file changes later. */
@@ -52,7 +53,12 @@ export function subjectOf(scenario: Scenario, { source, changes, index }: Subjec
   const { protocol, variant } = scenario;
   // Skip the checks of programs and files. Derived scenarios start the same programs as this scenario, which has
   // already passed those checks.
-  const servers = { define: () => protocol, problemWithProgram: () => null, problemWithFile: () => null };
+  const servers = {
+    define: () => protocol,
+    problemWithProgram: () => null,
+    problemWithFile: () => null,
+    systems: supportFrom(scenario.systems ?? []),
+  };
   const programs = protocol.runsPrograms ? { protocol, servers, problemWith: () => null } : undefined;
   const registry = registryWith([protocol], protocol, undefined, programs);
   let document: Document | null = null;

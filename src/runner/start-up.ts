@@ -36,7 +36,7 @@ export class StartUp implements Listener {
     const names = nodes.map((node) => simulation.nameOf(node));
     const logged = simulation.programsOf(nodes[0]!)[0]?.lastLines?.() ?? [];
     return [
-      `${names.join(', ')} did not become ready within ${LONGEST_START_UP_US / 1e6} virtual seconds, so the run did not begin.`,
+      `${names.join(', ')} did not become ready within ${LONGEST_START_UP_US / 1e6} virtual seconds, so the run did not begin. 'splitbrain replay' shows the whole start-up.`,
       distortionIn(simulation) ??
         (logged.length === 0 ? [] : [`From the log of ${names[0]}:`, ...logged.map((line) => `  ${line}`)]),
     ]

@@ -10,7 +10,8 @@ import type { ProtocolChoice } from './sections/cast.js';
 const TIMEOUTS_PER_RECOVERY = 3;
 
 /** How long a correct protocol may need to recover with its configured timeouts. Default liveness bounds are at least this long. */
-export function recoveryAllowanceUs({ protocol, options }: ProtocolChoice): Microseconds {
+export function recoveryAllowanceUs({ protocol, options, recoveryUs }: ProtocolChoice): Microseconds {
+  if (recoveryUs !== undefined) return recoveryUs;
   const timeouts = Object.entries(protocol.options).map(([name, { delaysRecovery }]) => {
     const timeout = (delaysRecovery === true ? (options[name] ?? 0) : 0) as number | Distribution;
     return typeof timeout === 'number' ? timeout : withinBounds(timeout).max;

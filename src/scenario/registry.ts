@@ -3,6 +3,7 @@ import type { ServerOptions } from '../hosts/servers/options.js';
 import type { Metric } from '../metrics/metric.js';
 import type { GoBuild, ProtocolDefinition } from '../protocols/kit/definition.js';
 import type { WorkloadDefinition } from '../workloads/workload.js';
+import type { SystemSupport } from './systems/support.js';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {
@@ -50,6 +51,7 @@ export interface Programs {
  * program or file that they check.
  */
 export interface ServerSupport {
+  readonly systems?: SystemSupport;
   define(run: ServerOptions['run']): ProtocolDefinition;
   problemWithProgram(path: string): string | null;
   problemWithFile(path: string): string | null;
@@ -78,7 +80,7 @@ export function isProtocolFile(name: string): boolean {
 
 /** Returns true if the scenario text might run external programs. False positives are allowed. */
 export function mayRunPrograms(text: string): boolean {
-  return /\bspeaks\b/.test(text);
+  return /\bspeaks\b|\bsystem["']?\s*[:=]/.test(text);
 }
 
 /** Returns true if the text might contain the path of a protocol file. False positives are allowed. */

@@ -4,6 +4,7 @@ import { verbOfSection } from '../faults/traits.js';
 import type { Field } from '../options/fields.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { displayName } from '../text/names.js';
+import type { SystemDefinition } from './systems/definition.js';
 
 /**
  * Returns a runnable starter scenario with explanatory comments.
@@ -36,6 +37,30 @@ export function starterScenario(name: string, protocol: ProtocolDefinition, use:
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`;
+}
+
+/** Returns a starter scenario that kills the leader of a real product. */
+export function starterForSystem(name: string, system: string, definition: SystemDefinition, schema: string): string {
+  const { about, config, roles } = definition;
+  const settings = config.flatMap((file) => Object.entries(file.settings ?? {}));
+  const counts = Object.entries(roles).map(([role, { nodes }]) => [role, nodes] as const);
+  return [
+    `# yaml-language-server: $schema=${schema}`,
+    `# See docs/systems.md, or run splitbrain explain ${system}.`,
+    `scenario: ${name}`,
+    '',
+    `# ${about}`,
+    'protocol:',
+    `  system: ${system}`,
+    ...config.slice(0, 1).map(({ path }) => `  # config: ./${path.replace(/^.*\//, '')}`),
+    ...settings.map(([key, setting]) => `  # ${key}: ${JSON.stringify(setting.default)}   # ${setting.about}`),
+    `nodes: ${flowMap(counts)}`,
+    '',
+    '# Times count from the moment when the system is ready.',
+    'faults:',
+    `  - { at: 5s..15s, kill: leader, for: ${counts[0]![1] === 1 ? '2s' : 'forever'} }`,
+    '',
+  ].join('\n');
 }
 
 function protocolLines(

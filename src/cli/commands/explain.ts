@@ -25,6 +25,7 @@ interface Named extends Omit<Entry, 'kind'> {
 
 const singular: Readonly<Record<Entry['kind'], string>> = {
   protocols: 'protocol',
+  systems: 'system',
   faults: 'fault',
   properties: 'property',
   metrics: 'metric',

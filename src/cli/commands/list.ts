@@ -34,7 +34,8 @@ export async function listCommand(kind: string | null, options: ListOptions): Pr
   const protocol = options.protocol === undefined ? null : await loadProtocol(options.protocol);
   const entries = catalogue(protocolsWith(protocol));
   const isMeant = ({ name, protocols }: Row, of: Listable) =>
-    protocol === null || (of === 'protocols' ? name === protocol.name : goesWith(protocol.name, protocols));
+    protocol === null ||
+    (of === 'protocols' || of === 'systems' ? name === protocol.name : goesWith(protocol.name, protocols));
   const lists = chosen.map((of) => [of, rowsOf(of, entries).filter((row) => isMeant(row, of))] as const);
   if (options.json) {
     print(jsonText(kind === null ? Object.fromEntries(lists) : lists[0]![1], 2));

@@ -7,9 +7,11 @@ import { UsageError } from '../../options/usage-error.js';
 import { packageRoot } from '../../platform/files/package-root.js';
 import { writeNewFile } from '../../platform/files/sink.js';
 import { type Language, languages } from '../../platform/hosts/programs/languages.js';
+import { bundledFolder, bundledSystems, readSystemFolder } from '../../platform/hosts/systems/folders.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
 import { quoted } from '../../report/index.js';
-import { starterScenario } from '../../scenario/starter.js';
+import { starterForSystem, starterScenario } from '../../scenario/starter.js';
+import type { SystemDefinition } from '../../scenario/systems/definition.js';
 import { editorSchema } from '../editor-schema.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { checkWritable } from '../outputs.js';
@@ -17,19 +19,25 @@ import { printFile, warn } from '../terminal/terminal.js';
 
 export interface NewOptions {
   readonly protocol: string;
+  readonly system?: string;
   readonly language?: string;
   readonly output?: string;
 }
 
 /** `splitbrain new`: writes a runnable starter scenario. Existing files are never overwritten. */
-export async function newCommand(name: string, { protocol, language, output }: NewOptions): Promise<ExitCode> {
+export async function newCommand(name: string, options: NewOptions): Promise<ExitCode> {
+  const { protocol, language, output } = options;
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
     throw new UsageError(`Invalid scenario name '${name}'.`, 'Expected kebab-case, such as raft-leader-crash.');
   }
   if (language !== undefined) return newProgram(name, language, output ?? name);
   const file = output ?? `${name}.yaml`;
-  const definition = await loadProtocol(protocol, file === '-' ? 'scenario.yaml' : file);
-  const text = starterScenario(name, definition, protocol, editorSchema(file === '-' ? `${name}.yaml` : file));
+  const schema = editorSchema(file === '-' ? `${name}.yaml` : file);
+  const system = options.system ?? bundledSystems().find((each) => each === protocol);
+  const text =
+    system === undefined
+      ? starterScenario(name, await loadProtocol(protocol, file === '-' ? 'scenario.yaml' : file), protocol, schema)
+      : starterForSystem(name, system, systemNamed(system), schema);
   if (file === '-') {
     printFile(text.trimEnd());
     return exitCode.pass;
@@ -37,6 +45,16 @@ export async function newCommand(name: string, { protocol, language, output }: N
   write(file, text);
   warn(`Wrote ${file}. Run it: npx splitbrain run ${quoted(file)}`);
   return exitCode.pass;
+}
+
+function systemNamed(name: string): SystemDefinition {
+  const names = bundledSystems();
+  if (names.includes(name)) return readSystemFolder(bundledFolder(name), name);
+  const meant = nearest(name, names);
+  throw new UsageError(
+    `Unknown system '${name}'.`,
+    meant === null ? `Systems: ${names.join(', ')}.` : `Did you mean '${meant}'?`,
+  );
 }
 
 /** An async program needs no client library, and has its own scenario. */

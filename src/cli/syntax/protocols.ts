@@ -8,6 +8,7 @@ export function addNew(program: Command, answer: Answer): void {
     .description('Create a commented starter scenario. Existing files are never overwritten.')
     .argument('<name>', 'scenario name, in kebab-case')
     .option('--protocol <name>', 'a name from `list protocols`, or a protocol file', 'raft')
+    .option('--system <name>', 'run a real product from `list systems` instead')
     .option('--language <name>', 'create a node program in typescript, python, javascript, go, rust or java instead')
     .option(
       '-o, --output <file>',
@@ -19,6 +20,7 @@ export function addNew(program: Command, answer: Answer): void {
         ['splitbrain new my-first --protocol raft', 'writes my-first.yaml'],
         ['splitbrain new my-first --protocol raft -o -', 'prints the scenario'],
         ['splitbrain new my-first --protocol ./lock.js', 'uses your own protocol'],
+        ['splitbrain new failover --system etcd', 'runs the etcd in your PATH'],
         ['splitbrain new my-raft --language python', 'writes my-raft/: a program, its library, and a scenario'],
       ),
     )

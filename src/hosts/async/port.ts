@@ -44,6 +44,7 @@ export type Database = (input: string, nowMs: number, seed: number) => string;
 /** The kernel's services for one process. Every method copies its arguments. */
 export interface Port {
   readonly id: number;
+  readonly incarnation: number;
   /** The names of all servers, by ID. */
   readonly names: readonly string[];
   readonly options: unknown;

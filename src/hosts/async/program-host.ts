@@ -117,6 +117,7 @@ export abstract class ProgramHost extends MachineNode<Readonly<Record<string, un
       isBlocked() ? host.send(to as NodeId, message) : host.sendUnforced(to as NodeId, message);
     const port: Port = {
       id: this.id,
+      incarnation: host.incarnation ?? 1,
       names: this.nodes.map((node) => host.nodeName!(node)),
       ...this.programOptions(),
       stored: store.slice(1, store.length),

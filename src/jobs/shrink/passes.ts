@@ -239,7 +239,12 @@ function* usualOptions(failing: Failing): Generator<Document> {
   if (protocol.use === undefined && protocol.main !== undefined) return;
   // With `speaks: sockets`, keep all fields, because they configure the server. If one were removed, the server might
   // violate the same property for an unrelated reason.
-  if (protocol.speaks === 'sockets') return;
+  if (
+    protocol.speaks === 'sockets' ||
+    protocol.system !== undefined ||
+    (protocol.run instanceof Object && !Array.isArray(protocol.run))
+  )
+    return;
   for (const key of Object.keys(protocol))
     if (key !== 'use' && key !== 'preset') yield { ...document, protocol: without(protocol, key) };
 }

@@ -34,14 +34,17 @@ export function signatureOf(text: string): Signature {
     return when === undefined ? verb : `${verb} at ${Object.keys(mapOf(when))[0]}`;
   });
   // With `speaks: sockets`, all fields of `protocol` configure the server, so none of them counts as an option.
-  const options = Object.keys(protocol.speaks === 'sockets' ? {} : protocol)
+  const options = Object.keys(protocol.speaks === 'sockets' || protocol.system !== undefined ? {} : protocol)
     .filter((name) => !NAMING.includes(name))
     .sort();
   const verbs = [...new Set(faults)].sort();
   const listed = (...parts: readonly (readonly string[])[]) =>
     parts.flatMap((part) => (part.length === 0 ? [] : [part.join(', ')])).join(' · ');
   return {
-    protocol: JSON.stringify(NAMING.map((name) => protocol[name])),
+    protocol: JSON.stringify([
+      ...NAMING.map((name) => protocol[name]),
+      ...(protocol.system === undefined ? [] : [protocol.system]),
+    ]),
     bug: typeof document.bug === 'string' ? document.bug : null,
     kind: listed(verbs, options) || (document.nemesis ? 'random faults' : 'no fault'),
     needs: listed([...verbs, ...disturbancesOf(document)], options) || 'no fault',

@@ -59,7 +59,7 @@ function treeOf(file: string, text: string): MapTree | null {
 function mayUsePreset(tree: MapTree): boolean {
   const protocol = valueAt(tree, 'protocol');
   const has = (key: string) => protocol?.kind === 'map' && valueAt(protocol, key) !== null;
-  return has('preset') || !(protocol?.kind === 'scalar' || ['use', 'main', 'run'].some(has));
+  return has('preset') || !(protocol?.kind === 'scalar' || ['use', 'main', 'run', 'system'].some(has));
 }
 
 /** The presets that may read a file. If a base or a variant may choose the preset, every preset is possible. */

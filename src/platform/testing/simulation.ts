@@ -37,19 +37,24 @@ export async function runSimulation(name: string, setup: SimulationSetup, file: 
     timeout: _,
     ...fields
   } = setup;
-  const invalid = Object.entries(hosts).find(([host, main]) => host === TEST_ROLE || typeof main !== 'function')?.[0];
+  const invalid = Object.entries(hosts).find(([host, main]) => host === TEST_ROLE || !(main instanceof Object))?.[0];
   if (invalid !== undefined) {
-    const expected = `a function such as () => import('./server.js'), under a name other than '${TEST_ROLE}'`;
+    const expected = `a function such as () => import('./server.js') or an object such as { system: 'postgres' }, under a name other than '${TEST_ROLE}'`;
     throw new ScenarioError(`The host '${invalid}' must be ${expected}.`, 2);
   }
   const main = Object.fromEntries([...Object.keys(hosts), TEST_ROLE].map((role) => [role, `./${basename(file)}`]));
+  const servers = Object.fromEntries(Object.entries(hosts).filter(([, host]) => typeof host !== 'function'));
+  const hasServers = Object.keys(servers).length > 0;
+  if (hasServers && (replace ?? transactions) !== undefined)
+    throw new ScenarioError("'replace' and 'transactions' cannot be combined with a host that is a real program.", 2);
+  const programs = hasServers ? { speaks: 'sockets', run: { ...main, ...servers } } : { main, transactions, replace };
   const scenario = {
     scenario:
       name
         .toLowerCase()
         .match(/[a-z\d]+/g)
         ?.join('-') ?? 'simulation',
-    protocol: { main, env, transactions, replace, options: { simulation: name } },
+    protocol: { ...programs, env, options: { simulation: name } },
     // The extra millisecond lets the test report that it has run out of time.
     run: { for: `${within + 1}ms`, settle: 0, tests: [TEST_ROLE] },
     ...fields,

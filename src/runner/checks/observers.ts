@@ -77,7 +77,8 @@ export function observersOf(
         inspections,
         searchBudget,
       },
-      entryServers: protocol.goBuild === 'sockets' ? replicasOf(scenario, world) : undefined,
+      entryServers:
+        protocol.goBuild !== 'sockets' ? undefined : clients.keepsServerInFinale ? [] : replicasOf(scenario, world),
     },
     record !== false,
   );

@@ -1,7 +1,9 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { Microseconds } from '../../sim/message.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import { namesFrom } from '../answers.js';
 import type { Registry } from '../registry.js';
+import type { SystemInUse } from '../systems/support.js';
 import type { Problems } from '../text/problem.js';
 
 /** The context that all section parsers share. */
@@ -20,6 +22,12 @@ export interface ProtocolChoice {
   readonly roleOptions?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /** The roles that must be ready before the run begins, where `node` stands for servers without a role. */
   readonly startsFirst?: readonly string[];
+  /** The real products that the scenario runs, if any. */
+  readonly systems?: readonly SystemInUse[];
+  /** The programs of those products, with their versions. */
+  readonly software?: readonly string[];
+  /** How long those products may need to recover from a fault. */
+  readonly recoveryUs?: Microseconds;
 }
 
 export interface ServerPlan {

@@ -104,7 +104,7 @@ const MERGED_BY_KEY = ['protocol', 'options', 'regions', 'expect.metrics'];
 const ALTERNATIVES: Readonly<Record<string, string>> = { 'run.seed': 'seeds', 'run.seeds': 'seed' };
 
 /** Sections are merged field by field. Any other value, such as a list or a distribution, replaces the inherited one. */
-function merged(base: MapTree, own: MapTree, shapes: Shapes, prefix: string): MapTree {
+export function merged(base: MapTree, own: MapTree, shapes: Shapes, prefix: string): MapTree {
   let result = base;
   for (const entry of own.entries) {
     const { key, value } = entry;
@@ -140,7 +140,7 @@ function replacesProtocol(path: string, base: MapTree, own: MapTree): boolean {
   const differs = (key: string) =>
     valueAt(own, key) !== null && textOf(valueAt(own, key)) !== textOf(valueAt(base, key));
   const becomesProgram = ['run', 'main'].some((key) => valueAt(own, key) !== null && valueAt(base, key) === null);
-  return path === 'protocol' && (differs('use') || differs('preset') || becomesProgram);
+  return path === 'protocol' && (differs('use') || differs('preset') || differs('system') || becomesProgram);
 }
 
 /**

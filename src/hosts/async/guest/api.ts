@@ -43,6 +43,8 @@ export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<strin
   /** All servers, including this one. */
   readonly nodes: readonly string[];
   readonly peers: readonly string[];
+  /** 1 when the node first starts, and one more after each restart. */
+  readonly incarnation: number;
   /**
    * The protocol options. Durations are in milliseconds. A duration range is passed as a function that returns a random
    * value from the range.

@@ -96,6 +96,7 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     name: names[port.id]!,
     nodes: [...names],
     peers: names.filter((_, id) => id !== port.id),
+    incarnation: port.incarnation,
     options: { ...(decode(port.options) as object), ...port.draws },
     nodesOf: (role) => [...port.nodesOf(role)].map((id) => names[id]!),
     handle: (type, handle) => void handlers.set(type, { handle, replyType: `${type}Reply` }),

@@ -59,7 +59,12 @@ export class InstalledSoftware implements Software {
     this.scenarioDirectory = this.pathOf(realpathSync(directory));
     const directories = searchDirectories();
     for (const each of directories) this.mountInstallation(each);
-    this.searchPath = directories.map((each) => wide(this.pathOf(each))).join(':');
+    this.searchPath = directories.map((each) => this.searchEntryOf(each)).join(':');
+  }
+
+  /** Returns a real directory as it appears in a program's PATH. */
+  searchEntryOf(directory: string): string {
+    return wide(this.pathOf(directory));
   }
 
   /** Lets programs read a real file or directory, under its own path. */

@@ -94,6 +94,15 @@ export class NativePrograms {
     this.software.mount(resolve(this.directory, path));
   }
 
+  /** Lets programs read further installations. Returns a value for PATH that begins with the directories that it lacked. */
+  searchPathWith(directories: readonly string[]): string {
+    const { software } = this;
+    const usual = software.searchPath.split(':');
+    for (const each of directories) software.mountInstallation(each);
+    const added = directories.map((each) => software.searchEntryOf(each)).filter((each) => !usual.includes(each));
+    return [...new Set(added), ...usual].join(':');
+  }
+
   load(path: string): ServerProgram {
     const { software } = this;
     for (const each of [path, realpathSync(path)]) software.mountInstallation(dirname(each));

@@ -11,6 +11,7 @@ import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/d
 import type { ServerSupport } from '../../../scenario/registry.js';
 import { readDirectoryImage } from '../native/directory-image.js';
 import { isExecutable, NativePrograms, problemWithMachine } from '../native/native-programs.js';
+import { Systems } from '../systems/systems.js';
 import { registerBinaries } from './binaries.js';
 import { digestOf } from './go-build.js';
 import { isGoPackage } from './go-sources.js';
@@ -21,6 +22,7 @@ const IMPORT_PATH = /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[\w./~-]*\w$/;
 
 /** Loads the executables, Go packages, async programs and files that the scenarios of one file name with `speaks: sockets`. */
 export class Servers implements ServerSupport {
+  readonly systems: Systems;
   private readonly directory: string;
   private readonly modules = new Map<string, LoadedModule>();
   private readonly programs = new Map<string, { readonly files: AsyncPrograms; readonly node: AsyncClass }>();
@@ -43,6 +45,9 @@ export class Servers implements ServerSupport {
   constructor(directory: string) {
     this.directory = directory;
     this.native = new NativePrograms(directory);
+    this.systems = new Systems(directory, this.native, (name, content) => {
+      this.digests[name] = digestOf(content);
+    });
   }
 
   define(run: Parameters<ServerSupport['define']>[0]): ProtocolDefinition {

@@ -28,6 +28,13 @@ export function endOfLateFaults(lists: readonly (Tree | null)[], forUs: number):
   return isLate ? times.reduce((last, { endUs }) => Math.max(last, endUs), 0) : null;
 }
 
+/** Whether every fault has a scheduled start and a length, so that none needs to end when the settle phase begins. */
+export function areScheduled(lists: readonly (Tree | null)[]): boolean {
+  const isScheduled = (entry: Tree) =>
+    entry.kind === 'map' && ['at', 'for'].every((key) => valueAt(entry, key) !== null);
+  return lists.every((list) => list === null || (list.kind === 'list' && list.items.every(isScheduled)));
+}
+
 function timeOf(tree: Tree | null): number {
   const time = tree && readLeaf(tree, { kind: 'durations', about: '', default: null }, new Problems());
   return time == null ? 0 : latest(time as Distribution);

@@ -14,7 +14,8 @@ export function simulation(name: string, setup: SimulationSetup, body: Simulatio
   system.main = async (node) => {
     const host = Object.keys(setup.hosts).find((role) => node.nodesOf(role).includes(node.name));
     if (host === undefined) return runTest(node, setup, body);
-    const main = system.mainIn(await setup.hosts[host]!(node));
+    const start = setup.hosts[host]!;
+    const main = typeof start === 'function' ? system.mainIn(await start(node)) : null;
     return main?.(node);
   };
 }

@@ -1,0 +1,131 @@
+/** Finds the programs and configuration files of the systems that scenarios name. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { stringify } from 'yaml';
+import { UsageError } from '../../../options/usage-error.js';
+import { isProtocolFile } from '../../../scenario/registry.js';
+import { configText } from '../../../scenario/systems/config-text.js';
+import type { ConfigDefinition, ProgramDefinition } from '../../../scenario/systems/definition.js';
+import type { InstalledSystem, Refusal, SystemSupport } from '../../../scenario/systems/support.js';
+import { readText } from '../../files/text-file.js';
+import { parseConfig } from '../../formats/product-config.js';
+import { searchDirectories } from '../native/installed-software.js';
+import { isExecutable, isProgram, type NativePrograms, problemWithMachine } from '../native/native-programs.js';
+import { bundledFolder, bundledSystems, readSystemFolder } from './folders.js';
+
+const VERSION_TIMEOUT_MS = 60_000;
+const MOST_CONFIG_CHARACTERS = 1_000_000;
+/** The versions that programs have printed, by their path. */
+const versions = new Map<string, string | null>();
+
+export class Systems implements SystemSupport {
+  private readonly directory: string;
+  private readonly native: NativePrograms;
+  private readonly record: (name: string, content: string) => void;
+  private readonly loaded = new Map<string, InstalledSystem | Refusal>();
+
+  /** @param record receives whatever a run depends on, so that an artifact can tell when it has changed */
+  constructor(directory: string, native: NativePrograms, record: Systems['record']) {
+    this.directory = directory;
+    this.native = native;
+    this.record = record;
+  }
+
+  names(): readonly string[] {
+    return bundledSystems();
+  }
+
+  load(name: string): InstalledSystem | Refusal {
+    if (!this.loaded.has(name))
+      this.loaded.set(
+        name,
+        refusalOr(() => this.install(name)),
+      );
+    return this.loaded.get(name)!;
+  }
+
+  private install(given: string): InstalledSystem {
+    const isOwn = isProtocolFile(given);
+    if (!isOwn && !this.names().includes(given)) throw new UsageError(`there is no system ${given}`);
+    const folder = isOwn ? resolve(this.directory, given) : bundledFolder(given);
+    const name = basename(folder);
+    const definition = readSystemFolder(folder, given);
+    const problem = problemWithMachine();
+    if (problem !== null) throw new UsageError(`${name} cannot run, because ${problem}`);
+    const programs = Object.entries(definition.programs).map(([program, wanted]) => {
+      const path = findProgram(program, wanted);
+      if (path === null)
+        throw new UsageError(`the system ${name} needs the program ${program}, which is not in PATH`, wanted.install);
+      const version = wanted.version === undefined ? null : versionOf(path, wanted.version);
+      this.record(program, `${version}`);
+      return [program, { path, version }] as const;
+    });
+    this.record(`${given}/system.yaml`, JSON.stringify(definition));
+    const pathOf = (file: string) => (file.startsWith('.') ? join(folder, file) : resolve(bundledFolder(), file));
+    // A link in PATH may leave the program's companions behind.
+    const searchPath = this.native.searchPathWith(
+      programs.flatMap(([, { path }]) => [dirname(realpathSync(path)), dirname(path)]),
+    );
+    return { name, definition, programs: Object.fromEntries(programs), searchPath, pathOf };
+  }
+
+  readConfig(path: string, format: ConfigDefinition['format']): string | Refusal {
+    return refusalOr(() => {
+      const file = resolve(this.directory, path.replaceAll('\\', '/'));
+      if (!existsSync(file)) throw new UsageError(`there is no file ${path}`, 'The path is relative to the scenario.');
+      const text = readText(file).replaceAll('\r\n', '\n');
+      if (text.length > MOST_CONFIG_CHARACTERS)
+        throw new UsageError(`${path} is larger than 1 MB, the limit for a configuration file`);
+      this.record(path, text);
+      return format === 'yaml' ? asYaml(path, text) : text;
+    });
+  }
+}
+
+function refusalOr<Result>(action: () => Result): Result | Refusal {
+  try {
+    return action();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { message: error.message.replace(/\.$/, ''), ...(error.hint && { suggestion: error.hint }) };
+  }
+}
+
+/** Converts environment variables and flags, which presets accept too. */
+function asYaml(path: string, text: string): string {
+  try {
+    configText('yaml', text);
+    return text;
+  } catch {
+    return stringify(Object.fromEntries(parseConfig(path, text)));
+  }
+}
+
+function findProgram(name: string, { directories = [] }: ProgramDefinition): string | null {
+  const paths = [...searchDirectories(), ...directories.flatMap(matching)].map((each) => join(each, name));
+  return paths.find((path) => isExecutable(path) && isProgram(path)) ?? null;
+}
+
+/** Returns the directories that match a path with at most one `*`, with the highest version first. */
+function matching(pattern: string): readonly string[] {
+  const [, parent, start, end, rest] = /^(.*)\/([^/*]*)\*([^/*]*)(.*)$/.exec(pattern) ?? [];
+  if (parent === undefined) return [pattern];
+  const names = existsSync(parent) ? readdirSync(parent) : [];
+  return names
+    .filter((name) => name.startsWith(start!) && name.endsWith(end!))
+    .sort((one, other) => other.localeCompare(one, 'en', { numeric: true }))
+    .map((name) => `${parent}/${name}${rest}`);
+}
+
+function versionOf(path: string, argument: string): string | null {
+  if (!versions.has(path)) {
+    const { stdout, stderr } = spawnSync(path, [argument], {
+      encoding: 'utf8',
+      timeout: VERSION_TIMEOUT_MS,
+      input: '',
+    });
+    versions.set(path, /\d+(\.\d+)+/.exec(`${stdout}\n${stderr}`)?.[0] ?? null);
+  }
+  return versions.get(path)!;
+}

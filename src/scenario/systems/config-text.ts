@@ -1,0 +1,145 @@
+/** Edits the text of a product's configuration file, in one of the formats that a system can name. */
+import { parse, stringify } from 'yaml';
+import type { ConfigDefinition, Data } from './definition.js';
+
+export interface ConfigText {
+  /** Returns the value that the product would use, or undefined if the file does not set the key. */
+  get(key: string): Data | undefined;
+  set(key: string, value: Data): void;
+  /** Removes the keys that match a pattern, in which `*` stands for any text. Returns those keys. */
+  remove(pattern: string): readonly string[];
+  toString(): string;
+}
+
+/** @throws Error if the format is YAML and the text is not */
+export function configText(format: ConfigDefinition['format'], text: string): ConfigText {
+  return format === 'yaml' ? new YamlText(text) : new LineText(SYNTAXES[format], text);
+}
+
+function sourceOf(pattern: string, wildcard: string): string {
+  return pattern.replace(/[^\w\s*]/g, '\\$&').replaceAll('*', wildcard);
+}
+
+/** How a file with one setting per line writes that setting. */
+interface Syntax {
+  readonly flags: '' | 'i';
+  readonly separator: string;
+  read(value: string): string;
+  write(key: string, value: string): string;
+}
+
+const SYNTAXES: Readonly<Record<Exclude<ConfigDefinition['format'], 'yaml'>, Syntax>> = {
+  /** `key some words`, as in redis.conf. */
+  words: {
+    flags: 'i',
+    separator: '\\s+',
+    read: (value) => value.replace(/^(["'])([^"']*)\1$/, '$2'),
+    write: (key, value) => `${key} ${value === '' ? '""' : value}`,
+  },
+  /** `key=value`, as in Java's properties. */
+  properties: {
+    flags: '',
+    separator: '\\s*[=:]\\s*|\\s+',
+    read: (value) => value,
+    write: (key, value) => `${key}=${value}`,
+  },
+  /** `key = 'value' # comment`, as in postgresql.conf. */
+  quoted: {
+    flags: 'i',
+    separator: '\\s*=\\s*|\\s+',
+    read: (value) => /^'((?:[^']|'')*)'/.exec(value)?.[1]?.replaceAll("''", "'") ?? value.replace(/\s*#.*/, ''),
+    write: (key, value) => `${key} = '${value.replaceAll("'", "''")}'`,
+  },
+};
+
+/** If a key occurs several times, the last line wins. A key may have several words. */
+class LineText implements ConfigText {
+  private readonly syntax: Syntax;
+  private lines: readonly string[];
+
+  constructor(syntax: Syntax, text: string) {
+    this.syntax = syntax;
+    this.lines = text.split(/\r?\n/).filter((line) => !/^\s*(#|$)/.test(line));
+  }
+
+  private matcher(pattern: string): RegExp {
+    const { separator, flags } = this.syntax;
+    const key = sourceOf(pattern, '[^\\s=]*').replace(/\s+/g, '\\s+');
+    return new RegExp(`^\\s*(${key})(?:${separator}|$)(.*)$`, flags);
+  }
+
+  get(key: string): Data | undefined {
+    const matcher = this.matcher(key);
+    const value = this.lines.map((line) => matcher.exec(line)?.[2]).findLast((each) => each !== undefined);
+    return value === undefined ? undefined : this.syntax.read(value.trim());
+  }
+
+  /** A list is written as one line per item. The new lines take the place of the first old one. */
+  set(key: string, value: Data): void {
+    const matcher = this.matcher(key);
+    const at = this.lines.findIndex((line) => matcher.test(line));
+    this.remove(key);
+    const added = [value].flat().map((item) => this.syntax.write(key, String(item ?? '').replace(/\s*\n\s*/g, ' ')));
+    this.lines = this.lines.toSpliced(at < 0 ? this.lines.length : at, 0, ...added);
+  }
+
+  remove(pattern: string): readonly string[] {
+    const matcher = this.matcher(pattern);
+    const keys = this.lines.flatMap((line) => matcher.exec(line)?.[1] ?? []);
+    this.lines = this.lines.filter((line) => !matcher.test(line));
+    return keys;
+  }
+
+  toString(): string {
+    return this.lines.map((line) => `${line}\n`).join('');
+  }
+}
+
+type Branch = Record<string, Data>;
+
+const isBranch = (value: Data | undefined): value is Branch => value instanceof Object && !Array.isArray(value);
+
+/** Keys are dotted paths. Python's and Go's parsers follow YAML 1.1, in which `on` and `off` are flags. */
+class YamlText implements ConfigText {
+  private readonly root: Branch;
+
+  constructor(text: string) {
+    const root = parse(text, { version: '1.1', uniqueKeys: false, logLevel: 'error' }) ?? {};
+    if (!isBranch(root)) throw new Error('it has no keys');
+    // The copy separates the maps that aliases share.
+    this.root = JSON.parse(JSON.stringify(root));
+  }
+
+  /** Returns the innermost existing map on a path, and the rest of the path. A key may itself contain dots. */
+  private locate(path: string, branch = this.root): readonly [Branch, string] {
+    const step = Object.keys(branch).find((key) => path.startsWith(`${key}.`) && isBranch(branch[key]));
+    return step === undefined ? [branch, path] : this.locate(path.slice(step.length + 1), branch[step] as Branch);
+  }
+
+  get(path: string): Data | undefined {
+    const [branch, key] = this.locate(path);
+    return Object.hasOwn(branch, key) ? branch[key] : undefined;
+  }
+
+  set(path: string, value: Data): void {
+    const [branch, rest] = this.locate(path);
+    const [key, ...inner] = Object.hasOwn(branch, rest) ? [rest] : rest.split('.');
+    const nested = inner.reduceRight((each, name): Data => ({ [name]: each }), structuredClone(value));
+    Object.defineProperty(branch, key!, { value: nested, enumerable: true, writable: true, configurable: true });
+  }
+
+  remove(pattern: string): readonly string[] {
+    const matcher = new RegExp(`^${sourceOf(pattern, '.*')}$`);
+    const removeIn = (branch: Branch, prefix: string): readonly string[] =>
+      Object.entries(branch).flatMap(([key, value]) => {
+        if (!matcher.test(prefix + key)) return isBranch(value) ? removeIn(value, `${prefix}${key}.`) : [];
+        delete branch[key];
+        return prefix + key;
+      });
+    return removeIn(this.root, '');
+  }
+
+  toString(): string {
+    return stringify(this.root, { version: '1.1', directives: false, lineWidth: 0 });
+  }
+}

@@ -1,0 +1,176 @@
+/** Builds a system's configuration files from the user's files, the scenario's settings and the system's overrides. */
+import { nearest } from '../../options/nearest.js';
+import { defaultOf } from '../fields/leaf.js';
+import { didYouMean, type Problems } from '../text/problem.js';
+import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../text/tree.js';
+import { type ConfigText, configText } from './config-text.js';
+import type { ConfigDefinition, Data, DataMap, Guarantee } from './definition.js';
+import type { InstalledSystem, SystemSupport } from './support.js';
+import type { Templates } from './templates.js';
+
+export interface Configured {
+  /** The text of each file by its path on a node. */
+  readonly files: Readonly<Record<string, string>>;
+  /** See `SystemInUse.texts`. */
+  readonly texts: Readonly<Record<string, string>>;
+  readonly recoveryUs: number;
+  readonly guarantee: Guarantee | null;
+}
+
+export interface Request {
+  readonly system: InstalledSystem;
+  /** The field `config`. */
+  readonly config: Tree | null;
+  readonly settings: readonly MapEntry[];
+  readonly templates: Templates;
+  readonly support: SystemSupport;
+  readonly problems: Problems;
+}
+
+interface Source {
+  readonly path: string;
+  readonly text: string;
+  readonly span: Span;
+}
+
+export function configure(request: Request): Configured {
+  const { system, templates } = request;
+  const { config, recoveryUs, guarantees } = system.definition;
+  const texts: Record<string, string> = {};
+  const sources = readSources(request, texts);
+  const edited = config.map((file) => edit(file, sources.get(file) ?? null, request));
+  for (const entry of request.settings) apply(entry, edited, request);
+
+  const values: Record<string, Data> = {};
+  let delaysUs = 0;
+  for (const [index, file] of config.entries()) {
+    for (const [name, setting] of Object.entries(file.settings ?? {})) {
+      const key = templates.fillText(setting.key ?? name);
+      if (setting.required && edited[index]!.get(key) === undefined) edited[index]!.set(key, setting.default);
+      values[name] = edited[index]!.get(key) ?? setting.default;
+      templates.addSetting(name, values[name]);
+      if (setting.delaysRecovery === undefined) continue;
+      const unitUs = defaultOf({ kind: 'duration', about: '', default: setting.delaysRecovery }) as number;
+      delaysUs += unitUs * Math.max(0, Number.parseFloat(`${values[name]}`) || 0);
+    }
+  }
+  const word = (value: Data | undefined) => `${value}`.toLowerCase();
+  const holds = ({ when = {} }: Guarantee) =>
+    Object.entries(when).every(([name, allowed]) => allowed.map(word).includes(word(values[name])));
+  return {
+    files: Object.fromEntries(config.map(({ path }, index) => [path, edited[index]!.toString()])),
+    texts,
+    recoveryUs: Math.round(recoveryUs + delaysUs),
+    guarantee: guarantees.find(holds) ?? null,
+  };
+}
+
+/** Assigns each file in `config` to the first of the system's files that it resembles. */
+function readSources({ system, config, support, problems }: Request, texts: Record<string, string>) {
+  const sources = new Map<ConfigDefinition, Source>();
+  const assign = (path: string, span: Span) => {
+    for (const file of system.definition.config) {
+      const text = support.readConfig(path, file.format);
+      if (typeof text !== 'string') return problems.error(span, text.message, text);
+      texts[`${file.format} ${path}`] = text;
+      if (!new RegExp(file.recognisedBy ?? '', 'im').test(text)) continue;
+      if (!sources.has(file)) return void sources.set(file, { path, text, span });
+      return problems.error(span, `${path} and ${sources.get(file)!.path} are both a ${nameOf(file)}`, {
+        suggestion: 'Merge them.',
+      });
+    }
+    problems.error(span, `${path} has no setting that ${system.name} recognises`, {
+      expected: `the product's own ${system.definition.config.map(nameOf).join(' or ') || 'file'}`,
+    });
+  };
+  for (const item of config === null ? [] : config.kind === 'list' ? config.items : [config]) {
+    const path = textOf(item);
+    if (path !== null) assign(path, item.span);
+    else if (dataOf(item) !== null)
+      problems.error(item.span, `${described(item)} is not the path of a configuration file`, {
+        suggestion: "Write single settings beside 'system'.",
+      });
+  }
+  return sources;
+}
+
+function nameOf({ path }: ConfigDefinition): string {
+  return path.replace(/^.*\//, '');
+}
+
+/** Adapts a file to the simulated machine, and notes which of the user's keys that has changed. */
+function edit(file: ConfigDefinition, source: Source | null, { templates, problems, system }: Request): ConfigText {
+  const changed: string[] = [];
+  const rewritten = Object.entries(file.rewrites ?? {}).reduce(
+    (text, [pattern, replacement]) => text.replace(new RegExp(pattern, 'gim'), templates.fillText(replacement)),
+    source?.text ?? '',
+  );
+  const kept = rewritten.split('\n');
+  for (const line of source?.text.split('\n') ?? [])
+    if (!kept.includes(line)) changed.push(line.trim().split(/\s+/, 2).join(' '));
+  const text = configText(file.format, rewritten);
+  for (const key of (file.includes ?? []).flatMap((pattern) => text.remove(pattern))) {
+    problems.warning(
+      source!.span,
+      `'${key}' in ${source!.path} is ignored, so the settings that it names do not apply`,
+      {
+        suggestion: 'Use a copy of the file that contains those settings.',
+      },
+    );
+  }
+  const overrides = Object.entries(templates.fill(file.overrides ?? {}) as DataMap);
+  const before = overrides.map(([key]) => text.get(key));
+  const removed = (file.removes ?? []).flatMap((pattern) => text.remove(pattern));
+  for (const [index, [key, value]] of overrides.entries()) {
+    if (before[index] !== undefined && `${before[index]}` !== `${value}`) changed.push(key);
+    text.set(key, value);
+  }
+  const parts = [
+    ['overrides', changed],
+    ['leaves out', removed.filter((key) => overrides.every(([other]) => other !== key))],
+  ] as const;
+  const listed = parts.flatMap(([verb, keys]) => (keys.length === 0 ? [] : `${verb} ${[...new Set(keys)].join(', ')}`));
+  if (listed.length > 0)
+    problems.warning(source!.span, `to run ${system.name} with ${source!.path}, splitbrain ${listed.join(', and ')}`, {
+      isNote: true,
+    });
+  return text;
+}
+
+/** A setting that the system does not list goes to its last file. */
+function apply({ key: name, keySpan, value }: MapEntry, edited: readonly ConfigText[], request: Request): void {
+  const { system, templates, problems } = request;
+  const { config } = system.definition;
+  const declares = ({ settings = {} }: ConfigDefinition) =>
+    Object.entries(settings).find(([own, { key }]) => own === name || key === name);
+  const index = config.some(declares) ? config.findIndex(declares) : config.length - 1;
+  const [file, text] = [config[index], edited[index]];
+  if (file === undefined || text === undefined) {
+    problems.error(keySpan, `${system.name} has no settings, so '${name}' has no effect`);
+    return;
+  }
+  const declared = declares(file);
+  const key = templates.fillText(declared?.[1].key ?? name);
+  const probe = configText(file.format, '');
+  probe.set(key, 0);
+  const reserved = [...(file.removes ?? []), ...(file.includes ?? []), ...Object.keys(file.overrides ?? {})];
+  if (declared === undefined && reserved.some((pattern) => probe.remove(pattern).length > 0)) {
+    problems.error(keySpan, `'${name}' cannot be set, because splitbrain adapts it to the simulated machine`, {
+      suggestion: 'Remove it, or copy the folder of the system and change its system.yaml.',
+    });
+    return;
+  }
+  if (declared === undefined && text.get(key) === undefined) {
+    const meant = didYouMean(
+      nearest(
+        name,
+        config.flatMap(({ settings = {} }) => Object.keys(settings)),
+      ),
+    );
+    if (meant !== null || !file.checksKeys)
+      problems.warning(keySpan, `'${name}' is written to ${nameOf(file)}, but ${system.name} may not know this key`, {
+        suggestion: meant ?? `Check its spelling. 'splitbrain explain ${system.name}' lists the common settings.`,
+      });
+  }
+  text.set(key, file.format !== 'yaml' && value.kind === 'scalar' ? value.text : (dataOf(value) as Data));
+}

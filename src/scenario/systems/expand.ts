@@ -1,0 +1,291 @@
+/** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { SCENARIO_FIELDS } from '../fields/table.js';
+import { isProtocolFile } from '../registry.js';
+import type { ProtocolChoice, Reading } from '../sections/cast.js';
+import { readNodes } from '../sections/nodes.js';
+import { NODE_FIELDS } from '../sections/server-fields.js';
+import { SERVER_FIELDS } from '../sections/servers.js';
+import { flattened } from '../text/config-files.js';
+import { merged } from '../text/extends.js';
+import { Problems } from '../text/problem.js';
+import { listed, unknownName } from '../text/section.js';
+import {
+  described,
+  entryOf,
+  type MapEntry,
+  type MapTree,
+  type Span,
+  type Tree,
+  textOf,
+  valueAt,
+  withEntry,
+} from '../text/tree.js';
+import { type Configured, configure } from './configure.js';
+import type { Data, DataMap } from './definition.js';
+import { type InstalledSystem, type SystemInUse, type SystemSupport, softwareOf } from './support.js';
+import { Templates } from './templates.js';
+
+export interface Expanded {
+  readonly root: MapTree;
+  /** Adds what the systems say about the protocol that their roles have become. */
+  refine(choice: ProtocolChoice): ProtocolChoice;
+}
+
+/** One `system` in a scenario. */
+interface Use {
+  readonly map: MapTree;
+  readonly span: Span;
+  readonly given: string;
+  readonly system: InstalledSystem;
+  /** The scenario's name for each role of the system. */
+  readonly roles: Readonly<Record<string, string>>;
+}
+
+/** The fields that a system supplies, and that a scenario therefore cannot set beside it. */
+const SUPPLIED = ['run', 'prepare', 'ready', 'driver'];
+
+/** Returns null if a problem was reported. */
+export function expandSystems(root: MapTree, { problems, registry }: Reading): Expanded | null {
+  const protocol = valueAt(root, 'protocol');
+  const unchanged = { root, refine: (choice: ProtocolChoice) => choice };
+  if (protocol?.kind !== 'map' || ['use', 'preset', 'main'].some((key) => valueAt(protocol, key) !== null))
+    return unchanged;
+  const isAlone = namesSystem(protocol);
+  const run = valueAt(protocol, 'run');
+  const entries = isAlone
+    ? [{ ...entryOf(protocol, 'system')!, key: '', value: protocol }]
+    : run?.kind === 'map'
+      ? run.entries
+      : [];
+  if (!entries.some(({ value }) => namesSystem(value))) return unchanged;
+  const support = registry.programs?.servers?.systems;
+  if (support === undefined) {
+    problems.error(protocol.span, 'only the splitbrain command or splitbrain/node can run a system');
+    return null;
+  }
+
+  const before = problems.errors.length;
+  const uses = entries.map(({ key, value }) => (namesSystem(value) ? useOf(key, value, support, problems) : null));
+  if (problems.errors.length > before) return null;
+  const counts = Object.fromEntries(entries.flatMap(({ key }, index) => countsOf(uses[index]!) ?? [[key, 1]]));
+  const cast = { roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition;
+  // The errors in `nodes` are reported when the scenario itself is read.
+  const servers = readNodes(valueAt(root, 'nodes'), { protocol: cast, options: {} }, new Problems());
+  const used = uses.filter((use) => use !== null);
+  const built = new Map(
+    used.map((use) => [
+      use,
+      build(use, new Templates(use.roles, servers), {
+        isAlone,
+        support,
+        problems,
+        protocol,
+        isOnly: used.length === 1,
+      }),
+    ]),
+  );
+  if (problems.errors.length > before) return null;
+
+  const { span, system } = used[0]!;
+  const roles = entries.flatMap((entry, index) => built.get(uses[index]!)?.roles ?? entry);
+  for (const { key, keySpan } of roles.filter(
+    ({ key }, index) => roles.findIndex((other) => other.key === key) < index,
+  ))
+    problems.error(keySpan, `two roles are called '${key}'`, { suggestion: 'Rename one.' });
+  const kept = protocol.entries.filter(({ key }) => !isAlone || SERVER_FIELDS.includes(key));
+  let fields = withEntry({ ...protocol, entries: kept }, { key: 'run', keySpan: span, value: mapOf(roles, span) });
+  if (valueAt(fields, 'speaks') === null) fields = withEntry(fields, entryFrom('speaks', 'sockets', span));
+  const own = withEntry(root, { ...entryOf(root, 'protocol')!, value: fields });
+  const systems = [...built.values()].map(({ inUse }) => inUse);
+  const { guarantee } = systems[0]!;
+  if (isAlone && guarantee?.checks.length === 0 && !choosesChecks(root)) {
+    problems.warning(
+      span,
+      `lost writes are measured, but do not fail the run. ${guarantee.about} (${guarantee.source})`,
+      { isNote: true },
+    );
+  }
+  return {
+    root: isAlone
+      ? merged(treeOf(defaultsFor(system, root, problems), span) as MapTree, own, SCENARIO_FIELDS, '')
+      : own,
+    refine: (choice) => ({
+      ...choice,
+      systems,
+      software: softwareOf(systems),
+      recoveryUs: Math.max(...[...built.values()].map(({ recoveryUs }) => recoveryUs)),
+      protocol: {
+        ...choice.protocol,
+        roles: counts,
+        nodes: Object.values(counts)[0]!,
+        ...(isAlone && {
+          name: system.name,
+          about: system.definition.about,
+          promises: () => guarantee?.checks ?? [],
+        }),
+      },
+    }),
+  };
+}
+
+function choosesChecks(root: MapTree): boolean {
+  const expect = valueAt(root, 'expect');
+  return expect?.kind === 'map' && ['always', 'violated'].some((key) => valueAt(expect, key) !== null);
+}
+
+function namesSystem(tree: Tree): tree is MapTree {
+  return tree.kind === 'map' && valueAt(tree, 'system') !== null;
+}
+
+/** @param role the role that the system plays, or '' if it is the whole protocol */
+function useOf(role: string, map: MapTree, support: SystemSupport, problems: Problems): Use | null {
+  const tree = valueAt(map, 'system')!;
+  const [given, { span }] = [textOf(tree), tree];
+  if (given === null) {
+    problems.error(span, `${described(tree)} is not the name of a system`, {
+      expected: 'a name such as etcd, or a folder such as ./kafka',
+    });
+    return null;
+  }
+  const system = support.load(given);
+  if ('message' in system) {
+    if (isProtocolFile(given) || support.names().includes(given)) problems.error(span, system.message, system);
+    else unknownName('system', given, span, [...support.names(), './a-folder'], problems);
+    return null;
+  }
+  const nameOf = (own: string, index: number) => (role === '' ? own : index === 0 ? role : `${role}-${own}`);
+  const roles = Object.fromEntries(Object.keys(system.definition.roles).map((own, index) => [own, nameOf(own, index)]));
+  return { map, span, given, system, roles };
+}
+
+function countsOf(use: Use | null): readonly (readonly [string, number])[] | null {
+  return (
+    use && Object.entries(use.roles).map(([own, role]) => [role, use.system.definition.roles[own]!['nodes'] as number])
+  );
+}
+
+/** The default `mix` belongs to the default workload. */
+function defaultsFor({ name, definition }: InstalledSystem, root: MapTree, problems: Problems): DataMap {
+  const { defaults, workloads } = definition;
+  const given = valueAt(root, 'clients');
+  const named = given?.kind === 'map' ? valueAt(given, 'workload') : null;
+  const workload = textOf(named);
+  if (workload !== null && !workloads.includes(workload))
+    problems.error(named!.span, `the driver of ${name} does not support the workload '${workload}'`, {
+      expected: listed(workloads),
+    });
+  const { mix: _, ...clients } = (defaults['clients'] ?? {}) as DataMap;
+  return workload === null || workload === clients['workload'] ? defaults : { ...defaults, clients };
+}
+
+interface Surroundings {
+  /** Whether the system is the whole protocol. */
+  readonly isAlone: boolean;
+  /** Whether no other role is a system. */
+  readonly isOnly: boolean;
+  readonly protocol: MapTree;
+  readonly support: SystemSupport;
+  readonly problems: Problems;
+}
+
+function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, support, problems }: Surroundings) {
+  const { map, span, system } = use;
+  const { inputs } = system.definition;
+  const fields = isAlone ? SERVER_FIELDS : NODE_FIELDS;
+  for (const { key, keySpan } of map.entries.filter(({ key }) => SUPPLIED.includes(key)))
+    problems.error(keySpan, `the system ${system.name} supplies '${key}'`, {
+      suggestion: 'Remove it, or copy the folder of the system and change its system.yaml.',
+    });
+  for (const { key, keySpan } of map.entries.filter(
+    ({ key }) => !fields.includes(key) && ['nodes', ...SERVER_FIELDS].includes(key),
+  ))
+    problems.error(keySpan, `'${key}' is not a setting of ${system.name}`, {
+      suggestion:
+        key === 'nodes'
+          ? `Write 'nodes: { ${Object.values(use.roles)[0]}: 3 }' at the top level.`
+          : "Move it to 'protocol'.",
+    });
+  const isSetting = ({ key }: MapEntry) =>
+    !['system', 'config', 'nodes', ...SERVER_FIELDS, ...Object.keys(inputs)].includes(key);
+  const settings = flattened({ ...map, entries: map.entries.filter(isSetting) });
+  const configured = configure({ system, config: valueAt(map, 'config'), settings, templates, support, problems });
+  const roles = Object.entries(use.roles).map(([own, role]): MapEntry => {
+    let tree = treeOf(
+      roleOf(use, templates.fill(system.definition.roles[own]!) as DataMap, configured, isOnly),
+      span,
+    ) as MapTree;
+    const supplied = Object.entries(inputs).map(([field, { path }]): MapEntry => {
+      const from = entryOf(map, field);
+      return from === null
+        ? entryFrom(path, '', span)
+        : { ...from, key: path, value: mapOf([{ ...from, key: 'from' }], from.value.span) };
+    });
+    tree = withAdded(tree, { key: 'files', keySpan: span, value: mapOf(supplied, span) });
+    // The user's fields win. Beside a system that is alone, they are the common fields, which a role would override.
+    const overriding = map.entries.filter(
+      ({ key }) => NODE_FIELDS.includes(key) && !(isAlone && ['logs', 'exitCodes'].includes(key)),
+    );
+    const fileSystem = entryOf(protocol, 'fileSystem');
+    return {
+      key: role,
+      keySpan: span,
+      value: [...(fileSystem === null ? [] : [fileSystem]), ...overriding].reduce(withAdded, tree),
+    };
+  });
+  const { texts, guarantee, recoveryUs } = configured;
+  return { roles, recoveryUs, inUse: { given: use.given, installed: system, texts, guarantee } satisfies SystemInUse };
+}
+
+/** @param keepsRoles false to omit the log patterns that report roles, because several systems would have several leaders */
+function roleOf({ system }: Use, { nodes: _, ...role }: DataMap, { files }: Configured, keepsRoles: boolean): DataMap {
+  const command = (given: Data): Data => {
+    const [program = '', ...args] = (Array.isArray(given) ? given : `${given}`.trim().split(/\s+/)) as string[];
+    return [system.programs[program]?.path ?? (program.startsWith('.') ? system.pathOf(program) : program), ...args];
+  };
+  const own = Object.entries((role['files'] ?? {}) as DataMap).map(([path, content]) => {
+    const from = (content as DataMap | null)?.['from'];
+    return [path, typeof from === 'string' ? { from: system.pathOf(from) } : content];
+  });
+  const logs = Array.isArray(role['logs']) ? (role['logs'] as readonly DataMap[]) : [];
+  return {
+    fileSystem: 'ext4',
+    ...role,
+    run: command(role['run']!),
+    ...(role['prepare'] !== undefined && { prepare: command(role['prepare']) }),
+    ...(role['driver'] !== undefined && { driver: system.pathOf(`${role['driver']}`) }),
+    ...(!keepsRoles && {
+      logs: logs.flatMap(({ match, mark }) => (mark === undefined ? [] : { match: match!, mark })),
+    }),
+    env: { PATH: system.searchPath, ...(role['env'] as DataMap) },
+    files: { ...files, ...Object.fromEntries(own) },
+  };
+}
+
+/** Adds the entries of a map or the items of a list to those that the field already has, and replaces any other value. */
+function withAdded(map: MapTree, entry: MapEntry): MapTree {
+  const [old, { value }] = [valueAt(map, entry.key), entry];
+  if (old?.kind === 'map' && value.kind === 'map')
+    return withEntry(map, { ...entry, value: value.entries.reduce(withEntry, old) });
+  if (old?.kind === 'list' && value.kind === 'list')
+    return withEntry(map, { ...entry, value: { ...value, items: [...old.items, ...value.items] } });
+  return withEntry(map, entry);
+}
+
+/** Errors in what a system supplies are reported at its name. */
+function treeOf(data: Data, span: Span): Tree {
+  if (Array.isArray(data)) return { kind: 'list', items: data.map((item) => treeOf(item, span)), span, size: 1 };
+  if (data === null || typeof data !== 'object') return { kind: 'scalar', value: data, text: `${data}`, span, size: 1 };
+  return mapOf(
+    Object.entries(data).map(([key, value]) => entryFrom(key, value, span)),
+    span,
+  );
+}
+
+function entryFrom(key: string, data: Data, span: Span): MapEntry {
+  return { key, keySpan: span, value: treeOf(data, span) };
+}
+
+function mapOf(entries: readonly MapEntry[], span: Span): MapTree {
+  return { kind: 'map', entries, span, size: 1 };
+}
