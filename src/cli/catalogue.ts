@@ -1,3 +1,4 @@
+import { progress } from '../checkers/liveness/progress.js';
 import type { LivenessProperty } from '../checkers/liveness/property.js';
 import { livenessProperties } from '../checkers/liveness/registry.js';
 import { genericProperties } from '../checkers/registry.js';
@@ -146,7 +147,7 @@ function describeSystem(name: string): Entry {
       'Default checks': guarantees.map(({ when, checks, about }, index) => {
         const conditions = Object.entries(when ?? {}).map(([key, [value]]) => `${key}: ${value}`);
         const lead = when === undefined ? (index === 0 ? '' : 'Otherwise: ') : `With { ${conditions.join(', ')} }: `;
-        return `${lead}${[...checks, 'progress'].join(', ')}. ${about}`;
+        return `${lead}${[...checks, progress.name].join(', ')}. ${about}`;
       }),
       Workloads: [workloads.join(', ')],
       Overrides: config.map(({ overrides = {} }) => Object.keys(overrides).join(', ')),

@@ -3,6 +3,8 @@ import { addressOf } from '../../os/net/names.js';
 import type { Host } from '../../sim/node.js';
 import type { LogPattern } from './log-patterns.js';
 
+export { addressOf };
+
 export type Command = readonly string[];
 
 /** The mark with which a node that starts first reports that the run can begin. */

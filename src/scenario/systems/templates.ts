@@ -1,5 +1,5 @@
 /** Fills in the placeholders of a system.yaml. `{name}` and `{ip}` are left for each node to fill in. */
-import { addressOf } from '../../os/net/names.js';
+import { addressOf } from '../../hosts/servers/options.js';
 import type { ServerPlan } from '../sections/cast.js';
 import type { Data, DataMap } from './definition.js';
 

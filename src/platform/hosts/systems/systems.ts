@@ -111,10 +111,11 @@ function findProgram(name: string, { directories = [] }: ProgramDefinition): str
 function matching(pattern: string): readonly string[] {
   const [, parent, start, end, rest] = /^(.*)\/([^/*]*)\*([^/*]*)(.*)$/.exec(pattern) ?? [];
   if (parent === undefined) return [pattern];
+  const sortable = (name: string) => name.replace(/\d+/g, (digits) => digits.padStart(10, '0'));
   const names = existsSync(parent) ? readdirSync(parent) : [];
   return names
     .filter((name) => name.startsWith(start!) && name.endsWith(end!))
-    .sort((one, other) => other.localeCompare(one, 'en', { numeric: true }))
+    .sort((one, other) => (sortable(one) < sortable(other) ? 1 : -1))
     .map((name) => `${parent}/${name}${rest}`);
 }
 
