@@ -230,10 +230,12 @@ describe('a failed sweep-level expectation', () => {
   };
   const run = (expectation: string) => missed(expectation, 'run', '--seeds', '1..3', '--quiet');
 
-  it('is explained with the first seed that shows it, from the fault to the response', () => {
+  it('is explained with its worst seed, from the fault to the response', () => {
     const { code, stdout } = run('metrics.recovery-time.p99.atMost=1ms');
     expect(code).toBe(1);
-    expect(stdout).toMatch(/seed 1: \d+ ms after the crash of (n\d) at 2\.000 s\n.*\n {2}2\.000 s .* \1 crashes\n/);
+    expect(stdout).toMatch(
+      /(\d+ ms), worst in seed 2\s+seed 2: \1 after the crash of (n\d) at 2\.000 s\n.*\n {2}2\.000 s .* \2 crashes\n/,
+    );
     expect(stdout).toMatch(/ leader of term 2\n[\s\S]* Reply \{[\s\S]* succeeds[\s\S]*\nReproduce: /);
   });
 

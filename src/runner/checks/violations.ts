@@ -63,7 +63,8 @@ const TRACKED: PropertyDescriptorMap = {
 };
 
 /** The parts of a run that properties check. */
-interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options' | 'entryServers'> {
+interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options'> {
+  readonly entryServers?: readonly NodeId[] | undefined;
   readonly searchBudget?: number | undefined;
   readonly history: HistoryRecorder;
   /** Returns how often the state of a node has been read. */

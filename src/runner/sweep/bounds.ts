@@ -6,6 +6,7 @@ import type { RunResult } from '../run-result.js';
 /** Records the seed whose sample lies furthest outside the bounds of one expectation. */
 export class BoundWatch {
   private readonly worstBy = new Map<string, { readonly seed: number; readonly excess: number }>();
+  private readonly firstBy = new Map<string, number>();
   private readonly names: readonly string[];
   readonly expectation: MetricExpectation;
   private readonly unit: Metric['unit'];
@@ -22,6 +23,7 @@ export class BoundWatch {
       const ends = name === LATENCY && latencyRange !== null ? [latencyRange.minUs, latencyRange.maxUs] : [];
       for (const value of [...(metrics[name] ?? []).map((sample) => sample.value), ...ends]) {
         const excess = excessOf(this.expectation, this.unit, value);
+        if (excess > 0 && !this.firstBy.has(name)) this.firstBy.set(name, seed);
         if (excess > (this.worstBy.get(name)?.excess ?? 0)) this.worstBy.set(name, { seed, excess });
       }
     }
@@ -29,7 +31,16 @@ export class BoundWatch {
 
   /** @param meaning the metric that the expectation's name resolves to */
   worstSeed(meaning: string | null): number | null {
-    return this.worstBy.get(this.names.find((name) => name === meaning) ?? this.expectation.metric)?.seed ?? null;
+    return this.worstBy.get(this.nameFor(meaning))?.seed ?? null;
+  }
+
+  /** @deprecated Use `worstSeed`. */
+  firstSeed(meaning: string | null): number | null {
+    return this.firstBy.get(this.nameFor(meaning)) ?? null;
+  }
+
+  private nameFor(meaning: string | null): string {
+    return this.names.find((name) => name === meaning) ?? this.expectation.metric;
   }
 }
 

@@ -26,7 +26,9 @@ export interface CallOptions {
   readonly signal?: Global<'AbortSignal'>;
 }
 
-interface Applying {
+interface LaterMembers {
+  /** 1 when the node first starts, and one more after each restart. */
+  readonly incarnation: number;
   /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
   applied(index: number, command: unknown): void;
 }
@@ -37,14 +39,12 @@ interface Applying {
  * @typeParam Api maps each message type to its handler's signature, such as `{ Read(key: string): number }`
  */
 export interface AsyncNode<Api extends Record<keyof Api, Handler> = Record<string, (body: Any) => Any>, Options = Any>
-  extends AddedMembers<Applying> {
+  extends AddedMembers<LaterMembers> {
   /** The node's name, which is also its host name. */
   readonly name: string;
   /** All servers, including this one. */
   readonly nodes: readonly string[];
   readonly peers: readonly string[];
-  /** 1 when the node first starts, and one more after each restart. */
-  readonly incarnation: number;
   /**
    * The protocol options. Durations are in milliseconds. A duration range is passed as a function that returns a random
    * value from the range.
