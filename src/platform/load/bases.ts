@@ -20,8 +20,8 @@ const MAX_DEPTH = 20;
 export function withBases(source: ScenarioSource): ScenarioSource {
   if (basesOf(source.text).length > 0) return source;
   const chain = [source.file];
-  let text = withConfigFiles(source.file, source.text);
-  for (let named = topLevelField(text, 'extends'); named !== null; ) {
+  const texts = [source.text];
+  for (let named = topLevelField(source.text, 'extends'); named !== null; ) {
     const from = chain.at(-1)!;
     const place = `${from}:${named.line}`;
     const file = baseFile(from, named.text);
@@ -31,10 +31,12 @@ export function withBases(source: ScenarioSource): ScenarioSource {
       throw new UsageError(`${place}: 'extends' forms a cycle: ${chain.join(' → ')}.`, "Remove one 'extends'.");
     if (chain.length > MAX_DEPTH + 1)
       throw new UsageError(`${place}: 'extends' is nested more than ${MAX_DEPTH} deep.`);
-    const baseText = withConfigFiles(file, readBase(file, place));
-    text = withBase(text, forwardSlashes(relative(dirname(source.file), file)), baseText);
-    named = topLevelField(baseText, 'extends');
+    texts.push(readBase(file, place));
+    named = topLevelField(texts.at(-1)!, 'extends');
   }
+  const text = texts
+    .map((own, index) => withConfigFiles(chain[index]!, own, texts.slice(index + 1)))
+    .reduce((all, base, index) => withBase(all, forwardSlashes(relative(dirname(source.file), chain[index]!)), base));
   return text === source.text ? source : { file: source.file, text };
 }
 

@@ -15,12 +15,19 @@ import { parseConfig } from '../formats/product-config.js';
 /**
  * Reads the configuration files that the presets of one scenario file name, and appends their keys to its text.
  *
+ * @param bases the texts of the files that it extends, nearest first
  * @throws UsageError if a file is missing or malformed
  */
-export function withConfigFiles(file: string, text: string): string {
+export function withConfigFiles(file: string, text: string, bases: readonly string[] = []): string {
   if (configFilesOf(text).length > 0) return text;
   const tree = text.includes('config') ? treeOf(file, text) : null;
   if (tree === null || !mayUsePreset(tree)) return text;
+  // A system reads its own configuration files.
+  const inherited = [tree, ...bases.map((base) => treeOf(file, base))].map((each) => each && valueAt(each, 'protocol'));
+  const kinds = inherited.flatMap((protocol) =>
+    protocol?.kind === 'map' ? protocol.entries.map(({ key }) => key) : [],
+  );
+  if (kinds.find((key) => key === 'preset' || key === 'system') === 'system') return text;
   const named: ScalarTree[] = [];
   mapConfigs(tree, (config) => {
     if (config.kind === 'scalar' && typeof config.value === 'string') named.push(config);

@@ -31,8 +31,9 @@ export function configFilesOf(text: string): readonly ConfigFile[] {
   });
 }
 
-/** Replaces each `protocol.config` of a scenario and of its variants. */
+/** Replaces each `protocol.config` of a scenario and of its variants, except where it stands beside `system`. */
 export function mapConfigs(map: MapTree, replace: (config: Tree) => Tree, prefix = ''): MapTree {
+  if (map.entries.some(({ key }) => /^(variants\..+\.)?protocol\.system$/.test(prefix + key))) return map;
   const entries = map.entries.map((entry) => {
     const path = prefix + entry.key;
     if (/^(variants\..+\.)?protocol\.config$/.test(path)) return { ...entry, value: replace(entry.value) };

@@ -164,11 +164,14 @@ function relocated(root: MapTree, file: string, parts: readonly string[], proble
   const moved = (tree: Tree): Tree => {
     if (tree.kind === 'map')
       return { ...tree, entries: tree.entries.map((each) => ({ ...each, value: moved(each.value) })) };
+    if (tree.kind === 'list') return { ...tree, items: tree.items.map(moved) };
     if (tree.kind !== 'scalar' || typeof tree.value !== 'string' || directoryFor(tree) === '') return tree;
     const path = joined(directoryFor(tree), tree.text).replace(/^(?!\.\.\/|\/|[A-Za-z]:)/, './');
     return { ...tree, value: path, text: path };
   };
   const pathFields = use === null ? ['main', 'replace'] : isProtocolFile(textOf(use.value) ?? '') ? ['use'] : [];
+  const system = textOf(valueAt(protocol.value, 'system'));
+  if (system !== null) pathFields.push('config', 'init', ...(isProtocolFile(system) ? ['system'] : []));
   const entries = protocol.value.entries.map((entry) =>
     pathFields.includes(entry.key) ? { ...entry, value: moved(entry.value) } : entry,
   );
