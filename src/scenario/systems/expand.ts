@@ -1,7 +1,8 @@
 /** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
+import { nothingLost } from '../../checkers/nothing-lost.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
-import { isProtocolFile } from '../registry.js';
+import { findWorkload, isProtocolFile } from '../registry.js';
 import type { ProtocolChoice, Reading } from '../sections/cast.js';
 import { readNodes } from '../sections/nodes.js';
 import { NODE_FIELDS } from '../sections/server-fields.js';
@@ -22,7 +23,7 @@ import {
   withEntry,
 } from '../text/tree.js';
 import { type Configured, configure } from './configure.js';
-import type { Data, DataMap } from './definition.js';
+import type { Data, DataMap, Guarantee } from './definition.js';
 import { type InstalledSystem, type SystemInUse, type SystemSupport, softwareOf } from './support.js';
 import { Templates } from './templates.js';
 
@@ -99,17 +100,12 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const own = withEntry(root, { ...entryOf(root, 'protocol')!, value: fields });
   const systems = [...built.values()].map(({ inUse }) => inUse);
   const { guarantee } = systems[0]!;
-  if (isAlone && guarantee?.checks.length === 0 && !choosesChecks(root)) {
-    problems.warning(
-      span,
-      `lost writes are measured, but do not fail the run. ${guarantee.about} (${guarantee.source})`,
-      { isNote: true },
-    );
-  }
+  const whole = isAlone
+    ? merged(treeOf(defaultsFor(system, root, problems), span) as MapTree, own, SCENARIO_FIELDS, '')
+    : own;
+  if (isAlone && !choosesChecks(root)) noteUnchecked(guarantee, whole, span, { problems, registry });
   return {
-    root: isAlone
-      ? merged(treeOf(defaultsFor(system, root, problems), span) as MapTree, own, SCENARIO_FIELDS, '')
-      : own,
+    root: whole,
     refine: (choice) => ({
       ...choice,
       systems,
@@ -127,6 +123,18 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
       },
     }),
   };
+}
+
+/** Says so if the product promises nothing that the scenario's workload can check. */
+function noteUnchecked(guarantee: Guarantee | null, root: MapTree, span: Span, { problems, registry }: Reading): void {
+  const clients = valueAt(root, 'clients');
+  const workload = findWorkload(registry, (clients?.kind === 'map' && textOf(valueAt(clients, 'workload'))) || '');
+  if (workload === null || workload.properties.some((name) => guarantee?.checks.includes(name))) return;
+  const remedy = workload.properties.includes(nothingLost.name)
+    ? 'lost-writes counts any loss'
+    : "lost writes are not counted either, which needs the workload 'g-set'";
+  const why = guarantee === null || guarantee.checks.length > 0 ? '' : `. ${guarantee.about} (${guarantee.source})`;
+  problems.warning(span, `the clients' results are not checked; ${remedy}${why}`, { isNote: true });
 }
 
 function choosesChecks(root: MapTree): boolean {
