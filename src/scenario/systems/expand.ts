@@ -98,7 +98,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   let fields = withEntry({ ...protocol, entries: kept }, { key: 'run', keySpan: span, value: mapOf(roles, span) });
   if (valueAt(fields, 'speaks') === null) fields = withEntry(fields, entryFrom('speaks', 'sockets', span));
   const own = withEntry(root, { ...entryOf(root, 'protocol')!, value: fields });
-  const systems = [...built.values()].map(({ inUse }) => inUse);
+  const systems = [...built].map(([use, { inUse }]): SystemInUse => ({ ...inUse, hasClients: use === uses[0] }));
   const { guarantee } = systems[0]!;
   const whole = isAlone
     ? merged(treeOf(defaultsFor(system, root, problems), span) as MapTree, own, SCENARIO_FIELDS, '')
@@ -242,7 +242,7 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
     };
   });
   const { texts, guarantee, recoveryUs } = configured;
-  return { roles, recoveryUs, inUse: { given: use.given, installed: system, texts, guarantee } satisfies SystemInUse };
+  return { roles, recoveryUs, inUse: { given: use.given, installed: system, texts, guarantee } };
 }
 
 /** @param keepsRoles false to omit the log patterns that report roles, because several systems would have several leaders */

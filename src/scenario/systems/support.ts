@@ -33,6 +33,8 @@ export interface SystemInUse {
   /** The text of the user's configuration files, by their format and path. */
   readonly texts: Readonly<Record<string, string>>;
   readonly guarantee: Guarantee | null;
+  /** Whether the system is the first role, which the scenario's clients contact. */
+  readonly hasClients: boolean;
 }
 
 /** Lets scenarios that are derived from a loaded one use its systems, without access to files. */
