@@ -42,6 +42,9 @@ config:
         key: bootstrap.dcs.postgresql.parameters.synchronous_commit
         default: 'on'
         about: What a commit waits for.
+      fsync: { key: bootstrap.dcs.postgresql.parameters.fsync, default: 'on', about: Whether PostgreSQL syncs its files. }
+      postgresql.parameters.synchronous_commit: { default: 'on', about: A member's own value takes precedence. }
+      postgresql.parameters.fsync: { default: 'on', about: A member's own value takes precedence. }
       scope: { default: main, required: true, about: The name of the cluster. }
     includes: [postgresql.custom_conf]
     removes:
@@ -49,7 +52,7 @@ config:
        bootstrap.initdb, bootstrap.method, bootstrap.users, bootstrap.post_*, bootstrap.dcs.standby_cluster, '*.pg_hba',
        '*.pg_ident', postgresql.authentication, postgresql.callbacks, postgresql.config_dir, postgresql.bin_*,
        postgresql.create_replica_method*, postgresql.*_address, '*.recovery_conf', '*.parameters.ssl*',
-       '*.parameters.archive_*', '*.parameters.log*', '*.parameters.*_directory', '*.parameters.*_file']
+       '*.parameters.archive_*', '*.parameters.log_*', '*.parameters.logging_collector', '*.parameters.*_directory', '*.parameters.*_file']
     overrides:
       name: '{name}'
       restapi.listen: 0.0.0.0:8008
@@ -104,11 +107,14 @@ guarantees:
       synchronous_mode: [true, 'on', quorum]
       synchronous_mode_strict: [true, 'on']
       synchronous_commit: [true, 'on', remote_apply]
+      postgresql.parameters.synchronous_commit: [true, 'on', remote_apply]
+      fsync: [true, 'on']
+      postgresql.parameters.fsync: [true, 'on']
     checks: [nothing-lost]
     about: Patroni promotes only a replica that has every acknowledged commit.
     source: Patroni documentation, "Replication modes"
   - checks: []
-    about: A failover may lose acknowledged commits unless synchronous_mode and synchronous_mode_strict are on.
+    about: A failover may lose acknowledged commits unless replication is strictly synchronous and every commit is synced.
     source: Patroni documentation, "Replication modes"
 defaults:
   clients: { count: 2, workload: g-set, mix: { add: 1 }, rate: 4/s, timeout: 1s }
