@@ -106,8 +106,9 @@ function edit(file: ConfigDefinition, source: Source | null, { templates, proble
     source?.text ?? '',
   );
   const kept = rewritten.split('\n');
-  for (const line of source?.text.split('\n') ?? [])
-    if (!kept.includes(line)) changed.push(line.trim().split(/\s+/, 2).join(' '));
+  const adapted = (source?.text.split('\n') ?? [])
+    .filter((line) => !kept.includes(line))
+    .map((line) => line.trim().split(/\s+/, 2).join(' '));
   const text = configText(file.format, rewritten);
   for (const key of (file.includes ?? []).flatMap((pattern) => text.remove(pattern))) {
     problems.warning(
@@ -127,6 +128,7 @@ function edit(file: ConfigDefinition, source: Source | null, { templates, proble
   }
   const parts = [
     ['overrides', changed],
+    ['replaces a name or an address in', adapted],
     ['leaves out', removed.filter((key) => overrides.every(([other]) => other !== key))],
   ] as const;
   const listed = parts.flatMap(([verb, keys]) => (keys.length === 0 ? [] : `${verb} ${[...new Set(keys)].join(', ')}`));
