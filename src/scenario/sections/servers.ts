@@ -100,6 +100,13 @@ function readRoles(protocol: MapTree, common: ServerOptions, support: ServerSupp
     let options = index === 0 ? common : { ...common, driver: null };
     if (own !== null) {
       checkKeys(own, NODE_FIELDS, `the role ${name}`, problems);
+      for (const key of index === 0 ? ['driver', 'ready'] : []) {
+        const unused = valueAt(own, key) && valueAt(protocol, key);
+        if (unused !== null)
+          problems.error(unused.span, `this '${key}' has no effect, because the first role, ${name}, has its own`, {
+            suggestion: 'Move it to the role that needs it.',
+          });
+      }
       options = { ...options, ...readSettings(own, support, problems, options) };
       if (valueAt(own, 'prepare') !== null) {
         options = { ...options, prepare: readProgram(valueAt(own, 'prepare'), own, support, problems) };
