@@ -79,7 +79,7 @@ async function isReady(nodes: number): Promise<boolean> {
 
 export default async function (node: AsyncNode) {
   node.serve(perform);
-  while (node.incarnation === 1 && !(await isReady(node.options.nodes)))
+  while (node.incarnation === 1 && !(await isReady(node.options.nodes ?? 1)))
     await new Promise((resolve) => setTimeout(resolve, 100));
   node.mark('ready');
 }
