@@ -25,7 +25,7 @@ export class Systems implements SystemSupport {
   private readonly record: (name: string, content: string) => void;
   private readonly loaded = new Map<string, InstalledSystem | Refusal>();
 
-  /** @param record receives whatever a run depends on, so that an artifact can tell when it has changed */
+  /** @param record receives the versions and files that a run depends on, so that `replay` can warn if they change */
   constructor(directory: string, native: NativePrograms, record: Systems['record']) {
     this.directory = directory;
     this.native = native;
