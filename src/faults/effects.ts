@@ -27,7 +27,8 @@ const linkEffects: readonly Effect[] = [
 export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): ExpectedEffects | null {
   const { verb, modifiers } = entry;
   const fault = faultOf(entry);
-  if (fault.cutsLinks) return { anyOf: ['dropped'], missing: 'no message was sent over the links that it cut' };
+  if (fault.cutsLinks)
+    return { anyOf: ['dropped', 'message-cut'], missing: 'no message was sent over the links that it cut' };
   if (fault.endsOthers) return { anyOf: ['healed'], missing: 'no fault was active' };
   if (fault.lies !== undefined) return { anyOf: ['lie-told'], missing: 'it changed no message' };
   if (verb === 'pause') return { anyOf: [], missing: 'the node was down for the whole pause' };

@@ -26,6 +26,7 @@ export type FaultEffect =
   | 'clock-jumped'
   | 'clock-drifted'
   | 'inbox-filled'
+  | 'message-cut'
   | 'message-delayed'
   | 'message-duplicated'
   | 'message-held-back'

@@ -107,6 +107,7 @@ export class Termination {
   private retransmit(event: SimulationEvent): void {
     const attempts = this.unacknowledged.get(event);
     if (attempts === undefined || attempts.retries === FIN.retries) return;
+    this.core.tookEffect('message-cut');
     event.time += FIN.firstWaitUs << attempts.retries;
     attempts.retries += 1;
     this.core.push(event);
