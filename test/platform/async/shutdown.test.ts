@@ -22,6 +22,15 @@ const CASES = {
   'without a listener': '',
   'that closes its server': `onStop(() => server.close(() => console.log('closed')));`,
   'that calls exit': 'onStop(() => process.exit(3));',
+  'that removes its listener and repeats the signal': `
+    process.once('SIGTERM', () => {
+      console.log('stopping', process.kill(process.pid, 0));
+      process.kill(process.pid, 'SIGTERM');
+      console.log('survived');
+    });`,
+  'that passes it on as another signal': `
+    process.on('SIGINT', (...signal) => (console.log(...signal), server.close()));
+    onStop(() => console.log('sent', process.kill(process.pid, 2)));`,
   'that leaves its server open': `onStop(() => setTimeout(() => (console.log('alive'), process.exit()), 50).unref());`,
   'with a request in flight': `
     http.get({ host, port, path: '/300', agent: false }, (res) => console.log(res.resume().statusCode));
@@ -59,6 +68,11 @@ describe('SIGTERM has the same effect as in Node on a program', () => {
     expect([real.stderr, result.violations, result.inconclusive]).toEqual(['', [], []]);
     expect(output).toEqual(real.stdout.split('\n').slice(0, -1));
   });
+});
+
+it('a script that kills itself without a `stop` fault fails', async () => {
+  const { result } = simulate(await scenarioOf(project({ 'main.ts': "process.kill(process.pid, 'SIGKILL');" })));
+  expect(result.violations[0].message).toContain('ended itself with SIGKILL');
 });
 
 it('a script that opens a udp6 socket is inconclusive', async () => {

@@ -5,13 +5,22 @@ import { uptimeUs } from './clock.js';
 import { print } from './console.js';
 import { complete, missing } from './missing.js';
 import { current, fatal, unsupported } from './state.js';
-import { nextTick } from './timers.js';
+import { nextTick, timers } from './timers.js';
 
 /** Unwinds the stack after `process.exit()`. */
 export const EXITED = new Error('the process has exited');
 
 /** Memory use must not depend on the machine, so it is constant. */
 const MEMORY = { rss: 2 ** 26, heapTotal: 2 ** 25, heapUsed: 2 ** 24, external: 0, arrayBuffers: 0 };
+
+const PID = 1;
+/** The signals that a program may send to itself. Each ends a process that has no listener for it. */
+const SIGNALS = new Map([
+  ['SIGHUP', 1],
+  ['SIGINT', 2],
+  ['SIGKILL', 9],
+  ['SIGTERM', 15],
+]);
 
 export interface ProcessObject extends NodeJS.EventEmitter {
   exitCode?: unknown;
@@ -85,6 +94,12 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     current.fatal ??= { error: EXITED };
     throw EXITED;
   };
+  const terminate = (signal: string): never => {
+    if (!isStopping) fatal(`the program ended itself with ${signal}`);
+    // A process that is terminated by a signal does not emit `exit`.
+    isExiting = true;
+    return exit();
+  };
   Object.assign(process, {
     [Symbol.toStringTag]: 'process',
     // As in Node, assigned values are converted to strings.
@@ -94,7 +109,7 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
     execArgv: [],
     execPath: '/usr/bin/node',
     exitCode: undefined,
-    pid: 1,
+    pid: PID,
     ppid: 0,
     title: 'node',
     platform: 'linux',
@@ -138,16 +153,22 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
       print(`Warning: ${given}`);
       nextTick(() => process.emit('warning', warningOf(given, rest)));
     },
+    kill(pid: unknown, given: unknown = 'SIGTERM') {
+      if (Number(pid) !== PID) unsupported('A signal to another process');
+      if (given === 0) return true;
+      const [name, number] =
+        [...SIGNALS].find((signal) => signal.includes(given as string)) ?? unsupported(`The signal ${given}`);
+      if (process.listenerCount(name) === 0) terminate(name);
+      timers.setImmediate(() => process.emit(name, name, number)).unref();
+      return true;
+    },
     exit,
   });
   return {
     process: complete(process, 'process', nodeGlobals.parts.process),
     shutDown() {
       isStopping = true;
-      if (process.emit('SIGTERM', 'SIGTERM')) return;
-      // A process that is terminated by a signal does not emit `exit`.
-      isExiting = true;
-      exit();
+      if (!process.emit('SIGTERM', 'SIGTERM')) terminate('SIGTERM');
     },
     isStopping: () => isStopping,
     exit,
