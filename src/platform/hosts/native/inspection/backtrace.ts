@@ -6,6 +6,7 @@ import { get64 } from '../tracing/linux.js';
 import type { Ptrace } from '../tracing/ptrace.js';
 import type { FrameRules } from './call-frames.js';
 import { ElfFile } from './elf-file.js';
+import { readableName } from './symbol-names.js';
 
 const MOST_FRAMES = 64;
 /** DWARF's numbers for the frame pointer, the stack pointer and the return address. */
@@ -52,7 +53,8 @@ export class LoadedCode {
     const [file, offset] = [this.fileOf(region), address - region.start + region.offset];
     const inFile = file?.addressAt(offset) ?? null;
     const rules = (inFile !== null && file!.callFrames?.rulesAt(inFile)) || FRAME_POINTER;
-    const name = inFile === null ? null : file!.nameAt(inFile);
+    const symbol = inFile === null ? null : file!.nameAt(inFile);
+    const name = symbol && readableName(symbol);
     const title = region.path.startsWith('/') && !isInMemory(region.path) ? basename(region.path) : null;
     return { frame: { name, file: title, offset: inFile ?? offset, isSignal: rules.isSignal }, rules };
   }
