@@ -72,7 +72,7 @@ describe('SIGTERM has the same effect as in Node on a program', () => {
 
 it('a script that kills itself without a `stop` fault fails', async () => {
   const { result } = simulate(await scenarioOf(project({ 'main.ts': "process.kill(process.pid, 'SIGKILL');" })));
-  expect(result.violations[0].message).toContain('ended itself with SIGKILL');
+  expect(result.violations[0]!.message).toContain('ended itself with SIGKILL');
 });
 
 it('a script that opens a udp6 socket is inconclusive', async () => {
