@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { type HuntReport, hunt, run, validate, WorkerPool } from '../../src/platform/index.js';
+import { type HuntReport, hunt, replay, run, validate, WorkerPool } from '../../src/platform/index.js';
 import { huntReport } from '../../src/report/hunt.js';
 import { plainPainter, reporters } from '../../src/report/index.js';
 import { temporaryDirectory } from '../cli/binary.js';
@@ -83,6 +83,15 @@ describe('hunt', () => {
     const report = await hunt(writeLock(temporaryDirectory(), 'undecidable'), { seeds: 8, pool });
     expect(report.text).toContain('8 seeds are undecided. First seed 1, one-holder: out of steps');
     expect(verdictsOf(report)).toEqual(everywhere('inconclusive'));
+  });
+
+  it('saves the first undecided seed, so that it can be replayed', async () => {
+    const outputDir = temporaryDirectory();
+    const options = { seeds: 4, writeArtifacts: true, outputDir, pool };
+    const { diagnostics } = await hunt(writeLock(temporaryDirectory(), 'undecidable'), options);
+    const [, file] = /splitbrain replay (\S+)/.exec(diagnostics.map(({ message }) => message).join('\n'))!;
+    const { result } = await replay(file!, { pool });
+    expect(result).toMatchObject({ verdict: 'inconclusive', hash: JSON.parse(readFileSync(file!, 'utf8')).hash });
   });
 });
 

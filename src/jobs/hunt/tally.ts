@@ -37,12 +37,13 @@ export class HuntTally {
   private readonly counts = { run: 0, passed: 0, failed: 0, inconclusive: 0, vacuous: 0 };
   readonly failures: Failure[] = [];
   readonly marks = new Set<string>();
+  /** The first run in which a checker reached no verdict, although clients were served. */
+  firstUndecided: RunResult | null = null;
   private readonly scenario: Scenario;
   private readonly document: Document;
   private readonly examined: ExaminedTotals;
   private readonly findings = new Findings();
   private warnings: readonly string[] = [];
-  private firstUndecided: RunResult | null = null;
   private firstVacuous: RunResult | null = null;
   private slow: { seeds: number; readonly first: RunResult } | null = null;
   private readonly totals = { virtualTimeUs: 0, invoked: 0, succeeded: 0 };

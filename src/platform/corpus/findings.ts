@@ -97,12 +97,11 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
 async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
   const { seed, run } = failure;
   const { corpus, strict, signal } = plan;
-  const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
-  const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
-  const subject = subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
+  const { subject, document } = generatedFor(seed, plan);
+  const { scenario } = subject;
   const output = corpus?.accepts(subject) ? corpus.pathOf(`${scenario.name}.yaml`) : undefined;
   // The artifact is saved first, so that the failure is not lost if this process is killed while shrinking.
-  const artifact = run !== null ? await saveArtifact(subject, run, plan) : null;
+  const artifact = run !== null ? await saveArtifact(run, plan) : null;
   const options = {
     timeBudget: Number.isFinite(budgetMs) ? budgetMs : undefined,
     output,
@@ -131,8 +130,17 @@ async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): 
   return { ...failure, message, text, cutOffAfter, isShrunk: shrunk !== null, signature: signatureOf(text), artifact };
 }
 
-async function saveArtifact({ scenario, source }: Subject, run: RunResult, plan: FindingsPlan): Promise<string | null> {
+function generatedFor(seed: number, plan: FindingsPlan): { readonly subject: Subject; readonly document: Document } {
+  const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
+  const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
+  const subject = subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
+  return { subject, document };
+}
+
+/** Saves a run with its generated scenario. Returns the artifact's path, or null if nothing was written. */
+export async function saveArtifact(run: RunResult, plan: FindingsPlan): Promise<string | null> {
   if (plan.outputDir === null) return null;
+  const { scenario, source } = generatedFor(run.seed, plan).subject;
   const path = artifactPath(plan.outputDir, `${scenario.name}-${run.seed}`);
   const artifact = { ...artifactOf(scenario, source, run, plan.strict), drawnBy: plan.command };
   return writeArtifact(path, artifact).then(

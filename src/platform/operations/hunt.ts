@@ -14,7 +14,7 @@ import { quoted } from '../../report/reproduce.js';
 import { commandVerdict, scenarioVerdict } from '../../runner/verdict.js';
 import { isProtocolFile } from '../../scenario/registry.js';
 import { Corpus } from '../corpus/corpus.js';
-import { findingsOf, worthShrinking } from '../corpus/findings.js';
+import { type FindingsPlan, findingsOf, saveArtifact, worthShrinking } from '../corpus/findings.js';
 import { readPosition, START, savePosition } from '../corpus/hunt-state.js';
 import { regressionLine } from '../corpus/keep.js';
 import { describeRerun, NOTHING_RERUN, type RerunPlan } from '../corpus/rerun.js';
@@ -145,7 +145,7 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
       const { seeds } = tally;
       const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length };
       if (chosen.length > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
-      const findings = await findingsOf(chosen, {
+      const saving: FindingsPlan = {
         ...plan,
         subject,
         settings,
@@ -161,12 +161,18 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
         untilMs,
         signal: signal?.aborted ? undefined : signal,
         onWarning,
-      });
+      };
+      const findings = await findingsOf(chosen, saving);
+      const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
       const tried = seeds.run + lost.length;
       const marks = [...before.marks, ...tally.marks];
       const position = { next: before.next + tried - (tried % SEEDS_PER_SCENARIO), marks };
       const isSaved = corpus === null || (await attempt(savePosition(corpus, key, position), options));
-      const diagnostics = [...reported, ...tally.diagnostics];
+      const diagnostics = [...reported, ...tally.diagnostics].map((each) =>
+        each.code === 'undecided' && undecided !== null
+          ? { ...each, message: `${each.message}. To see that seed: splitbrain replay ${quoted(undecided)}` }
+          : each,
+      );
       const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
       const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }, ...kept.results]);
       const result: HuntResult = {
