@@ -274,6 +274,18 @@ it("makes a program's clients send an operation again only if the scenario's own
   expect(resendingWith({ count: 2, retry: { attempts: 3 } })).toBe(80);
 });
 
+it('gives clients time for their final reads', () => {
+  const program = defineAsync({ name: 'store', about: 'A store.', main: './store.js', workloads: ['g-set'] });
+  const fixed = { scenario: 'test', protocol: { use: 'store' } };
+  const base = new BaseScenario(fixed, 'test.yaml', { ...registry, protocols: [program] });
+  const generator = new ScenarioGenerator(base, { name: 'test', profile: profileOf(RAFT) });
+  const roundTrips = firstSeeds(200).map((seed) => {
+    const { clients, network } = generator.of(seed).scenario;
+    return clients.timeoutUs / (2 * network.latency.mean);
+  });
+  expect(Math.min(...roundTrips)).toBeGreaterThanOrEqual(2);
+});
+
 describe('`after: anytime`', () => {
   const stalls = (outage: string) => {
     const { scenario } = baseOf({

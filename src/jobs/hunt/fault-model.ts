@@ -53,6 +53,15 @@ export function isHardToCheck(base: BaseScenario, { clients: { workload, retry }
 }
 
 /**
+ * Whether the generated timeout is shorter than two mean round trips, in a workload that is checked by its last reads.
+ * Those reads might all time out, and the seed would be inconclusive.
+ */
+export function missesFinalReads(base: BaseScenario, { clients, network }: Scenario): boolean {
+  const isGenerated = !base.sets('clients', 'timeout') && !base.sets('network', 'latency');
+  return isGenerated && clients.workload?.endsWith !== undefined && clients.timeoutUs < 4 * network.latency.mean;
+}
+
+/**
  * Whether generated clients send an operation again, although the scenario's own clients never do. A program that
  * serves such clients has not promised to recognise a retry.
  */

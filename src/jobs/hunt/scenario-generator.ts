@@ -9,6 +9,7 @@ import { type Draft, extendedFor, withEnding, withLongSettle, withoutProgress, w
 import {
   checksTooMuch,
   isHardToCheck,
+  missesFinalReads,
   promisesEnough,
   resendsUnasked,
   validated,
@@ -130,7 +131,8 @@ export class ScenarioGenerator {
       // The released sequence of scenarios includes settings that have no effect, so rejecting them would change it.
       const scenario = validated(base, document, ['unused-setting', 'zero-fault']);
       if (scenario === null || !promisesEnough(base, scenario, draws) || checksTooMuch(base, scenario)) continue;
-      if (profile !== null && (isHardToCheck(base, scenario) || resendsUnasked(base, scenario))) continue;
+      if (profile !== null && [isHardToCheck, missesFinalReads, resendsUnasked].some((is) => is(base, scenario)))
+        continue;
       const draft = { document, scenario };
       if (scenario.clients.untilUs != null) return this.screened('one-off', withoutProgress(draft, base), null);
       const needsSettling = !hostOf(protocol).isDeclared || scenario.clients.workload?.endsWith !== undefined;
