@@ -1,5 +1,4 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
-import module from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure } from 'esbuild';
@@ -8,7 +7,9 @@ import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { entryModule } from '../files/package-root.js';
 import { problemsOfDefinition } from './custom-definition.js';
 import { userCode } from './load-settings.js';
-import { enableTypeScript, loadsTypeScript } from './typescript.js';
+import { HOOKS_NEED_THREAD } from './module-hooks.js';
+import { importWithHooks, REVISION_MARK } from './protocol-hooks.js';
+import { enableTypeScript } from './typescript.js';
 
 /** An error in a user's protocol file. The caller adds the position in the scenario that names the file. */
 export class CustomProtocolError extends Error {
@@ -46,13 +47,10 @@ export async function importUserFile(path: string, file: string): Promise<{ read
   if (/\.[cm]?tsx?$/.test(file)) await enableTypeScript(dirname(file));
   userCode.beforeLoad?.(path);
   await prepareReload(file);
-  const query = userCode.revision === 0 ? '' : `${revisionMark}${userCode.revision}`;
+  const query = userCode.revision === 0 ? '' : `${REVISION_MARK}${userCode.revision}`;
   const url = pathToFileURL(file).href + query;
   try {
-    const standalone = await importStandalone(file, query);
-    if (standalone !== null) return standalone;
-    hookModules();
-    return await import(url + protocolMark);
+    return (await importStandalone(file, query)) ?? (await importWithHooks(url));
   } catch (error) {
     const place = placeOf(error, file, url);
     const located = error instanceof SyntaxError && place === null ? await syntaxErrorIn(file, path) : null;
@@ -83,7 +81,7 @@ const standaloneUrls = new Map<string, string | null>();
  * splitbrain is used as a library, because the caller may import the same file itself.
  */
 async function importStandalone(file: string, query: string): Promise<{ readonly default?: unknown } | null> {
-  if ('registerHooks' in module || userCode.beforeLoad === null) return null;
+  if (!HOOKS_NEED_THREAD || userCode.beforeLoad === null) return null;
   const key = file + query;
   if (!standaloneUrls.has(key)) {
     const { standaloneUrl } = await import('./standalone-module.js');
@@ -114,79 +112,6 @@ function listProblems(problems: readonly string[]): string {
   if (problems.length === 1) return `${problems[0]}`;
   return `${problems.length} problems: ${problems.map((problem, index) => `(${index + 1}) ${problem}`).join('; ')}`;
 }
-
-/**
- * The prefix of the URL query that makes Node reload a module. The resolve hook adds the same query to the module's
- * imports.
- */
-const revisionMark = '?splitbrain-revision=';
-
-/** A suffix that is appended to the URL of a protocol file, so that the module hook recognises the file. */
-const protocolMark = '?splitbrain-protocol';
-
-/** Module hooks stay registered until the process exits, so one hook serves all protocol files. */
-let hooked = false;
-
-/**
- * Resolves `splitbrain` to this installation wherever the protocol file is, because a second copy of the classes would
- * fail `instanceof` checks. Also loads the protocol file as an ES module, regardless of the nearest package.json.
- */
-function hookModules(): void {
-  if (hooked) return;
-  hooked = true;
-  const url = entryModule('index.js').href;
-  const { registerHooks } = module as typeof module & { registerHooks?: (hooks: { resolve: ResolveHook }) => void };
-  if (registerHooks === undefined) {
-    module.register(`data:text/javascript,${encodeURIComponent(asynchronousHook(url))}`);
-    return;
-  }
-  registerHooks({
-    resolve(specifier, context, next) {
-      if (specifier === 'splitbrain') return { url, format: 'module', shortCircuit: true };
-      if (!specifier.endsWith(protocolMark))
-        return withRevision(next(specifier, context), context.parentURL, revisionMark);
-      const found = next(specifier.slice(0, -protocolMark.length), context);
-      return { ...found, format: formatOf(found.url) ?? found.format };
-    },
-  });
-}
-
-/**
- * Adds the importer's revision to the URL of a local file. This function must be self-contained, because its source is
- * also sent to the hooks thread.
- */
-function withRevision(found: Resolved, parent: string | undefined, mark: string): Resolved {
-  const at = parent?.indexOf(mark) ?? -1;
-  const isLocal = found.url.startsWith('file:') && !found.url.includes('/node_modules/') && !found.url.includes('?');
-  return at >= 0 && isLocal ? { ...found, url: found.url + parent!.slice(at) } : found;
-}
-
-/** The same hook for Node before 22.15, where hooks run in a separate thread and are passed as source text. */
-function asynchronousHook(url: string): string {
-  return `const mark = ${JSON.stringify(protocolMark)};
-    const withRevision = ${withRevision};
-    export async function resolve(specifier, context, next) {
-      if (specifier === 'splitbrain') return { url: ${JSON.stringify(url)}, format: 'module', shortCircuit: true };
-      if (!specifier.endsWith(mark))
-        return withRevision(await next(specifier, context), context.parentURL, ${JSON.stringify(revisionMark)});
-      const found = await next(specifier.slice(0, -mark.length), context);
-      return /\\.[jt]s(\\?|$)/.test(found.url) ? { ...found, format: 'module' } : found;
-    }`;
-}
-
-/** The module format of a protocol file, or undefined if its extension already determines it. */
-function formatOf(url: string): string | undefined {
-  if (/\.js(\?|$)/.test(url)) return 'module';
-  return /\.ts(\?|$)/.test(url) && loadsTypeScript() ? 'module-typescript' : undefined;
-}
-
-interface Resolved {
-  readonly url: string;
-  readonly format?: string | null | undefined;
-  readonly shortCircuit?: boolean;
-}
-type Next = (specifier: string, context: unknown) => Resolved;
-type ResolveHook = (specifier: string, context: { readonly parentURL?: string }, next: Next) => Resolved;
 
 /** Describes the error that loading the module threw. */
 function describeFailure(error: unknown, path: string, place: string | null): string {

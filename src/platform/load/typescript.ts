@@ -1,16 +1,22 @@
-import { existsSync, readFileSync } from 'node:fs';
+import type * as Files from 'node:fs';
+import { readFileSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
-import { packageRoot } from '../files/package-root.js';
+import { HOOKS_NEED_THREAD, type Next, registerHooks } from './module-hooks.js';
 
 // TypeScript is compiled with esbuild on every version of Node, because Node's own type stripping rejects enums and
 // parameter properties. As a result, the same files load on every version.
 
 /** Whether Node strips types itself (22.18 or later). Our Node type declarations predate this feature. */
-export function loadsTypeScript(): boolean {
+function loadsTypeScript(): boolean {
   return Boolean((process.features as { readonly typescript?: unknown }).typescript);
+}
+
+/** Whether hooks can leave a TypeScript file to Node. */
+export function stripsTypes(): boolean {
+  return loadsTypeScript() && !HOOKS_NEED_THREAD;
 }
 
 let isEnabled = false;
@@ -27,22 +33,11 @@ export async function enableTypeScript(directory: string): Promise<void> {
   isEnabled = true;
   // Stack traces must give the lines of the user's file.
   process.setSourceMapsEnabled(true);
-  const manifest = join(packageRoot(), 'package.json');
-  const { registerHooks } = module as typeof module & { registerHooks?: (hooks: object) => void };
-  if (registerHooks !== undefined) {
-    registerHooks(createHooks({ existsSync, readFileSync }, module.createRequire(manifest), loadsTypeScript()));
-    return;
-  }
-  const hooks = `const fs = await import('node:fs'), module = await import('node:module');
-    export const { resolve, load } = (${createHooks})(fs, module.createRequire(${JSON.stringify(manifest)}), false);`;
-  module.register(`data:text/javascript,${encodeURIComponent(hooks)}`);
+  registerHooks(createHooks, stripsTypes());
 }
 
-type Files = { readonly existsSync: typeof existsSync; readonly readFileSync: typeof readFileSync };
-type Next<Result> = (name: string, context: object) => Result;
-
-/** This function must be self-contained, because before Node 22.15 its source is sent to the hooks thread. */
-function createHooks(files: Files, loadPackage: (name: string) => unknown, hasNativeSupport: boolean) {
+function createHooks(hasNativeSupport: boolean, loadPackage: NodeJS.Require): object {
+  const files: typeof Files = loadPackage('node:fs');
   const typeScript = /^file:(?!.*\/node_modules\/)[^?]*\.m?ts(\?|$)/;
   return {
     /** A TypeScript file may be imported by the name of its compiled JavaScript, or without an extension. */
