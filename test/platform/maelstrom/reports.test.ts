@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { explainMissedBound, whatWasMissed } from '../../../src/jobs/explain/missed-bound.js';
+import { problemWithInterpreterLine } from '../../../src/platform/files/script-header.js';
 import { selectScenarios } from '../../../src/platform/load/select.js';
 import { logLines } from '../../../src/platform/maelstrom/log.js';
 import { withScenarioFile } from '../../../src/platform/maelstrom/scenario-file.js';
@@ -93,6 +94,18 @@ describe.skipIf(process.platform === 'win32')('an error in the generated scenari
     ['a.wasm', 0o644, '--bin PATH '],
   ])('names --bin and the path as it was typed: %s', async (name, mode, expected) => {
     expect(await errorOf('-w echo', name, 'text', mode)).toMatch(expected);
+  });
+
+  it.each([
+    ['#!/usr/bin/env python3\r\n', '--bin PATH has Windows line endings'],
+    ['\uFEFF#!/usr/bin/env python3\n', '--bin PATH has a byte order mark'],
+  ])('refuses a script that starts with %j', async (script, expected) => {
+    expect(await errorOf('-w echo', 'c.py', script, 0o755)).toContain(expected);
+  });
+
+  it('accepts a carriage return that the interpreter may ignore', () => {
+    for (const header of ['#!/usr/bin/perl -w\r\n', '#!/usr/bin/env -S node\r\n', '#!/bin/sh\necho\r\n'])
+      expect(problemWithInterpreterLine('a', header)).toBeNull();
   });
 
   it.each(['--node-count 100000', '--concurrency 100000000', '--time-limit 999999999', '--max-txn-length 999999999'])(

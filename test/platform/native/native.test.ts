@@ -148,10 +148,12 @@ describe.runIf(isSupported)('a native program', () => {
   });
 
   it.each([
-    [['./script'], 0o644, 'it is not executable. Run chmod +x ./script'],
-    [['no-such-program'], 0o755, 'there is no no-such-program next to the scenario or in PATH'],
-  ])('is checked before any seed runs: %j', async (run, mode, message) => {
-    const file = scenario(run, { files: { script: '#!/bin/sh\n' } });
+    [['./script'], '#!/bin/sh\n', 0o644, 'it is not executable. Run chmod +x ./script'],
+    [['./script'], '#!/bin/sh\r\n', 0o755, './script has Windows line endings'],
+    [['./script'], '\uFEFF#!/bin/sh\n', 0o755, './script has a byte order mark'],
+    [['no-such-program'], '', 0o755, 'there is no no-such-program next to the scenario or in PATH'],
+  ])('is checked before any seed runs: %j with %j', async (run, script, mode, message) => {
+    const file = scenario(run, { files: { script } });
     chmodSync(join(dirname(file), 'script'), mode);
     const { stdout, stderr } = await splitbrain(['validate', file]);
     expect(`${stdout}${stderr}`.replace(/\s+/g, ' ')).toContain(message);

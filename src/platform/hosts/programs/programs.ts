@@ -1,4 +1,4 @@
-import { accessSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import type { Launch } from '../../../hosts/programs/child.js';
 import { programs } from '../../../hosts/programs/index.js';
@@ -6,6 +6,7 @@ import { ProgramError } from '../../../hosts/shared/errors.js';
 import { wasmPrograms } from '../../../hosts/wasm/index.js';
 import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Programs } from '../../../scenario/registry.js';
+import { headerOf, problemWithInterpreterLine } from '../../files/script-header.js';
 import { registerBinaries } from '../wasm/binaries.js';
 import { type LoadedModule, loadModule, runsAsWebAssembly } from '../wasm/modules.js';
 import { Servers } from '../wasm/servers.js';
@@ -86,21 +87,13 @@ function problemWithFile(file: string, path: string, isInScenario: boolean): str
   if (statSync(path).isDirectory()) return `${file} is a directory, but not a Go package: it has no .go files`;
   try {
     accessSync(path, constants.X_OK);
-    return isNamelessScript(path)
-      ? `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3${alternative}`
-      : null;
+    const header = headerOf(path);
+    // A text file without `#!` would be run as a shell script.
+    const isNameless = !header.includes('\0') && !header.startsWith('#!');
+    const nameless = `${file} has no interpreter line: start it with a line such as #!/usr/bin/env python3${alternative}`;
+    return problemWithInterpreterLine(file, header) ?? (isNameless ? nameless : null);
   } catch {
     if (file.endsWith('.go')) return `${file} is a Go source file: name the directory of its package, ${dirname(file)}`;
     return `${file} is not executable: run chmod +x ${file}${alternative}`;
   }
-}
-
-/** Detects a text file without `#!`, which would be run as a shell script. */
-function isNamelessScript(path: string): boolean {
-  const file = openSync(path, 'r');
-  const beginning = Buffer.alloc(512);
-  const length = readSync(file, beginning);
-  closeSync(file);
-  const isText = !beginning.subarray(0, length).includes(0);
-  return isText && !beginning.toString('latin1').startsWith('#!');
 }
