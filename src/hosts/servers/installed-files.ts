@@ -3,10 +3,26 @@ import { baseImage, type DirectoryImage, fileImage, type Image, withImage } from
 import { addressOf, hostsFile } from '../../os/net/names.js';
 import type { Host } from '../../sim/node.js';
 import type { ServerProgram } from './guest.js';
-import { expand, type ServerOptions } from './options.js';
+import { expand, type FileContent, type ServerOptions } from './options.js';
 import type { Resources } from './resources.js';
 
 const encoder = new TextEncoder();
+const bytesOf = (text: string): string => textOf(encoder.encode(text));
+
+/** Returns the contents of a file on a node, with one character per byte. They are empty for a directory. */
+export function installedBytes(content: FileContent, host: Host, resources: Resources): string {
+  if (typeof content === 'string') return expand(bytesOf(content), host);
+  const bytes = resources.file(content.from) ?? '';
+  return content.isInput ? withoutByteOrderMark(bytes) : expand(bytes, host);
+}
+
+/** Converts text with a byte order mark to plain UTF-8. Other files are unchanged, because they may be binary. */
+function withoutByteOrderMark(bytes: string): string {
+  if (bytes.startsWith('\xef\xbb\xbf')) return bytes.slice(3);
+  const encoding = { '\xff\xfe': 'utf-16le', '\xfe\xff': 'utf-16be' }[bytes.slice(0, 2)];
+  if (encoding === undefined) return bytes;
+  return bytesOf(new TextDecoder(encoding).decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))));
+}
 
 /** Returns the lines of /etc/hosts that let the name of a role stand for its first node. */
 function roleLines(names: readonly string[]): string {
@@ -20,12 +36,10 @@ export function rootImage(
   resources: Resources,
   program: ServerProgram,
 ): DirectoryImage {
-  const bytesOf = (text: string) => textOf(encoder.encode(text));
   const names = host.nodes.map((node) => host.nodeName!(node));
-  const imageOf = (content: ServerOptions['files'][string]) =>
-    typeof content === 'string'
-      ? fileImage(expand(bytesOf(content), host))
-      : (resources.directory(content.from) ?? fileImage(expand(resources.file(content.from), host)));
+  const imageOf = (content: FileContent) =>
+    (typeof content === 'string' ? null : resources.directory(content.from)) ??
+    fileImage(installedBytes(content, host, resources));
   const files: Record<string, Image> = {
     ...(program.image && { '/': program.image }),
     '/etc/hosts': fileImage(hostsFile(names) + (program.resolvesRoles ? roleLines(names) : '')),

@@ -14,14 +14,20 @@ export type GoTarget = 'wasm' | 'native';
 export const READY = 'ready';
 
 /** The fields of `protocol` in a scenario with `speaks: sockets`, after those of a node's role have been applied. */
+/**
+ * Text, or a file next to the scenario. The input of a system, such as an SQL file, was not written for splitbrain, so
+ * `{name}` in it is no placeholder.
+ */
+export type FileContent = string | { readonly from: string; readonly isInput?: true };
+
 export interface ServerOptions {
   readonly run: Command | Readonly<Record<string, Command>>;
   /** The command that creates a node's initial files, for all servers or by role. */
   readonly prepare?: ServerOptions['run'];
   readonly driver: string | null;
   readonly env: Readonly<Record<string, string>>;
-  /** The contents of each file by its absolute path, as text or as a file next to the scenario. */
-  readonly files: Readonly<Record<string, string | { readonly from: string }>>;
+  /** The contents of each file by its absolute path. */
+  readonly files: Readonly<Record<string, FileContent>>;
   readonly logs: readonly LogPattern[];
   readonly exitCodes: readonly number[];
   readonly fileSystem: Durability;

@@ -7,7 +7,7 @@ import { ProgramError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { createDriver, type Driver } from './driver.js';
 import type { ServerProgram } from './guest.js';
-import { rootImage } from './installed-files.js';
+import { installedBytes, rootImage } from './installed-files.js';
 import { type Command, commandFor, expand, type ServerOptions } from './options.js';
 import { type Preparation, prepare } from './preparation.js';
 import type { Resources } from './resources.js';
@@ -66,13 +66,12 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     if (command === undefined) return rootImage(host, options, resources, server);
     const resolved = this.resolve(command, 'prepare');
     const contents = Object.values(options.files);
-    const texts = contents.map((each) => (typeof each === 'string' ? each : (resources.file(each.from) ?? '')));
     const settings = JSON.stringify([
       resolved.variables,
       options.cpus,
       options.fileSystem,
       options.files,
-      texts.map((text) => expand(text, host)),
+      contents.map((content) => installedBytes(content, host, resources)),
       host.nodes.map((node) => host.nodeName!(node)),
     ]);
     const sources = contents.flatMap((each) => (typeof each === 'string' ? [] : each.from));

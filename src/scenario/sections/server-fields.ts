@@ -113,6 +113,9 @@ function readVariables(tree: Tree | null, problems: Problems): ServerOptions['en
   );
 }
 
+/** The key with which a system names one of its inputs in `files`, in place of `from`. */
+export const INPUT_KEY = 'input of a system';
+
 function readFiles(tree: Tree | null, support: ServerSupport, problems: Problems): ServerOptions['files'] {
   const files: Record<string, ServerOptions['files'][string]> = {};
   const example = '{ /etc/server.conf: { from: ./server.conf } }';
@@ -124,10 +127,13 @@ function readFiles(tree: Tree | null, support: ServerSupport, problems: Problems
       others.some((other) => other.startsWith(`${path}/`) || path.startsWith(`${other}/`))
     )
       problems.error(keySpan, `'${key}' cannot be the path of a file`, { expected: 'a path such as /etc/server.conf' });
-    const from = value.kind === 'map' && value.entries.length === 1 ? textOf(valueAt(value, 'from')) : null;
+    const named = (field: string) =>
+      value.kind === 'map' && value.entries.length === 1 ? textOf(valueAt(value, field)) : null;
+    const input = named(INPUT_KEY);
+    const from = input ?? named('from');
     const problem = from === null ? null : support.problemWithFile(from);
     if (problem !== null) problems.error(value.span, problem);
-    else if (from !== null) files[path] = { from };
+    else if (from !== null) files[path] = input === null ? { from } : { from, isInput: true };
     else if (value.kind === 'scalar' && value.value !== null) files[path] = value.text;
     else
       problems.error(value.span, `${described(value)} is not the content of a file`, {

@@ -5,7 +5,7 @@ import { SCENARIO_FIELDS } from '../fields/table.js';
 import { findWorkload, isProtocolFile } from '../registry.js';
 import type { ProtocolChoice, Reading } from '../sections/cast.js';
 import { readNodes } from '../sections/nodes.js';
-import { NODE_FIELDS } from '../sections/server-fields.js';
+import { INPUT_KEY, NODE_FIELDS } from '../sections/server-fields.js';
 import { SERVER_FIELDS } from '../sections/servers.js';
 import { flattened } from '../text/config-files.js';
 import { merged } from '../text/extends.js';
@@ -227,7 +227,7 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
       const from = entryOf(map, field);
       return from === null
         ? entryFrom(path, '', span)
-        : { ...from, key: path, value: mapOf([{ ...from, key: 'from' }], from.value.span) };
+        : { ...from, key: path, value: mapOf([{ ...from, key: INPUT_KEY }], from.value.span) };
     });
     tree = withAdded(tree, { key: 'files', keySpan: span, value: mapOf(supplied, span) });
     // The user's fields win. Beside a system that is alone, they are the common fields, which a role would override.

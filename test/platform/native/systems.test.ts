@@ -198,6 +198,19 @@ defaults: { clients: { count: 1, workload: g-set, mix: { add: 1 }, rate: 4/s }, 
     expect(code).toBe(3);
   });
 
+  it.each([
+    ['UTF-8', (text: string) => Buffer.from(text)],
+    ['UTF-8 with a byte order mark', (text: string) => Buffer.from(`\uFEFF${text}`)],
+    ['UTF-16', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ])('passes an input in %s to the node as plain UTF-8, without replacing placeholders', (_, encode) => {
+    const file = scenario('protocol: { system: ./, init: ./init.sql }', {
+      'system.yaml': `${system.replace('echo primary', 'echo primary [$(cat /init)]')}\ninputs: { init: { path: /init, about: SQL. } }`,
+      'driver.ts': driver,
+      'init.sql': encode("select größe #> '{name}'"),
+    });
+    expect(start('replay', file, '--seed', '1').text).toContain("primary [select größe #> '{name}']");
+  });
+
   it('refuses a misspelt setting', () => {
     expect(start('validate', own('aks: one'))).toMatchObject({ code: 2, text: expect.stringContaining("mean 'acks'") });
   });
