@@ -168,3 +168,8 @@ describe('a configuration file', () => {
     fc.assert(parses, { seed: 1, numRuns: 300 });
   });
 });
+
+it("reads a flag in etcd's environment file in the letter cases that etcd accepts", () => {
+  const values = parseConfig('etcd.env', 'ETCD_PRE_VOTE=True\nETCD_UNSAFE_NO_FSYNC=FALSE\n');
+  expect([...values.values()]).toEqual([true, false]);
+});

@@ -26,8 +26,17 @@ describe.each(FORMATS)('a configuration file in the format %s', (format) => {
 it.each([
   ['words', '# appendfsync no\r\nappendfsync no\r\nAppendFsync "always"\r\n', 'appendfsync', 'always'],
   ['quoted', "fsync = on\nfsync='off'  # faster\n", 'fsync', 'off'],
+  ['quoted', "fsync'off'\n", 'fsync', 'off'],
+  ['properties', 'tickTime=\\\r\n  5\\\r\n  00\\', 'tickTime', '500'],
+  ['properties', '! C:\\\ndataDir=C:\\\\\ntickTime=500\n', 'tickTime', '500'],
   ['properties', 'tickTime : 500\n', 'tickTime', '500'],
   ['yaml', 'base: &base { ttl: 20 }\nbootstrap: { dcs: { <<: *base } }\n', 'bootstrap.dcs.ttl', 20],
 ] as const)('reads the value that applies in the format %s', (format, text, key, value) => {
   expect(configText(format, text).get(key)).toBe(value);
+});
+
+it('removes all lines of a continued property', () => {
+  const text = configText('properties', 'server.1=a:2888:\\\n  3888\ntickTime=500\n');
+  text.remove('server.*');
+  expect(text.toString()).toBe('tickTime=500\n');
 });

@@ -113,6 +113,6 @@ function parseHcl(path: string, text: string): ReadonlyMap<string, Value> {
 
 function scalarOf(token: string): Value {
   const text = token.replace(/^(["'])(.*)\1$/, '$2');
-  if (/^(true|false)$/.test(text)) return text === 'true';
+  if (/^(true|false)$/i.test(text)) return text.toLowerCase() === 'true';
   return /^\d{1,15}$/.test(text) ? Number(text) : text;
 }

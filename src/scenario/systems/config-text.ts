@@ -24,6 +24,8 @@ function sourceOf(pattern: string, wildcard: string): string {
 interface Syntax {
   readonly flags: '' | 'i';
   readonly separator: string;
+  /** Whether a backslash at the end of a line continues the setting on the next line. */
+  readonly hasContinuations?: true;
   read(value: string): string;
   write(key: string, value: string): string;
 }
@@ -40,17 +42,31 @@ const SYNTAXES: Readonly<Record<Exclude<ConfigDefinition['format'], 'yaml'>, Syn
   properties: {
     flags: '',
     separator: '\\s*[=:]\\s*|\\s+',
+    hasContinuations: true,
     read: (value) => value,
     write: (key, value) => `${key}=${value}`,
   },
   /** `key = 'value' # comment`, as in postgresql.conf. */
   quoted: {
     flags: 'i',
-    separator: '\\s*=\\s*|\\s+',
+    separator: "\\s*=\\s*|\\s+|(?=')",
     read: (value) => /^'((?:[^']|'')*)'/.exec(value)?.[1]?.replaceAll("''", "'") ?? value.replace(/\s*#.*/, ''),
     write: (key, value) => `${key} = '${value.replaceAll("'", "''")}'`,
   },
 };
+
+/** Joins continued lines as java.util.Properties does. A comment does not continue, and neither does an escaped backslash. */
+function joined(lines: readonly string[]): readonly string[] {
+  const whole: string[] = [];
+  let start: string | null = null;
+  for (const line of [...lines, '']) {
+    if (start === null && /^\s*[#!]/.test(line)) continue;
+    const text: string = start === null ? line : start + line.trimStart();
+    start = /(?<!\\)(\\\\)*\\$/.test(line) ? text.slice(0, -1) : null;
+    if (start === null) whole.push(text);
+  }
+  return whole;
+}
 
 /** If a key occurs several times, the last line wins. A key may have several words. */
 class LineText implements ConfigText {
@@ -59,7 +75,8 @@ class LineText implements ConfigText {
 
   constructor(syntax: Syntax, text: string) {
     this.syntax = syntax;
-    this.lines = text.split(/\r?\n/).filter((line) => !/^\s*(#|$)/.test(line));
+    const lines = text.split(/\r?\n/);
+    this.lines = (syntax.hasContinuations ? joined(lines) : lines).filter((line) => !/^\s*(#|$)/.test(line));
   }
 
   private matcher(pattern: string): RegExp {
