@@ -7,7 +7,8 @@ import { survives } from '../one-off-scenario.js';
 import type { Profile } from '../profile.js';
 import * as strategies from './index.js';
 
-/** Null stands for a scenario with one-off faults. */
+const TURNS_PER_ROUND = 4;
+/** Each row is one round. Null stands for a scenario with one-off faults. */
 const ROTATION = [
   [strategies.unsyncedWrites, null, strategies.handover, strategies.rivals],
   [strategies.lateMessages, null, strategies.neededReplica, strategies.staleVotes],
@@ -81,15 +82,15 @@ export function rotated(
     leadership: clients && profile.hasLeader,
     operator: protocol.cooperates.some((verb) => protocol.survives.includes(verb)),
   };
-  const planned = ROTATION[turn] ?? insteadOfOneOff(turn, protocol);
+  const planned = ROTATION[turn] ?? insteadOfOneOff(Math.floor(turn / TURNS_PER_ROUND), protocol);
   const isSupported = planned?.needs === undefined || supports[planned.needs];
   const strategy = isSupported ? planned : draws.pick(clients ? SUBSTITUTES : SUBSTITUTES_WITHOUT_CLIENTS);
   return strategy?.disturbsNetwork && !survives(protocol, 'network') ? strategies.cascade : strategy;
 }
 
-function insteadOfOneOff(turn: number, protocol: ProtocolDefinition): strategies.Strategy | null {
-  if (hostOf(protocol).runsExecutables) return FOR_PROGRAMS[Math.floor(turn / 4)] ?? null;
+function insteadOfOneOff(round: number, protocol: ProtocolDefinition): strategies.Strategy | null {
+  if (hostOf(protocol).runsExecutables) return FOR_PROGRAMS[round] ?? null;
   // For Byzantine protocols, half of the one-off scenarios are replaced by lossy ones, because honest nodes outvote a
   // lie unless some of their messages are lost.
-  return isAsynchronousByzantine(protocol) && turn % 8 < 4 ? strategies.lossy : null;
+  return isAsynchronousByzantine(protocol) && round % 2 === 0 ? strategies.lossy : null;
 }
