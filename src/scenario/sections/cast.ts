@@ -1,9 +1,8 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { Microseconds } from '../../sim/message.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import { namesFrom } from '../answers.js';
 import type { Registry } from '../registry.js';
-import type { SystemInUse } from '../systems/support.js';
+import type { Scenario } from '../scenario.js';
 import type { Problems } from '../text/problem.js';
 
 /** The context that all section parsers share. */
@@ -12,23 +11,11 @@ export interface Reading {
   readonly problems: Problems;
 }
 
-export interface ProtocolChoice {
-  readonly protocol: ProtocolDefinition;
-  /** The parsed option values, by name. */
-  readonly options: Readonly<Record<string, unknown>>;
-  /** The name of the preset that supplied the options, if any. */
-  readonly preset?: string;
-  /** The options in which a fixed role differs from `options`. */
-  readonly roleOptions?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
-  /** The roles that must be ready before the run begins, where `node` stands for servers without a role. */
-  readonly startsFirst?: Readonly<Record<string, string>>;
-  /** The real products that the scenario runs, if any. */
-  readonly systems?: readonly SystemInUse[];
-  /** The programs of those products, with their versions. */
-  readonly software?: readonly string[];
-  /** How long those products may need to recover from a fault. */
-  readonly recoveryUs?: Microseconds;
-}
+/** The fields of a scenario that its section `protocol` determines. */
+export type ProtocolChoice = Pick<
+  Scenario,
+  'protocol' | 'options' | 'preset' | 'roleOptions' | 'startsFirst' | 'systems' | 'software' | 'recoveryUs'
+>;
 
 export interface ServerPlan {
   readonly name: string;
