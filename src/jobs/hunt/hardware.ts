@@ -1,8 +1,18 @@
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Document } from '../../scenario/index.js';
 import type { Draws } from '../../sim/random/draws.js';
 import { decidesOnce, randomClocks, randomPercentage, survives } from './one-off-scenario.js';
+import type { Profile } from './profile.js';
 import type { Timing } from './timing.js';
+
+/** The syncs of one restart take at most this many timeouts, so that the server recovers before the run ends. */
+const RESTART_TIMEOUTS = 10;
+
+/** Limits the time of a sync, in timeouts. PostgreSQL, for example, syncs a thousand files after a crash. */
+function tolerable(sync: number, protocol: ProtocolDefinition, { restartSyncs }: Profile): number {
+  return hostOf(protocol).runsExecutables ? Math.min(sync, RESTART_TIMEOUTS / restartSyncs) : sync;
+}
 
 export interface Hardware {
   /** The sections `network`, `disk` and `clocks`. */
@@ -12,7 +22,7 @@ export interface Hardware {
 }
 
 /** Chooses latencies in proportion to the protocol's timeout. Higher latencies make more protocol steps overlap. */
-export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDefinition): Hardware {
+export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDefinition, profile: Profile): Hardware {
   const isUnreliable = survives(protocol, 'network');
   // Prefer a slow network for a protocol that makes only one decision. On a fast network, the protocol would decide
   // before most faults begin.
@@ -24,11 +34,12 @@ export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDef
     [[time.range(0.004, 0.3), 0.15], isUnreliable ? 1.5 : 0],
     [[{ lognormal: { median: time.exactly(0.02), p99: time.exactly(1.2) } }, 0.06], isUnreliable ? 1 : 0],
   ]);
-  const longestSync = draws.weighted([
+  const drawnSync = draws.weighted([
     [0.004, 3],
     [0.04, 3],
     [0.12, 2],
   ]);
+  const longestSync = tolerable(drawnSync, protocol, profile);
   const network = {
     latency,
     ...(isUnreliable && draws.chance(prefersSlow ? 0.8 : 0.25) && { loss: randomPercentage(draws) }),
@@ -43,9 +54,12 @@ export function randomHardware(draws: Draws, time: Timing, protocol: ProtocolDef
 }
 
 /** Syncs that usually outlast a round trip, and that end at different times on different nodes. */
-export function slowDisks(draws: Draws, time: Timing): Hardware {
-  const longestSync = draws.logBetween(0.1, 0.3);
-  const sections = { network: { latency: time.range(0.004, 0.02) }, disk: { sync: time.range(0.01, longestSync) } };
+export function slowDisks(draws: Draws, time: Timing, protocol: ProtocolDefinition, profile: Profile): Hardware {
+  const longestSync = tolerable(draws.logBetween(0.1, 0.3), protocol, profile);
+  const sections = {
+    network: { latency: time.range(0.004, 0.02) },
+    disk: { sync: time.range(Math.min(0.01, longestSync / 8), longestSync) },
+  };
   return { sections, delay: 0.05 + 2 * longestSync };
 }
 

@@ -96,6 +96,9 @@ class Probe {
   private delivered: string | null = null;
   private deciding: string | null = null;
   private readonly firedTimers = new Set<string>();
+  /** The server that the latest fault has restarted, and its syncs since then. */
+  private restarted: { readonly node: NodeId; syncs: number } | null = null;
+  private restartSyncs = 0;
 
   constructor(scenario: Scenario) {
     this.scenario = scenario;
@@ -125,6 +128,7 @@ class Probe {
       timeoutUs,
       startupUs,
       responseUs: median(this.responsesUs),
+      restartSyncs: this.restartSyncs,
       hasLeader: this.hasLeader,
       messages: occurrences(this.messages),
       votes: this.observedVotes(),
@@ -160,7 +164,7 @@ class Probe {
       const outageUs = responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs;
       reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
       if (!recovers) return { reactionUs, recovers };
-      this.inject(() => simulation.restart(target));
+      this.restart(target);
       yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
     }
     return { reactionUs, recovers: true };
@@ -175,7 +179,7 @@ class Probe {
     let reactionUs = 0;
     for (let crashes = 0; crashes < MOST_CRASHES; crashes += 1) {
       this.inject(() => simulation.crash(simulation.servers[0]!));
-      this.inject(() => simulation.restart(simulation.servers[0]!));
+      this.restart(simulation.servers[0]!);
       const isOver = () => (this.hasClients ? this.allClientsProgress : this.reactions.leaderUs !== undefined);
       if (!(yield* this.waitUntil(isOver))) break;
       const { leaderUs = 0, responseUs = 0 } = this.reactions;
@@ -246,7 +250,13 @@ class Probe {
     this.reactions = {};
     this.completed.clear();
     this.recent = [];
+    this.restarted = null;
     this.isRunning &&= this.run.intervene(this.sinceUs, fault);
+  }
+
+  private restart(node: NodeId): void {
+    this.inject(() => this.simulation.restart(node));
+    this.restarted = { node, syncs: 0 };
   }
 
   private *wait(durationUs: Microseconds): Interruptible<void> {
@@ -320,6 +330,9 @@ class Probe {
       // An external program stores all its keys in one map. Keys that contain a number are too specific for a trigger.
       onMap: (node, name, key) =>
         onWrite(node, hostOf(this.scenario.protocol).runsExecutables && !/\d/.test(String(key)) ? String(key) : name),
+      onDurable: (node) => {
+        if (node === this.restarted?.node) this.restartSyncs = Math.max(this.restartSyncs, ++this.restarted.syncs);
+      },
       onTimeout: (node, timer) => {
         if (isServer(node)) this.firedTimers.add(timer);
       },

@@ -9,6 +9,8 @@ export interface Profile {
   readonly startupUs: Microseconds;
   /** The median response time without faults. */
   readonly responseUs: Microseconds;
+  /** The most syncs that a server made while it recovered from a crash. */
+  readonly restartSyncs: number;
   /** Whether any server reported the leader role. */
   readonly hasLeader: boolean;
   /** The types of the messages between servers. */
@@ -40,6 +42,7 @@ export const DEFAULT_PROFILE: Profile = {
   timeoutUs: 250_000,
   startupUs: 250_000,
   responseUs: 20_000,
+  restartSyncs: 0,
   hasLeader: false,
   messages: { frequent: [], rare: [] },
   votes: [],

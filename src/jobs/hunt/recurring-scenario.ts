@@ -45,10 +45,10 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const forUs = base.fixedRun.forUs ?? time.us(Math.max(from + length, lastFixedUs / profile.timeoutUs + 2));
   const isReliable = checksLiveness || (strategy.prefersFastHardware === true && draws.chance(0.75));
   const hardware = strategy.hasSlowDisks
-    ? slowDisks(draws, time)
+    ? slowDisks(draws, time, protocol, profile)
     : isReliable
       ? reliableHardware(draws)
-      : randomHardware(draws, time, protocol);
+      : randomHardware(draws, time, protocol, profile);
   const response = profile.responseUs / profile.timeoutUs + hardware.delay;
   const clients =
     protocol.workloads.length === 0 ? null : draws.weighted(strategy.clients)({ draws, time, base, response });

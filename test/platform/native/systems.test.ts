@@ -144,6 +144,12 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
   }
 });
 
+it.runIf(isSupported && has('postgresql'))('hunt leaves PostgreSQL time to sync its files after a crash', async () => {
+  const report = await library.hunt(scenario('protocol: { system: postgres }'), { pool, seeds: 1 });
+  expect(report.evidence!.faults.crash).toBeGreaterThan(0);
+  expect(report.verdict).toBe('pass');
+});
+
 describe.runIf(isSupported)('the gallery', () => {
   const failures = [
     ['redis/empty-primary', 'redis-server', 'in-memory', 'persistent'],
