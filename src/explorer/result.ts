@@ -40,6 +40,8 @@ export interface Coverage {
   readonly fallback: string | null;
   /** How many sampled paths were replayed on fresh nodes. */
   readonly replayed: number;
+  /** The number of steps that random walks took, if they were requested. */
+  readonly walked?: number;
   /** True if clients sent requests but no operation completed in any run. */
   readonly isUnanswered: boolean;
 }

@@ -5,7 +5,7 @@ import { exploredScenario, requestedScenario, scheduledScenario } from './explor
 import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
 import type { Schedule } from './replay/schedule.js';
 import { shortened } from './replay/shorten.js';
-import type { FoundRun } from './result.js';
+import type { Coverage, FoundRun } from './result.js';
 import { PartitionWalk } from './search/partition-walk.js';
 import { RandomWalk } from './search/random-walk.js';
 
@@ -32,6 +32,15 @@ export interface Sampling {
   readonly steps: number;
 }
 
+/** What the walks have done so far. The walks update it, so that it is valid even if they are interrupted. */
+export class WalkTally {
+  steps = 0;
+  /** The number of violations that a replay did not reproduce. */
+  unconfirmed = 0;
+  /** True if such violations ended some walks before they had taken their steps. */
+  hasGivenUp = false;
+}
+
 /**
  * Takes random walks, and returns a short schedule that fails. Returns null if no walk found one, which does not prove
  * that the protocol is correct.
@@ -42,25 +51,33 @@ export function* sampleSchedules(
   written: Scenario,
   { walk: kind, seed, steps }: Sampling,
   fails: (schedule: Schedule) => boolean,
+  tally: WalkTally = new WalkTally(),
 ): Interruptible<Schedule | null> {
   const { Walk, adapt } = walks[kind];
   const scenario = adapt(written);
   let nextTurn = 0;
-  for (let count = 0, taken = 0, unconfirmed = 0; taken < steps && unconfirmed < MOST_UNCONFIRMED; count += 1) {
+  for (let count = 0, taken = 0, unconfirmed = 0; taken < steps; count += 1) {
+    if (unconfirmed >= MOST_UNCONFIRMED) {
+      tally.hasGivenUp = true;
+      break;
+    }
     if (taken >= nextTurn) {
       nextTurn = taken + STEPS_A_TURN;
       yield 'events';
     }
     const walkOf = (isRecorded: boolean) => new Walk(scenario, randomStream(seed, `walk ${count}`), isRecorded);
     const walk = walkOf(false);
-    if (walk.fails()) {
+    const hasFailed = walk.fails();
+    taken += SETUP_STEPS + walk.run.length;
+    tally.steps += walk.run.length;
+    if (hasFailed) {
       const recorded = walkOf(true);
       recorded.fails();
       const schedule = [recorded.run.schedule(true), recorded.run.schedule(false)].find(fails);
       if (schedule !== undefined) return [yield* shortened(written, schedule)].find(fails) ?? schedule;
       unconfirmed += 1;
+      tally.unconfirmed += 1;
     }
-    taken += SETUP_STEPS + walk.run.length;
   }
   return null;
 }
@@ -77,15 +94,32 @@ export function failureOf(scenario: Scenario, schedule: Schedule): PlayedRun | n
 }
 
 /** Divides the steps between the kinds of walk, and returns the first violation that the kernel reproduces. */
-export function* findByWalks(scenario: Scenario, steps: number): Interruptible<FoundRun | null> {
+export function* findByWalks(scenario: Scenario, steps: number, tally: WalkTally): Interruptible<FoundRun | null> {
   const kinds = Object.keys(walks) as Sampling['walk'][];
   const fails = (schedule: Schedule) => failureOf(scenario, schedule) !== null;
   for (const walk of kinds) {
-    const schedule = yield* sampleSchedules(scenario, { walk, seed: 'explore', steps: steps / kinds.length }, fails);
+    const schedule = yield* sampleSchedules(
+      scenario,
+      { walk, seed: 'explore', steps: steps / kinds.length },
+      fails,
+      tally,
+    );
     if (schedule === null) continue;
     const played = failureOf(scenario, schedule)!;
     const { property, message } = played.result.violations[0]!;
     return { finding: { property, message, path: [] }, schedule, played, deviations: null };
   }
   return null;
+}
+
+/** Adds the walks to the coverage of a search. Walks that gave up did not do what was asked, so they are a gap. */
+export function withWalks(coverage: Coverage, { steps, unconfirmed, hasGivenUp }: WalkTally): Coverage {
+  const walked = { ...coverage, walked: steps };
+  if (unconfirmed === 0) return walked;
+  const violations = `${unconfirmed} ${unconfirmed === 1 ? 'violation' : 'violations'} that a replay did not reproduce`;
+  const cause = 'A node or a property may depend on a module variable or on Math.random()';
+  if (!hasGivenUp)
+    return { ...walked, warnings: [...(coverage.warnings ?? []), `the random walks saw ${violations}. ${cause}`] };
+  const gap = `the rest of the random walks, which stopped after ${violations}. ${cause}`;
+  return { ...walked, unchecked: [...coverage.unchecked, gap] };
 }

@@ -2,7 +2,7 @@ import { type Coverage, Exploration, type FoundRun, type Question } from '../exp
 import { scheduledScenario } from '../explorer/explored-scenario.js';
 import { playSchedule, ScheduleMismatch } from '../explorer/replay/play.js';
 import type { Schedule } from '../explorer/replay/schedule.js';
-import { findByWalks } from '../explorer/sampling.js';
+import { findByWalks, WalkTally, withWalks } from '../explorer/sampling.js';
 import { Unexplorable } from '../explorer/unexplorable.js';
 import { UsageError } from '../options/usage-error.js';
 import type { SeedRun } from '../runner/run.js';
@@ -36,16 +36,18 @@ export const exploreJob = (watchModuleState: ModuleStateWatcher): Job<Question, 
   function* ({ scenario }, question, control) {
     try {
       const exploration = new Exploration(scenario, question, watchModuleState(scenario));
+      const tally = new WalkTally();
+      const withTally = (coverage: Coverage) => (question.walks === undefined ? coverage : withWalks(coverage, tally));
       const state = () => ({
         plan: exploration.plan,
-        coverage: exploration.coverage,
+        coverage: withTally(exploration.coverage),
         depth: exploration.standing.depth,
       });
       let reported = exploration.standing;
       yield state();
       const walked: { found?: FoundRun | null } = {};
       const walkAndSearch = function* () {
-        walked.found = yield* findByWalks({ ...scenario, explore: exploration.plan }, question.walks ?? 0);
+        walked.found = yield* findByWalks({ ...scenario, explore: exploration.plan }, question.walks ?? 0, tally);
         if (walked.found === null) yield* exploration.run();
       };
       for (const turn of walkAndSearch()) {
@@ -60,7 +62,7 @@ export const exploreJob = (watchModuleState: ModuleStateWatcher): Job<Question, 
       const { coverage, unconfirmed, ...searched } = exploration.result();
       const found = walked.found ?? searched.found;
       const plain = found && { ...found, played: withPlainStates(found.played) };
-      return { ...state(), coverage, found: plain, unconfirmed, stop: control.stop };
+      return { ...state(), coverage: withTally(coverage), found: plain, unconfirmed, stop: control.stop };
     } catch (error) {
       if (!(error instanceof Unexplorable)) throw error;
       throw new UsageError(`${error.message.charAt(0).toUpperCase()}${error.message.slice(1)}.`, `${error.advice}.`);

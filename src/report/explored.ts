@@ -143,11 +143,7 @@ export function playedReport(
 }
 
 /** Describes the size of the search and its budgets. */
-function scope(
-  { scenario, plan, coverage, found, question }: Explored,
-  painter: Painter,
-  columns: number,
-): readonly string[] {
+function scope({ scenario, plan, coverage, found }: Explored, painter: Painter, columns: number): readonly string[] {
   const named = Object.entries(plan.timers).filter(([, count]) => count > 0);
   const others = Object.keys(scenario.protocol.timers).filter((name) => !Object.hasOwn(plan.timers, name));
   const allowed = [
@@ -173,7 +169,7 @@ function scope(
     pieces.length === 0 ? [] : hang(painter.dim(label.padEnd(10)), flow(pieces, ' · ', columns - 10));
   return [
     ...row('tried', [
-      ...(question.walks === undefined ? [] : [`up to ${withCommas(question.walks)} steps of random walks`]),
+      ...(coverage.walked === undefined ? [] : [`${withCommas(coverage.walked)} steps of random walks`]),
       `${withCommas(coverage.states)} states`,
       ...(coverage.replayed === 0 || coverage.fallback !== null || found !== null
         ? []

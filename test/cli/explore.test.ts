@@ -40,7 +40,10 @@ describe('splitbrain explore', () => {
   it('finds with --walks a bug that lies beyond the search, and the schedule replays', () => {
     const explore = (...flags: string[]) => run('explore', 'raft.yaml', '--steps', '1', ...flags);
     expect(explore('--bug', 'grants-any-log').code).toBe(0);
-    expect(explore('--walks', '10000').code).toBe(0);
+    expect(explore('--walks', '10000')).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^tried +\d{1,2},\d{3} steps of random walks/m),
+    });
     expect(explore('--bug', 'grants-any-log', '--walks', '60000')).toMatchObject({
       code: 1,
       stdout: expect.stringMatching(/FAIL {2}after \d+ steps of a random walk/),

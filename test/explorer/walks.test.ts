@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { Exploration } from '../../src/explorer/exploration.js';
+import { sampleSchedules, WalkTally, withWalks } from '../../src/explorer/sampling.js';
+import { explorationVerdict } from '../../src/runner/verdict.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { randomWalk } from './random-walk.js';
@@ -21,4 +24,29 @@ it.each([
     expect(steps).toBe(60);
     expect(played).toEqual(explored);
   }
+});
+
+it('reports violations that do not replay, and is inconclusive if they end the walks early', () => {
+  const [correct, broken] = ['', 'bug: vote-not-persisted'].map(
+    (bug) => scenariosOf(`scenario: walk\nprotocol: raft\nnodes: 3\n${bug}`)[0]!,
+  );
+  const exploration = new Exploration(correct!, { by: 'steps', most: 1, goal: null });
+  Array.from(exploration.run());
+  const searched = exploration.result();
+  const after = (steps: number) => {
+    const tally = new WalkTally();
+    Array.from(sampleSchedules(broken!, { walk: 'reorder', seed: '', steps }, () => false, tally));
+    const coverage = withWalks(searched.coverage, tally);
+    return { ...coverage, verdict: explorationVerdict({ ...searched, coverage }) };
+  };
+  expect(after(300)).toMatchObject({
+    verdict: 'pass',
+    warnings: [expect.stringContaining('a replay did not reproduce')],
+  });
+  const stopped = after(1_000_000);
+  expect(stopped).toMatchObject({
+    verdict: 'inconclusive',
+    unchecked: [expect.stringContaining('after 20 violations')],
+  });
+  expect(stopped.walked).toBeLessThan(100_000);
 });
