@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../src/faults/registry.js';
+import { FILE_EVENTS } from '../../src/faults/trigger-watch.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -62,8 +63,7 @@ describe('the bundled fault scenarios', () => {
 
   it('cover every trigger and trigger option', () => {
     // These scenarios run Raft, which has no files.
-    const ofFiles = ['create', 'rename', 'truncate', 'remove'];
-    const events = Object.keys(TRIGGER_EVENTS).filter((event) => !ofFiles.includes(event));
+    const events = Object.keys(TRIGGER_EVENTS).filter((event) => !FILE_EVENTS.includes(event));
     expect(events.filter((event) => !triggers.some((trigger) => trigger.event === event))).toEqual([]);
     expect(triggers.some(({ nth }) => nth > 1)).toBe(true);
     expect(triggers.some(({ every }) => every)).toBe(true);

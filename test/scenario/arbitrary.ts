@@ -3,6 +3,7 @@ import type { FaultDefinition, Modifier, NamedParts } from '../../src/faults/def
 import type { FaultSubject } from '../../src/faults/fault.js';
 import { groupShapes } from '../../src/faults/groups.js';
 import { faults } from '../../src/faults/registry.js';
+import { FILE_EVENTS } from '../../src/faults/trigger-watch.js';
 import type { Field } from '../../src/options/fields.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { Leaf } from '../../src/scenario/fields/leaf.js';
@@ -178,7 +179,7 @@ function lasting(verb: Verb, words: readonly string[]): Text {
 function trigger(nodes: number): Text {
   // Raft has no files.
   const events = (Object.keys(TRIGGER_EVENTS) as (keyof typeof TRIGGER_EVENTS)[]).filter(
-    (event) => !['create', 'rename', 'truncate', 'remove'].includes(event),
+    (event) => !FILE_EVENTS.includes(event),
   );
   const who = fc.constantFrom('any', 'west', 'follower', 'leader', 'candidate', 'n1', `n${nodes}`);
   return fc.constantFrom(...events).chain((event) => {
