@@ -20,9 +20,17 @@ export interface Omission {
   readonly remedy?: string;
   /** If true, the default report would mislead, so the omission is reported even without a bound. */
   readonly isAlwaysReported?: true;
+  /** If true, the run did not observe the events to their end, so a bound that depends on them is inconclusive. */
+  readonly isUnobserved?: true;
   /** Returns the samples that the metrics would have if they included the events. */
   measure(run: MeasuredRun, context: MetricsContext, samples: Readonly<Record<string, readonly Sample[]>>): Values;
 }
+
+const OPEN_STALL = {
+  what: 'leaves out the rest of a stall that is in progress when the clients stop writing',
+  remedy: "Keep the clients writing until the end, or end the faults well before 'run.for'",
+  isUnobserved: true,
+} as const;
 
 export const omissions: readonly Omission[] = [
   {
@@ -63,16 +71,14 @@ export const omissions: readonly Omission[] = [
   },
   {
     name: 'open-stall',
-    metrics: ['longest-outage'],
-    what: 'leaves out the rest of a stall that is in progress when the clients stop',
-    coveredBy: 'recovery-time',
+    metrics: ['longest-outage', 'unavailability'],
+    ...OPEN_STALL,
     measure: (run) => (openStall(run) === undefined ? [] : [null]),
   },
   {
     name: 'open-stall-time',
     metrics: ['available-time'],
-    what: 'leaves out the rest of a stall that is in progress when the clients stop',
-    coveredBy: 'recovery-time',
+    ...OPEN_STALL,
     isAlwaysReported: true,
     measure: (run) => {
       const stall = openStall(run);
@@ -109,15 +115,28 @@ function withShortStalls({ service, outages: { periods }, episodes, endUs }: Mea
   return downUs - totalOf(periods) > service.rule.deadlineUs ? [1 - downUs / endUs] : [];
 }
 
-/** A stall during a disruptive fault that ends only because the clients stop, well before the end of the run. */
-function openStall({ service: { stalls, usefulAnswers, rule }, episodes, endUs }: MeasuredRun): Period | undefined {
+/** A stall that ends only because the clients stop, or turn to their final reads, well before the end of the run. */
+function openStall(run: MeasuredRun): Period | undefined {
+  const {
+    service: { stalls, usefulAnswers, operations, rule },
+    episodes,
+    endUs,
+    settleUs,
+  } = run;
+  const isDisrupted = ({ untilUs }: Period) =>
+    episodes.some((episode) => episode.disrupts && episode.startUs < untilUs && (episode.endUs ?? endUs) >= untilUs);
+  const endsEarly = ({ untilUs }: Period) => endUs - untilUs > rule.deadlineUs;
   const last = stalls.at(-1);
-  if (last === undefined || endUs - last.untilUs <= rule.deadlineUs) return undefined;
-  const isAnswered = (usefulAnswers.at(-1)?.endedUs ?? 0) >= last.untilUs;
-  const isDisrupted = episodes.some(
-    (episode) => episode.disrupts && episode.startUs < last.untilUs && (episode.endUs ?? endUs) >= last.untilUs,
-  );
-  return isDisrupted && !isAnswered ? last : undefined;
+  if (last === undefined) return undefined;
+  if ((usefulAnswers.at(-1)?.endedUs ?? 0) < last.untilUs && endsEarly(last) && isDisrupted(last)) return last;
+  // A replica may answer the final reads while writes would still fail.
+  const write = operations.findLast((each) => rule.isWrite(each));
+  if (write === undefined || write.invokedUs > settleUs || rule.isAnswer(write)) return undefined;
+  const writtenUs = usefulAnswers.findLast((each) => rule.isWrite(each))?.endedUs ?? 0;
+  const stall = stalls.findLast(({ fromUs, untilUs }) => fromUs <= write.invokedUs && write.invokedUs < untilUs);
+  if (stall === undefined || writtenUs >= write.invokedUs || stall.untilUs < settleUs - rule.deadlineUs)
+    return undefined;
+  return endsEarly(stall) && (isDisrupted(stall) || lengthOf(stall) > rule.deadlineUs) ? stall : undefined;
 }
 
 /** The length of the union of some periods. */

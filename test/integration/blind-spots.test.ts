@@ -56,12 +56,12 @@ clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at:
   ],
 };
 
-describe.each(omissions)('the omission $name', ({ name, what, coveredBy }) => {
+describe.each(omissions)('the omission $name', ({ name, what, coveredBy, isUnobserved }) => {
   it('is reported beside a bound that passes, unless the scenario measures the events', () => {
     const [scenario, bound] = cases[name]!;
     const { verdict, diagnostics } = swept(scenario, bound);
-    expect(verdict).toBe('pass');
-    const severity = name === 'outages-between-faults' ? 'note' : 'warning';
+    expect(verdict).toBe(isUnobserved ? 'inconclusive' : 'pass');
+    const severity = isUnobserved ? 'inconclusive' : name === 'outages-between-faults' ? 'note' : 'warning';
     expect(diagnostics).toContainEqual(expect.objectContaining({ severity, message: expect.stringContaining(what) }));
     if (coveredBy !== undefined)
       expect(JSON.stringify(swept(scenario, `${bound}, ${coveredBy}: {}`).diagnostics)).not.toContain(what);
@@ -74,6 +74,31 @@ it('an omitted event that is within the bound gets no warning', () => {
   expect(swept(oneStall, 'available-time: { atLeast: 99% }').warnings).toEqual([]);
 });
 
+describe('an outage that is in progress when clients turn to their final reads', () => {
+  // One replica can answer a read, but a write needs all three.
+  const text = (lasts: string) => `protocol: { use: quorum-replication, read: 1, write: 3, writeBack: false }\nnodes: 3
+clients: { count: 3, rate: 10/s, mix: { write: 1 }, finalReads: true, timeout: 100ms, retry: { attempts: 1 } }
+run: { for: 3s, settle: 8s }\nfaults: [{ at: 1s, crash: n1, for: ${lasts} }]`;
+
+  it.each(['recovery-time', 'unavailability', 'longest-outage'])('decides %s only by its observed part', (name) => {
+    const verdictOf = (lasts: string, atMost: string) => swept(text(lasts), `${name}: { atMost: ${atMost} }`).verdict;
+    expect([verdictOf('forever', '1s'), verdictOf('forever', '5s'), verdictOf('1500ms', '5s')]).toEqual([
+      'fail',
+      'inconclusive',
+      'pass',
+    ]);
+  });
+
+  it('gives the remedy, also after shards are merged', () => {
+    const bound = 'expect: { eventually: [], metrics: { recovery-time: { atMost: 5s } } }';
+    const directory = directoryWith({ 'a.yaml': `scenario: a\n${text('forever')}\n${bound}` });
+    splitbrain(['run', 'a.yaml', '--seeds', '2', '--shard', '1/1', '--reporter', 'json=1.json'], { directory });
+    const { code, stdout } = splitbrain(['merge', '1.json'], { directory });
+    expect(code).toBe(3);
+    expect(stdout.replace(/\s+/g, ' ')).toContain("Increase 'run.for'");
+  });
+});
+
 describe('detection-time.last', () => {
   const lastOf = (faults: string) => swept(`${slowObserver}\nfaults: [${faults}]`, '').metrics['detection-time.last']!;
 
@@ -84,6 +109,12 @@ describe('detection-time.last', () => {
 
   it('is censored if the node is back before an observer suspects it', () => {
     expect(lastOf('{ at: 1s, crash: n1, for: 1s }')).toMatchObject({ count: 3, censored: 3 });
+  });
+
+  it('exceeds every bound if no longer run could end it', () => {
+    const verdictOf = (fault: string) =>
+      swept(`${slowObserver}\nfaults: [{ crash: n1, ${fault} }]`, 'detection-time.last: { atMost: 9s }').verdict;
+    expect([verdictOf('at: 1s, for: 1s'), verdictOf('at: 5s..6s, for: forever')]).toEqual(['fail', 'inconclusive']);
   });
 
   it('does not wait for an observer that fails', () => {
@@ -127,10 +158,10 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
   }
 
   it.each([beat('10s'), beat('9999..10000ms'), patroni])(
-    'gets a warning, and the suggested range fails',
+    'is inconclusive, and the suggested range fails',
     async (text) => {
       const { verdict, remarks } = await outcomeOf(text);
-      expect({ verdict, remarks }).toMatchObject({ verdict: 'pass', remarks: [{ severity: 'warning' }] });
+      expect({ verdict, remarks }).toMatchObject({ verdict: 'inconclusive', remarks: [{ severity: 'inconclusive' }] });
       const [, range] = /'(at: [^']+)'/.exec(remarks[0]!.message)!;
       const varied = text.replace(/at: [^,]+/, range!).replace('1..3', '1..10');
       expect((await outcomeOf(varied)).verdict).toBe('fail');
@@ -156,7 +187,7 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
       expect(runSeed(scenario!, seed).result).toMatchObject({ hash, metrics });
   });
 
-  it('gets the same warning from merged shards', async () => {
+  it('gets the same result from merged shards', async () => {
     const directory = directoryWith({ 'a.yaml': beat('10s') });
     for (const part of [1, 2, 3])
       splitbrain(['run', 'a.yaml', '--shard', `${part}/3`, '--reporter', `json=${part}.json`], { directory });

@@ -41,8 +41,9 @@ describe('goodput recovery time', () => {
   });
 
   it('is censored if goodput never recovers', () => {
-    expect(measured([...answered(0, 5), ...answered(5, 20, 200_000)]).aftermath).toEqual([null]);
-    expect(measured([...answered(0, 14), ...answered(14, 20, 200_000)]).aftermath).toEqual([null]);
+    const censored = { value: null, fault: null, observedUs: 9_990_000 };
+    expect(measured([...answered(0, 5), ...answered(5, 20, 200_000)]).aftermath).toEqual([censored]);
+    expect(measured([...answered(0, 14), ...answered(14, 20, 200_000)]).aftermath).toEqual([censored]);
   });
 
   it('has no sample without a finished fault, or with too few operations before or after it', () => {

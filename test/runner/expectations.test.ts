@@ -204,10 +204,11 @@ describe('metrics', () => {
     expect(hits('leader').verdict).toBe('fail');
   });
 
-  it('that are censored by the end of the run exceed every upper bound', () => {
+  it('that are censored by the end of the run meet no upper bound, and fail one that they have exceeded', () => {
     const faults = 'faults: [{ at: 1s, crash: [n1, n2], for: forever }]\n';
     const result = raft('{ recovery-time.min: { atMost: 1h } }', { faults });
-    expect(result.verdict).toBe('fail');
+    expect(result.verdict).toBe('inconclusive');
+    expect(raft('{ recovery-time.min: { atMost: 500ms } }', { faults }).verdict).toBe('fail');
     expect(result.metrics['recovery-time']).toMatchObject({ count: 3, censored: 3 });
     expect(result.expectations[0]!.detail).toContain('not reached by the end of the run');
   });

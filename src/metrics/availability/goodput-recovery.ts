@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../sim/message.js';
-import { defineMetrics, type MeasuredRun, type Samples } from '../metric.js';
+import { defineMetrics, type MeasuredRun, observedFor, type Samples } from '../metric.js';
 
 /**
  * Service is healthy while its goodput is at least `share` of the baseline. Goodput is measured over the time that
@@ -58,7 +58,10 @@ function recoveryOf({ episodes, service }: MeasuredRun, answers: readonly Micros
   let healthyUs = overUs;
   for (let fromUs = overUs; ; fromUs = answers[next]!, next += 1) {
     const untilUs = next === -1 ? undefined : answers[next + enough - 1];
-    if (untilUs === undefined) return [askedUntilUs - fromUs > usualUs ? null : healthyUs - overUs];
+    if (untilUs === undefined) {
+      if (askedUntilUs - fromUs <= usualUs) return [healthyUs - overUs];
+      return [observedFor({ value: null, fault: null }, Math.floor(askedUntilUs - usualUs) - overUs)];
+    }
     if (untilUs - fromUs > usualUs) healthyUs = answers[next]!;
   }
 }

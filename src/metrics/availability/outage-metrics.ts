@@ -1,4 +1,4 @@
-import { defineMetrics, since } from '../metric.js';
+import { defineMetrics, observedFor, since } from '../metric.js';
 import { impactsOf } from './recovery.js';
 
 export const RECOVERY_TIME = 'recovery-time';
@@ -52,15 +52,21 @@ export const recovery = defineMetrics(
       const impacts = impactsOf(run);
       const recoveries = impacts
         .filter(({ recoveredUs }) => recoveredUs !== undefined)
-        .map(({ episode, recoveredUs, onsetUs }) => since(episode, recoveredUs, onsetUs));
+        .map(({ episode, recoveredUs, onsetUs, observed }) =>
+          observedFor(since(episode, recoveredUs, onsetUs), observed.recoveryUs),
+        );
       const ofLeader = new Set(episodes.filter(({ disablesLeader }) => disablesLeader).map(({ id }) => id));
       const ended = episodes.filter(({ disrupts, endUs }) => disrupts && endUs !== null);
       return {
         [RECOVERY_TIME]: recoveries,
         'recovery-time.leader': recoveries.filter(({ fault }) => ofLeader.has(fault!)),
         'recovery-time.other': recoveries.filter(({ fault }) => !ofLeader.has(fault!)),
-        unavailability: impacts.map(({ episode, stalledUs }) => ({ value: stalledUs, fault: episode.id })),
-        'redundancy-time': caughtUp ? ended.map((episode) => since(episode, caughtUp.get(episode.id))) : [],
+        unavailability: impacts.map(({ episode, stalledUs, observed }) =>
+          observedFor({ value: stalledUs, fault: episode.id }, observed.stallUs),
+        ),
+        'redundancy-time': caughtUp
+          ? ended.map((episode) => observedFor(since(episode, caughtUp.get(episode.id)), run.endUs - episode.startUs))
+          : [],
         'fault-tolerance': impacts.map(({ episode, isTolerated }) => ({ value: +isTolerated, fault: episode.id })),
       };
     },
@@ -88,7 +94,14 @@ export const outages = defineMetrics(
     },
   },
   () => ({
-    samples: ({ service, outages: { longest, longestByClient } }) =>
-      service.hasOperations ? { 'longest-outage': [longest], 'client-outage': longestByClient } : {},
+    samples: ({ service, outages: { longest, longestByClient, observed } }) => {
+      if (!service.hasOperations) return {};
+      return {
+        'longest-outage': [observedFor({ value: longest, fault: null }, observed.longest)],
+        'client-outage': longestByClient.map((value, index) =>
+          observedFor({ value, fault: null }, observed.longestByClient[index]!),
+        ),
+      };
+    },
   }),
 );

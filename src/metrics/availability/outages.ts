@@ -25,6 +25,8 @@ export class Outages {
   readonly longest: Microseconds | null;
   /** The longest wait of each client that sent a request; null if the run ended during a wait beyond the deadline. */
   readonly longestByClient: readonly (Microseconds | null)[];
+  /** The longest observed stall and waits, including those that were still in progress at the end. */
+  readonly observed: { readonly longest: Microseconds; readonly longestByClient: readonly Microseconds[] };
   /**
    * The longest outage and the longest wait of each client. A client's wait is included only if it still exceeds the
    * deadline after its longest overlap with an outage is subtracted.
@@ -57,7 +59,15 @@ export class Outages {
       return { client, fromUs: worst.fromUs, lengthUs: lengthOf(worst), goesOn };
     };
     const ofService = worstOf([...merged, ...stalls], null);
-    const ofClients = [...groupBy(waits, ({ client }) => client)].map(([client, own]) => worstOf(own, client));
+    const byClient = [...groupBy(waits, ({ client }) => client)];
+    const ofClients = byClient.map(([client, own]) => worstOf(own, client));
+    // An earlier period may have been longer than the one that is in progress.
+    const observedOf = ({ goesOn, lengthUs }: Outage, periods: readonly Period[]) =>
+      goesOn ? Math.max(lengthUs, lengthOf(longestOf(periods, startedUs))) : lengthUs;
+    this.observed = {
+      longest: observedOf(ofService, merged),
+      longestByClient: ofClients.map((each, index) => observedOf(each, byClient[index]![1])),
+    };
     const sampleOf = ({ goesOn, lengthUs }: Outage) => (goesOn ? null : lengthUs);
     this.longest = sampleOf(ofService);
     this.longestByClient = ofClients.map(sampleOf);

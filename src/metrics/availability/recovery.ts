@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../sim/message.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import type { MeasuredRun } from '../metric.js';
 import { lengthOf, longestOf, type Period } from './stalls.js';
@@ -9,6 +10,8 @@ export interface Impact extends Onset {
   readonly recoveredUs: Microseconds | null | undefined;
   /** The longest of the fault's outages, or the longest stall before the first answer if that is longer. */
   readonly stalledUs: Microseconds | null;
+  /** The observed parts of the recovery and of the stall, which are lower limits if the times above are null. */
+  readonly observed: { readonly recoveryUs: Microseconds; readonly stallUs: Microseconds };
   readonly isTolerated: boolean;
 }
 
@@ -35,8 +38,10 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
     const stalledUs = Math.max(lengthOf(longestOf(own, onsetUs)), firstStallUs);
     const downUs = own.reduce((sum, period) => sum + period.untilUs - Math.max(period.fromUs, onsetUs), 0);
     const isUnfinished = own.at(-1)?.resumedUs === null;
+    const downUntilUs = Math.max(own.at(-1)?.untilUs ?? onsetUs, answer[0] ?? lastWaitAfter(hitUs, service));
     return {
       ...fault,
+      observed: { recoveryUs: downUntilUs - onsetUs, stallUs: stalledUs },
       recoveredUs: ends.length === 0 ? undefined : ends.includes(null) ? null : Math.max(...(ends as number[])),
       stalledUs: isUnfinished ? null : stalledUs,
       isTolerated: !unsafe && !isUnfinished && Math.max(stalledUs, downUs) <= boundUs,
@@ -84,16 +89,24 @@ function latestOf(faults: readonly Onset[]): readonly Onset[] {
   return faults.filter(({ onsetUs }) => onsetUs === latestUs);
 }
 
-/**
- * Returns the first answer to an operation invoked after a fault, or nothing if there is no such operation. A read can
- * be answered from a lease or a local copy while the service is down, so a write is required if there is one in time.
- */
+/** Returns the first answer that shows a recovery from a fault, or nothing if no operation follows the fault. */
 function firstAnswerAfter(hitUs: Microseconds, service: MeasuredRun['service']): readonly (Microseconds | null)[] {
-  const { operations, usefulAnswers, rule } = service;
   if (service.askedUntil < hitUs) return [];
+  return [service.usefulAnswers.find(showsRecovery(hitUs, service))?.endedUs ?? null];
+}
+
+/** The end of the last operation that could have shown a recovery. Nothing is known about the time after it. */
+function lastWaitAfter(hitUs: Microseconds, service: MeasuredRun['service']): Microseconds {
+  const probes = service.operations.filter(showsRecovery(hitUs, service));
+  return probes.reduce((lastUs, { endedUs }) => Math.max(lastUs, endedUs ?? service.endUs), hitUs);
+}
+
+/**
+ * Selects the operations whose answer shows a recovery. A read can be answered from a lease or a local copy while the
+ * service is down, so a write is required if there is one in time.
+ */
+function showsRecovery(hitUs: Microseconds, { operations, rule }: MeasuredRun['service']) {
   const write = operations.find((each) => each.invokedUs >= hitUs && rule.isWrite(each));
   const needsWrite = write !== undefined && write.invokedUs - hitUs <= rule.deadlineUs;
-  return [
-    usefulAnswers.find((each) => each.invokedUs >= hitUs && (!needsWrite || rule.isWrite(each)))?.endedUs ?? null,
-  ];
+  return (each: ClientOperation): boolean => each.invokedUs >= hitUs && (!needsWrite || rule.isWrite(each));
 }

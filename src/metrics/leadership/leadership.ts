@@ -7,6 +7,7 @@ import {
   type MeasuredRun,
   type Meter,
   type MetricsContext,
+  observedFor,
   type Sample,
   since,
 } from '../metric.js';
@@ -68,15 +69,18 @@ class LeadershipMeter implements Meter {
     this.protocol = context.protocol;
   }
 
-  samples({ episodes }: MeasuredRun) {
+  samples({ episodes, endUs }: MeasuredRun) {
     const { leadership, protocol, watch } = this;
     const lost = watch !== null && hasFailovers(protocol) ? lostTerms(episodes, leadership, watch) : [];
-    const detections = episodes.flatMap((episode) => detectionOf(episode, lost, leadership) ?? []);
+    const detections = episodes.flatMap((episode) => {
+      const sample = detectionOf(episode, lost, leadership);
+      return sample === null ? [] : [observedFor(sample, endUs - episode.hitUs)];
+    });
     return {
       // A failure detector is measured on every server, not only on a leader.
-      'detection-time': protocol.isDetector ? this.detections(episodes) : detections,
+      'detection-time': protocol.isDetector ? this.detections(episodes, endUs) : detections,
       'failover-time': failoversAmong(lost, leadership).map((episode) =>
-        since(episode, successorOf(episode, leadership)?.timeUs, episode.hitUs),
+        observedFor(since(episode, successorOf(episode, leadership)?.timeUs, episode.hitUs), endUs - episode.hitUs),
       ),
       // A program that never reports a leader may still change it.
       'leader-changes':
@@ -85,15 +89,26 @@ class LeadershipMeter implements Meter {
     };
   }
 
-  private detections(episodes: readonly MeasuredEpisode[]): readonly Sample[] {
+  private detections(episodes: readonly MeasuredEpisode[], endUs: Microseconds): readonly Sample[] {
     return episodes.flatMap((episode) =>
       episode.disabled.map(({ node, suspected }) => {
         const detectedUs = suspected ? episode.startUs : this.leadership.firstSuspicionOf(node, episode.startUs);
         // A suspicion that starts after the node has recovered does not count as detecting the fault.
-        return since(episode, detectedUs !== null && detectedUs < backAt(node, episode, episodes) ? detectedUs : null);
+        return detectionBefore(backAt(node, episode, episodes), detectedUs, episode, endUs);
       }),
     );
   }
+}
+
+/** A detector's sample. If the node came back undetected, no longer run would detect it, so it exceeds every bound. */
+export function detectionBefore(
+  backUs: Microseconds,
+  detectedUs: Microseconds | null,
+  episode: MeasuredEpisode,
+  endUs: Microseconds,
+): Sample {
+  const sample = since(episode, detectedUs !== null && detectedUs < backUs ? detectedUs : null);
+  return backUs > endUs ? observedFor(sample, endUs - episode.startUs) : sample;
 }
 
 function detectionOf(episode: MeasuredEpisode, lost: readonly MeasuredEpisode[], log: LeadershipLog): Sample | null {

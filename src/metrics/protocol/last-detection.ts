@@ -2,9 +2,9 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
-import { backAt } from '../leadership/leadership.js';
+import { backAt, detectionBefore } from '../leadership/leadership.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
-import { defineMetrics, type MeasuredRun, type Meter, since } from '../metric.js';
+import { defineMetrics, type MeasuredRun, type Meter } from '../metric.js';
 
 export const LAST_DETECTION = 'detection-time.last';
 
@@ -57,7 +57,7 @@ class LastDetection implements Listener, Meter {
     if (latest !== undefined) latest.untilUs = Math.min(latest.untilUs, this.world.now());
   }
 
-  samples({ episodes }: MeasuredRun) {
+  samples({ episodes, endUs }: MeasuredRun) {
     const samples = episodes.flatMap((episode) =>
       episode.disabled.flatMap(({ node }) => {
         const backUs = backAt(node, episode, episodes);
@@ -66,8 +66,7 @@ class LastDetection implements Listener, Meter {
           const isDisabled = wasDisabled(observer, episode.startUs, Math.min(timeUs, backUs), episodes);
           return isDisabled || this.world.hasLied(observer) ? [] : [timeUs];
         });
-        const lastUs = Math.max(...times);
-        return times.length === 0 ? [] : [since(episode, lastUs < backUs ? lastUs : null)];
+        return times.length === 0 ? [] : [detectionBefore(backUs, Math.max(...times), episode, endUs)];
       }),
     );
     return { [LAST_DETECTION]: samples };

@@ -58,9 +58,18 @@ const violation = object(
 );
 
 const sample = v.pipe(
-  v.object({ value: v.nullish(finite), valueMs: v.nullish(time), fault: v.nullable(count) }),
+  v.object({
+    value: v.nullish(finite),
+    valueMs: v.nullish(time),
+    observedMs: v.optional(time),
+    fault: v.nullable(count),
+  }),
   v.check(({ value, valueMs }) => value !== undefined || valueMs !== undefined, 'a sample with a value'),
-  v.transform(({ value, valueMs, fault }) => ({ value: valueMs ?? value ?? null, fault })),
+  v.transform(({ value, valueMs, observedMs, fault }) => ({
+    value: valueMs ?? value ?? null,
+    fault,
+    ...(observedMs !== undefined && { observedUs: observedMs }),
+  })),
 );
 
 const outage = object(

@@ -188,10 +188,24 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
   const { isMet, tooHigh, tooLow, value } = judged(expectation, samples, statistics.unit);
   const detail = measured(value, statistics);
   if (isMet) return { ...common, verdict: 'pass', detail, firstSeed: null };
+  const observed = judged(expectation, evidence.samples.lowerLimitsOf(metric), statistics.unit);
+  if (!tooLow && !observed.tooHigh) {
+    const verdict = seedsArePartial && (stat ?? 'max') !== 'max' ? 'not-judged' : 'inconclusive';
+    const firstSeed = evidence.firstOutside(index);
+    const why = `as in seed ${firstSeed}, but the observed part meets the bound. ${howToObserveLonger(all.scenario)}`;
+    return { ...common, verdict, detail: `${detail}, ${why}`, firstSeed };
+  }
   // If the bound applies to the worst sample, running more seeds cannot reverse a failure.
   const decides = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
   const isOpen = seedsArePartial && !(decides && evidence.samples.hasSettledOn(metric));
   return { ...common, verdict: isOpen ? 'not-judged' : 'fail', detail, firstSeed: evidence.firstOutside(index) };
+}
+
+/** Clients that stop, or only read, in the settle phase cannot observe a recovery in it. */
+function howToObserveLonger({ clients: { untilUs, finaleUs } }: Scenario): string {
+  return untilUs == null && finaleUs == null
+    ? "Increase 'run.settle'"
+    : "Increase 'run.for', or end the faults earlier";
 }
 
 /** Compares samples, of which there must be at least one, with a bound. `value` is the figure to report. */

@@ -59,9 +59,9 @@ interface Facts {
 export function blindSpotsOf(facts: Facts): readonly Diagnostic[] {
   const omitted = omissionsFor(facts.scenario.expect.metrics).flatMap((omission) => leftOut(omission, facts));
   const inStep = shiftedMetrics(facts.scenario).flatMap((name) => inStepWithTimer(name, facts));
-  const warnings = inStep.filter(({ severity }) => severity === 'warning');
+  const broken = inStep.filter(({ severity }) => severity !== 'note');
   // All metrics depend on the same fault times, so one note is enough.
-  return [...omitted, ...(warnings.length > 0 ? warnings : inStep.slice(0, 1))];
+  return [...omitted, ...(broken.length > 0 ? broken : inStep.slice(0, 1))];
 }
 
 function leftOut(omission: Omission, facts: Facts): readonly Diagnostic[] {
@@ -79,7 +79,8 @@ function leftOut(omission: Omission, facts: Facts): readonly Diagnostic[] {
     `${bound === undefined ? metric.name : `${bound.name} meets its bound only because it`} ${what} ` +
     `(in ${seedCount(extra.seeds)}). The worst value would be ${inWords(value, metric)}, in seed ${seed}. ` +
     (remedy ?? `To measure this, add ${coveredBy} to expect.metrics`);
-  return [{ code: 'scenario', severity: severityOf(bound, facts), message, line: lineOf(bound) }];
+  const severity = severityOf(bound, facts, omission.isUnobserved ? 'inconclusive' : 'warning');
+  return [{ code: 'scenario', severity, message, line: lineOf(bound) }];
 }
 
 function inStepWithTimer(name: string, facts: Facts): readonly Diagnostic[] {
@@ -97,7 +98,7 @@ function inStepWithTimer(name: string, facts: Facts): readonly Diagnostic[] {
   ).length;
   // One rerun is enough to refute a bound on every sample.
   const bound = boundsBrokenBy(extra.counts, name, facts).find(
-    ({ stat }) => worse >= ([null, 'min', 'max'].includes(stat) ? 1 : Math.min(2, extra.seeds)),
+    (each) => worse >= (isOnEverySample(each) ? 1 : Math.min(2, extra.seeds)),
   );
   // Without a bound, the excess must be large compared with both the value and its variation between seeds.
   const isLarge = worse >= MANY_RERUNS && excessOf(value) > Math.max(highest - lowest, highest / 10);
@@ -110,7 +111,14 @@ function inStepWithTimer(name: string, facts: Facts): readonly Diagnostic[] {
     `${fault.path}, which may be in step with a timer. The samples are ${rangeOf(lowest, highest, metric)}, but ` +
     `${rangeOf(extra.lowest.value, extra.highest.value, metric)} in ${seedCount(extra.seeds)} with the faults shifted. ` +
     `The worst is seed ${seed}, ${byUs / 1000} ms later. Use a range such as 'at: ${timeRange(startOf(fault)!.min, spanUs)}'`;
-  return [{ code: 'scenario', severity: severityOf(bound, facts), message, line: lineOf(bound) }];
+  // The seeds themselves meet the bound, so no seed could reproduce a failure.
+  const isRefuted = bound !== undefined && (isOnEverySample(bound) || worse >= MANY_RERUNS);
+  const severity = severityOf(bound, facts, isRefuted ? 'inconclusive' : 'warning');
+  return [{ code: 'scenario', severity, message, line: lineOf(bound) }];
+}
+
+function isOnEverySample({ stat }: MetricExpectation): boolean {
+  return stat === null || stat === 'min' || stat === 'max';
 }
 
 /** If this many reruns are worse than every seed, chance is an unlikely explanation. */
@@ -127,10 +135,14 @@ function boundsBrokenBy(other: SampleCounts, name: string, { scenario, evidence 
 }
 
 /** A scenario that bounds a metric on both sides demonstrates a particular case on purpose. */
-function severityOf(bound: MetricExpectation | undefined, { scenario }: Facts): Diagnostic['severity'] {
+function severityOf(
+  bound: MetricExpectation | undefined,
+  { scenario }: Facts,
+  usual: Diagnostic['severity'],
+): Diagnostic['severity'] {
   const all = scenario.expect.metrics.filter(({ metric }) => metric === bound?.metric);
   const hasBothSides = all.some(({ atMost }) => atMost !== null) && all.some(({ atLeast }) => atLeast !== null);
-  return bound === undefined || hasBothSides ? 'note' : 'warning';
+  return bound === undefined || hasBothSides ? 'note' : usual;
 }
 
 function timeRange(fromUs: number, widthUs: number): string {

@@ -21,8 +21,11 @@ export class BoundWatch {
   add({ seed, metrics, latencyRange }: RunResult): void {
     for (const name of this.names) {
       const ends = name === LATENCY && latencyRange !== null ? [latencyRange.minUs, latencyRange.maxUs] : [];
-      for (const value of [...(metrics[name] ?? []).map((sample) => sample.value), ...ends]) {
-        const excess = excessOf(this.expectation, this.unit, value);
+      const samples: readonly Omit<Sample, 'fault'>[] = [...(metrics[name] ?? []), ...ends.map((value) => ({ value }))];
+      for (const { value, observedUs } of samples) {
+        // A censored sample that may still be within the bounds ranks below every sample that is outside them.
+        const isOpen = observedUs !== undefined && observedUs / 1000 <= (this.expectation.atMost ?? -1);
+        const excess = isOpen ? Number.MIN_VALUE : excessOf(this.expectation, this.unit, value);
         if (excess > 0 && !this.firstBy.has(name)) this.firstBy.set(name, seed);
         if (excess > (this.worstBy.get(name)?.excess ?? 0)) this.worstBy.set(name, { seed, excess });
       }

@@ -11,6 +11,8 @@ const RUN = '';
 /** The samples of all runs, by metric and fault entry. */
 export class Samples {
   private readonly byMetric = new Map<string, Map<string, SampleCounts>>();
+  /** By metric, the observed parts of the censored samples that have one. */
+  private readonly observedParts = new Map<string, SampleCounts>();
   /** For each metric alias, the metrics that it can resolve to. */
   private readonly cases: ReadonlyMap<string, readonly string[]>;
 
@@ -24,9 +26,11 @@ export class Samples {
       // Skip aliases, because stored results also list their samples under the metric that the alias resolved to.
       if (this.cases.has(metric)) continue;
       const byEntry = entryOf(this.byMetric, metric, () => new Map<string, SampleCounts>());
-      for (const { value, fault } of samples) {
+      for (const { value, fault, observedUs } of samples) {
         const entry = fault === null ? RUN : (faults.find(({ id }) => id === fault)?.entry ?? RUN);
         entryOf(byEntry, entry, () => new SampleCounts()).add(value);
+        if (value === null && observedUs !== undefined)
+          entryOf(this.observedParts, metric, () => new SampleCounts()).add(observedUs);
       }
     }
     if (latencies.length > 0) this.ofRuns(LATENCY).addMany(latencies);
@@ -69,6 +73,20 @@ export class Samples {
     return together(
       byEntry.filter(([entry]) => entries === undefined || entries.has(entry)).map(([, counts]) => counts),
     );
+  }
+
+  /** Returns the lowest values that a metric's samples can have, by replacing censored samples with their observed parts. */
+  lowerLimitsOf(metric: string): SampleCounts {
+    const all = this.of(metric);
+    const parts = this.observedParts.get(this.meaningOf(metric));
+    if (parts === undefined) return all;
+    // The censored samples are infinite, so they come last.
+    const { values, counts } = all.counted();
+    const rest = counts.at(-1)! - parts.count;
+    const limits = together([parts]);
+    limits.addCounted({ values: values.slice(0, -1), counts: counts.slice(0, -1) });
+    if (rest > 0) limits.addCounted({ values: values.slice(-1), counts: Float64Array.of(rest) });
+    return limits;
   }
 
   compact(): void {
