@@ -129,6 +129,10 @@ export interface NemesisEntry {
   readonly between: { readonly firstUs: Microseconds; readonly lastUs: Microseconds };
   /** If true, the fault is skipped whenever it would leave the cluster without a running, connected majority. */
   readonly keepMajority: boolean;
+  /** If true, the fault may disable one server in a cluster of one or two, despite `keepMajority`. */
+  readonly mayStopOne?: true;
+  /** If true, the fault is skipped if its target may be a test. */
+  readonly sparesTests?: true;
   /** The maximum number of concurrent episodes of this entry, or null for no limit. */
   readonly most: number | null;
 }

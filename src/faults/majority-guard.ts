@@ -1,7 +1,7 @@
 import type { NodeId } from '../sim/message.js';
 import type { World } from '../sim/world.js';
 import type { Episode } from './episode.js';
-import type { FaultEntry } from './fault.js';
+import type { FaultEntry, NemesisEntry } from './fault.js';
 import { faultOf } from './traits.js';
 
 /**
@@ -25,6 +25,16 @@ export function leavesMajority(
     const around = up.filter((other) => other === node || sees(node, other));
     return around.length >= quorum && around.every((a) => around.every((b) => a === b || sees(a, b)));
   });
+}
+
+/**
+ * A cluster of one or two loses its majority with any node, so a named nemesis would never test its recovery. It may
+ * therefore disable one node at a time. Lies are excluded, because a node that has lied never recovers.
+ *
+ * @param hasOwnLimit true if the protocol defines `tolerates`, which always applies
+ */
+export function mayStopOneOf(members: number, entry: NemesisEntry, hasOwnLimit: boolean): boolean {
+  return entry.mayStopOne === true && members <= 2 && !hasOwnLimit && faultOf(entry).lies === undefined;
 }
 
 /** A node with any disk fault counts as down, because it may fail at its next read or write. */

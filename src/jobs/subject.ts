@@ -24,8 +24,8 @@ export interface Changes {
   readonly variant: string | null;
   /** See `LoadInput.isStored`. */
   readonly isStored?: true;
-  /** See `LoadInput.withoutDefaultFaults`. */
-  readonly withoutDefaultFaults?: true;
+  /** See `LoadInput.hasOldMixes`. */
+  readonly hasOldMixes?: true;
 }
 
 /**

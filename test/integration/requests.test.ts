@@ -8,6 +8,9 @@ import { LATENCY } from '../../src/metrics/availability/operation-latency.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import { withBases } from '../../src/platform/load/bases.js';
 import { compare } from '../../src/platform/operations/compare.js';
+import { byzantineGenerals } from '../../src/protocols/byzantine/byzantine-generals/index.js';
+import { pbft } from '../../src/protocols/byzantine/pbft/index.js';
+import { twoPhaseCommit } from '../../src/protocols/commit/two-phase-commit/index.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { ProtocolDefinition } from '../../src/protocols/kit/definition.js';
 import { presets } from '../../src/protocols/presets/index.js';
@@ -15,6 +18,7 @@ import { runSeed } from '../../src/runner/run.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
+import { mixes } from '../../src/scenario/sections/faults/mixes.js';
 import { directoryWith } from '../cli/binary.js';
 
 const base = {
@@ -118,6 +122,20 @@ describe.each(metricsOf(raft))('a bound on $name', ({ name, unit }) => {
   });
 });
 
+/** Every time that a run can end before, when a majority is lost for good. */
+const OPEN_ENDED = ['recovery-time', 'unavailability', 'longest-outage', 'client-outage', 'failover-time'];
+
+describe.each(OPEN_ENDED)('a bound on %s, whose end is not observed,', (name) => {
+  it.each([
+    ['1s', 'fail'],
+    ['5s', 'inconclusive'],
+  ])('of %s gives %s', (atMost, verdict) => {
+    const faults = '[{ at: 1s, crash: [leader, { any: 2 }], for: forever }]';
+    const bound = `{ eventually: [], metrics: { ${name}: { atMost: ${atMost} } } }`;
+    expect(outcomeOf({ faults, expect: bound }).verdict).toBe(verdict);
+  });
+});
+
 describe.each(raft.properties.map(({ name }) => name))('the property %s', (name) => {
   it('does not pass in a run in which nothing happens', () => {
     const idle = { clients: '0', run: '{ for: 1ms, settle: 1ms }', expect: `{ always: [${name}], eventually: [] }` };
@@ -138,12 +156,11 @@ describe.each(['default', 'hostile'])('the nemesis %s', (nemesis) => {
 describe('a nemesis that fires', () => {
   const CUT = '{ isolate: any, every: 300ms, for: 200ms }';
   const CRASH = '{ crash: any, every: 300ms, for: 100ms, keep: majority }';
-  const run = '{ for: 6s, settle: 2s }';
+  const NEVER = '{ when: { send: InstallSnapshot }, chance: 50%, crash: sender }';
 
   it('is inconclusive if none of its faults has an effect', () => {
     expect(outcomeOf({ nemesis: `[${CUT}]` })).toEqual(PASS);
-    for (const nemesis of [`[${CUT}]`, 'default'])
-      expect(outcomeOf({ nodes: '1', nemesis, run })).toEqual(inconclusive('no-effect'));
+    expect(outcomeOf({ nodes: '1', nemesis: `[${CUT}]` })).toEqual(inconclusive('no-effect'));
   });
 
   it("is inconclusive if 'keep' always forbids a listed entry", () => {
@@ -152,32 +169,74 @@ describe('a nemesis that fires', () => {
   });
 
   it('warns of a listed entry that does nothing in ten seeds', () => {
-    const nemesis = `[${CRASH}, { when: { send: InstallSnapshot }, chance: 50%, crash: sender }]`;
+    const nemesis = `[${CRASH}, ${NEVER}]`;
     expect(warningsOf({ nemesis }, 2)).toEqual([]);
     expect(warningsOf({ nemesis }, 10)).toEqual([expect.stringMatching(/^nemesis\[1\] .* never fired in any of 10/)]);
   });
 
-  it('warns if it is named and can stop no node, until the remedy is applied', () => {
-    const small = { nodes: '2', nemesis: 'default', run };
-    const [warning] = warningsOf(small);
-    expect(warning).toMatch(/cannot crash or pause n1 or n2/);
-    expect(warningsOf({ ...small, faults: /'faults: (.*?)'/.exec(warning!)![1]! })).toEqual([]);
-    expect(warningsOf({ ...small, nodes: '3' })).toEqual([]);
+  it('is inconclusive if a listed kind of fault is never injected in ten seeds', () => {
+    const { verdict, diagnostics } = sweep(load({ nemesis: `[${CUT}, ${NEVER}]` }).scenarios[0]!, 10);
+    expect({ verdict, diagnostics }).toMatchObject({ verdict: 'inconclusive', diagnostics: [{ code: 'no-effect' }] });
+  });
+});
+
+describe.each(Object.keys(mixes))('the nemesis %s reaches', (nemesis) => {
+  const run = '{ for: 6s, settle: 2s }';
+  const clients = '{ count: 1, rate: 3/s }';
+  function injected(changes: Readonly<Record<string, string>>, protocol: ProtocolDefinition = raft, seeds = 6) {
+    const { scenarios, problems } = load({ nemesis, run, clients, protocol: protocol.name, ...changes }, protocol);
+    expect(problems).toEqual([]);
+    const { verdict, diagnostics, runs } = sweep(scenarios[0]!, seeds);
+    const faults = [...runs].flatMap((each) => each.faults).filter(({ noEffect }) => !noEffect);
+    const hits = new Set(faults.flatMap(({ verb, nodes }) => [verb, ...nodes.map((node) => `${verb} ${node}`)]));
+    return { verdict, hits, runs: [...runs], remarks: diagnostics.map((each) => `${each.severity}: ${each.message}`) };
+  }
+
+  it.each([1, 2])('a cluster of %i, one node at a time', (nodes) => {
+    const { verdict, hits, runs, remarks } = injected({ nodes: String(nodes) });
+    expect({ verdict, remarks }).toEqual({ verdict: 'pass', remarks: [] });
+    expect([...hits]).toEqual(expect.arrayContaining([`crash n${nodes}`, 'pause']));
+    for (const { faults } of runs) {
+      const stops = faults.filter(({ verb }) => verb === 'crash' || verb === 'pause');
+      for (const { startUs, nodes } of stops) {
+        const active = stops.filter((other) => other.startUs < startUs && startUs < other.endUs!);
+        expect(active.filter((other) => other.nodes[0] !== nodes[0])).toEqual([]);
+      }
+    }
   });
 
-  it('names the servers that it leaves out', () => {
-    const notesOf = (nemesis: string) =>
-      sweep(load({ protocol: 'two-phase-commit', nodes: '3', nemesis }).scenarios[0]!)
-        .diagnostics.map(({ message }) => message)
-        .join();
-    expect(notesOf('default')).toContain('(coordinator1), so it stops none of them and degrades none of their links');
-    expect(notesOf('hostile')).toContain('(coordinator1), so it degrades none of their links');
+  it('no node if the protocol tolerates no failure, and warns until the remedy is applied', () => {
+    const fragile = { ...raft, tolerates: () => 0 };
+    const { hits, remarks } = injected({ nodes: '2' }, fragile, 2);
+    expect(hits).not.toContain('crash');
+    expect(remarks).toEqual([expect.stringMatching(/^warning: .* cannot crash or pause n1 or n2/)]);
+    expect(injected({ nodes: '2', faults: /'faults: (.*?)'/.exec(remarks[0]!)![1]! }, fragile, 2).remarks).toEqual([]);
   });
 
-  it('warns if it is named and tells none of the lies that the protocol defines', () => {
-    const pbft = { protocol: 'pbft', nodes: '4', run };
-    expect(warningsOf({ ...pbft, nemesis: 'default' })).toEqual([expect.stringMatching(/makes no node lie/)]);
-    expect(warningsOf({ ...pbft, nemesis: 'hostile' })).toEqual([]);
+  it('the servers of other roles, unless the definition spares them', () => {
+    expect(injected({ nodes: '3' }, { ...twoPhaseCommit, sparedRoles: [] }).hits).toContain('crash coordinator1');
+    const { hits, remarks } = injected({ nodes: '3' }, twoPhaseCommit);
+    expect(hits.has('crash coordinator1')).toBe(nemesis === 'hostile');
+    expect(remarks.join().includes('did not stop coordinator1')).toBe(nemesis === 'default');
+  });
+
+  it('the lies of the protocol, or is inconclusive until the remedy is applied', () => {
+    const four = { nodes: '4', run: '{ for: 3s, settle: 2s }' };
+    expect(injected(four, pbft).hits).toContain('byzantine');
+    // The generals have decided before the first random fault.
+    const early = { nodes: '4', clients: '0', network: '{ latency: 1us }' };
+    const { verdict, remarks } = injected(early, byzantineGenerals, 10);
+    expect(verdict).toBe('inconclusive');
+    const [, faults] = /made no node lie.*'faults: (.*?)'/.exec(remarks.join())!;
+    expect(injected({ ...early, faults: faults! }, byzantineGenerals, 10).remarks.join()).not.toContain('no node lie');
+  });
+
+  it('only what it used to reach in an old artifact', () => {
+    const text = `scenario: a\nprotocol: pbft\nnodes: 4\nnemesis: ${nemesis}`;
+    const entriesOf = (old: object) =>
+      loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(), ...old }).scenarios[0]!.nemesis!.entries;
+    const kept = entriesOf({}).filter(({ sparesTests }) => !sparesTests);
+    expect(entriesOf({ hasOldMixes: true })).toEqual(kept.map((entry) => ({ ...entry, mayStopOne: undefined })));
   });
 });
 

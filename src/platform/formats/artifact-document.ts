@@ -30,11 +30,8 @@ export interface Artifact {
    * unmodified Go runtime.
    */
   readonly patchesGo?: true;
-  /**
-   * Set if the protocol omits `survives`, and a named nemesis injects the default faults. An artifact of such a protocol
-   * that lacks this field is replayed without them.
-   */
-  readonly hasDefaultFaults?: true;
+  /** Set if the scenario has a named nemesis. An artifact that lacks this field is loaded with `hasOldMixes`. */
+  readonly hasFullMix?: true;
   /** The targets and times that the seed chose for the faults. */
   readonly faults: RunResult['faults'];
   /** The command that generated the scenario, such as `splitbrain hunt raft`. */
@@ -50,7 +47,6 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
   const { property, kind, atUs, nodes, message } = unexpected[0] ?? {};
   const violation =
     property === undefined ? null : { property, kind: kind!, atUs: atUs!, nodes: nodes!, message: message! };
-  const { omitsSurvives, nemesisFaults } = scenario.protocol;
   return {
     schemaVersion: SCHEMA,
     kind: 'failure',
@@ -61,7 +57,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     binaries: binariesOf(scenario.protocol),
     native: nativeRecordOf(scenario.protocol, run.loadedCode),
     ...(scenario.protocol.goBuild && { patchesGo: true }),
-    ...(omitsSurvives && nemesisFaults === undefined && { hasDefaultFaults: true }),
+    ...(scenario.nemesis?.entries.some(({ mayStopOne }) => mayStopOne) && { hasFullMix: true }),
     strict,
     violation,
     faults: run.faults,

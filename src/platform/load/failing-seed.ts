@@ -65,7 +65,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   const stored: Changes = {
     ...changes,
     isStored: true,
-    ...(artifact.hasDefaultFaults ? {} : { withoutDefaultFaults: true }),
+    ...(artifact.hasFullMix ? {} : { hasOldMixes: true }),
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);
   const { protocol } = subject.scenario;

@@ -2,6 +2,7 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
@@ -28,6 +29,15 @@ export function programEnds({ nodes, run, expect }: Scenario, simulation: Simula
     if (isFinished) return [{ ...names, kind, isFinished }];
     return kind === 'server' ? [] : [{ ...names, kind, isFinished, isLoaded, where: placeOf(program) }];
   });
+}
+
+/** Without `run.tests`, a program may be a test until it accepts requests. */
+export function mayBeTest({ nodes, run, protocol }: Scenario, simulation: Simulation, id: NodeId): boolean {
+  if (run.tests) return run.tests.includes(nodes[id]?.role ?? 'node');
+  const { hasTests, runsExecutables } = hostOf(protocol);
+  if (!hasTests || simulation.programs.servers.has(id)) return false;
+  // Only an executable can report its progress inside a handler, where a trigger fires.
+  return !runsExecutables || simulation.programsOf(id)[0]?.progress().kind !== 'server';
 }
 
 /** Notes the faults that start when every test has ended. */

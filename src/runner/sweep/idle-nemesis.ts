@@ -1,10 +1,11 @@
 // Finds the parts of a nemesis that did nothing, although other parts may have fired.
 import { describeFault } from '../../faults/describe-fault.js';
 import type { NemesisEntry, NemesisPlan } from '../../faults/fault.js';
+import { mayStopOneOf } from '../../faults/majority-guard.js';
 import { faultOf } from '../../faults/traits.js';
-import { byzantine } from '../../faults/verbs/byzantine.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { drawnFrom } from '../../scenario/sections/cast.js';
+import { drawnFrom, type ServerPlan } from '../../scenario/sections/cast.js';
 import type { Diagnostic } from '../result.js';
 import type { FiredEntry } from './evidence.js';
 
@@ -30,7 +31,9 @@ export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, whe
   // If nothing fired, every entry is already reported as never fired.
   if (!nemesis.entries.some(({ path }) => fired.has(path))) return [];
   const leftOut =
-    nemesis.mix === undefined ? [] : [...leftOutOfMix(scenario, nemesis, fired), ...sparedServers(scenario, nemesis)];
+    nemesis.mix === undefined
+      ? []
+      : [withoutStops, withoutLies, sparedServers].flatMap((find) => find(scenario, nemesis, fired, seeds));
   const parts = [...nemesis.entries, ...(nemesis.network === null ? [] : [nemesis.network])];
   if (!parts.some(({ path }) => hadEffect(fired, path))) {
     const message =
@@ -51,49 +54,92 @@ export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, whe
       ? (['no-effect', 'had no effect'] as const)
       : (['never-fired', 'never fired'] as const);
     const message = `${fault} ${what} in ${where}. Check its target, make it more frequent, or remove it`;
-    return [{ code, message, severity: 'warning' }];
+    // Another entry with the same verb has tested this kind of fault.
+    const isKindTested = nemesis.entries.some(({ verb, path }) => verb === entry.verb && hadEffect(fired, path));
+    return [
+      isKindTested ? { code, message, severity: 'warning' } : { code: 'no-effect', message, severity: 'inconclusive' },
+    ];
   });
 }
 
-/** Reports the faults that a named nemesis cannot inject into this scenario, unless the scenario schedules them. */
-function leftOutOfMix(scenario: Scenario, { mix, entries }: NemesisPlan, fired: Fired): readonly IdlePart[] {
-  const { faults, protocol } = scenario;
-  const messages: string[] = [];
-  const stopping = entries.filter((entry) => faultOf(entry).disables === true && isForbidden(scenario, entry));
-  const isSkipped = stopping.length > 0 && !stopping.some(({ path }) => fired.has(path));
-  if (isSkipped && !faults.some((entry) => faultOf(entry).disables === true)) {
-    const verbs = [...new Set(stopping.map(({ verb }) => verb))];
-    messages.push(
-      `the nemesis '${mix}' cannot ${verbs.join(' or ')} ${memberNames(scenario).join(' or ')}, because ${whyForbidden(scenario)}. ` +
-        `Add 'faults: [{ at: ${middleOfRun(scenario)}, ${verbs[0]}: any, for: 200ms }]', or list entries without 'keep' under 'nemesis'`,
-    );
+/** Reports that a named nemesis stopped no node, unless the scenario schedules such a fault. */
+function withoutStops(
+  scenario: Scenario,
+  { mix, entries }: NemesisPlan,
+  fired: Fired,
+  seeds: number,
+): readonly IdlePart[] {
+  const { faults, protocol, run } = scenario;
+  const stopping = entries.filter(stopsNodes);
+  if (stopping.length === 0 || stopping.some(({ path }) => fired.has(path)) || faults.some(stopsNodes)) return [];
+  const verbs = [...new Set(stopping.map(({ verb }) => verb))];
+  const what = `${verbs.join(' or ')} ${memberNames(scenario).join(' or ')}`;
+  const scheduled = `'faults: [{ at: ${middleOfRun(scenario)}, ${verbs[0]}: any, for: 200ms }]'`;
+  // A protocol that tolerates no failure at this size has promised nothing that the nemesis leaves untested.
+  if (stopping.some((entry) => isForbidden(scenario, entry))) {
+    const message = `the nemesis '${mix}' cannot ${what}, because ${whyForbidden(scenario)}. Add nodes, or add ${scheduled}`;
+    return [{ code: 'never-fired', message, severity: 'warning' }];
   }
-  const toleratesLies = (protocol.nemesisFaults ?? protocol.survives).includes(byzantine.verb);
-  const hasLiar = [...entries, ...faults].some((entry) => faultOf(entry).lies !== undefined);
-  if (toleratesLies && Object.keys(protocol.lies ?? {}).length > 0 && !hasLiar)
-    messages.push(`the nemesis '${mix}' makes no node lie. Use 'nemesis: hostile' to inject Byzantine faults`);
-  return messages.map((message) => ({ code: 'never-fired', message, severity: 'warning' }));
+  const mayBeTests = hostOf(protocol).hasTests && run.tests === undefined && memberNames(scenario).length <= 2;
+  if (seeds < ENOUGH_SEEDS && !mayBeTests) return [];
+  const remedy = mayBeTests
+    ? "It spares a program that has accepted no request, which may be a test. List the tests in 'run.tests'"
+    : "Increase 'run.for'";
+  const message = `the nemesis '${mix}' did not ${what} in any seed. ${remedy}, or add ${scheduled}`;
+  return [{ code: 'never-fired', message, severity: seeds < ENOUGH_SEEDS ? 'warning' : 'inconclusive' }];
 }
 
-/** Reports the servers outside the counted role, which the random targets of a named nemesis never select. */
-function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan): readonly IdlePart[] {
+/** Reports that the lies of a named nemesis changed no message, unless the scenario schedules lies. */
+function withoutLies(
+  scenario: Scenario,
+  { mix, entries }: NemesisPlan,
+  fired: Fired,
+  seeds: number,
+): readonly IdlePart[] {
+  const lying = entries.filter((entry) => tellsLies(entry) && !isForbidden(scenario, entry));
+  const [first] = lying;
+  if (first === undefined || seeds < ENOUGH_SEEDS || scenario.faults.some(tellsLies)) return [];
+  if (lying.some(({ path }) => hadEffect(fired, path))) return [];
+  const lie = Object.keys(first.modifiers).find((name) => first.modifiers[name] === true);
+  const message =
+    `the nemesis '${mix}' made no node lie in any seed. If the nodes send their messages early, start the lies ` +
+    `earlier, as in 'faults: [{ at: 0s, ${first.verb}: ${memberNames(scenario)[0]}, ${lie}: true }]'`;
+  return [{ code: 'no-effect', message, severity: 'inconclusive' }];
+}
+
+/** Reports what a named nemesis did not do to the servers outside the counted role. */
+function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan, fired: Fired): readonly IdlePart[] {
   const { nodes, faults, protocol, run } = scenario;
   const members = memberNames(scenario);
   const others = nodes.filter(({ name, role }) => !members.includes(name) && !run.tests?.includes(role!));
   // Scheduled faults may already cover these servers.
   if (others.length === 0 || faults.length > 0) return [];
-  const stopping = entries.filter((entry) => faultOf(entry).disables === true);
-  const isTarget = ({ subject }: NemesisEntry) =>
-    subject.kind === 'target' && subject.target.kind === 'role' && subject.target.role === others[0]!.role;
+  const stopping = entries.filter(stopsNodes);
+  const isStopped = ({ role }: ServerPlan) =>
+    stopping.some(({ path, subject }) => {
+      return (
+        fired.has(path) && subject.kind === 'target' && subject.target.kind === 'role' && subject.target.role === role
+      );
+    });
+  const namesOf = (servers: readonly ServerPlan[]) => servers.map(({ name }) => name).join(', ');
+  const running = others.filter((server) => !isStopped(server));
   const omitted = [
-    ...(stopping.length > 0 && !stopping.some(isTarget) ? ['stops none of them'] : []),
-    ...(entries.some(({ subject }) => subject.kind === 'link') ? ['degrades none of their links'] : []),
+    ...(stopping.length > 0 && running.length > 0 ? [`did not stop ${namesOf(running)}`] : []),
+    ...(entries.some(({ subject }) => subject.kind === 'link')
+      ? [`degrades only the links within the role ${protocol.countedRole}`]
+      : []),
   ];
   if (omitted.length === 0) return [];
-  const message =
-    `the nemesis '${mix}' selects random nodes only from the role ${protocol.countedRole}. It leaves out the other servers ` +
-    `(${others.map(({ name }) => name).join(', ')}), so it ${omitted.join(' and ')}. To test them, name them in 'faults'`;
+  const message = `the nemesis '${mix}' ${omitted.join(', and ')}. To test the other nodes further, name them in 'faults'`;
   return [{ code: 'never-fired', message, severity: 'note' }];
+}
+
+function stopsNodes(entry: Pick<NemesisEntry, 'verb'>): boolean {
+  return faultOf(entry).disables === true;
+}
+
+function tellsLies(entry: Pick<NemesisEntry, 'verb'>): boolean {
+  return faultOf(entry).lies !== undefined;
 }
 
 function hadEffect(fired: Fired, path: string): boolean {
@@ -102,10 +148,12 @@ function hadEffect(fired: Fired, path: string): boolean {
 }
 
 /** Whether `keep: majority` rules out every target of the entry, because the cluster can spare none of its members. */
-function isForbidden(scenario: Scenario, { keepMajority, subject }: NemesisEntry): boolean {
+function isForbidden(scenario: Scenario, entry: NemesisEntry): boolean {
+  const { keepMajority, subject } = entry;
   if (!keepMajority || subject.kind !== 'target') return false;
   const { protocol, options } = scenario;
   const members = memberNames(scenario);
+  if (mayStopOneOf(members.length, entry, protocol.tolerates !== undefined)) return false;
   const { target } = subject;
   const hitsMember =
     (target.kind === 'any' && (target.of === null || target.of === protocol.countedRole)) ||
