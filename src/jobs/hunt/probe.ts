@@ -15,7 +15,7 @@ import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 
 /** Limits for one wait. They bound the cost of probing a protocol that never reacts. */
 const LONGEST_WAIT_US = 120_000_000;
-const MOST_EVENTS = { programs: 20_000, other: 200_000 } as const;
+const MOST_EVENTS = { external: 20_000, other: 200_000 } as const;
 /**
  * If the protocol reacts faster than this, no timeout caused the reaction, so the probe estimates the timeout from the
  * protocol's timers instead.
@@ -163,9 +163,12 @@ class Probe {
       const { leaderUs, suspicionUs = 0, responseUs = 0 } = this.reactions;
       const outageUs = responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs;
       reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
+      // An executable restarts in any case, so that its syncs are counted.
+      if (recovers || hostOf(this.scenario.protocol).runsExecutables) {
+        this.restart(target);
+        yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
+      }
       if (!recovers) return { reactionUs, recovers };
-      this.restart(target);
-      yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
     }
     return { reactionUs, recovers: true };
   }
@@ -266,7 +269,7 @@ class Probe {
   private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): Interruptible<boolean> {
     const { simulation } = this;
     const untilUs = simulation.now() + limitUs;
-    const most = MOST_EVENTS[hostOf(this.scenario.protocol).isSlow ? 'programs' : 'other'];
+    const most = MOST_EVENTS[hostOf(this.scenario.protocol).kind === 'external' ? 'external' : 'other'];
     for (let events = 1; this.isRunning && events <= most && simulation.now() < untilUs; events += 1) {
       if (condition()) return true;
       this.isRunning = this.run.advance();
