@@ -115,8 +115,6 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   readonly momentaryWith?: readonly (keyof M & string)[];
   /** The fault's entry in `nemesis: default`, if it has one. */
   readonly usually?: string;
-  /** Returns the fault's entries in `nemesis: default` for the roles and lies that `usually` cannot name. */
-  usuallyFor?(rest: Omit<WeakPoints, 'files'>): readonly string[];
   /** Returns the fault's additional entries in `nemesis: hostile`. */
   atWorst?(place: WeakPoints): readonly string[];
   /** If this field is absent, generated scenarios do not use the fault. */

@@ -131,8 +131,6 @@ export interface NemesisEntry {
   readonly keepMajority: boolean;
   /** If true, the fault may disable one server in a cluster of one or two, despite `keepMajority`. */
   readonly mayStopOne?: true;
-  /** If true, the fault is skipped if its target may be a test. */
-  readonly sparesTests?: true;
   /** The maximum number of concurrent episodes of this entry, or null for no limit. */
   readonly most: number | null;
 }

@@ -213,16 +213,19 @@ describe.each(Object.keys(mixes))('the nemesis %s reaches', (nemesis) => {
     expect(injected({ nodes: '2', faults: /'faults: (.*?)'/.exec(remarks[0]!)![1]! }, fragile, 2).remarks).toEqual([]);
   });
 
-  it('the servers of other roles, unless the definition spares them', () => {
-    expect(injected({ nodes: '3' }, { ...twoPhaseCommit, sparedRoles: [] }).hits).toContain('crash coordinator1');
+  it('the servers of other roles, or names them', () => {
     const { hits, remarks } = injected({ nodes: '3' }, twoPhaseCommit);
     expect(hits.has('crash coordinator1')).toBe(nemesis === 'hostile');
     expect(remarks.join().includes('did not stop coordinator1')).toBe(nemesis === 'default');
   });
 
-  it('the lies of the protocol, or is inconclusive until the remedy is applied', () => {
-    const four = { nodes: '4', run: '{ for: 3s, settle: 2s }' };
-    expect(injected(four, pbft).hits).toContain('byzantine');
+  it('the lies of the protocol, or warns that it has none', () => {
+    const { hits, remarks } = injected({ nodes: '4', run: '{ for: 3s, settle: 2s }' }, pbft);
+    expect(hits.has('byzantine')).toBe(nemesis === 'hostile');
+    expect(/warning: .* makes no node lie/.test(remarks.join())).toBe(nemesis === 'default');
+  });
+
+  it.runIf(nemesis === 'hostile')('the messages with its lies, or is inconclusive until the remedy is applied', () => {
     // The generals have decided before the first random fault.
     const early = { nodes: '4', clients: '0', network: '{ latency: 1us }' };
     const { verdict, remarks } = injected(early, byzantineGenerals, 10);
@@ -235,8 +238,9 @@ describe.each(Object.keys(mixes))('the nemesis %s reaches', (nemesis) => {
     const text = `scenario: a\nprotocol: pbft\nnodes: 4\nnemesis: ${nemesis}`;
     const entriesOf = (old: object) =>
       loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(), ...old }).scenarios[0]!.nemesis!.entries;
-    const kept = entriesOf({}).filter(({ sparesTests }) => !sparesTests);
-    expect(entriesOf({ hasOldMixes: true })).toEqual(kept.map((entry) => ({ ...entry, mayStopOne: undefined })));
+    expect(entriesOf({ hasOldMixes: true })).toEqual(
+      entriesOf({}).map((entry) => ({ ...entry, mayStopOne: undefined })),
+    );
   });
 });
 

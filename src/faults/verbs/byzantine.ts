@@ -22,8 +22,6 @@ export const byzantine = defineFault({
   },
   needs: 'some',
   momentary: false,
-  usuallyFor: ({ lies }) =>
-    lies.map((lie) => `{ byzantine: any, ${lie}: true, every: 5s, for: 200ms..2s, keep: majority, max: 1 }`),
   atWorst: ({ lies }) => lies.map((lie) => `{ byzantine: any, ${lie}: true, every: 1s, for: 300ms, keep: majority }`),
   needsProtocol: true,
   lies: (modifiers) => liesOf(modifiers).filter((name) => name !== SILENT),

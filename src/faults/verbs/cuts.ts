@@ -65,8 +65,6 @@ export const isolate = defineFault({
   modifiers: { clients: { kind: 'flag', about: 'also cuts the links to clients', default: false } },
   drawn: { timed: 2, aimed: 4, entry: (_draws, { target }) => ({ isolate: target }) },
   usually: '{ isolate: any, every: 5s, for: 200ms..2s, keep: majority }',
-  usuallyFor: ({ offices }) =>
-    offices.map((role) => `{ isolate: ${role}, every: 8s, for: 200ms..2s, keep: majority, max: 1 }`),
   atWorst: ({ offices }) =>
     offices.map((leaderRole) => `{ isolate: ${leaderRole}, every: 3s, for: 100ms..1s, keep: majority, max: 1 }`),
   hit(cast, { subject, modifiers }) {

@@ -11,8 +11,6 @@ export const pause = defineFault({
   drawn: { timed: 2, aimed: 2, entry: (_draws, { target }) => ({ pause: target }) },
   momentary: false,
   usually: '{ pause: any, every: 4s, for: 100ms..1s, keep: majority }',
-  usuallyFor: ({ offices }) =>
-    offices.map((role) => `{ pause: ${role}, every: 6s, for: 100ms..1s, keep: majority, max: 1 }`),
   disables: true,
   needsTime: true,
   start(simulation, { nodes }) {

@@ -52,8 +52,7 @@ function entryAt({ faults, nemesis }: Document, { entry }: FaultEpisode, { proto
   if (entry.startsWith('faults')) return listOf(faults)[index] ?? {};
   const random = (nemesis as Fields).faults ?? nemesis;
   if (Array.isArray(random)) return random[index];
-  const mix = mixNamed(String(random));
-  const written = [mix?.entries, mix?.rest].flatMap((part) => part?.(protocol, allFaults) ?? [])[index];
+  const written = mixNamed(String(random))?.entries(protocol, allFaults)[index];
   const tree = parseYaml(sourceOf('', written ?? '{}', null), new Problems());
   return (tree === null ? {} : dataOf(tree)) as Fields;
 }

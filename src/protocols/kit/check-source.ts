@@ -29,7 +29,6 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   countedRole: rules.optional(rules.text),
   singleRoles: rules.optional(rules.names),
   scalableRoles: rules.optional(rules.names),
-  sparedRoles: rules.optional(rules.names),
   appointingRole: rules.optional(rules.text),
   notFuzzed: rules.optional(rules.names),
   notInGenerator1: rules.optional(rules.names),
@@ -112,9 +111,7 @@ export function checkSource(source: unknown): void {
   const report: Report = (problem) => problems.push(problem);
   const isRight = checkFields(source, report);
   if (isRight('node')) {
-    if (
-      ['roles', 'countedRole', 'singleRoles', 'scalableRoles', 'sparedRoles', 'heldRoles', 'leaderRole'].every(isRight)
-    )
+    if (['roles', 'countedRole', 'singleRoles', 'scalableRoles', 'heldRoles', 'leaderRole'].every(isRight))
       checkRoles(source, report);
     if (['receives', 'timers'].every(isRight)) checkHandlers(source, report);
   }
@@ -163,8 +160,7 @@ function nameAsWritten(source: Readonly<Record<string, unknown>>, name: string):
 
 /** Checks that each fixed role has a class and a count, and that `countedRole` is one of them. */
 function checkRoles(source: Readonly<Record<string, unknown>>, report: Report): void {
-  const { node, roles, countedRole, singleRoles, scalableRoles, sparedRoles, leaderRole, heldRoles } =
-    withAliases(source);
+  const { node, roles, countedRole, singleRoles, scalableRoles, leaderRole, heldRoles } = withAliases(source);
   const fixed = isRecord(roles) ? Object.keys(roles) : [];
   if (!isClass(node)) {
     const classes = Object.keys(node as object);
@@ -182,7 +178,7 @@ function checkRoles(source: Readonly<Record<string, unknown>>, report: Report): 
   if (typeof countedRole === 'string' && !fixed.includes(countedRole)) {
     report(unknownName(`'countedRole' is '${countedRole}', which is not in 'roles'`, countedRole, fixed));
   }
-  for (const [field, listed] of Object.entries({ singleRoles, scalableRoles, sparedRoles })) {
+  for (const [field, listed] of Object.entries({ singleRoles, scalableRoles })) {
     for (const role of (listed as readonly string[] | undefined) ?? []) {
       if (!fixed.includes(role)) report(unknownName(`'${field}' has '${role}', which is not in 'roles'`, role, fixed));
     }

@@ -109,8 +109,6 @@ export interface ProtocolDefinition {
    * nodes with such a role. Every other role keeps the count that `roles` gives it.
    */
   readonly scalableRoles?: readonly string[];
-  /** Fixed roles, besides the counted role, that `nemesis: default` never stops or isolates. `hostile` still does. */
-  readonly sparedRoles?: readonly string[];
   /**
    * The fixed role that appoints the leader. Default: the first of `singleRoles`.
    */

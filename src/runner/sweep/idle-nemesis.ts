@@ -3,6 +3,7 @@ import { describeFault } from '../../faults/describe-fault.js';
 import type { NemesisEntry, NemesisPlan } from '../../faults/fault.js';
 import { mayStopOneOf } from '../../faults/majority-guard.js';
 import { faultOf } from '../../faults/traits.js';
+import { byzantine } from '../../faults/verbs/byzantine.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { drawnFrom, type ServerPlan } from '../../scenario/sections/cast.js';
@@ -89,16 +90,23 @@ function withoutStops(
   return [{ code: 'never-fired', message, severity: seeds < ENOUGH_SEEDS ? 'warning' : 'inconclusive' }];
 }
 
-/** Reports that the lies of a named nemesis changed no message, unless the scenario schedules lies. */
+/** Reports that a named nemesis has no lies, or that they changed no message, unless the scenario schedules lies. */
 function withoutLies(
   scenario: Scenario,
   { mix, entries }: NemesisPlan,
   fired: Fired,
   seeds: number,
 ): readonly IdlePart[] {
+  const { faults, protocol } = scenario;
+  const toleratesLies = (protocol.nemesisFaults ?? protocol.survives).includes(byzantine.verb);
+  if (!toleratesLies || Object.keys(protocol.lies ?? {}).length === 0 || faults.some(tellsLies)) return [];
+  if (!entries.some(tellsLies)) {
+    const message = `the nemesis '${mix}' makes no node lie. Use 'nemesis: hostile' to inject Byzantine faults`;
+    return [{ code: 'never-fired', message, severity: 'warning' }];
+  }
   const lying = entries.filter((entry) => tellsLies(entry) && !isForbidden(scenario, entry));
   const [first] = lying;
-  if (first === undefined || seeds < ENOUGH_SEEDS || scenario.faults.some(tellsLies)) return [];
+  if (first === undefined || seeds < ENOUGH_SEEDS) return [];
   if (lying.some(({ path }) => hadEffect(fired, path))) return [];
   const lie = Object.keys(first.modifiers).find((name) => first.modifiers[name] === true);
   const message =

@@ -173,22 +173,21 @@ it('shows where the programs wait at a chosen time', () => {
   expect(stacksAt('300ms').stdout).toMatch(/Stacks at 0.300 s\s+n1\s+1 × await\s+at main.mjs:4:\d+\n\n/);
 });
 
-it('crashes every server under nemesis: default, but never a test, and marks the artifact as having these faults', () => {
+it('crashes a single server under nemesis: default, but never a test, and marks the artifact as having these faults', () => {
   const server = program(`const isRestart = node.disk.get('started');
     await node.disk.set('started', true);
     node.http(async () => new Response(isRestart ? node.name : ''));`);
   const test = program(`if (node.disk.get('started')) throw new Error('the test restarted');
     await node.disk.set('started', true);
     await sleep(9000);
-    const names = await Promise.all(['api1', 'db1'].map((host) => fetch('http://' + host).then((r) => r.text(), () => '')));
-    if (names.every(Boolean)) throw new Error('both servers restarted');`);
+    if (await fetch('http://api1').then((response) => response.text(), () => '')) throw new Error('the server restarted');`);
   const yaml = `scenario: test
-protocol: { main: { api: ./server.ts, db: ./server.ts, test: ./test.ts } }
+protocol: { main: { api: ./server.ts, test: ./test.ts } }
 run: { for: 8s, settle: 2s, seeds: 1..4 }
 nemesis: default`;
   const directory = project({ 'server.ts': server, 'test.ts': test, 'test.yaml': yaml });
   const { stdout } = splitbrain(['run', 'test.yaml', '--jobs', '1'], { directory });
-  expect(stdout).toContain('both servers restarted');
+  expect(stdout).toContain('the server restarted');
   expect(stdout).not.toContain('the test restarted');
   const file = join(directory, /splitbrain-failures\/\S+\.json/.exec(stdout)![0]);
   expect(splitbrain(['replay', file], { directory }).stdout).toContain('This run matches the artifact');

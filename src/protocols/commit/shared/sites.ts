@@ -4,7 +4,6 @@ import { abortReasons } from './abort-reasons.js';
 export const commitSites = {
   roles: { coordinator: 1, participant: 3 },
   countedRole: 'participant',
-  sparedRoles: ['coordinator'],
   scalableRoles: ['coordinator'],
   nodes: 3,
   heldRoles: ['coordinator', 'participant'],

@@ -38,7 +38,6 @@ export const chainReplication = defineBuiltInProtocol<ChainMessage | Request, 'R
   node: { replica: ChainServer, master: Master },
   roles: { replica: 3, master: 1 },
   countedRole: 'replica',
-  sparedRoles: ['master'],
   scalableRoles: ['master'],
   nodes: 4,
   heldRoles: ['spare', 'head', 'middle', 'tail'],

@@ -54,7 +54,6 @@ export const hashRing = defineBuiltInProtocol<
   node: { replica: Replica, coordinator: Coordinator },
   roles: { replica: 5, coordinator: 1 },
   countedRole: 'replica',
-  sparedRoles: ['coordinator'],
   singleRoles: ['coordinator'],
   nodes: 6,
   heldRoles: ['member'],

@@ -99,7 +99,6 @@ export const primaryBackup = defineBuiltInProtocol<
   node: { replica: Replica, 'view-service': ViewService },
   roles: { replica: 3, 'view-service': 1 },
   countedRole: 'replica',
-  sparedRoles: ['view-service'],
   appointingRole: 'view-service',
   nodes: 4,
   heldRoles: ['backup', 'primary', 'spare', 'witness'],

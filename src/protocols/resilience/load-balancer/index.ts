@@ -50,7 +50,6 @@ export const loadBalancer = defineBuiltInProtocol<
   node: { balancer: Balancer, server: Server, dns: Dns },
   roles: { balancer: 1, server: 3, dns: 0 },
   countedRole: 'server',
-  sparedRoles: ['balancer', 'dns'],
   scalableRoles: ['balancer'],
   entryRole: 'dns',
   nodes: 3,

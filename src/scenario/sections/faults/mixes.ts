@@ -8,17 +8,16 @@ export interface Mix {
   readonly about: string;
   /** Entries of `nemesis`, in YAML flow style. */
   readonly entries: (protocol: ProtocolDefinition, faults: readonly FaultDefinition[]) => readonly string[];
-  /** Further entries, for the servers and lies that `entries` leave out. They never affect a test. */
-  readonly rest?: Mix['entries'];
 }
 
-/** The entries and their order must not change, because stored seeds and the bounds in scenarios depend on them. */
+/**
+ * The contents of `default` must not change, because the bounds in existing scenarios were measured with these faults.
+ */
 export const mixes: Readonly<Record<string, Mix>> = {
   default: {
     about: 'Injects common faults that the protocol tolerates, at random times.',
     swarm: false,
     entries: usual,
-    rest: usualRest,
   },
   hostile: {
     about:
@@ -36,22 +35,12 @@ function usual(protocol: ProtocolDefinition, faults: readonly FaultDefinition[])
   return survived(protocol, faults).flatMap(({ usually }) => usually ?? []);
 }
 
-function usualRest(protocol: ProtocolDefinition, faults: readonly FaultDefinition[]): readonly string[] {
-  const { sparedRoles = [], lies = {} } = protocol;
-  const offices = otherRoles(protocol).filter((role) => !sparedRoles.includes(role));
-  const rest = { offices: offices.map(quoted), lies: Object.keys(lies).map(quoted) };
-  return survived(protocol, faults).flatMap(({ usuallyFor }) => usuallyFor?.(rest) ?? []);
-}
-
-/** The fixed roles that random selectors skip, such as a coordinator or view service. */
-function otherRoles({ roles = {}, countedRole }: ProtocolDefinition): readonly string[] {
-  return countedRole === undefined ? [] : Object.keys(roles).filter((role) => role !== countedRole);
-}
-
 /** Returns the additional faults of the `hostile` nemesis, which target the protocol's weak points. */
 export function worst(protocol: ProtocolDefinition, faults: readonly FaultDefinition[]): readonly string[] {
-  const { disk, leaderRole = null, lies = {} } = protocol;
-  const offices = [...new Set([...(leaderRole === null ? [] : [leaderRole]), ...otherRoles(protocol)])];
+  const { disk, leaderRole = null, roles = {}, countedRole, lies = {} } = protocol;
+  // Random selectors skip auxiliary fixed roles, such as a coordinator or view service.
+  const spared = countedRole === undefined ? [] : Object.keys(roles).filter((role) => role !== countedRole);
+  const offices = [...new Set([...(leaderRole === null ? [] : [leaderRole]), ...spared])];
   const weakPoints = { offices: offices.map(quoted), files: disk.map(quoted), lies: Object.keys(lies).map(quoted) };
   return survived(protocol, faults).flatMap(({ atWorst }) => atWorst?.(weakPoints) ?? []);
 }

@@ -37,7 +37,7 @@ export function readNemesis(tree: Tree | null, context: EntryContext): ReadNemes
   const { problems } = context;
   if (tree === null || isNone(tree)) return { plan: null, verbs: [] };
   const mix = readMix(tree, context);
-  if (mix !== null) return readEntries(mix.entries, mix.swarm, context, mix);
+  if (mix !== null) return readEntries(mix.entries, mix.swarm, context, mix.name);
   if (tree.kind === 'scalar') {
     const expected = `${Object.keys(mixes).join(', ')}, a list of random faults, or { swarm: true, faults: [ … ] }`;
     problems.error(tree.span, `${described(tree)} is not a valid nemesis`, { expected });
@@ -63,7 +63,7 @@ function readRandomFaults(tree: MapTree, swarm: boolean, context: EntryContext):
       expected: `a list of random faults, or ${Object.keys(mixes).join(' or ')}`,
     });
   const mix = faults === null ? null : readMix(faults, context);
-  if (mix !== null) return readEntries(mix.entries, swarm, context, mix);
+  if (mix !== null) return readEntries(mix.entries, swarm, context, mix.name);
   return readEntries(asList(faults, 'faults', problems), swarm, context);
 }
 
@@ -80,39 +80,30 @@ function readWorseNetwork(entry: MapEntry, context: EntryContext): { network: Wo
   return { network: { path: 'nemesis.network', verb: key, subject, atMost }, verb };
 }
 
-interface ExpandedMix {
-  readonly name: string;
-  readonly swarm: boolean;
-  readonly entries: readonly Tree[];
-  /** The index of the first entry of `Mix.rest`. */
-  readonly restFrom: number;
-}
-
 /** Expands the name of a fault mix into its entries. Returns null if the value is not such a name. */
-function readMix(tree: Tree, { cast, problems, registry, hasOldMixes }: EntryContext): ExpandedMix | null {
+function readMix(
+  tree: Tree,
+  { cast, problems, registry }: EntryContext,
+): { readonly name: string; readonly swarm: boolean; readonly entries: readonly Tree[] } | null {
   const mix = tree.kind === 'scalar' ? mixNamed(tree.text) : undefined;
   if (mix === undefined) return null;
   const { span } = tree;
   const entries = cast === null ? [] : mix.entries(cast.protocol, registry.faults);
-  const rest = cast === null || hasOldMixes ? [] : (mix.rest?.(cast.protocol, registry.faults) ?? []);
-  const parse = (entry: string) => parseYaml(sourceOf(span.source.file, entry, span.source.flag), problems) ?? [];
-  const trees = [...entries, ...rest].flatMap(parse);
-  return { name: textOf(tree)!, swarm: mix.swarm, entries: trees, restFrom: entries.length };
+  const trees = entries.map((entry) => parseYaml(sourceOf(span.source.file, entry, span.source.flag), problems));
+  return { name: textOf(tree)!, swarm: mix.swarm, entries: trees.flatMap((each) => each ?? []) };
 }
 
-function readEntries(items: readonly Tree[], swarm: boolean, context: EntryContext, mix?: ExpandedMix): ReadNemesis {
+function readEntries(items: readonly Tree[], swarm: boolean, context: EntryContext, mix?: string): ReadNemesis {
   const read = items.flatMap((item, index) => {
     if (isNone(item)) return [];
     const map = asMap(item, 'nemesis', context.problems, 'an entry such as { crash: any, every: 3s, for: 1s }');
     const entry = map === null ? null : readEntry(map, index, context);
     return entry === null ? [] : [entry];
   });
-  const entries = read.map(({ entry }, index): NemesisEntry => {
-    if (mix === undefined || context.hasOldMixes) return entry;
-    return { ...entry, mayStopOne: true, ...(index >= mix.restFrom && { sparesTests: true }) };
-  });
+  const mayStopOne = mix !== undefined && !context.hasOldMixes;
+  const entries = read.map(({ entry }): NemesisEntry => (mayStopOne ? { ...entry, mayStopOne } : entry));
   return {
-    plan: { swarm, entries, network: null, ...(mix && { mix: mix.name }) },
+    plan: { swarm, entries, network: null, ...(mix !== undefined && { mix }) },
     verbs: read.map(({ verb }) => verb),
   };
 }
