@@ -11,7 +11,7 @@ import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { duration } from '../quantities.js';
 import { quoted } from '../reproduce.js';
-import { left, printable, widest, withCommas, wrap } from '../terminal/text.js';
+import { left, plural, printable, widest, withCommas, wrap } from '../terminal/text.js';
 import { logLines } from './log-lines.js';
 import { notationOf } from './notation.js';
 
@@ -19,10 +19,10 @@ import { notationOf } from './notation.js';
 const commentColumns = 110;
 
 const endings: Readonly<Record<Shrunk['end'], (runs: string) => string>> = {
-  minimal: (runs) => `Nothing more can be removed (${runs} runs tried).`,
-  'run-limit': (runs) => `The limit of ${runs} runs was reached. More runs may give a smaller scenario.`,
-  'time-up': (runs) => `The time limit was reached after ${runs} runs. More time may give a smaller scenario.`,
-  interrupted: (runs) => `Interrupted after ${runs} runs. More time may give a smaller scenario.`,
+  minimal: (runs) => `Nothing more can be removed (${runs} tried).`,
+  'run-limit': (runs) => `The limit of ${runs} was reached. More runs may give a smaller scenario.`,
+  'time-up': (runs) => `The time limit was reached after ${runs}. More time may give a smaller scenario.`,
+  interrupted: (runs) => `Interrupted after ${runs}. More time may give a smaller scenario.`,
 };
 
 /**
@@ -46,7 +46,7 @@ export function shrunkLines({ before, after, runs, end, decisive }: Shrunk): rea
   return [
     ...(table.length === 0 ? ['  the numbers of faults, nodes and operations are unchanged'] : table),
     ...(decisive === null ? [] : [decisiveSentence(decisive)]),
-    endings[end](withCommas(runs)),
+    endings[end](plural(runs, 'run')),
   ];
 }
 
@@ -95,7 +95,7 @@ export function shrunkComment(
       : [
           `Shrinking changed the seed: seed ${before.seed} failed in the original scenario, and seed ${after.seed} fails in this one.`,
         ]),
-    ...(end === 'minimal' ? [] : [`Shrinking did not finish. ${endings[end](withCommas(runs))}`]),
+    ...(end === 'minimal' ? [] : [`Shrinking did not finish. ${endings[end](plural(runs, 'run'))}`]),
     ...(decisive === null ? [] : ['', `In the original run: ${decisiveSentence(decisive)}`]),
     '',
     ...shownRows.map((line) => `  ${line}`),
