@@ -1,5 +1,6 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import { Findings } from '../../runner/checks/findings.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import { MAIN_FUNCTIONS } from '../../runner/run-result.js';
@@ -211,6 +212,8 @@ export class HuntTally {
       expect.always.length === 0 && expect.eventually.every(({ property }) => property === progress.name);
     // If the protocol has guarantees, the user has turned them off on purpose.
     const promised = protocol.promises?.(this.scenario.options);
+    // A system that promises nothing has a note of its own.
+    if (hostOf(protocol).usesDrivers) return false;
     return isUnchecked && clients.count > 0 && promised !== undefined && [...promised].length === 0;
   }
 
