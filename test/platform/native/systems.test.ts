@@ -133,7 +133,7 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
         `protocol: { system: ./copy }\n${fields}\nexpect: { always: [${property}], eventually: [] }`,
       );
       cpSync(join(root, 'systems', system), join(dirname(file), 'copy'), { recursive: true });
-      if (sized(system === 'redis', true)) expect((await replay(file)).verdict).toBe('pass');
+      expect((await replay(file)).verdict).toBe('pass');
       const planted = join(temporaryDirectory(), 'planted');
       cpSync(dirname(file), planted, { recursive: true });
       const driver = join(planted, 'copy/driver.ts');
@@ -156,14 +156,19 @@ describe.runIf(isSupported)('the gallery', () => {
     ['redis/sentinel', 'redis-server', 'failover', 'no-failover'],
     ['postgres/asynchronous-commit', 'postgresql', 'asynchronous', 'default'],
     ['postgres/write-skew', 'postgresql', 'read-committed', 'serializable'],
+    ['postgres/empty-lock-file', 'postgresql', 'at-once', 'later'],
+    ['zookeeper/interrupted-sync', 'zkServer.sh', 'interrupted', 'completed'],
+    ['zookeeper/first-snapshot', 'zkServer.sh', 'early', 'late'],
     ['postgres/asynchronous-failover', 'patroni', 'asynchronous', 'strict'],
   ] as const;
-  // The last row takes over a CPU minute.
-  for (const [file, program, failing, control] of sized(failures.slice(0, -1), [...failures])) {
+  for (const [file, program, failing, control] of failures) {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
-      const verdictOf = async (variant: string) =>
-        (await replay(join(root, 'examples', `${file}.yaml`), { variant })).verdict;
-      expect([await verdictOf(failing), await verdictOf(control)]).toEqual(['fail', 'pass']);
+      const verdictOf = async (variant: string, seed: number) =>
+        (await replay(join(root, 'examples', `${file}.yaml`), { variant, seed })).verdict;
+      // Which seeds fail depends on the installed version and on the processor.
+      let seed = 1;
+      while ((await verdictOf(failing, seed)) !== 'fail') expect(++seed).toBeLessThanOrEqual(15);
+      expect(await verdictOf(control, seed)).toBe('pass');
     });
   }
 });
