@@ -26,6 +26,8 @@ config:
         key: sentinel parallel-syncs mymaster
         default: 1
         about: The number of replicas that move to a new primary at once.
+    refuses:
+      '^\s*sentinel\s+monitor\s[^]*^\s*sentinel\s+monitor\s': The file monitors several primaries. Use a copy with the lines for one of them.
     rewrites:
       '^\s*sentinel\s+monitor\s+\S+\s+\S+\s+\S+': sentinel monitor mymaster {redis.ip} 6379
       '^\s*(sentinel\s+(down-after-milliseconds|failover-timeout|parallel-syncs|master-reboot-down-after-period))\s+\S+': $1 mymaster

@@ -106,6 +106,10 @@ function nameOf({ path }: ConfigDefinition): string {
 
 /** Adapts a file to the simulated machine, and notes which of the user's keys that has changed. */
 function edit(file: ConfigDefinition, source: Source | null, { templates, problems, system }: Request): ConfigText {
+  for (const [pattern, suggestion] of Object.entries(file.refuses ?? {})) {
+    if (source !== null && new RegExp(pattern, 'im').test(source.text))
+      problems.error(source.span, `${system.name} cannot run with ${source.path}`, { suggestion });
+  }
   const changed: string[] = [];
   const rewritten = Object.entries(file.rewrites ?? {}).reduce(
     (text, [pattern, replacement]) => text.replace(new RegExp(pattern, 'gim'), templates.fillText(replacement)),

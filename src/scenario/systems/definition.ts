@@ -50,6 +50,8 @@ export interface ConfigDefinition {
   /** True if the product refuses a key that it does not know. */
   readonly checksKeys?: boolean;
   readonly settings?: Readonly<Record<string, SettingDefinition>>;
+  /** Regular expressions for text that the system cannot run, each with the reason and the remedy. */
+  readonly refuses?: Readonly<Record<string, string>>;
   /** Replacements for the lines that match a regular expression. */
   readonly rewrites?: Readonly<Record<string, string>>;
   readonly removes?: readonly string[];
@@ -150,6 +152,7 @@ const SYSTEM = fields({
       'recognisedBy?': expression,
       'checksKeys?': flag,
       'settings?': mapOf(fields({ ...SETTING, 'key?': text, 'required?': flag })),
+      'refuses?': mapOf(text, expression),
       'rewrites?': mapOf(text, expression),
       'removes?': listOf(text),
       'includes?': listOf(text),
