@@ -51,4 +51,5 @@ defaults:
   clients: { count: 3, workload: lin-kv, rate: 4/s, timeout: 1s }
   network: { latency: 200us..1ms }
   disk: { sync: 200us..2ms }
-  run: { seeds: 1..10 }
+  # Servers that start in the same instant tick in step, and split their votes more often than real ones.
+  run: { seeds: 1..10, start: 0..500ms }
