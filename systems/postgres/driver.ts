@@ -77,14 +77,20 @@ async function perform(operation: Operation): Promise<AsyncResult> {
   return { outcome: 'ok', value: key === '' ? answer.map(Number) : answer.length === 0 ? null : Number(answer[0]) };
 }
 
+interface Options {
+  readonly nodes: number;
+  /** Patroni's `synchronous_mode`. */
+  readonly synchronous?: unknown;
+}
+
+/** Patroni records its synchronous standby a few seconds after PostgreSQL has one, and promotes nobody until then. */
+async function isStandbyRecorded(): Promise<boolean> {
+  const members = await fetch('http://localhost:8008/cluster').then((response) => response.text(), String);
+  return /"(sync|quorum)_standby"/.test(members);
+}
+
 /** Returns what the primary is still waiting for, or null if this node is ready. */
-async function awaited({
-  nodes,
-  synchronous = false,
-}: {
-  nodes: number;
-  synchronous?: unknown;
-}): Promise<string | null> {
+async function awaited({ nodes, synchronous = false }: Options): Promise<string | null> {
   const needsStandby = !/^(false|off|no|0)$/i.test(`${synchronous}`) && nodes > 1;
   const answer = await query(`select case
     when pg_is_in_recovery() then (select coalesce(min(''), 'a primary') from pg_stat_wal_receiver where status = 'streaming')
@@ -93,7 +99,9 @@ async function awaited({
       and not exists (select from pg_stat_replication where sync_state in ('sync', 'quorum'))
       then 'a replica that is named in synchronous_standby_names'
     else '' end`);
-  return Array.isArray(answer) ? answer[0] || null : 'connections';
+  if (!Array.isArray(answer)) return 'connections';
+  if (answer[0]) return answer[0];
+  return !needsStandby || (await isStandbyRecorded()) ? null : 'Patroni to record its synchronous standby';
 }
 
 export default async function (node: AsyncNode) {

@@ -44,9 +44,10 @@ describe.runIf(isSupported)('a system', () => {
     [
       'patroni',
       'patroni',
-      'name: a\nbootstrap: { dcs: { ttl: 20, loop_wait: 5, retry_timeout: 5 } }\n',
-      FAILOVER,
-      'new leader elected 1',
+      'name: a\nbootstrap: { dcs: { ttl: 20, loop_wait: 5, retry_timeout: 5, synchronous_mode: true } }\n',
+      // The cluster must be able to fail over from the moment when it is ready.
+      'faults: [{ at: 100ms, kill: leader, for: forever }]',
+      'new leader elected',
     ],
   ] as const) {
     it.runIf(has(program))(`${system} survives a kill of its leader, with the user's configuration`, () => {
@@ -99,6 +100,13 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
   ])('reads its configuration if %s names the system', (_, text) => {
     const file = scenario(text, { own: DURABLE, 'base.yaml': 'protocol: { system: redis }\n' });
     expect(start('validate', file)).toMatchObject({ code: 0, text: expect.stringContaining('overrides bind, port') });
+  });
+
+  it('refuses a sentinel.conf with two primaries', () => {
+    const own = 'sentinel monitor a 10.0.0.1 6379 2\nsentinel monitor b 10.0.0.2 6379 2\n';
+    const { code, text } = start('validate', scenario('protocol: { system: redis-sentinel, config: ./own }', { own }));
+    expect(text).toContain('monitors several primaries');
+    expect(code).toBe(2);
   });
 
   it.each([
