@@ -3,7 +3,7 @@ about: The outage of one writer, in the measured setups of docs/fidelity.md.
 protocol: { system: patroni, stalls: false }
 network: { latency: 100us..1ms }
 clients: { count: 1, rate: 10/s, timeout: 2s, retry: { attempts: 5000, backoff: 50ms, longest: 50ms } }
-run: { for: 50s, settle: 0, seeds: 1..10 }
+run: { for: 45s, settle: 0, seeds: 1..10 }
 expect: { always: [], eventually: [] }
 variants:
   default-kill: { faults: [{ at: 1s..11s, kill: leader, for: forever }] }
