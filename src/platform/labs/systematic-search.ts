@@ -1,7 +1,7 @@
 import { Exploration } from '../../explorer/exploration.js';
 import type { PlayedRun } from '../../explorer/replay/play.js';
 import type { Schedule } from '../../explorer/replay/schedule.js';
-import { failureOf, type Sampling, sampleSchedules } from '../../explorer/sampling.js';
+import { failureOf, type Sampling, sampleSchedules, WalkTally } from '../../explorer/sampling.js';
 import { wordsOf } from '../../report/counterexample/counterexample.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { violationBlocks } from '../../report/failure.js';
@@ -55,8 +55,13 @@ export async function searchSystematically(
   // The searches use the ordinary scenario instead of the isolated one, because snapshots compare classes by identity.
   const search = (kind: Sampling['walk'], turns: Interruptible<Schedule | null>) =>
     submission.asOrdinary(() => finished(turns, grading, (reason) => onSkip(kind, reason)));
-  const walk = (kind: Sampling['walk'], steps: number) =>
-    search(kind, sampleSchedules(scenario, { walk: kind, seed, steps: steps / variants }, fails));
+  const walk = async (kind: Sampling['walk'], steps: number) => {
+    const tally = new WalkTally();
+    const sampling = { walk: kind, seed, steps: steps / variants };
+    const found = await search(kind, sampleSchedules(scenario, sampling, fails, tally));
+    if (tally.hasGivenUp) onSkip(kind, `its first ${tally.unconfirmed} violations did not occur on isolated nodes`);
+    return found;
+  };
   let schedule =
     reorder === 0 ? null : await search('reorder', explore(scenario, (EXHAUSTIVE_SHARE * reorder) / variants));
   if (schedule === null || !fails(schedule) || !fails(withDistinctDraws(schedule, scenario)))

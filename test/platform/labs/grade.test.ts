@@ -197,6 +197,18 @@ describe('grade', () => {
     expect(gradeFormats['default']!(report, plainPainter)).toMatch(/reorder search was skipped, because .*work\(\)/);
   });
 
+  it('says so if a search gives up because its violations do not replay', async () => {
+    const shares = "onStart() { first ??= this.id; if (first !== this.id) throw new Error('shared');";
+    const folder = solution('raft', [['onStart() {', shares]]);
+    appendFileSync(join(folder, 'raft.mjs'), 'let first;\n');
+    const lab = teachersLab('{ a: { election-isolation: 1 } }\nsearch: { election-isolation: { reorder: 20000 } }');
+    const report = await grade(folder, { lab, seeds: 1 });
+    expect(report.submissions[0]!.points).toBe(1);
+    expect(gradeFormats['default']!(report, plainPainter)).toMatch(
+      /search was skipped, because its first 20 violations/,
+    );
+  });
+
   it('stops a submission that hangs', async () => {
     const folder = solution('raft', [['onStart() {', 'onStart() { for (;;);']]);
     const report = await grade(folder, { lab: teachersLab(), timeout: '2s' });
