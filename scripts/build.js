@@ -43,7 +43,7 @@ const requireBuiltins = {
 const together = {
   scenario: [
     ...['version', 'scenario/load', 'scenario/registry-with', 'scenario/text/frame'],
-    ...['report/terminal/text', 'report/painter', 'report/label', 'runner/verdict'],
+    ...['report/terminal/text', 'report/painter', 'report/label', 'report/reproduce', 'runner/verdict'],
     // Code shared by the protocols. Each protocol has a separate chunk, which is loaded when a scenario uses that
     // protocol.
     ...[
@@ -134,6 +134,11 @@ async function bundle() {
   const importer = output.find(({ imports = [] }) => imports.includes('worker.js') || imports.includes('grader.js'));
   if (importer !== undefined)
     throw new Error(`${importer.fileName} imports a process's entry file. Add the shared modules to \`together\`.`);
+  const loader = output.find(({ name }) => name === 'files');
+  if (loader.imports.some((file) => /^chunks\/(simulation|reporting)-/.test(file)))
+    throw new Error(
+      'Loading a scenario imports the simulator, which slows `validate`. Add the shared modules to `together`.',
+    );
   const files = new Set(output.map(({ fileName }) => fileName));
   for (const name of readdirSync(`${root}dist/chunks`)) {
     if (!files.has(`chunks/${name}`)) rmSync(`${root}dist/chunks/${name}`);

@@ -3,17 +3,12 @@ import { FILES } from '../../os/fs/storage.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import type { ServerOptions } from './options.js';
+import { isAsyncProgram, type ServerOptions } from './options.js';
 import type { Resources } from './resources.js';
 import { ServerNode } from './server-node.js';
 
 /** The faults that a named nemesis injects by default. */
 const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition', 'isolate', 'block'];
-
-/** Whether the first word of a command names an async program instead of a server. */
-export function isAsyncProgram(path: string): boolean {
-  return /\.[cm]?[jt]s$/.test(path);
-}
 
 /**
  * Defines the protocol whose nodes are servers and async programs that share the simulated TCP and UDP. With one

@@ -49,3 +49,8 @@ export function commandFor(commands: ServerOptions['run'] | undefined, role: str
 export function expand(text: string, host: Pick<Host, 'id' | 'nodeName'>): string {
   return text.replaceAll('{name}', host.nodeName!(host.id)).replaceAll('{ip}', addressOf(host.id));
 }
+
+/** Whether the first word of a command names an async program instead of a server. */
+export function isAsyncProgram(path: string): boolean {
+  return /\.[cm]?[jt]s$/.test(path);
+}

@@ -1,7 +1,7 @@
 /** Reads the fields that can be given for all nodes with `speaks: sockets`, and also for one role. */
-import { isAsyncProgram } from '../../hosts/servers/index.js';
+
 import type { LogPattern } from '../../hosts/servers/log-patterns.js';
-import { READY, type ServerOptions } from '../../hosts/servers/options.js';
+import { isAsyncProgram, READY, type ServerOptions } from '../../hosts/servers/options.js';
 import { readLeaf } from '../fields/leaf.js';
 import type { ServerSupport } from '../registry.js';
 import type { Problems } from '../text/problem.js';

@@ -1,6 +1,11 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
-import { isAsyncProgram } from '../../hosts/servers/index.js';
-import { type Command, commandFor, type GoTarget, type ServerOptions } from '../../hosts/servers/options.js';
+import {
+  type Command,
+  commandFor,
+  type GoTarget,
+  isAsyncProgram,
+  type ServerOptions,
+} from '../../hosts/servers/options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import { readLeaf } from '../fields/leaf.js';
 import { offering, removing } from '../fixes/fix.js';
