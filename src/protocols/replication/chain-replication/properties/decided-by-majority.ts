@@ -96,7 +96,7 @@ class DecidedByMajority implements Listener {
 export const decidedByMajority: PropertyDefinition = {
   name: 'decided-by-majority',
   about:
-    'Masters keep their Paxos promises, a majority of masters supports every ballot and configuration, and no decision is reversed.',
+    'No master breaks a Paxos promise, and no decision is reversed. Every ballot and configuration has the support of a majority of the masters.',
   source: 'van Renesse & Schneider 2004: the master is replicated by Paxos; Lamport, "Paxos Made Simple", 2001',
   create: (context) => new DecidedByMajority(context),
 };
