@@ -104,7 +104,7 @@ export const EXPECTATION_NOTES: readonly string[] = [
       '`eventually` then default to empty.',
     '- `metrics: { recovery-time.p99: { atMost: 900ms, atLeast: 1ms } }` sets bounds on metrics. A bound is inconclusive if there are no samples. ' +
       'With `{}`, a metric is reported but not checked.',
-    '- `sometimes`, `violated`, `metrics` and the requirement that each fault fires apply to the whole sweep. If only some of the seeds run, these expectations cannot fail: the report shows an unmet expectation as "not checked".',
+    '- `sometimes`, `violated`, `metrics` and the requirement that each fault fires apply to the whole sweep. If only some of the seeds run, the others could still have met such an expectation, so the report shows it as "not checked". A bound on every sample fails as soon as one sample breaks it.',
     '- A scenario fails if any run or expectation fails. Otherwise, it is inconclusive if anything could not be checked. In all other cases it passes.',
   ].join('\n'),
 ];

@@ -54,7 +54,7 @@ export function scenarioReference(registry: Registry): string {
       ['shape', 'meaning'],
       Object.entries(groupShapes).map(([name, { about }]) => [`\`${name}\``, about]),
     ),
-    'Groups are chosen from the replicas or participants. A coordinator or view service joins one of the two sides, but stays fully connected in ' +
+    'These partitions divide only the replicas or, in a commit protocol, the participants. A coordinator or view service joins one of the two sides, but stays fully connected in ' +
       '`bridge` and in `majorities-ring`.',
     '## Triggers (`when`)',
     table(
