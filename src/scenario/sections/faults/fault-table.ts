@@ -26,7 +26,12 @@ export const MATCH_FIELDS = {
 export const TRIGGER_FIELDS = {
   from: { kind: 'special', special: 'target', about: 'the sender', default: 'any' },
   to: { kind: 'special', special: 'target', about: 'the receiver', default: 'any' },
-  node: { kind: 'special', special: 'target', about: 'the node on which the event occurs, for events other than send and deliver', default: 'any' },
+  node: {
+    kind: 'special',
+    special: 'target',
+    about: 'the node on which the event occurs, for events other than send and deliver',
+    default: 'any',
+  },
   unsynced: { kind: 'flag', about: 'match only if the sender has writes that are not yet durable', default: false },
   uptime: {
     kind: 'duration',
