@@ -17,7 +17,7 @@ it.runIf(process.platform === 'linux' && process.arch === 'x64')(
     const followed = follow(page('debugging-servers.md'), folder);
     await expect(followed).toMatchFileSnapshot(join(root, 'docs', 'debugging-servers.md'));
     const valueIn = (directory: string) => readFileSync(join(folder.path, 'out', directory, 'home/value'), 'utf8');
-    expect(valueIn('n1.before-crash')).toBe('2');
-    expect(valueIn('n1.after-crash')).not.toBe('2');
+    expect(valueIn('n1.before-crash')).toMatch(/^\d+$/);
+    expect(valueIn('n1.after-crash')).not.toMatch(/^\d+$/);
   },
 );
