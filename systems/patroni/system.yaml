@@ -85,7 +85,13 @@ roles:
         pg_ctl stop --silent
     run: patroni /var/lib/postgresql/patroni.yml
     driver: postgres/driver.ts
-    options: { nodes: '{patroni.count}', synchronous: '{settings.synchronous_mode}' }
+    options:
+      nodes: '{patroni.count}'
+      # Patroni records its synchronous standby a few seconds after PostgreSQL has one, and promotes nobody until then.
+      manager:
+        synchronous: '{settings.synchronous_mode}'
+        statusUrl: http://localhost:8008/cluster
+        recorded: '"(sync|quorum)_standby"'
     ready: mark
     logs:
       - { match: 'promoted self to leader|the leader with the lock', role: leader }

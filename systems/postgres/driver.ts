@@ -77,21 +77,27 @@ async function perform(operation: Operation): Promise<AsyncResult> {
   return { outcome: 'ok', value: key === '' ? answer.map(Number) : answer.length === 0 ? null : Number(answer[0]) };
 }
 
-interface Options {
-  readonly nodes: number;
-  /** Patroni's `synchronous_mode`. */
-  readonly synchronous?: unknown;
+/** A program that manages the servers, and that can promote a synchronous replica only after it has recorded one. */
+interface Manager {
+  /** The setting that makes the manager choose a synchronous replica. */
+  readonly synchronous: unknown;
+  readonly statusUrl: string;
+  /** A regular expression that the status matches once the replica is recorded. */
+  readonly recorded: string;
 }
 
-/** Patroni records its synchronous standby a few seconds after PostgreSQL has one, and promotes nobody until then. */
-async function isStandbyRecorded(): Promise<boolean> {
-  const members = await fetch('http://localhost:8008/cluster').then((response) => response.text(), String);
-  return /"(sync|quorum)_standby"/.test(members);
+interface Options {
+  readonly nodes: number;
+  readonly manager?: Manager;
+}
+
+async function hasRecordedStandby({ statusUrl, recorded }: Manager): Promise<boolean> {
+  return new RegExp(recorded).test(await fetch(statusUrl).then((response) => response.text(), String));
 }
 
 /** Returns what the primary is still waiting for, or null if this node is ready. */
-async function awaited({ nodes, synchronous = false }: Options): Promise<string | null> {
-  const needsStandby = !/^(false|off|no|0)$/i.test(`${synchronous}`) && nodes > 1;
+async function awaited({ nodes, manager }: Options): Promise<string | null> {
+  const needsStandby = manager !== undefined && !/^(false|off|no|0)$/i.test(`${manager.synchronous}`) && nodes > 1;
   const answer = await query(`select case
     when pg_is_in_recovery() then (select coalesce(min(''), 'a primary') from pg_stat_wal_receiver where status = 'streaming')
     when (select count(*) from pg_stat_replication where state = 'streaming') < ${nodes - 1} then 'its replicas'
@@ -101,7 +107,7 @@ async function awaited({ nodes, synchronous = false }: Options): Promise<string 
     else '' end`);
   if (!Array.isArray(answer)) return 'connections';
   if (answer[0]) return answer[0];
-  return !needsStandby || (await isStandbyRecorded()) ? null : 'Patroni to record its synchronous standby';
+  return !needsStandby || (await hasRecordedStandby(manager)) ? null : 'its manager to record the synchronous replica';
 }
 
 export default async function (node: AsyncNode) {
