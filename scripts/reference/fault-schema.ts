@@ -27,6 +27,7 @@ const SPECIALS: SpecialSchemas = {
   options: { type: 'object' },
   bug: { type: 'string' },
   node: { type: 'string' },
+  process: { type: 'string' },
   addresses: { type: 'object', additionalProperties: { type: 'string' } },
   'for-or-forever': { anyOf: [spreadSchema(DURATION), { const: 'forever' }] },
   between: { type: 'array', items: { anyOf: [quantitySchema(DURATION), { const: 'end' }] }, minItems: 2, maxItems: 2 },

@@ -163,6 +163,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<SpecialName, string>> = {
   options: '`{ heartbeat: 20ms }`',
   'node-options': '`{ n2: { heartbeat: 20ms } }`',
   node: '`n2`',
+  process: 'a name such as `postgres`',
   addresses: '`{ n2: n4 }`',
   servers: '`sticky`, `any`, `nearest`, or `[n1, n2]`',
   seeds: '`1..200`',

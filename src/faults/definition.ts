@@ -11,14 +11,15 @@ import type { Hit } from './hit.js';
 import type { Cast } from './targets.js';
 
 /**
- * Modifier values that refer to a protocol option, a planted bug or a node. These values can be resolved only for a
- * specific scenario.
+ * Modifier values that refer to a protocol option, a planted bug, a node or a process. These values can be resolved
+ * only for a specific scenario.
  */
 export interface NamedParts {
   /** The parsed values of the protocol options that the fault entry sets. */
   readonly options: Readonly<Record<string, unknown>>;
   readonly bug: { readonly node: NonNullable<Release['program']> };
   readonly node: string;
+  readonly process: string;
   /** Maps the name of an intended receiver to the name of the node that gets its messages. */
   readonly addresses: Readonly<Record<string, string>>;
 }

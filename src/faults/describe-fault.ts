@@ -1,5 +1,5 @@
 import type { FaultEntry, Groups, Target } from './fault.js';
-import { faultNamed } from './traits.js';
+import { faultNamed, processOf } from './traits.js';
 
 /** Noun phrases for membership changes. */
 const changes = { add: 'addition of', remove: 'removal of', transfer: 'leadership transfer to' } as const;
@@ -9,10 +9,18 @@ export function faultNoun(verb: string): string {
   return faultNamed(verb)?.noun ?? verb;
 }
 
+export type DescribedEntry = Pick<FaultEntry, 'verb' | 'subject'> & Partial<Pick<FaultEntry, 'modifiers'>>;
+
+/** Names what a fault affects: `n1`, or `postgres on n1`. */
+export function onNodes(process: string | undefined, nodes: string): string {
+  return process === undefined ? nodes : `${process} on ${nodes}`;
+}
+
 /** A fault entry as a noun phrase: `crash of the leader`, `partition into halves`, `block from n1 to n2`. */
-export function describeFault({ verb, subject }: Pick<FaultEntry, 'verb' | 'subject'>): string {
+export function describeFault(entry: DescribedEntry): string {
+  const { verb, subject } = entry;
   const noun = faultNoun(verb);
-  if (subject.kind === 'target') return `${noun} of ${describeTarget(subject.target)}`;
+  if (subject.kind === 'target') return `${noun} of ${onNodes(processOf(entry), describeTarget(subject.target))}`;
   if (subject.kind === 'groups') return `${noun} ${describeGroups(subject.groups)}`;
   if (subject.kind === 'link') return `${noun} from ${describeTarget(subject.from)} to ${describeTarget(subject.to)}`;
   if (subject.kind === 'membership')

@@ -5,7 +5,7 @@ import type { Message, NodeId } from '../sim/message.js';
 import type { Episode } from './episode.js';
 import type { FaultEntry } from './fault.js';
 import type { FaultWatcher } from './injector.js';
-import { faultOf, isLasting } from './traits.js';
+import { faultOf, isLasting, processOf } from './traits.js';
 
 type Effect = FaultEffect | 'dropped' | 'disk-failed' | 'corrupted' | 'healed';
 
@@ -27,6 +27,9 @@ const linkEffects: readonly Effect[] = [
 export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): ExpectedEffects | null {
   const { verb, modifiers } = entry;
   const fault = faultOf(entry);
+  const process = processOf(entry);
+  if (process !== undefined)
+    return { anyOf: ['process-killed'], missing: `no process on its targets had the name '${process}'` };
   if (fault.cutsLinks)
     return { anyOf: ['dropped', 'message-cut'], missing: 'no message was sent over the links that it cut' };
   if (fault.endsOthers) return { anyOf: ['healed'], missing: 'no fault was active' };

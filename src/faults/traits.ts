@@ -4,6 +4,9 @@ import { faults } from './registry.js';
 
 type Written = Pick<FaultEntry, 'verb' | 'modifiers'>;
 
+/** A fault entry, or the row of a trace in which the fault starts. */
+type EntryOrRow = Partial<Written> | Readonly<Record<string, unknown>>;
+
 const byVerb: ReadonlyMap<string, FaultDefinition> = new Map(faults.map((fault) => [fault.verb, fault]));
 
 /** The fault with this verb, or undefined if there is none. */
@@ -42,6 +45,16 @@ export function isLasting(entry: Written): boolean {
   return !isMomentary(faultOf(entry), entry.modifiers);
 }
 
+/** Returns the name of the processes to which the fault is limited, or undefined if it affects whole nodes. */
+export function processOf({ modifiers }: EntryOrRow): string | undefined {
+  return (modifiers as { readonly process?: string } | undefined)?.process;
+}
+
+/** Whether the fault crashes or pauses whole nodes. */
+export function stopsNodes(fault: EntryOrRow): boolean {
+  return faultNamed(String(fault.verb))?.disables === true && processOf(fault) === undefined;
+}
+
 /** Returns true if the fault stops its targets from making progress, either immediately or at their next write. */
 export function takesOut(entry: Written): boolean {
   const fault = faultOf(entry);
@@ -55,6 +68,5 @@ export function disrupts(entry: Written): boolean {
 
 /** Whether the fault keeps its targets' processes down until it ends. A paused process is not down. */
 export function keepsDown(entry: Written): boolean {
-  const { disables, explored } = faultOf(entry);
-  return disables === true && explored !== 'pauses';
+  return stopsNodes(entry) && faultOf(entry).explored !== 'pauses';
 }

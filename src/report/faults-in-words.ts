@@ -1,5 +1,4 @@
-import { describeFault, faultNoun } from '../faults/describe-fault.js';
-import type { FaultEntry } from '../faults/fault.js';
+import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
 import { faultNamed } from '../faults/traits.js';
 import type { Decisive } from '../jobs/shrink/decisive.js';
 import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
@@ -8,7 +7,7 @@ import { figure, moment } from './quantities.js';
 import { printable } from './terminal/text.js';
 
 /** Like `describeFault`, but safe to print on a terminal. */
-export function faultInWords(entry: Pick<FaultEntry, 'verb' | 'subject'>): string {
+export function faultInWords(entry: DescribedEntry): string {
   return printable(describeFault(entry));
 }
 
@@ -17,8 +16,14 @@ export function faultInWords(entry: Pick<FaultEntry, 'verb' | 'subject'>): strin
  * n2`.
  *
  * @param cut the blocked directed links, as pairs of names
+ * @param process the name of the processes to which the fault is limited
  */
-export function hitInWords(verb: string, nodes: readonly string[], cut: readonly (readonly string[])[]): string {
+export function hitInWords(
+  verb: string,
+  nodes: readonly string[],
+  cut: readonly (readonly string[])[],
+  process?: string,
+): string {
   const noun = faultNoun(verb);
   const subject = faultNamed(verb)?.subject;
   if (subject === 'link' && cut.length > 0) return printable(`${noun} from ${unique(cut, 0)} to ${unique(cut, 1)}`);
@@ -28,7 +33,7 @@ export function hitInWords(verb: string, nodes: readonly string[], cut: readonly
     const links = cut.filter(([from = '', to = '']) => byName(from, to) < 0).map((link) => link.join('–'));
     return printable(`${noun} of the links ${links.sort(byName).join(' ')}`);
   }
-  return nodes.length === 0 ? noun : printable(`${noun} of ${nodes.join(' ')}`);
+  return nodes.length === 0 ? noun : printable(`${noun} of ${onNodes(process, nodes.join(' '))}`);
 }
 
 /** Formats a sentence such as `Without the crash of n2 at 3.100 s the run passes.` */
@@ -106,7 +111,7 @@ export function episodeInWords(
 }
 
 /** Returns the fault entry at a path such as `faults[0]` or `nemesis[1]`. */
-export function entryAt(scenario: Scenario, path: string): Pick<FaultEntry, 'verb' | 'subject'> | undefined {
+export function entryAt(scenario: Scenario, path: string): DescribedEntry | undefined {
   return [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].find((entry) => entry.path === path);
 }
 

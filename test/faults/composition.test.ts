@@ -80,7 +80,9 @@ describe('every pair of faults', () => {
     expect(met.filter((verb) => !faults.some((fault) => verbOf(fault) === verb))).toEqual([]);
     const modifiers = vocabulary
       .filter(({ verb }) => met.includes(verb))
-      .flatMap((fault) => Object.keys(fault.modifiers));
+      .flatMap((fault) => Object.keys(fault.modifiers))
+      // Only native programs have named processes, so test/platform/native covers this modifier.
+      .filter((name) => name !== 'process');
     expect(modifiers.filter((name) => !faults.some((fault) => fault.includes(` ${name}: `)))).toEqual([]);
   });
 

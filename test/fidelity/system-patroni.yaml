@@ -14,5 +14,6 @@ variants:
     faults: [{ at: 1s..6s, kill: leader, for: forever }]
   short-pause: { protocol: *short, run.for: 35s, faults: [{ at: 1s..6s, pause: leader, for: forever }] }
   short-stop: { protocol: *short, run.for: 15s, faults: [{ at: 1s..6s, stop: leader, for: forever }] }
+  short-postgres: { protocol: *short, run.for: 20s, faults: [{ at: 1s..6s, kill: leader, process: postgres }] }
   standby-kill: { protocol.synchronous_mode: true, run.for: 25s, faults: [{ at: 1s..11s, kill: follower, for: forever }] }
   standby-stop: { protocol.synchronous_mode: true, run.for: 25s, faults: [{ at: 1s..11s, stop: follower, for: forever }] }

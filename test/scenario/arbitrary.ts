@@ -130,7 +130,8 @@ interface Verb {
 }
 
 function verbOf(definition: FaultDefinition, nodes: number, timing: Shapes = {}): fc.Arbitrary<Verb> {
-  const names = Object.keys(definition.modifiers).filter((name) => !Object.hasOwn(timing, name));
+  // Raft is not a native program, so it has no processes to name.
+  const names = Object.keys(definition.modifiers).filter((name) => !Object.hasOwn(timing, name) && name !== 'process');
   const least = definition.needs === undefined ? 0 : 1;
   const most = definition.needs === 'one' ? 1 : names.length;
   const chosen = fc
@@ -155,6 +156,7 @@ const parts: Readonly<Record<keyof NamedParts, Text>> = {
   options: mapOf(options, ['heartbeat']),
   bug: fc.constantFrom(...raft.bugs.map(({ name }) => name)),
   node: fc.constant('n1'),
+  process: fc.constant('postgres'),
   addresses: fc.constant('{ n1: n2 }'),
 };
 

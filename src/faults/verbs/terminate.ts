@@ -12,12 +12,24 @@ export const kill = defineFault({
     'writes as in `crash`. The process restarts when the fault ends.',
   example: '{ at: 2s, kill: leader, for: 4s }',
   subject: 'target',
-  modifiers: {},
+  modifiers: {
+    process: {
+      kind: 'special',
+      special: 'process',
+      about: "kills only a native program's processes with this name, as `killall -9` does, and does not restart them",
+      default: null,
+    },
+  },
   momentary: false,
+  momentaryWith: ['process'],
   disables: true,
   noWorseThan: () => crash.verb,
-  start(simulation, { nodes }) {
-    for (const node of nodes) simulation.termination.kill(node);
+  start({ termination }, { nodes, entry }) {
+    const { process } = entry.modifiers;
+    for (const node of nodes) {
+      if (process === undefined) termination.kill(node);
+      else termination.killProcesses(node, process);
+    }
   },
   end(simulation, { nodes }) {
     for (const node of nodes) simulation.restart(node);

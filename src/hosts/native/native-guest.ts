@@ -15,7 +15,7 @@ import { HOME } from './files/paths.js';
 import { Device } from './files/special-files.js';
 import { Kernel } from './kernel/kernel.js';
 import { NEVER } from './kernel/scheduler.js';
-import { continueAfterStop, SOURCE } from './kernel/signals.js';
+import { continueAfterStop, SIG, SOURCE } from './kernel/signals.js';
 import type { Process, Thread } from './kernel/tasks.js';
 import { BOOT_NS } from './kernel/time.js';
 import { framesAtFailure, waitsOf } from './stacks.js';
@@ -53,13 +53,16 @@ class Log extends Description {
 
 /**
  * The node lives until its last process has ended, so a daemon may leave its parent behind. The node fails as soon as
- * the first process does.
+ * the first process does, unless a fault has killed that process.
  */
 class NativeGuest implements Guest {
   private readonly context: GuestContext;
   private readonly program: NativeProgram;
   private readonly kernel: Kernel;
   private first: Process | null = null;
+  /** The processes that a fault is about to kill. */
+  private readonly victims: Process[] = [];
+  private isFirstKilled = false;
   /** The wait status of the node. */
   private status: number | null = null;
 
@@ -81,7 +84,7 @@ class NativeGuest implements Guest {
       onLoad: (path) => context.host.loadsCode?.(path),
       endsNode: (process) => this.endsNode(process),
       onProcessEnd: (process) => {
-        if (this.endsNode(process)) this.status ??= process.status;
+        if (this.endsNode(process)) this.status ??= this.isFirstKilled ? SIG.KILL : process.status;
       },
     });
   }
@@ -114,13 +117,17 @@ class NativeGuest implements Guest {
   private continues(): boolean {
     const { context, kernel } = this;
     context.flush();
+    while (this.victims.length > 0) {
+      kernel.signal(this.victims.shift()!, { number: SIG.KILL, code: SOURCE.user, sender: 1 });
+      context.flush();
+    }
     if (context.deliverLoopback()) kernel.scheduler.hasChanged = true;
     return this.status === null;
   }
 
   private endsNode(process: Process): boolean {
     const isLast = [...this.kernel.processes.values()].every(({ status }) => status !== null);
-    return isLast || (process === this.first && process.status !== 0);
+    return isLast || (process === this.first && process.status !== 0 && !this.isFirstKilled);
   }
 
   run(nowUs: Microseconds): Microseconds | null {
@@ -150,6 +157,16 @@ class NativeGuest implements Guest {
       first!.status === null ? [first!] : [...kernel.processes.values()].filter(({ parent }) => parent === null);
     for (const process of targets) kernel.signal(process, { number, code: SOURCE.user, sender: 1 });
     return true;
+  }
+
+  /** Linux keeps only the start of a long name. */
+  queueKill(name: string): boolean {
+    const named = [...this.kernel.processes.values()].filter(
+      ({ status, threads }) => status === null && [name, threadNameOf(name)].includes(threads[0]!.name),
+    );
+    this.victims.push(...named);
+    this.isFirstKilled ||= named.includes(this.first!);
+    return named.length > 0;
   }
 
   onResume(): void {

@@ -21,6 +21,8 @@ export interface Guest {
   run(nowUs: Microseconds): Microseconds | null;
   /** Queues a signal for the next `run`. Returns false if the signal ends the program at once. */
   signal(signal: number): boolean;
+  /** Queues SIGKILL for the processes with this name, and returns whether there is one. A `run` may be in progress. */
+  queueKill?(name: string): boolean;
   /** SIGSTOP and SIGCONT. These methods may change only the guest's own state. A `run` follows `onResume`. */
   onPause?(): void;
   onResume?(): void;

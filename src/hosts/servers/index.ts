@@ -31,7 +31,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
         };
   const byRole = <Value>(valueFor: (role: string, command: readonly string[]) => Value) =>
     Object.fromEntries(roles.map(([role, command]) => [role, valueFor(role, command)]));
-  return defineProtocol<never, 'Wake' | 'Resume' | 'Socket' | 'Timer' | 'Call' | 'Retransmit'>({
+  return defineProtocol<never, 'Wake' | 'Resume' | 'Socket' | 'Timer' | 'Call' | 'Retransmit' | 'Signal'>({
     name: 'server',
     about: 'Nodes are programs that use sockets and files.',
     nodes: 3,
@@ -48,7 +48,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
     confinesPrograms: () => true,
     blocksInSyncs: true,
     receives: {},
-    timers: { Wake: true, Resume: true, Socket: true, Timer: true, Call: true, Retransmit: true },
+    timers: { Wake: true, Resume: true, Socket: true, Timer: true, Call: true, Retransmit: true, Signal: true },
     disk: [FILES, 'store'],
     survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
     nemesisFaults: NEMESIS_FAULTS,

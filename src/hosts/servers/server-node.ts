@@ -116,6 +116,14 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     this.#process!.terminate();
   }
 
+  queueKill(name: string): boolean {
+    return this.#process?.queueKill(name) ?? false;
+  }
+
+  onSignalTimeout(): void {
+    this.#process!.run();
+  }
+
   override onPause(): void {
     super.onPause();
     this.#process?.onPause();

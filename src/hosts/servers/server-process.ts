@@ -8,6 +8,7 @@ import { LogCapture } from '../shared/log-capture.js';
 import type { Guest, GuestContext, ServerProgram } from './guest.js';
 import { LogReader, readableLine } from './log-patterns.js';
 
+const SIGKILL = 9;
 const SIGTERM = 15;
 const FRAMES_SHOWN = 6;
 /** A program that continues within this time is probably computing, and may be in the middle of a line of its log. */
@@ -26,6 +27,7 @@ export class ServerProcess {
   /** With clock drift, the clock may read one microsecond less than the time for which a timer was set. */
   private reachedUs = 0;
   private isStopping = false;
+  private hasKilled = false;
   private hasServed = false;
   private hasSucceeded = false;
 
@@ -97,6 +99,12 @@ export class ServerProcess {
     else this.end();
   }
 
+  queueKill(name: string): boolean {
+    const isFound = !this.hasEnded && this.guest.queueKill?.(name) === true;
+    this.hasKilled ||= isFound;
+    return isFound;
+  }
+
   onPause(): void {
     this.guest.onPause?.();
   }
@@ -164,10 +172,12 @@ export class ServerProcess {
 
   /**
    * Whether an exit is not a failure. During a stop, this includes an end by SIGTERM, because some servers finish their
-   * shutdown by raising that signal again.
+   * shutdown by raising that signal again. After a fault has killed a process, it includes an end by SIGKILL, which a
+   * shell also passes on as its exit code.
    */
   private isExpected({ code }: GuestExit): boolean {
-    return code === 0 || this.context.options.exitCodes.includes(code) || (this.isStopping && code === 128 + SIGTERM);
+    const isByFault = (this.isStopping && code === 128 + SIGTERM) || (this.hasKilled && code === 128 + SIGKILL);
+    return code === 0 || this.context.options.exitCodes.includes(code) || isByFault;
   }
 
   private end(): void {

@@ -1,4 +1,4 @@
-import { faultNamed } from '../../faults/traits.js';
+import { stopsNodes } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
 import { DiskWatch } from './disk-watch.js';
@@ -27,11 +27,6 @@ export interface DescribedRow extends TimelineRow {
 const details: ReadonlySet<string> = new Set([
   ...['send', 'deliver', 'drop', 'timeout', 'cell', 'map', 'append', 'compact', 'durable', 'invoke'],
 ]);
-
-/** Returns true if the timeline already shows this type of fault as a separate row for each affected node. */
-export function isShownByNodes(verb: unknown): boolean {
-  return faultNamed(String(verb))?.disables === true;
-}
 
 /**
  * Describes each row of a trace up to `untilUs`. Later rows are skipped, because a bug that floods the network can
@@ -138,11 +133,13 @@ class TraceDescriber {
     return parts.length === 1 ? described : { ...described, text: `${text}, and ${parts.length - 1} more`, parts };
   }
 
-  private weigh({ kind, verb, phase, intercepted, duplicate, refused }: TraceRow): Weight {
+  private weigh(row: TraceRow): Weight {
+    const { kind, phase, intercepted, duplicate, refused } = row;
     // A test's request to start or end a fault is a detail, because the fault has its own rows later in the trace.
     if (kind === 'test:fault' || kind === 'test:recovery') return 'detail';
     if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
-    if (kind === 'fault') return isShownByNodes(verb) ? 'detail' : 'event';
+    // A node that is stopped has a row of its own.
+    if (kind === 'fault') return stopsNodes(row) ? 'detail' : 'event';
     if (kind === this.work || kind === 'ok' || (kind === 'fail' && refused === true)) return 'routine';
     if (kind === 'apply' || kind === 'commit') return duplicate === true ? 'event' : 'detail';
     return details.has(kind) ? 'detail' : 'event';

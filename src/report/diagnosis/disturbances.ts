@@ -1,5 +1,5 @@
+import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, Intercepted, TraceRow } from '../../runner/result.js';
-import { isShownByNodes } from '../counterexample/counterexample.js';
 import { membersOf } from '../counterexample/narrate.js';
 import type { Senders } from './senders.js';
 import { type Step, triggerOf } from './step.js';
@@ -144,7 +144,7 @@ function ofTheWorld(steps: readonly Step[], first: number, cast: ReadonlySet<str
   const found: Disturbance[] = [];
   for (const step of steps) {
     const row = triggerOf(step);
-    if (row.kind !== 'fault' || isShownByNodes(row.verb) || !hits(row, cast)) continue;
+    if (row.kind !== 'fault' || stopsNodes(row) || !hits(row, cast)) continue;
     if (row.phase === 'start') open.set(row.fault, step);
     else if (step.index < first) open.delete(row.fault);
     // The end of an instantaneous fault is not worth showing.
@@ -161,9 +161,9 @@ export function neededAmong(steps: readonly Step[], faults: readonly FaultEpisod
   return faults.flatMap(({ verb, nodes, startUs }) => {
     const then = steps.filter(({ timeUs }) => timeUs === startUs);
     const shown = then.filter((step) => step.node !== null && nodes.includes(step.node) && isTurn(step));
-    const found = isShownByNodes(verb)
-      ? shown.filter((step) => !isOverAtOnce(step, shown))
-      : then.filter((step) => isStart(triggerOf(step), verb, nodes));
+    const starts = then.filter((step) => isStart(triggerOf(step), verb, nodes));
+    const isShownByNodes = [{ verb }, ...starts.map(triggerOf)].every(stopsNodes);
+    const found = isShownByNodes ? shown.filter((step) => !isOverAtOnce(step, shown)) : starts;
     return found.map((step) => ({ step, distance: 0 }));
   });
 }
@@ -178,7 +178,7 @@ export function openDisturbances(steps: readonly Step[], cast: ReadonlySet<strin
   const open = new Map<unknown, Step>();
   for (const step of steps) {
     const row = triggerOf(step);
-    const isFault = row.kind === 'fault' && !isShownByNodes(row.verb) && hits(row, cast);
+    const isFault = row.kind === 'fault' && !stopsNodes(row) && hits(row, cast);
     if (isFault && row.phase === 'start') open.set(row.fault, step);
     else if (isFault) open.delete(row.fault);
     else if (step.node === null || !cast.has(step.node)) continue;

@@ -1,4 +1,4 @@
-import { faultNamed } from '../../faults/traits.js';
+import { faultNamed, processOf, stopsNodes } from '../../faults/traits.js';
 import type { Intercepted, TraceRow } from '../../runner/result.js';
 import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
 import { plural } from '../terminal/text.js';
@@ -57,12 +57,12 @@ export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
 function faultCaption(row: TraceRow, servers: readonly { readonly name: string }[]): Draft | undefined {
   const fault = faultNamed(String(row.verb));
   // The crashes and pauses have their own captions.
-  if (fault?.disables === true) return;
+  if (stopsNodes(row)) return;
   const cut = row.cut as readonly (readonly string[])[];
   const intercepted = row.intercepted as Intercepted | undefined;
   const hit = intercepted
     ? interceptedInWords(intercepted)
-    : hitInWords(String(row.verb), row.nodes as readonly string[], cut);
+    : hitInWords(String(row.verb), row.nodes as readonly string[], cut, processOf(row));
   if (row.phase === 'end') return { weight: 2, tone: 'plain', text: `The ${hit} ends` };
   const text = `${hit[0]!.toUpperCase()}${hit.slice(1)}`;
   const isHarmless = fault?.endsOthers === true || fault?.subject === 'membership';

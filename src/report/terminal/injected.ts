@@ -1,3 +1,4 @@
+import { processOf } from '../../faults/traits.js';
 import type { FaultEpisode, RunResult, ScenarioResult } from '../../runner/result.js';
 import { entryAt, episodeInWords, hitInWords } from '../faults-in-words.js';
 import type { Painter } from '../painter.js';
@@ -29,8 +30,9 @@ function injectedInto(run: RunResult, result: ScenarioResult): readonly string[]
 
 function what(episode: FaultEpisode, result: ScenarioResult): string {
   const { entry, verb, nodes } = episode;
-  const kind = entryAt(result.scenario, entry)?.subject.kind;
-  if (kind === 'target') return hitInWords(verb, nodes, []);
+  const written = entryAt(result.scenario, entry);
+  const kind = written?.subject.kind;
+  if (kind === 'target') return hitInWords(verb, nodes, [], processOf(written!));
   const words = episodeInWords(result, episode);
   return kind === 'link' ? `${words} (${printable(nodes.join(' '))})` : words;
 }

@@ -1,6 +1,6 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
-import { faultNamed } from '../../faults/traits.js';
+import { faultNamed, processOf } from '../../faults/traits.js';
 import type { DropReason, FaultEffect, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
@@ -276,6 +276,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
 
   private addFault(phase: 'start' | 'end', { id, entry, nodes, cut }: Episode): void {
     const names = nodes.map((node) => this.world.nameOf(node));
+    const needsModifiers = faultNamed(entry.verb)?.altersDisks === true || processOf(entry) !== undefined;
     const pairs = cut.map(([from, to]) => [this.world.nameOf(from), this.world.nameOf(to)]);
     this.keepRow({
       timeUs: this.world.now(),
@@ -287,7 +288,7 @@ export class TraceRecorder implements Listener, FaultWatcher {
       verb: entry.verb,
       nodes: names,
       cut: pairs,
-      ...(faultNamed(entry.verb)?.altersDisks && phase === 'start' && { modifiers: entry.modifiers }),
+      ...(needsModifiers && phase === 'start' && { modifiers: entry.modifiers }),
     });
   }
 

@@ -2,7 +2,7 @@
 import { describeFault } from '../../faults/describe-fault.js';
 import type { NemesisEntry, NemesisPlan } from '../../faults/fault.js';
 import { mayStopOneOf } from '../../faults/majority-guard.js';
-import { faultOf } from '../../faults/traits.js';
+import { faultOf, stopsNodes } from '../../faults/traits.js';
 import { byzantine } from '../../faults/verbs/byzantine.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -140,10 +140,6 @@ function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan, fired:
   if (omitted.length === 0) return [];
   const message = `the nemesis '${mix}' ${omitted.join(', and ')}. To test the other nodes further, name them in 'faults'`;
   return [{ code: 'never-fired', message, severity: 'note' }];
-}
-
-function stopsNodes(entry: Pick<NemesisEntry, 'verb'>): boolean {
-  return faultOf(entry).disables === true;
 }
 
 function tellsLies(entry: Pick<NemesisEntry, 'verb'>): boolean {

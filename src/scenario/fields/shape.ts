@@ -17,6 +17,7 @@ export type SpecialName =
   | 'servers'
   | 'node'
   | 'addresses'
+  | 'process'
   | 'seeds'
   | 'roles'
   | 'firings'

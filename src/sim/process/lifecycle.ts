@@ -4,6 +4,7 @@ import type { Microseconds, NodeId } from '../message.js';
 import type { Outbox } from '../network/outbox.js';
 import type { TimerService } from '../time/timer-service.js';
 import type { Executor } from './executor.js';
+import type { Machine } from './machine.js';
 import type { Release } from './release.js';
 
 /**
@@ -85,6 +86,11 @@ export class Lifecycle {
     this.crash(node);
     if (delay === 0) this.restart(node);
     else this.core.push(new SimulationEvent(this.core.time + delay, 0, START, node, -1, 0, false, null, null, null));
+  }
+
+  /** Lets a process act on a queued signal, as soon as no handler is running and the process is not paused. */
+  wake(machine: Machine): void {
+    this.timers.set(machine, 'Signal', 0);
   }
 
   /** Pauses the process. Its disk and its operating system keep working, and other events wait until it resumes. */

@@ -51,6 +51,14 @@ export class Termination {
     this.lifecycle.crash(node, 'killed');
   }
 
+  /** Simulates SIGKILL for those processes of a node that have this name. The node itself stays up. */
+  killProcesses(node: NodeId, name: string): void {
+    const machine = this.core.machines[node]!;
+    if (machine.process?.queueKill?.(name) !== true) return;
+    this.core.tookEffect('process-killed');
+    this.lifecycle.wake(machine);
+  }
+
   /**
    * Simulates SIGTERM, followed by SIGKILL after the grace period. The node stays down until a matching call to
    * `Lifecycle.restart`.

@@ -83,6 +83,41 @@ describe.runIf(isSupported)('a native program', () => {
     ]);
   });
 
+  describe('with a kill that names a process', () => {
+    const killing = (process: string, script: string, ...others: object[]) =>
+      scenario(shell(script), { faults: [{ at: '1s', kill: 'n1', process }, ...others] });
+    const supervisor = 'sleep 9 & a=$!; sleep 9; b=$?; wait $a; echo $? $b $(date +%S); sleep 9';
+    const pause = { at: '500ms', pause: 'n1', for: '2s' };
+
+    it.each([
+      ['loses every process with that name, and no other', 'sleep', supervisor, [], ['137 137 01']],
+      ['loses them when it resumes, if it is paused', 'sleep', supervisor, [pause], ['137 137 02']],
+      ['outlives its first process', 'sh', 'sleep 2 | wc -l; echo dead', [], ['0']],
+      ['is not blamed for the end of its last process', 'sleep', 'sleep 9; exit $?', [], []],
+    ])('%s', async (_, process, script, others, log) => {
+      const file = killing(process, `exec 2> /dev/null; ${script}`, ...others);
+      const result = await replay(file);
+      expect(result).toMatchObject({ verdict: 'pass', log });
+      expect(result.faults.filter(({ noEffect }) => noEffect)).toEqual([]);
+    });
+
+    it('is inconclusive if no process has that name', () => {
+      const { code, stdout } = splitbrain(['run', killing('slee', supervisor), '--seeds', '2', '--jobs', '1']);
+      expect(stdout.replace(/\s+/g, ' ')).toMatch(/kill of slee on n1\) had no effect .* had the name 'slee'/);
+      expect(code).toBe(3);
+    });
+
+    it.each([
+      ['raft', "Remove 'process' to kill the whole node"],
+      ['{ speaks: sockets, run: [sleep, 9] }', "does not accept 'for'"],
+    ])('is refused for the protocol %s', (protocol, message) => {
+      const text = `scenario: a\nprotocol: ${protocol}\nfaults: [{ at: 1s, kill: n1, process: sleep, for: 1s }]`;
+      const { code, stdout, stderr } = splitbrain(['validate', written({ 'a.yaml': text })]);
+      expect((stdout + stderr).replace(/\s+/g, ' ')).toContain(message);
+      expect(code).toBe(2);
+    });
+  });
+
   it.runIf(find('gcc'))('is not blamed for a call that is not simulated, but is for its own failure', async () => {
     const refused = await replay(compiled('int main() { return msgget(0, 0600) < 0; }'));
     expect(refused.verdict).toBe('inconclusive');

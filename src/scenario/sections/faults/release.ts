@@ -1,8 +1,9 @@
 import type { Modifier, NamedParts } from '../../../faults/definition.js';
+import type { Command, ServerOptions } from '../../../hosts/servers/options.js';
 import { suggestName } from '../../../options/synonyms.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
-import { described, type Tree, valueAt } from '../../text/tree.js';
+import { described, type Tree, textOf, valueAt } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
 import { readProgram } from '../programs.js';
 import { readBug } from '../protocol.js';
@@ -27,6 +28,8 @@ export function readPart(
       return readBug(tree, cast, context);
     case 'node':
       return readNode(tree, cast, context);
+    case 'process':
+      return readProcess(tree, cast, context);
     case 'addresses': {
       const entries = asMap(tree, 'addresses', problems, 'a map such as { n2: n4 }')?.entries ?? [];
       for (const { key, keySpan } of entries) checkNode(key, keySpan, cast, context);
@@ -101,6 +104,23 @@ function readNode(tree: Tree, cast: Cast, reading: Reading): string | null {
     return null;
   }
   return checkNode(tree.text, tree.span, cast, reading) ? tree.text : null;
+}
+
+function readProcess(tree: Tree, { protocol, options }: Cast, { problems, registry }: Reading): string | null {
+  const name = textOf(tree);
+  if (!name || name.includes('/')) {
+    problems.error(tree.span, `${described(tree)} is not the name of a process`, {
+      expected: 'a name without a directory, such as postgres',
+    });
+    return null;
+  }
+  const { run, target } = options as unknown as ServerOptions;
+  const isNative = ([program]: Command) => registry.programs?.servers?.isNative?.(program!, target) ?? true;
+  if (hostOf(protocol).kind !== 'server' || !(Array.isArray(run) ? [run] : Object.values(run)).some(isNative))
+    problems.error(tree.span, "'process' applies only to native programs, and this scenario runs none", {
+      suggestion: "Remove 'process' to kill the whole node.",
+    });
+  return name;
 }
 
 function checkNode(name: string, span: Tree['span'], { servers }: Cast, { problems }: Reading): boolean {
