@@ -16,6 +16,11 @@ config:
       pre-vote: { default: true, about: 'Whether a candidate first asks if it could win. Before version 3.5, the default is false.' }
       snapshot-count: { default: 100000, about: The number of entries between snapshots. The default depends on the version. }
       unsafe-no-fsync: { default: false, about: Whether etcd skips its syncs. }
+    flags:
+      booleans:
+        [pre-vote, unsafe-no-fsync, debug, strict-reconfig-check, initial-election-tick-advance, 'enable-*', '*-enable-*',
+         'socket-reuse-*', '*-corrupt-check', '*-enabled', '*-verification', '*-mlock', '*-shared-buffer', '*-on-defrag']
+      durations: ['grpc-keepalive-*', '*-check-time', '*-notify-interval', '*-sleep-interval', '*-batch-interval', '*-duration', '*-ready-timeout']
     includes: [config-file]
     removes:
       [wal-dir, '*-transport-security', '*-file', '*auto-tls', '*cert-auth', 'discovery*', 'proxy*', 'listen-*', 'log*',

@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { isMap, isScalar, isSeq, parse, parseDocument } from 'yaml';
+import { flagsAsYaml } from '../../src/platform/hosts/systems/flags-as-yaml.js';
 import { configText } from '../../src/scenario/systems/config-text.js';
 import { FORMATS } from '../../src/scenario/systems/definition.js';
 
@@ -39,4 +41,84 @@ it('removes all lines of a continued property', () => {
   const text = configText('properties', 'server.1=a:2888:\\\n  3888\ntickTime=500\n');
   text.remove('server.*');
   expect(text.toString()).toBe('tickTime=500\n');
+});
+
+describe('a YAML file', () => {
+  const scalar = fc.oneof(
+    fc.constantFrom(
+      ...['0755', '0o17', '1e3', '1E+3', '0x10', '0b11', '1.0', '1.', '-0', '+1', '1_000', '1:30', '.inf', '.NaN'],
+      ...['on', 'Off', 'y', 'NO', 'True', '~', 'null', '2001-01-01', '9007199254740993', 'a b', 'größe'],
+      ...["'on'", '"0755"', "'it''s'", '"\\x41\\t"', "''", '!!str 010', '!!float 1'],
+    ),
+    fc.stringMatching(/^[0-9][0-9a-fx._]{0,22}$/),
+  );
+  const key = fc.constantFrom('a', 'b', 'c.d', 'on', '010', '"e f"', '__proto__');
+  type Value = string | readonly Value[] | Map<string, Value>;
+  const { map } = fc.letrec<{ value: Value; map: Map<string, Value> }>((tie) => ({
+    value: fc.oneof({ maxDepth: 3 }, scalar, fc.array(tie('value'), { maxLength: 3 }), tie('map')),
+    map: fc.array(fc.tuple(key, tie('value')), { maxLength: 4 }).map((entries) => new Map(entries)),
+  }));
+
+  function flow(value: Value): string {
+    if (typeof value === 'string') return value;
+    if (!(value instanceof Map)) return `[${value.map(flow).join(', ')}]`;
+    return `{ ${[...value].map(([name, each]) => `${name}: ${flow(each)}`).join(', ')} }`;
+  }
+
+  /** Reads the source of each key and scalar, which is all that any parser has to go on. */
+  function sourcesIn(text: string): Value {
+    const valueAt = (node: unknown): Value => {
+      if (isSeq(node)) return node.items.map(valueAt);
+      if (isMap(node)) return new Map(node.items.map((pair) => [valueAt(pair.key) as string, valueAt(pair.value)]));
+      if (!isScalar(node)) throw new Error(`an alias is left in ${text}`);
+      return (node.tag?.replace(/.*:(.*)/, '!!$1 ') ?? '') + text.slice(node.range![0], node.range![1]);
+    };
+    const document = parseDocument(text, { schema: 'failsafe' });
+    expect(document.errors).toEqual([]);
+    return valueAt(document.contents);
+  }
+
+  it('keeps the source of every key and value that is not changed, also behind aliases and merges', () => {
+    fc.assert(
+      fc.property(map, map, (base, own) => {
+        const lines = [...own].map(([name, value]) => `  ${name}: ${flow(value)} # note\n`).join('');
+        const text = configText('yaml', `base: &base ${flow(base)}\ncopy: *base\nown:\n${lines}  <<: *base\n`);
+        text.set('copy.port', 1);
+        text.remove('base.a');
+        const expected = new Map([
+          ['base', new Map([...base].filter(([name]) => name !== 'a'))],
+          ['copy', new Map([...base, ['port', '1']])],
+          ['own', new Map([...base, ...own])],
+        ]);
+        expect(sourcesIn(text.toString())).toEqual(expected);
+      }),
+      { seed: 1 },
+    );
+  });
+
+  it.each([
+    'a:\nb: { c, d: }\n',
+    'a:\n    - |+\n      one\n       two\n\n    - >-\n      010\nb: |',
+    "a: one\n  two\n\n  three\nb: 'x\n  y'\n",
+    '%YAML 1.1\n---\na: 1\na: 2\n...\n',
+    'x: &x { a: 1 }\nz: &z { a: 2, b: 2 }\nw: { <<: [*x, *z] }\n',
+    '{"a":{"b":[1,"\\u00e4"]}}',
+  ])('keeps the meaning of %j', (text) => {
+    const options = { version: '1.1', uniqueKeys: false } as const;
+    expect(parse(configText('yaml', text).toString(), options)).toEqual(parse(text, options));
+  });
+
+  it.each([
+    ['ETCD_PRE_VOTE=1', '"pre-vote": true'],
+    ['etcd --pre-vote=F', '"pre-vote": false'],
+    ['ETCD_OTHER="TRUE"', '"other": true'],
+    ['ETCD_SNAPSHOT_COUNT=1', '"snapshot-count": 1'],
+    ['ETCD_QUOTA=9007199254740993', '"quota": 9007199254740993'],
+    ['ETCD_QUOTA=0x10', '"quota": 0x10'],
+    ['ETCD_TOKEN=on', '"token": "on"'],
+    ['ETCD_RETENTION=1h', '"retention": "1h"'],
+    ['ETCD_GRPC_TIME=1m0.5s', '"grpc-time": 60500000000'],
+  ])('is made from %s', (text, line) => {
+    expect(flagsAsYaml('own', text, { flags: { booleans: ['pre-vote'], durations: ['grpc-*'] } })).toBe(`${line}\n`);
+  });
 });

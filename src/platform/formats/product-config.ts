@@ -2,21 +2,23 @@ import { parseDocument } from 'yaml';
 import { UsageError } from '../../options/usage-error.js';
 
 type Value = string | number | boolean | null;
+type Reader = (token: string) => Value;
 
 /**
  * Parses the configuration file of a product into values by dotted key. A list of plain values counts as one key without a value.
  * The formats are YAML and JSON (etcd, Patroni, Consul), HCL (Consul), Java properties (ZooKeeper), and etcd's
  * environment file or command-line flags.
  *
+ * @param read converts the text of a property, a variable or a flag
  * @throws UsageError if the text is malformed
  */
-export function parseConfig(path: string, text: string): ReadonlyMap<string, Value> {
+export function parseConfig(path: string, text: string, read: Reader = scalarOf): ReadonlyMap<string, Value> {
   if (/\.hcl$/i.test(path)) return parseHcl(path, text);
   if (/\.(ya?ml|json)$/i.test(path)) return parseYaml(path, text);
   const isProperties = /\.(cfg|properties)$/i.test(path) || /^\s*(export\s+)?\w[\w.-]*\s*=/m.test(text);
-  if (isProperties) return parseProperties(path, text);
+  if (isProperties) return parseProperties(path, text, read);
   return /(^|\s)--[a-z]/.test(withoutComments(text)) && !/^[\w.-]+:(\s|$)/m.test(text)
-    ? parseFlags(text)
+    ? parseFlags(text, read)
     : parseYaml(path, text);
 }
 
@@ -25,13 +27,13 @@ function withoutComments(text: string): string {
 }
 
 /** Reads `--key=value`, `--key value` and `--flag`. Other words, such as the program's name, are skipped. */
-function parseFlags(text: string): ReadonlyMap<string, Value> {
+function parseFlags(text: string, read: Reader): ReadonlyMap<string, Value> {
   const words = withoutComments(text).match(/(?:[^\s"'\\]|"[^"]*"|'[^']*')+/g) ?? [];
   const values = new Map<string, Value>();
   for (const [index, word] of words.entries()) {
     const [, key, value] = /^--?([a-z][\w.-]*)(?:=(.*))?$/s.exec(word) ?? [];
     const next = words[index + 1] ?? '-';
-    if (key !== undefined) values.set(key, scalarOf(value ?? (next.startsWith('-') ? 'true' : next)));
+    if (key !== undefined) values.set(key, read(value ?? (next.startsWith('-') ? 'true' : next)));
   }
   return values;
 }
@@ -63,7 +65,7 @@ function parseYaml(path: string, text: string): ReadonlyMap<string, Value> {
   return new Map(entriesOf(root, '', 0));
 }
 
-function parseProperties(path: string, text: string): ReadonlyMap<string, Value> {
+function parseProperties(path: string, text: string, read: Reader): ReadonlyMap<string, Value> {
   const values = new Map<string, Value>();
   const lines = text.split(/\r\n?|\n/);
   for (let index = 0; index < lines.length; index += 1) {
@@ -73,7 +75,7 @@ function parseProperties(path: string, text: string): ReadonlyMap<string, Value>
     const [, key, value] = /^\s*(?:export\s+)?([\w.-]+)(?:\s*[=:]|\s|$)(.*)$/.exec(line) ?? [];
     if (key === undefined) throw new UsageError(`${path}:${index + 1} is not of the form 'key=value'.`);
     const name = key.startsWith('ETCD_') ? key.slice(5).toLowerCase().replaceAll('_', '-') : key;
-    values.set(name, scalarOf(value!.trim()));
+    values.set(name, read(value!.trim()));
   }
   return values;
 }
@@ -111,8 +113,12 @@ function parseHcl(path: string, text: string): ReadonlyMap<string, Value> {
   return values;
 }
 
+export function unquoted(token: string): string {
+  return token.replace(/^(["'])(.*)\1$/, '$2');
+}
+
 function scalarOf(token: string): Value {
-  const text = token.replace(/^(["'])(.*)\1$/, '$2');
+  const text = unquoted(token);
   if (/^(true|false)$/i.test(text)) return text.toLowerCase() === 'true';
   return /^\d{1,15}$/.test(text) ? Number(text) : text;
 }

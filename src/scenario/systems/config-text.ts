@@ -1,6 +1,7 @@
 /** Edits the text of a product's configuration file, in one of the formats that a system can name. */
-import { parse, stringify } from 'yaml';
 import type { ConfigDefinition, Data } from './definition.js';
+import { keySource } from './key-patterns.js';
+import { YamlText } from './yaml-text.js';
 
 export interface ConfigText {
   /** Returns the value that the product would use, or undefined if the file does not set the key. */
@@ -14,10 +15,6 @@ export interface ConfigText {
 /** @throws Error if the format is YAML and the text is not */
 export function configText(format: ConfigDefinition['format'], text: string): ConfigText {
   return format === 'yaml' ? new YamlText(text) : new LineText(SYNTAXES[format], text);
-}
-
-function sourceOf(pattern: string, wildcard: string): string {
-  return pattern.replace(/[^\w\s*]/g, '\\$&').replaceAll('*', wildcard);
 }
 
 /** How a file with one setting per line writes that setting. */
@@ -81,7 +78,7 @@ class LineText implements ConfigText {
 
   private matcher(pattern: string): RegExp {
     const { separator, flags } = this.syntax;
-    const key = sourceOf(pattern, '[^\\s=]*').replace(/\s+/g, '\\s+');
+    const key = keySource(pattern, '[^\\s=]*').replace(/\s+/g, '\\s+');
     return new RegExp(`^\\s*(${key})(?:${separator}|$)(.*)$`, flags);
   }
 
@@ -109,54 +106,5 @@ class LineText implements ConfigText {
 
   toString(): string {
     return this.lines.map((line) => `${line}\n`).join('');
-  }
-}
-
-type Branch = Record<string, Data>;
-
-const isBranch = (value: Data | undefined): value is Branch => value instanceof Object && !Array.isArray(value);
-
-/** Keys are dotted paths. Python's and Go's parsers follow YAML 1.1, in which `on` and `off` are flags. */
-class YamlText implements ConfigText {
-  private readonly root: Branch;
-
-  constructor(text: string) {
-    const root = parse(text, { version: '1.1', uniqueKeys: false, logLevel: 'error' }) ?? {};
-    if (!isBranch(root)) throw new Error('it has no keys');
-    // The copy separates the maps that aliases share.
-    this.root = JSON.parse(JSON.stringify(root));
-  }
-
-  /** Returns the innermost existing map on a path, and the rest of the path. A key may itself contain dots. */
-  private locate(path: string, branch = this.root): readonly [Branch, string] {
-    const step = Object.keys(branch).find((key) => path.startsWith(`${key}.`) && isBranch(branch[key]));
-    return step === undefined ? [branch, path] : this.locate(path.slice(step.length + 1), branch[step] as Branch);
-  }
-
-  get(path: string): Data | undefined {
-    const [branch, key] = this.locate(path);
-    return Object.hasOwn(branch, key) ? branch[key] : undefined;
-  }
-
-  set(path: string, value: Data): void {
-    const [branch, rest] = this.locate(path);
-    const [key, ...inner] = Object.hasOwn(branch, rest) ? [rest] : rest.split('.');
-    const nested = inner.reduceRight((each, name): Data => ({ [name]: each }), structuredClone(value));
-    Object.defineProperty(branch, key!, { value: nested, enumerable: true, writable: true, configurable: true });
-  }
-
-  remove(pattern: string): readonly string[] {
-    const matcher = new RegExp(`^${sourceOf(pattern, '.*')}$`);
-    const removeIn = (branch: Branch, prefix: string): readonly string[] =>
-      Object.entries(branch).flatMap(([key, value]) => {
-        if (!matcher.test(prefix + key)) return isBranch(value) ? removeIn(value, `${prefix}${key}.`) : [];
-        delete branch[key];
-        return prefix + key;
-      });
-    return removeIn(this.root, '');
-  }
-
-  toString(): string {
-    return stringify(this.root, { version: '1.1', directives: false, lineWidth: 0 });
   }
 }

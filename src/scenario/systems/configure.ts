@@ -76,7 +76,7 @@ function readSources({ system, config, support, problems }: Request, texts: Reco
   const sources = new Map<ConfigDefinition, Source>();
   const assign = (path: string, span: Span) => {
     for (const file of system.definition.config) {
-      const text = support.readConfig(path, file.format);
+      const text = support.readConfig(path, file);
       if (typeof text !== 'string') return problems.error(span, text.message, text);
       texts[`${file.format} ${path}`] = text;
       if (!new RegExp(file.recognisedBy ?? '', 'im').test(text)) continue;

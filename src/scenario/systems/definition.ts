@@ -58,6 +58,8 @@ export interface ConfigDefinition {
   /** The keys that name further files. They are removed with a warning. */
   readonly includes?: readonly string[];
   readonly overrides?: DataMap;
+  /** The keys whose values need a conversion if the user gives environment variables or flags instead of YAML. */
+  readonly flags?: { readonly booleans?: readonly string[]; readonly durations?: readonly string[] };
 }
 
 export interface SettingDefinition {
@@ -157,6 +159,7 @@ const SYSTEM = fields({
       'removes?': listOf(text),
       'includes?': listOf(text),
       'overrides?': mapOf(anything),
+      'flags?': fields({ 'booleans?': listOf(text), 'durations?': listOf(text) }),
     }),
   ),
   'settings?': mapOf(fields(SETTING)),

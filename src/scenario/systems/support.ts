@@ -22,7 +22,7 @@ export interface SystemSupport {
   names(): readonly string[];
   /** @param name that of a bundled system, or the path of a folder */
   load(name: string): InstalledSystem | Refusal;
-  readConfig(path: string, format: ConfigDefinition['format']): string | Refusal;
+  readConfig(path: string, definition: ConfigDefinition): string | Refusal;
 }
 
 /** A system as one scenario has configured it. */
@@ -43,7 +43,7 @@ export function supportFrom(systems: readonly SystemInUse[]): SystemSupport {
   return {
     names: () => [],
     load: (name) => systems.find(({ given }) => given === name)?.installed ?? missing,
-    readConfig: (path, format) =>
+    readConfig: (path, { format }) =>
       Object.assign({}, ...systems.map(({ texts }) => texts))[`${format} ${path}`] ?? missing,
   };
 }

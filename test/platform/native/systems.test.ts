@@ -32,7 +32,13 @@ describe.runIf(isSupported)('a system', () => {
   for (const [system, program, config, faults, shown] of [
     ['redis', 'redis-server', DURABLE, RESTART, '✔ nothing-lost'],
     ['postgres', 'postgresql', 'port = 5433\n', `nodes: 2\n${RESTART}`, '✔ nothing-lost'],
-    ['etcd', 'etcd', 'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT=500\n', FAILOVER, '✔ linearizable'],
+    [
+      'etcd',
+      'etcd',
+      'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT=500\nETCD_PRE_VOTE=1\nETCD_GRPC_KEEPALIVE_MIN_TIME=5s\n',
+      FAILOVER,
+      '✔ linearizable',
+    ],
     ['zookeeper', 'zkServer.sh', 'tickTime=300\ndataDir=/data\n', FAILOVER, '✔ nothing-lost'],
     [
       'redis-sentinel',

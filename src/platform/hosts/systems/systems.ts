@@ -2,16 +2,15 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { stringify } from 'yaml';
 import { UsageError } from '../../../options/usage-error.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
 import { configText } from '../../../scenario/systems/config-text.js';
 import type { ConfigDefinition, ProgramDefinition } from '../../../scenario/systems/definition.js';
 import type { InstalledSystem, Refusal, SystemSupport } from '../../../scenario/systems/support.js';
 import { readText } from '../../files/text-file.js';
-import { parseConfig } from '../../formats/product-config.js';
 import { searchDirectories } from '../native/installed-software.js';
 import { isExecutable, isProgram, type NativePrograms, problemWithPlatform } from '../native/native-programs.js';
+import { flagsAsYaml } from './flags-as-yaml.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from './folders.js';
 
 const VERSION_TIMEOUT_MS = 60_000;
@@ -70,7 +69,7 @@ export class Systems implements SystemSupport {
     return { name, definition, programs: Object.fromEntries(programs), searchPath, pathOf };
   }
 
-  readConfig(path: string, format: ConfigDefinition['format']): string | Refusal {
+  readConfig(path: string, definition: ConfigDefinition): string | Refusal {
     return refusalOr(() => {
       const file = resolve(this.directory, path.replaceAll('\\', '/'));
       if (!existsSync(file)) throw new UsageError(`there is no file ${path}`, 'The path is relative to the scenario.');
@@ -78,7 +77,7 @@ export class Systems implements SystemSupport {
       if (text.length > MOST_CONFIG_CHARACTERS)
         throw new UsageError(`${path} is larger than 1 MB, the limit for a configuration file`);
       this.record(path, text);
-      return format === 'yaml' ? asYaml(path, text) : text;
+      return definition.format === 'yaml' && !isYamlMap(text) ? flagsAsYaml(path, text, definition) : text;
     });
   }
 }
@@ -92,13 +91,12 @@ function refusalOr<Result>(action: () => Result): Result | Refusal {
   }
 }
 
-/** Converts environment variables and flags, which presets accept too. */
-function asYaml(path: string, text: string): string {
+function isYamlMap(text: string): boolean {
   try {
     configText('yaml', text);
-    return text;
+    return true;
   } catch {
-    return stringify(Object.fromEntries(parseConfig(path, text)));
+    return false;
   }
 }
 
