@@ -13,5 +13,7 @@ export const LIMITS = {
 
 /** The user and group of every process, and the owner of every simulated file. */
 export const USER_ID = 1000;
+/** The highest capability of the Linux version that a node reports. */
+export const LAST_CAPABILITY = 40;
 /** The memory that a node reports. Servers choose the sizes of their caches from it. */
 export const REPORTED_MEMORY_BYTES = 2 * 2 ** 30;

@@ -2,6 +2,7 @@
 
 import { textOf } from '../../os/data.js';
 import { type DirectoryImage, directoryImage } from '../../os/fs/image.js';
+import type { Storage } from '../../os/fs/storage.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { CoreDump, Wait } from '../../sim/process/programs.js';
 import type { Guest, GuestContext, ServerProgram } from '../servers/guest.js';
@@ -13,6 +14,7 @@ import { Description, O, OUT, TYPE } from './descriptions/description.js';
 import { attempt, E } from './errno.js';
 import { HOME } from './files/paths.js';
 import { Device } from './files/special-files.js';
+import type { Survived } from './kernel/gaps.js';
 import { Kernel } from './kernel/kernel.js';
 import { NEVER } from './kernel/scheduler.js';
 import { continueAfterStop, SIG, SOURCE } from './kernel/signals.js';
@@ -66,7 +68,7 @@ class NativeGuest implements Guest {
   /** The wait status of the node. */
   private status: number | null = null;
 
-  constructor(context: GuestContext, program: NativeProgram) {
+  constructor(context: GuestContext, program: NativeProgram, survived: Survived) {
     const { name, options, random, sockets, machine, processId } = context;
     this.context = context;
     this.program = program;
@@ -78,6 +80,7 @@ class NativeGuest implements Guest {
         firstId: processId,
         random,
         sockets,
+        survived,
       },
       ...{ storage: machine.storage, software: program.software, tracer: program.tracer(), handlerOf },
       continues: () => this.continues(),
@@ -217,6 +220,8 @@ function usualDirectories(): DirectoryImage {
 }
 
 export function nativeServer(program: NativeProgram): ServerProgram {
+  // The storage identifies a node within one run, because it outlives both processes and crashes.
+  const survivedOn = new WeakMap<Storage, Survived>();
   return {
     // Without TZ, runtimes search thousands of files for the time zone. Python would try to write into its installation.
     variables: {
@@ -229,6 +234,10 @@ export function nativeServer(program: NativeProgram): ServerProgram {
     },
     image: usualDirectories(),
     resolvesRoles: true,
-    start: (context) => new NativeGuest(context, program),
+    start(context) {
+      const { storage } = context.machine;
+      if (!survivedOn.has(storage)) survivedOn.set(storage, new Map());
+      return new NativeGuest(context, program, survivedOn.get(storage)!);
+    },
   };
 }

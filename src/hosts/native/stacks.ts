@@ -18,6 +18,7 @@ const PYTHON_DUMP = '_Py_DumpTracebackThreads';
 const GO_DUMP = 16;
 const STANDARD_ERROR = 2;
 const MOST_CALLS = 1_000_000;
+const FRAMES_OF_PLACE = 4;
 const C_LIBRARY = /^(libc|libpthread|libstdc\+\+|libgcc_s|ld-linux-x86-64)[.-]/;
 
 /** @param threads the threads of one process */
@@ -37,12 +38,22 @@ export function framesAtFailure({ real }: Thread, isSignal: boolean): readonly s
   const stack = real.stack();
   // A handler may have reported the signal and raised it again.
   const frames = stack.slice(stack.findLastIndex((frame) => frame.isSignal) + 1);
-  const own = frames.filter(({ name, file }) => name !== '_start' && !C_LIBRARY.test(file ?? ''));
+  const own = frames.filter(isOwn);
   // The address at which a shell or an interpreter exits is of no use.
   return own.filter(({ name }) => isSignal || name !== null).map(frameInWords);
 }
 
-export function frameInWords({ name, file, offset, isSignal }: NativeFrame): string {
+/** Names the place of a thread by its innermost frames. The C library is left out, unless nothing else is known. */
+export function placeInWords(stack: readonly NativeFrame[]): string {
+  const own = stack.filter((frame) => isOwn(frame) && !frame.isSignal).slice(0, FRAMES_OF_PLACE);
+  return (own.length > 0 ? own : stack.slice(0, 1)).map(frameInWords).join(', called by ');
+}
+
+function isOwn({ name, file }: NativeFrame): boolean {
+  return name !== '_start' && !C_LIBRARY.test(file ?? '');
+}
+
+function frameInWords({ name, file, offset, isSignal }: NativeFrame): string {
   if (isSignal) return 'a signal handler that interrupted';
   if (name !== null) return file === null ? name : `${name} (${file})`;
   return file === null ? 'code without a file' : `${file}+0x${offset.toString(16)}`;

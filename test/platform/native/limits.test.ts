@@ -9,7 +9,7 @@ const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 const replay = replayIn(pool);
 
-const HEADERS = ['errno', 'fcntl', 'pthread', 'stdlib', 'unistd', 'netinet/in', 'sys/mman', 'sys/socket'];
+const HEADERS = ['errno', 'fcntl', 'pthread', 'stdlib', 'string', 'unistd', 'netinet/in', 'sys/mman', 'sys/socket'];
 const program = (body: string, fields = {}) =>
   compiled(
     `#define _GNU_SOURCE\n${HEADERS.map((name) => `#include <${name}.h>\n`).join('')}
@@ -47,7 +47,9 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
   });
 
   it('is stopped, with its place, after computing for 20 seconds', async () => {
-    const why = await whyInconclusive(program('for (volatile long i = 0;; i++);'));
+    // Nearly all of this loop's time passes in the C library, which the report leaves out.
+    const body = 'char *bytes = malloc(1 << 20); for (volatile int i = 0;; i++) memset(bytes, i, 1 << 20);';
+    const why = await whyInconclusive(program(body));
     expect(why).toMatch(/computed for 20 s without a system call, in main \(program\)/);
   });
 
@@ -91,6 +93,38 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     };
     expect(await whyInconclusive(program('semget(0, 1, 0600); pause();', fields))).toContain('semget');
     expect((await replay(program('pause();', fields))).verdict).toBe('fail');
+  });
+
+  describe('that exits after a restart', () => {
+    const restarted = (first: string, later: string, verb = 'kill') =>
+      program(
+        `int isLater = access("started", F_OK) == 0; creat("started", 0600); sync();
+        open("/proc/kallsyms", O_RDONLY);
+        if (isLater) { ${later} return 1; }
+        ${first} pause();`,
+        { faults: [{ at: '1s', [verb]: 'n1', for: '1s' }] },
+      );
+    const listens = `struct sockaddr_in any = {AF_INET, htons(80)}; int fd = socket(AF_INET, SOCK_STREAM, 0);
+      bind(fd, &any, sizeof any); listen(fd, 1);`;
+
+    it.each(['kill', 'crash'])('fails if it served in spite of the same refusal before a %s', async (verb) => {
+      expect((await replay(restarted(listens, '', verb))).verdict).toBe('fail');
+    });
+
+    it.each([
+      ['it has never served', '', '', 'kallsyms'],
+      ['it meets another refusal', listens, 'open("/proc/kcore", O_RDONLY);', 'kcore'],
+      ['it meets the refusal once more', listens, 'open("/proc/kallsyms", O_RDONLY);', 'kallsyms'],
+    ])('is inconclusive if %s', async (_, first, later, file) => {
+      expect(await whyInconclusive(restarted(first, later))).toContain(`not simulated: the file /proc/${file}`);
+    });
+  });
+
+  it('is blamed for its failure after it has probed the usual files of /proc and /sys', async () => {
+    const present = '/proc/sys/kernel/cap_last_cap /proc/sys/kernel/threads-max';
+    const optional = '/proc/pressure/cpu /sys/firmware/dmi';
+    const { verdict, log } = await replay(scenario(shell(`cat ${present} ${optional} 2>/dev/null`)));
+    expect([verdict, log]).toEqual(['fail', ['40', '2048']]);
   });
 
   it('gets a warning for a refusal that it survives, unless the call is a common probe', async () => {

@@ -4,6 +4,7 @@ import { childSignal, endProcess, endThread } from '../kernel/lifecycle.js';
 import { BLOCKED } from '../kernel/scheduler.js';
 import { infoOf, SIG } from '../kernel/signals.js';
 import type { Call, Process, Thread } from '../kernel/tasks.js';
+import { LAST_CAPABILITY } from '../limits.js';
 import { bytesOf, ints, joined } from '../memory.js';
 import { addDescriptor } from './descriptors.js';
 import { exec } from './exec.js';
@@ -110,7 +111,7 @@ const prctl: Call = (thread, option, argument) => {
     case 36: // PR_SET_CHILD_SUBREAPER
       return kernel.gaps.refuseProbe(process, `the prctl option ${option | 0}`, E.EINVAL);
     case 23: // PR_CAPBSET_READ, with which programs count the capabilities
-      return argument > 40 ? E.EINVAL : 1;
+      return argument > LAST_CAPABILITY ? E.EINVAL : 1;
     default:
       // The other options concern core dumps, privileges, huge pages and the precision of timers.
       return 0;

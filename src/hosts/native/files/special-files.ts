@@ -3,7 +3,7 @@ import { Description, TYPE } from '../descriptions/description.js';
 import { E } from '../errno.js';
 import type { Caller } from '../kernel/tasks.js';
 import { BOOT_NS } from '../kernel/time.js';
-import { LIMITS, REPORTED_MEMORY_BYTES, USER_ID } from '../limits.js';
+import { LAST_CAPABILITY, LIMITS, REPORTED_MEMORY_BYTES, USER_ID } from '../limits.js';
 import { EMPTY } from '../memory.js';
 import { directoryNode, linkNode, textNode } from './generated.js';
 import type { VirtualNode } from './nodes.js';
@@ -43,6 +43,7 @@ const LINKS: Readonly<Record<string, (thread: Caller) => string>> = {
   '/proc/thread-self': ({ process, id = process.id }) => `${process.id}/task/${id}`,
 };
 
+const MOST_OPEN_FILES = LIMITS.descriptors * LIMITS.processes;
 const kilobytes = (fraction: number) => `${(REPORTED_MEMORY_BYTES * fraction) / 1024} kB`;
 const eachCpu = ({ kernel }: Caller, line: (cpu: number) => string) =>
   Array.from({ length: kernel.parts.cpus }, (_, cpu) => line(cpu)).join('\n');
@@ -90,21 +91,37 @@ const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
     const idle = `0 0 0 ${Math.floor(thread.kernel.clock.ns / 1e7)} 0 0 0 0 0 0`;
     return `cpu  ${idle}\n${eachCpu(thread, (cpu) => `cpu${cpu} ${idle}`)}\nintr 0\nctxt 0\nbtime ${Math.floor(thread.kernel.clock.wallOffsetUs / 1e6)}`;
   },
-  '/proc/sys/fs/file-max': `${LIMITS.descriptors * LIMITS.processes}`,
+  '/proc/swaps': 'Filename\tType\tSize\tUsed\tPriority',
+  '/proc/sys/fs/file-max': `${MOST_OPEN_FILES}`,
+  '/proc/sys/fs/file-nr': `0\t0\t${MOST_OPEN_FILES}`,
+  '/proc/sys/fs/inotify/max_user_watches': '65536',
   '/proc/sys/fs/nr_open': `${LIMITS.descriptors}`,
+  '/proc/sys/kernel/cap_last_cap': `${LAST_CAPABILITY}`,
   '/proc/sys/kernel/hostname': ({ kernel }) => kernel.parts.hostName,
   '/proc/sys/kernel/ngroups_max': '65536',
   '/proc/sys/kernel/osrelease': KERNEL_RELEASE,
+  '/proc/sys/kernel/ostype': 'Linux',
+  '/proc/sys/kernel/overflowgid': '65534',
+  '/proc/sys/kernel/overflowuid': '65534',
   '/proc/sys/kernel/pid_max': '4194304',
   '/proc/sys/kernel/random/boot_id': (thread) => uuid(machineId(thread)),
+  '/proc/sys/kernel/random/entropy_avail': '256',
+  '/proc/sys/kernel/random/poolsize': '256',
   '/proc/sys/kernel/random/uuid': ({ kernel }) => uuid(hex(kernel.randomBytes(16))),
+  '/proc/sys/kernel/threads-max': `${LIMITS.threads}`,
   '/proc/sys/net/core/somaxconn': '4096',
   '/proc/sys/net/ipv4/ip_local_port_range': '49152\t65535',
+  '/proc/sys/net/ipv4/tcp_fastopen': '0',
+  '/proc/sys/net/ipv4/tcp_max_syn_backlog': '4096',
   '/proc/sys/vm/max_map_count': '1048576',
   '/proc/sys/vm/overcommit_memory': '1',
+  '/proc/sys/vm/overcommit_ratio': '50',
+  '/proc/sys/vm/swappiness': '0',
   '/proc/uptime': ({ kernel }) => `${(kernel.clock.ns / 1e9).toFixed(2)} ${(BOOT_NS / 1e9).toFixed(2)}`,
   '/proc/version': `Linux version ${KERNEL_RELEASE}`,
   '/proc/vmstat': '',
+  '/sys/devices/system/cpu/kernel_max': '1023',
+  '/sys/devices/system/cpu/offline': '',
   '/sys/devices/system/cpu/online': cpuRange,
   '/sys/devices/system/cpu/possible': cpuRange,
   '/sys/devices/system/cpu/present': cpuRange,
@@ -136,10 +153,16 @@ export function specialFile(thread: Caller, path: string): VirtualNode | undefin
 }
 
 /** Files that many real machines lack too, so that no program can depend on them. */
-const OPTIONAL =
-  /^\/(dev\/(tty|log|shm\/.*)|proc\/\d+(\/(cgroup|coredump_filter))?|proc\/(cgroups|version_signature|net\/(if_inet6|ipv6_route)|xen.*|sys\/crypto\/.*)|sys\/(fs|kernel|class|hypervisor|module|devices\/(virtual|system\/(node|clocksource|cpu\/cpu\d+)))(\/.*)?)$/;
+const OPTIONAL: readonly RegExp[] = [
+  /^\/dev\/(tty|log|shm\/.*)$/,
+  /^\/proc\/\d+(\/(cgroup|coredump_filter|ctty|numa_maps))?$/,
+  /^\/proc\/(cgroups|sysinfo|version_signature|vz|xen.*|pressure(\/.*)?|net\/(if_inet6|ipv6_route))$/,
+  /^\/proc\/sys\/(crypto\/.*|vm\/(nr_hugepages|zone_reclaim_mode))$/,
+  /^\/sys\/(block|class|dev|firmware|fs|hypervisor|kernel|module|devices\/virtual)(\/|$)/,
+  /^\/sys\/devices\/system\/(node|clocksource|cpu\/(cpu\d+|cpufreq|dispatching|smt|vulnerabilities))(\/|$)/,
+];
 
 /** Whether a missing file is one that Linux would have provided. */
 export function isGap(path: string): boolean {
-  return /^\/(proc|sys|dev)\//.test(path) && !OPTIONAL.test(path);
+  return /^\/(proc|sys|dev)\//.test(path) && !OPTIONAL.some((pattern) => pattern.test(path));
 }

@@ -11,7 +11,7 @@ import { Mappings } from '../files/mappings.js';
 import { LIMITS } from '../limits.js';
 import { type SharedClock, type Software, STOP, type TracedThread, type Tracer } from '../tracer.js';
 import { Futexes } from './futexes.js';
-import { Gaps } from './gaps.js';
+import { Gaps, type Survived } from './gaps.js';
 import { endProcess } from './lifecycle.js';
 import { BLOCKED, Scheduler } from './scheduler.js';
 import { IGNORE, interrupt, SA, type Signal, sendSignal, takeSignal } from './signals.js';
@@ -33,6 +33,7 @@ export interface KernelParts {
   readonly sockets: Sockets;
   readonly tracer: Tracer;
   readonly software: Software;
+  readonly survived: Survived;
   /** Returns the handler of a call by its number. */
   readonly handlerOf: (number: number) => Call;
   /** Called between the turns of threads. Returns false if nothing may run any more. */
@@ -50,7 +51,7 @@ export class Kernel {
   readonly clock: SharedClock = { ns: 0, wallOffsetUs: 0 };
   /** Includes the ended processes that their parents have not yet waited for. */
   readonly processes = new Map<number, Process>();
-  readonly gaps = new Gaps();
+  readonly gaps: Gaps;
   readonly locks = new Locks();
   readonly scheduler: Scheduler;
   readonly futexes: Futexes;
@@ -68,6 +69,7 @@ export class Kernel {
   constructor(parts: KernelParts) {
     this.parts = parts;
     this.lastId = parts.firstId;
+    this.gaps = new Gaps(parts.survived);
     const steps = { step: (thread: Thread) => this.guardedStep(thread), finish, interrupt, continues: parts.continues };
     this.scheduler = new Scheduler(this.clock, parts.random, steps, parts.stalls);
     this.futexes = new Futexes(this.scheduler);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { LIMITS, USER_ID } from '../../../../hosts/native/limits.js';
-import { frameInWords } from '../../../../hosts/native/stacks.js';
+import { placeInWords } from '../../../../hosts/native/stacks.js';
 import {
   type Delivery,
   type Mapping,
@@ -195,7 +195,7 @@ export class Tracee implements TracedThread {
     if (ticks * TICK_US < LIMITS.computeSeconds * 1e6) return;
     this.load();
     throw new LimitExceeded(
-      `computed for ${LIMITS.computeSeconds} s without a system call, in ${frameInWords(this.stack()[0]!)}. ` +
+      `computed for ${LIMITS.computeSeconds} s without a system call, in ${placeInWords(this.stack())}. ` +
         'If this loop waits for another thread, it must call sched_yield or read the clock',
     );
   }
