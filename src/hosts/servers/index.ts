@@ -45,7 +45,7 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
     singleLeader: true,
     runsPrograms: true,
     goBuild: 'sockets',
-    confinesPrograms: () => true,
+    confinesPrograms: () => !resources.hasNative(),
     blocksInSyncs: true,
     receives: {},
     timers: { Wake: true, Resume: true, Socket: true, Timer: true, Call: true, Retransmit: true, Signal: true },

@@ -18,6 +18,8 @@ export interface PreparationInputs {
 export interface Resources {
   /** Returns null if the path names no server. */
   program(path: string, target: GoTarget | undefined): ServerProgram | null;
+  /** Whether any server is a native program. */
+  hasNative(): boolean;
   /** Returns the result of a preparation, and calls `prepare` only if none has been kept. */
   prepared(inputs: PreparationInputs, prepare: (onStep: () => void) => Prepared): Prepared;
   asyncProgram(path: string): AsyncClass;

@@ -59,10 +59,11 @@ function needsSpotCheck({ protocol, options }: Scenario): boolean {
 
 /**
  * External programs may depend on the wall clock, threads or hash order. Running the first seed twice detects most of
- * this nondeterminism.
+ * this nondeterminism. A native server rarely diverges and is slow, so only the spot check of a long sweep repeats it.
  */
 function isFirstOfPrograms(scenario: Scenario, seed: number): boolean {
-  return hostOf(scenario.protocol).runsExecutables && needsSpotCheck(scenario) && scenario.run.seeds[0]?.first === seed;
+  const isExternal = hostOf(scenario.protocol).kind === 'external';
+  return isExternal && needsSpotCheck(scenario) && scenario.run.seeds[0]?.first === seed;
 }
 
 function describe({ event, timeUs, first, second }: Divergence, scenario: Scenario, seed: number): string {
@@ -70,11 +71,21 @@ function describe({ event, timeUs, first, second }: Divergence, scenario: Scenar
     `NONDETERMINISM  ${scenario.name}, seed ${seed}: two runs diverge at event ${event}, ${timeUs} us`,
     `  first run   ${first}`,
     `  second run  ${second}`,
-    hostOf(scenario.protocol).runsExecutables
-      ? 'The program depends on something besides its messages and its seed, such as a clock, threads, ' +
-        'its own randomness, or map or set order.'
-      : 'A handler, a property or an option depends on something besides the scenario and the seed.',
+    likelyCause(scenario),
   ].join('\n');
+}
+
+function likelyCause({ protocol }: Scenario): string {
+  const { kind, runsExecutables } = hostOf(protocol);
+  if (kind === 'server' && !protocol.confinesPrograms?.())
+    return (
+      'A native program may have executed RDRAND or RDSEED, which splitbrain cannot intercept. ' +
+      'Make it use getrandom or /dev/urandom instead. A real file that changed between the runs has the same effect.'
+    );
+  return runsExecutables
+    ? 'The program depends on something besides its messages and its seed, such as a clock, threads, ' +
+        'its own randomness, or map or set order.'
+    : 'A handler, a property or an option depends on something besides the scenario and the seed.';
 }
 
 /** A nondeterministic seed fails, regardless of the result of its first run. */

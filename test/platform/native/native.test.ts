@@ -35,6 +35,26 @@ describe.runIf(isSupported)('a native program', () => {
     expect(first.log[0]).toMatch(/^\d+ 1767225600\.\d+ \w{16}$/);
   });
 
+  it.runIf(find('g++'))('repeats std::random_device, also if CPUID is not intercepted', async () => {
+    // The call is arch_prctl(ARCH_SET_CPUID, 1).
+    const source = `#include <cstdio>
+      #include <random>
+      #include <unistd.h>
+      int main() { syscall(158, 0x1012, 1); std::random_device device; printf("%u %u\\n", device(), device()); }`;
+    const file = scenario(['./a.out'], { files: { 'a.cc': source } });
+    execFileSync('g++', ['a.cc'], { cwd: dirname(file) });
+    const [first, again, other] = [await replay(file), await replay(file), await replay(file, 2)];
+    expect(again.log).toEqual(first.log);
+    expect(new Set([first, other].flatMap(({ log }) => log[0]!.split(' '))).size).toBe(4);
+  });
+
+  it.runIf(find('gcc'))('gets a warning from a sweep if it executes RDRAND', () => {
+    const source = 'int main() { unsigned n; asm volatile("rdrand %0" : "=r"(n)); usleep(n % 999999); }';
+    const { code, stdout, stderr } = splitbrain(['run', compiled(source), '--seeds', '10', '--jobs', '1']);
+    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ')).toMatch(/NONDETERMINISM .* may have executed RDRAND/);
+    expect(code).toBe(0);
+  });
+
   it('reads its project and its mounts, and nothing else', async () => {
     const outside = written({ 'secret.txt': 'outside\n' });
     const files = { 'own.txt': 'own\n' };

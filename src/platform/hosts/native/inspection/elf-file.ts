@@ -78,6 +78,13 @@ export class ElfFile {
     return names.sort((a, b) => a.length - b.length)[0] ?? null;
   }
 
+  /** Returns the offset of a function in the file. */
+  offsetOf(name: string): number | null {
+    const address = this.find(name) ?? -1;
+    const segment = this.segments.find((each) => address >= each.address && address < each.address + each.size);
+    return segment === undefined ? null : address - segment.address + segment.offset;
+  }
+
   /** Returns the address of a section or a function. */
   find(name: string): number | null {
     if (name.startsWith('.')) return this.sections.get(name) ?? null;

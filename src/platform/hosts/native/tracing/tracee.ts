@@ -17,6 +17,7 @@ import { residentBytes } from './address-space.js';
 import { type Loop, SIGTRAP, Stepper, TICK } from './busy-loops.js';
 import { get64, SYS, set64 } from './linux.js';
 import { EVENT, Ptrace, R, REGISTER_WORDS } from './ptrace.js';
+import { replaceRandomDevice } from './random-device.js';
 import { GADGET, GADGET_ADDRESS, POLLS, RETURN, SHARED, SHARED_BYTES } from './shared-pages.js';
 import type { Supervisor } from './supervisor.js';
 
@@ -281,6 +282,8 @@ export class Tracee implements TracedThread {
     if (fd < 0) return fd;
     const result = this.inject(SYS.mmap, [address, length, protection, flags, fd, offset]);
     this.inject(SYS.close, [fd]);
+    if (protection & 4 && result >= 0 && typeof backing === 'string')
+      replaceRandomDevice(this.thread, { path: backing, address: result, offset, length });
     return result;
   }
 
