@@ -57,8 +57,8 @@ describe('the bundled fault scenarios', () => {
       verb,
       ...Object.keys(modifiers).map((name) => `${verb} ${name}`),
     ]);
-    // These two modifiers apply to the files of programs, and Raft has none.
-    expect(wanted.filter((name) => !shown.includes(name))).toEqual(['disk error', 'disk path']);
+    // These modifiers apply to the processes and files of programs, and Raft has none.
+    expect(wanted.filter((name) => !shown.includes(name))).toEqual(['kill process', 'disk error', 'disk path']);
   });
 
   it('cover every trigger and trigger option', () => {
