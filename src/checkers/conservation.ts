@@ -2,7 +2,7 @@ import { isRecord } from '../models/json.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { NodeId } from '../sim/message.js';
-import type { Moment, PropertyContext, PropertyDefinition } from './property.js';
+import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 
 /** Checks that the balances returned by every completed read of a bank add up to the initial total. */
 class Conservation implements Listener {
@@ -48,5 +48,6 @@ export const conservation: PropertyDefinition = {
   about: 'Every read of a bank returns the same total balance: transfers neither create nor destroy money.',
   source:
     'Gray, "Notes on Data Base Operating Systems", 1978, section 5.7. A transaction is a consistent transformation of state',
+  subject: RESPONSES,
   create: (context) => new Conservation(context),
 };

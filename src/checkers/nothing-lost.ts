@@ -4,7 +4,7 @@ import type { Json } from '../models/model.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
-import type { Moment, PropertyContext, PropertyDefinition } from './property.js';
+import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 import { boundsOfSum } from './sums.js';
 import { seconds } from './wording.js';
 
@@ -158,5 +158,6 @@ export const nothingLost: PropertyDefinition = {
   name: 'nothing-lost',
   about: 'At the end, every server has all acknowledged writes and nothing that was never written.',
   source: 'Maelstrom, doc/workloads.md, "Broadcast" and "G-counter"',
+  subject: RESPONSES,
   create: (context) => new NothingLost(context),
 };

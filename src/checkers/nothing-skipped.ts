@@ -5,7 +5,7 @@ import type { Offsets } from '../models/streams.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
-import type { Moment, PropertyContext, PropertyDefinition } from './property.js';
+import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 import { seconds } from './wording.js';
 
 type Entry = readonly [offset: number, message: Json];
@@ -214,5 +214,6 @@ export const nothingSkipped: PropertyDefinition = {
   about:
     'Each offset of a log holds one message, and a consumer that resumes each poll after the last offset it received gets every message in order.',
   source: 'Maelstrom, doc/workloads.md, "Kafka"',
+  subject: RESPONSES,
   create: (context) => new NothingSkipped(context),
 };

@@ -2,7 +2,7 @@ import { stringifyExact } from '../models/exact-json.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { NodeId } from '../sim/message.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
+import { type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
 import { seconds } from './wording.js';
 
 class UniqueIds implements Listener {
@@ -31,5 +31,6 @@ export const uniqueIds: PropertyDefinition = {
   name: 'unique-ids',
   about: 'No ID is returned more than once, to the same client or to different clients.',
   source: 'Maelstrom, doc/workloads.md, "Unique-ids"',
+  subject: RESPONSES,
   create: (context) => new UniqueIds(context),
 };

@@ -3,6 +3,7 @@ import { nothingLost } from '../../src/checkers/nothing-lost.js';
 import type { Reply, Request } from '../../src/models/client.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
 import { runSeed } from '../../src/runner/run.js';
+import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { NodeId } from '../../src/sim/message.js';
 import { Node } from '../../src/sim/node.js';
@@ -22,6 +23,10 @@ class Keeper extends Node<News | Reply, { readonly mistake: string }> {
 
   onRequest(from: NodeId, { session, sequence, operation }: Request): void {
     const { f, value } = operation;
+    if (f !== 'read' && this.options.mistake === 'refuses') {
+      this.send(from, { type: 'Reply', session, sequence, result: { outcome: 'fail' } });
+      return;
+    }
     if (f !== 'read' && f !== 'generate') {
       this.values.push(value as number);
       this.broadcast({ type: 'News', value: value as number });
@@ -54,14 +59,14 @@ const keeper = defineProtocol<News | Request, never>({
     mistake: {
       kind: 'choice',
       about: 'what it does wrong',
-      of: ['none', 'forgets', 'invents', 'repeats', 'counts'],
+      of: ['none', 'forgets', 'invents', 'repeats', 'counts', 'refuses'],
       default: 'none',
     },
   },
   workloads: ['broadcast', 'g-set', 'g-counter', 'pn-counter', 'unique-ids'],
 });
 
-function violations(workload: string, mistake: string): readonly string[] {
+function scenarioOf(workload: string, mistake: string) {
   const text = `scenario: last-reads
 protocol: { use: ./keeper.js, mistake: ${mistake} }
 clients: { workload: ${workload}, rate: 20/s }
@@ -69,7 +74,11 @@ run: { for: 1s, settle: 1s }
 `;
   const { scenarios, problems } = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(keeper) });
   expect(problems.map(({ message }) => message)).toEqual([]);
-  const { result } = runSeed(scenarios[0]!, 1);
+  return scenarios[0]!;
+}
+
+function violations(workload: string, mistake: string): readonly string[] {
+  const { result } = runSeed(scenarioOf(workload, mistake), 1);
   expect(result.inconclusive).toEqual([]);
   return result.violations.map(({ property, message }) => `${property}: ${message}`);
 }
@@ -97,6 +106,14 @@ describe('properties that check the final reads', () => {
     ['unique-ids', 'repeats', /^unique-ids: c\d and c\d both received the ID 1, /],
   ])('fail for a %s that %s', (workload, mistake, told) => {
     expect(violations(workload, mistake)).toEqual([expect.stringMatching(told)]);
+  });
+
+  it.each(['broadcast', 'g-set'])('are inconclusive for a %s that refuses every write', (workload) => {
+    const scenario = scenarioOf(workload, 'refuses');
+    const sweep = new Sweep(scenario, { seedsArePartial: false });
+    sweep.add(runSeed(scenario, 1).result);
+    const { verdict, diagnostics } = sweep.finish();
+    expect([verdict, diagnostics[0]?.message]).toEqual(['inconclusive', expect.stringMatching(/^no \w+ succeeded/)]);
   });
 });
 

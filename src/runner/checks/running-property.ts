@@ -1,4 +1,4 @@
-import type { PropertyDefinition } from '../../checkers/property.js';
+import { type PropertyDefinition, RESPONSES } from '../../checkers/property.js';
 import { nearest } from '../../options/nearest.js';
 import { customCallbacks, type Listener } from '../../sim/listening/listener.js';
 import { callbackNames } from '../../sim/listening/listener-index.js';
@@ -16,7 +16,7 @@ export class RunningProperty {
   /** Null for a built-in property. */
   user: UserListener | null = null;
   readonly shared: Listener[] = [];
-  readsHistory = false;
+  readsHistory: boolean;
   hasViolate = false;
   private readonly subject: PropertyDefinition['subject'];
   private readonly leaderRole: string | null;
@@ -24,6 +24,7 @@ export class RunningProperty {
   constructor(property: PropertyDefinition, leaderRole: string | null) {
     this.name = property.name;
     this.subject = property.subject;
+    this.readsHistory = property.subject?.callback === RESPONSES.callback;
     this.leaderRole = leaderRole;
   }
 
@@ -47,7 +48,7 @@ export class RunningProperty {
   get whyIdle(): string {
     if (this.subject?.callback === 'onRole' && this.leaderRole === null) return "the protocol has no 'leaderRole'";
     if (this.subject !== undefined) return this.subject.whyIdle;
-    if (this.readsHistory) return 'no client operation succeeded';
+    if (this.readsHistory) return RESPONSES.whyIdle;
     if (this.user === null) return 'none of the events that the property checks occurred';
     const { callbacks } = this;
     return callbacks.length === 0
