@@ -25,6 +25,9 @@ export class FileCopies {
    */
   private unsynced: (number | null)[] = [];
 
+  /** The number of writes to files so far, with or without the value. */
+  writes = 0;
+
   constructor(sought: Sought) {
     this.sought = sought;
   }
@@ -48,7 +51,8 @@ export class FileCopies {
     this.unsynced.push(record?.op === 'sync' && this.copies.has(record.inode) ? record.inode : null);
     if (record === null || !isWritten) return [];
     const text = fileRecordInWords(row.name, record)!;
-    if (record.op === 'write' && holds(record.data, this.sought, record.path)) {
+    if (record.op === 'write') this.writes += 1;
+    if (record.op === 'write' && holdsInFile(record, this.sought)) {
       const isNew = !this.copies.has(record.inode);
       this.copies.set(record.inode, record);
       return isNew ? [{ effect: 'stores', text: `stores it: ${text}` }] : [];
@@ -82,6 +86,12 @@ export class FileCopies {
     this.unsynced = [];
     return events;
   }
+}
+
+/** A few characters occur in binary data by chance: the byte 49 is also the digit 1. A key must then confirm the match. */
+function holdsInFile({ data, path }: Write, sought: Sought): boolean {
+  const isAmbiguous = sought.key === '' && String(sought.value).length < 4 && data.includes('\0');
+  return !isAmbiguous && holds(data, sought, path);
 }
 
 /** A failed sync loses whole pages, and a crash loses whole writes. */

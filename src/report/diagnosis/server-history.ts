@@ -1,4 +1,5 @@
 import { changeOf } from '../counterexample/disk-changes.js';
+import { undoneIn, undoneInWords } from '../counterexample/file-records.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
 import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
@@ -44,6 +45,8 @@ export class ServerHistory {
   private source: unknown = null;
   private earlyResponse: TimelineRow | null = null;
   private hasDrop = false;
+  /** The number of writes to files before the server received the value. */
+  private earlierWrites = 0;
 
   constructor(name: string, value: FaultyValue, senders: Senders, words: Words) {
     this.name = name;
@@ -63,6 +66,7 @@ export class ServerHistory {
     const { copies } = this;
     const before = copies.holders;
     const isWritten = step.timeUs >= this.value.sinceUs;
+    if (!this.isAware) this.earlierWrites = this.files.writes;
     const events: FileEvent[] = [];
     const removed = new Set<string>();
     for (const { row } of step.rows) {
@@ -126,11 +130,18 @@ export class ServerHistory {
   /** A response that precedes the sync matters only if the write is then lost. */
   private crashes(step: Step, losesCopy: boolean): void {
     if (losesCopy && this.earlyResponse !== null) this.rows.push(this.earlyResponse);
-    if (this.receipt !== null)
-      this.rows.push(this.rowOf(step, '✖', 'bad', `${endingOf(triggerOf(step))} without having stored it`));
+    if (this.receipt !== null) this.rows.push(this.rowOf(step, '✖', 'bad', this.endingWithoutCopy(step)));
     this.earlyResponse = null;
     this.receipt = null;
     this.role = null;
+  }
+
+  /** A server that has written to a file may have stored the value in an encoding that splitbrain cannot read. */
+  private endingWithoutCopy(step: Step): string {
+    const crash = triggerOf(step);
+    if (this.files.writes === this.earlierWrites) return `${endingOf(crash)} without having stored it`;
+    const lost = [...new Set(undoneIn(crash).map(undoneInWords))];
+    return lost.length === 0 ? endingOf(crash) : `${endingOf(crash)} and loses ${lost.join(', ')}`;
   }
 
   private followEarlyResponse(step: Step): void {

@@ -190,4 +190,13 @@ describe('a value in a file', () => {
     expect(events[0]!.effect).toBe('stores');
     expect(events[1]?.text).toBe(loss);
   });
+
+  it.each([
+    ['add 1\n', true],
+    ['1\0\0\0', false],
+  ])('without a key is found in %j: %s', (data, expected) => {
+    const copies = new FileCopies({ key: '', value: 1 });
+    copies.follow({ timeUs: 0, node: 'n1', ...record('write', { at: 0, data }) }, true);
+    expect(copies.hasCopy).toBe(expected);
+  });
 });
