@@ -5,7 +5,8 @@ import type { Message, NodeId } from '../sim/message.js';
 import type { Episode } from './episode.js';
 import type { FaultEntry } from './fault.js';
 import type { FaultWatcher } from './injector.js';
-import { faultOf, isLasting, processOf } from './traits.js';
+import { faultOf, isLasting, keepsDown, processOf } from './traits.js';
+import { crash } from './verbs/crash.js';
 
 type Effect = FaultEffect | 'dropped' | 'disk-failed' | 'corrupted' | 'healed';
 
@@ -60,6 +61,11 @@ export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): 
   return { anyOf: ['sync-stalled', 'disk-failed'], missing: 'the node did not sync its disk' };
 }
 
+/** A crash does more, because it also discards the node's unsynced files. */
+function onlyEndsProcesses(entry: FaultEntry): boolean {
+  return keepsDown(entry) && !faultOf(entry).altersDisks && entry.verb !== crash.verb;
+}
+
 /** Tracks the episodes that have had no effect so far. */
 export class EffectWatch implements Listener, FaultWatcher {
   /** Active episodes that have had no effect yet. */
@@ -67,20 +73,24 @@ export class EffectWatch implements Listener, FaultWatcher {
   private readonly ended = new Set<Episode>();
   /** Active pauses of nodes that were already down. Such a pause has an effect only if it delays a restart. */
   private readonly pausesOfDownNodes = new Set<Episode>();
+  /** Active faults whose targets had already exited. Such a fault has an effect only if it ends and restarts them. */
+  private readonly stopsOfExited = new Set<Episode>();
   /** Membership changes and leadership transfers that have been requested but not reported. */
   private readonly unmadeChanges = new Set<Episode>();
   private readonly isDown: (node: NodeId) => boolean;
+  private readonly hasQuit: (node: NodeId) => boolean;
   private readonly mayIgnoreRequests: boolean;
   private lasting = 0;
 
   /** @param mayIgnoreRequests true if it is unknown whether the nodes implement membership changes */
-  constructor(isDown: (node: NodeId) => boolean, mayIgnoreRequests = false) {
+  constructor(isDown: (node: NodeId) => boolean, hasQuit: (node: NodeId) => boolean, mayIgnoreRequests: boolean) {
     this.isDown = isDown;
+    this.hasQuit = hasQuit;
     this.mayIgnoreRequests = mayIgnoreRequests;
   }
 
   hadNoEffect(episode: Episode): boolean {
-    return this.active.has(episode) || this.ended.has(episode) || this.unmadeChanges.has(episode);
+    return [this.active, this.ended, this.unmadeChanges, this.stopsOfExited].some((episodes) => episodes.has(episode));
   }
 
   faultStarts(episode: Episode): void {
@@ -89,6 +99,7 @@ export class EffectWatch implements Listener, FaultWatcher {
       if (expected !== null && this.mayIgnoreRequests) this.unmadeChanges.add(episode);
     } else if (expected !== null && episode.entry.verb !== 'pause') this.active.set(episode, expected.anyOf);
     else if (expected !== null && episode.nodes.every(this.isDown)) this.pausesOfDownNodes.add(episode);
+    else if (onlyEndsProcesses(episode.entry) && episode.nodes.every(this.hasQuit)) this.stopsOfExited.add(episode);
     if (this.lasting > 0) this.note('healed');
   }
 
@@ -99,6 +110,7 @@ export class EffectWatch implements Listener, FaultWatcher {
   faultEnded(episode: Episode): void {
     if (this.active.delete(episode)) this.ended.add(episode);
     if (this.pausesOfDownNodes.delete(episode) && episode.nodes.every(this.isDown)) this.ended.add(episode);
+    this.stopsOfExited.delete(episode);
     if (isLasting(episode.entry)) this.lasting -= 1;
   }
 

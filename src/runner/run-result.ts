@@ -20,6 +20,8 @@ export interface ProgramEnd {
   readonly isLoaded?: boolean;
   /** For an unfinished program: where it waited, such as `at client.js:5:8`. */
   readonly where?: string;
+  /** For an unfinished test that was no longer running: whether a fault ended it, or it exited with a code other than 0. */
+  readonly endedBy?: 'fault' | 'exit';
 }
 
 /** The result of one seed as plain data. Nodes are identified by name, and virtual times are in whole microseconds. */

@@ -84,6 +84,7 @@ const program = v.object({
   isFinished: v.boolean(),
   isLoaded: v.optional(v.boolean()),
   where: v.optional(text),
+  endedBy: v.optional(v.picklist(['fault', 'exit'])),
 });
 
 const values = v.record(text, v.array(v.nullable(finite)));

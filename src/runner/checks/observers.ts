@@ -2,6 +2,7 @@ import { SuspicionWatch } from '../../checkers/liveness/suspicions.js';
 import type { PropertyDefinition } from '../../checkers/property.js';
 import { genericProperties } from '../../checkers/registry.js';
 import { EffectWatch, expectedEffects } from '../../faults/effects.js';
+import type { FaultEntry } from '../../faults/fault.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
 import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
@@ -12,6 +13,7 @@ import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
+import type { NodeId } from '../../sim/message.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
 import { HistoryRecorder } from '../../workloads/history-recorder.js';
@@ -60,6 +62,7 @@ export function observersOf(
     strict = false,
     withoutMetrics = false,
     inspections = (): number => 0,
+    hasQuit = (_node: NodeId): boolean => false,
     searchBudget = undefined as number | undefined,
   } = {},
 ): Observers {
@@ -109,7 +112,7 @@ export function observersOf(
   const marks = new MarkSet();
   const definition = new DefinitionWatch(world, protocol);
   const worldMarks = new WorldMarks();
-  const effects = new EffectWatch((node) => world.isDown(node), hostOf(protocol).runsExecutables);
+  const effects = new EffectWatch((node) => world.isDown(node), hasQuit, hostOf(protocol).runsExecutables);
   const window = typeof record === 'object' ? record : null;
   const bodyOf = protocol.clientBodies?.(scenario.options, model);
   const trace = record === false ? null : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf);
@@ -122,7 +125,9 @@ export function observersOf(
     worldMarks,
     ...[...liveness.listeners, ...judge.listeners, ...measurement.listeners].map(honest),
   ];
-  const needsEffects = scenario.nemesis !== null || scenario.faults.some((entry) => expectedEffects(entry) !== null);
+  // A program may exit before a fault can stop it.
+  const mayBeIdle = (entry: FaultEntry) => hostOf(protocol).hasTests || expectedEffects(entry) !== null;
+  const needsEffects = scenario.nemesis !== null || scenario.faults.some(mayBeIdle);
   if (needsEffects) listeners.push(effects);
   if (redundancy !== null) listeners.push(honest(redundancy));
   if (suspicions !== null) listeners.push(honest(suspicions));

@@ -13,15 +13,21 @@ import type { FaultEpisode, ProgramEnd } from '../run-result.js';
 export const TESTS = 'tests';
 const MOST_FRAMES = 4;
 
-/** Returns how each program ended the run. Servers that are still running and nodes that are down are left out. */
+/** Returns how each program ended the run. Servers that have not finished are left out. */
 export function programEnds({ nodes, run, expect }: Scenario, simulation: Simulation): readonly ProgramEnd[] {
   const { programs, servers } = simulation;
-  return servers.flatMap((id: NodeId): readonly ProgramEnd[] => {
+  const ends = servers.flatMap((id: NodeId): readonly ProgramEnd[] => {
     const names = { node: nodes[id]!.name, role: nodes[id]!.role ?? 'node' };
     const declared = run.tests && (run.tests.includes(names.role) ? 'test' : 'server');
     const [program] = simulation.programsOf(id);
-    if (program === undefined)
-      return programs.exited.has(id) ? [{ ...names, kind: declared ?? 'test', isFinished: true }] : [];
+    if (program === undefined) {
+      const kind = declared ?? 'test';
+      if (programs.exited.has(id)) return [{ ...names, kind, isFinished: true }];
+      // Only the scenario can say that a program which is down had to finish.
+      if (declared !== 'test') return [];
+      if (programs.finishedMains.has(id)) return [{ ...names, kind, isFinished: true }];
+      return [{ ...names, kind, isFinished: false, endedBy: simulation.hasQuit(id) ? 'exit' : 'fault' }];
+    }
     const { kind: guess, isFinished, isLoaded } = program.progress();
     // A server that has just restarted does not listen yet, and `always: []` allows programs to wait for ever.
     const excuse = programs.servers.has(id) ? 'server' : expect.isUnchecked ? 'unknown' : null;
@@ -29,6 +35,9 @@ export function programEnds({ nodes, run, expect }: Scenario, simulation: Simula
     if (isFinished) return [{ ...names, kind, isFinished }];
     return kind === 'server' ? [] : [{ ...names, kind, isFinished, isLoaded, where: placeOf(program) }];
   });
+  // A scenario may kill one of several equal workers, to see whether the others finish.
+  const hasFinished = (role: string) => ends.some((end) => end.role === role && end.isFinished);
+  return ends.filter(({ role, endedBy }) => endedBy !== 'fault' || !hasFinished(role));
 }
 
 /** Without `run.tests`, a program may be a test until it accepts requests. */
@@ -43,15 +52,17 @@ export function mayBeTest({ nodes, run, protocol }: Scenario, simulation: Simula
 /** Notes the faults that start when every test has ended. */
 export class LateFaults implements FaultWatcher {
   private readonly late = new Set<number>();
+  private readonly scenario: Scenario;
   private readonly simulation: () => Simulation;
 
-  constructor(simulation: () => Simulation) {
+  constructor(scenario: Scenario, simulation: () => Simulation) {
+    this.scenario = scenario;
     this.simulation = simulation;
   }
 
   faultStarts({ id, match }: Episode): void {
     // A trigger fires inside a handler, where a program cannot report its progress.
-    if (match === null && haveTestsEnded(this.simulation())) this.late.add(id);
+    if (match === null && haveTestsEnded(this.scenario, this.simulation())) this.late.add(id);
   }
 
   /** Marks the late faults of a run. A fault on a test's own node may start the test again, so it excuses the others. */
@@ -65,13 +76,13 @@ export class LateFaults implements FaultWatcher {
   }
 }
 
-function haveTestsEnded(simulation: Simulation): boolean {
+function haveTestsEnded({ nodes, run }: Scenario, simulation: Simulation): boolean {
   const { servers, programs } = simulation;
   return servers.every((id) => {
-    if (programs.servers.has(id)) return true;
+    if (run.tests ? !run.tests.includes(nodes[id]!.role ?? 'node') : programs.servers.has(id)) return true;
     const progress = simulation.programsOf(id)[0]?.progress();
     if (progress === undefined) return programs.exited.has(id);
-    return progress.kind === 'server' || (progress.isFinished && progress.isDrained === true);
+    return (!run.tests && progress.kind === 'server') || (progress.isFinished && progress.isDrained === true);
   });
 }
 
@@ -83,7 +94,11 @@ function placeOf(program: Program): string {
 }
 
 /** Explains why a seed with this unfinished test is not counted as passed. */
-export function whyUnfinished({ node, role, where }: ProgramEnd, { run }: Pick<Scenario, 'run'>): string {
+export function whyUnfinished({ node, role, where, endedBy }: ProgramEnd, { run }: Pick<Scenario, 'run'>): string {
+  if (endedBy === 'exit')
+    return `${node} exited with a code that 'exitCodes' allows, but a test must exit with code 0. Set 'exitCodes' only for the roles of servers.`;
+  if (endedBy === 'fault')
+    return `${node} was down when the run ended, and had not finished. End the fault earlier, or remove ${role} from 'run.tests' if it need not finish.`;
   const remedy = run.tests
     ? ''
     : ` If ${role} is meant to run for ever, list the roles that must finish in 'run.tests'.`;

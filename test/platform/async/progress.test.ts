@@ -77,6 +77,35 @@ it.each([
   expect((await sweep(client, 0, { tests: [] })).messages).not.toContain('run.tests');
 });
 
+describe('a program that a fault keeps down', () => {
+  async function resultOf(fault: object, more: object) {
+    const files = { 'quick.mjs': 'process.exit(0);', 'slow.mjs': `${HELPERS}\nawait sleep(800);` };
+    const scenario = await scenarioOf(project(files), {
+      protocol: { main: { quick: './quick.mjs', slow: './slow.mjs' } },
+      run: { for: '1s', settle: '1s', tests: ['quick', 'slow'] },
+      faults: [{ at: '500ms', for: 'forever', ...fault }],
+      ...more,
+    });
+    const all = new Sweep(scenario, { seedsArePartial: false });
+    for (const seed of [1, 2]) all.add(runSeed(scenario, seed).result);
+    const { verdict, diagnostics } = all.finish();
+    return [verdict, ...diagnostics.map(({ message }) => message)].join(' ');
+  }
+
+  it.each([
+    ['is a crashed test', { crash: 'slow1' }, {}, /^inconclusive.*slow1 was down when the run ended/s],
+    ['is a stopped test', { stop: 'slow1' }, {}, /^inconclusive.*slow1 was down when the run ended/s],
+    ['finishes after its restart', { kill: 'slow1', for: '10ms' }, {}, /^pass$/],
+    ['had finished', { kill: 'slow1', at: '900ms' }, {}, /^pass/],
+    ['has a peer that finishes', { kill: 'slow1' }, { nodes: { quick: 1, slow: 2 } }, /^pass$/],
+    ['is not listed as a test', { kill: 'slow1' }, { run: { for: '1s', tests: ['quick'] } }, /^pass/],
+    ['had exited', { kill: 'quick1' }, {}, /^inconclusive.*had no effect/s],
+    ['had exited, but is restarted', { kill: 'quick1', for: '10ms' }, {}, /^pass$/],
+  ])('%s', async (_, fault, more, expected) => {
+    expect(await resultOf(fault, more)).toMatch(expected);
+  });
+});
+
 it('refuses an unknown role in run.tests', async () => {
   const { problems } = await load(project({ 'main.ts': '' }), { run: { tests: ['nod'] } });
   expect(problems.join()).toContain("Did you mean 'node'?");
