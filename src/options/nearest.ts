@@ -37,6 +37,11 @@ export function nearest(word: string, names: Iterable<string>): string | null {
   return best ?? completion(plain, names);
 }
 
+/** A stricter test than `nearest`, for a word that may also be a valid name which splitbrain does not know. */
+export function isMisspelling(word: string, name: string): boolean {
+  return editDistance(folded(word), folded(name)) <= Math.min(2, Math.floor(name.length / 6));
+}
+
 /**
  * Returns true if two names differ only in their digits. Such a difference is not treated as a typo: a user who writes
  * n9 in a five-node cluster did not mean n1.

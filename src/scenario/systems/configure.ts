@@ -1,5 +1,5 @@
 /** Builds a system's configuration files from the user's files, the scenario's settings and the system's overrides. */
-import { nearest } from '../../options/nearest.js';
+import { isMisspelling, nearest } from '../../options/nearest.js';
 import { defaultOf } from '../fields/leaf.js';
 import { didYouMean, type Problems } from '../text/problem.js';
 import { dataOf, described, type MapEntry, type Span, type Tree, textOf } from '../text/tree.js';
@@ -105,7 +105,8 @@ function nameOf({ path }: ConfigDefinition): string {
 }
 
 /** Adapts a file to the simulated machine, and notes which of the user's keys that has changed. */
-function edit(file: ConfigDefinition, source: Source | null, { templates, problems, system }: Request): ConfigText {
+function edit(file: ConfigDefinition, source: Source | null, request: Request): ConfigText {
+  const { templates, problems, system } = request;
   for (const [pattern, suggestion] of Object.entries(file.refuses ?? {})) {
     if (source !== null && new RegExp(pattern, 'im').test(source.text))
       problems.error(source.span, `${system.name} cannot run with ${source.path}`, { suggestion });
@@ -129,6 +130,7 @@ function edit(file: ConfigDefinition, source: Source | null, { templates, proble
       },
     );
   }
+  if (source !== null && !file.checksKeys) warnOfIgnoredKeys(file, source, request);
   const overrides = Object.entries(templates.fill(file.overrides ?? {}) as DataMap);
   const before = overrides.map(([key]) => text.get(key));
   const removed = (file.removes ?? []).flatMap((pattern) => text.remove(pattern));
@@ -147,6 +149,22 @@ function edit(file: ConfigDefinition, source: Source | null, { templates, proble
       isNote: true,
     });
   return text;
+}
+
+/** A product that accepts unknown keys keeps the default of a setting whose key is misspelled or in the wrong section. */
+function warnOfIgnoredKeys(file: ConfigDefinition, source: Source, { templates, problems, system }: Request): void {
+  const keysLike = (pattern: string) => configText(file.format, source.text).remove(pattern);
+  for (const [name, setting] of Object.entries(file.settings ?? {})) {
+    const key = templates.fillText(setting.key ?? name);
+    if (keysLike(key).length > 0) continue;
+    const section = key.slice(0, key.lastIndexOf('.') + 1);
+    const last = key.slice(section.length);
+    const misspelled = keysLike(`${section}*`).filter((each) => isMisspelling(each.slice(section.length), last));
+    for (const written of [...misspelled, ...keysLike(last)])
+      problems.warning(source.span, `${system.name} ignores '${written}' in ${source.path}`, {
+        suggestion: didYouMean(key)!,
+      });
+  }
 }
 
 /** A setting that the system does not list goes to its last file. */

@@ -67,6 +67,20 @@ describe.runIf(isSupported)('a system', () => {
   }
 });
 
+describe.runIf(isSupported)('a key that the product would ignore', () => {
+  for (const [system, program, own, meant] of [
+    ['etcd', 'etcd', 'name: a\nelection_timeout: 5000\nsnapshot-catchup-entries: 9\n', 'election-timeout'],
+    ['zookeeper', 'zkServer.sh', 'tickTime=300\nsynclimit=2\nsyncEnabled=true\n', 'syncLimit'],
+    ['patroni', 'patroni', 'name: a\nbootstrap: { dcs: { loop-wait: 5, url: a } }\n', 'bootstrap.dcs.loop_wait'],
+    ['patroni', 'patroni', 'name: a\nttl: 20\nbootstrap: { dcs: { loop_wait: 5 } }\n', 'bootstrap.dcs.ttl'],
+  ] as const) {
+    it.runIf(has(program))(`gets a warning that suggests ${meant}`, () => {
+      const { text } = start('validate', scenario(`protocol: { system: ${system}, config: ./own }`, { own }));
+      expect(text.match(/Did you mean '[^']*'/g)).toEqual([`Did you mean '${meant}'`]);
+    });
+  }
+});
+
 describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
   it('counts the writes that it is allowed to lose', () => {
     const { code, text } = run(scenario(`protocol: { system: redis }\n${RESTART}`));
