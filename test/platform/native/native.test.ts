@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { binary, root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { sized } from '../../size.js';
 import { library, written } from '../built.js';
-import { compiled, find, isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { compiled, find, firstFailure, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -228,9 +228,7 @@ describe.runIf(isSupported)('a native program', () => {
 describe.runIf(isSupported)('a real server', () => {
   it.runIf(find('redis-server'))('Redis loses acknowledged writes in a crash, unless it always syncs', async () => {
     const file = join(root, 'examples/redis/durability.yaml');
-    let seed = 1;
-    while (seed < 20 && (await replay(file, seed, { variant: 'everysec' })).verdict !== 'fail') seed += 1;
-    expect(seed).toBeLessThan(20);
+    const { seed } = await firstFailure((seed) => replay(file, seed, { variant: 'everysec' }));
     expect((await replay(file, seed, { variant: 'always' })).verdict).toBe('pass');
   });
 

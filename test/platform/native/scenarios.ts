@@ -3,6 +3,8 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { library, written } from '../built.js';
 
+const MOST_SEEDS = 20;
+
 export const isSupported = process.platform === 'linux' && process.arch === 'x64';
 export const find = (program: string) =>
   (process.env.PATH ?? '')
@@ -28,6 +30,17 @@ export const replayIn =
     const { trace, result } = await library.replay(file, { pool, seed, ...variant });
     return { ...result!, log: trace.filter(({ kind }) => kind === 'console:output').map(({ text }) => String(text)) };
   };
+
+/** Which seeds fail depends on the installed software and on the processor, so a test must not rely on one seed. */
+export async function firstFailure<Result extends { readonly verdict: string }>(
+  resultOf: (seed: number) => Promise<Result>,
+): Promise<Result> {
+  for (let seed = 1; seed <= MOST_SEEDS; seed += 1) {
+    const result = await resultOf(seed);
+    if (result.verdict === 'fail') return result;
+  }
+  throw new Error(`none of ${MOST_SEEDS} seeds failed`);
+}
 
 export const shell = (script: string) => ['sh', '-c', script];
 

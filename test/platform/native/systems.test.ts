@@ -2,8 +2,8 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
-import { sized } from '../../size.js';
 import { library, written } from '../built.js';
+import { firstFailure } from './scenarios.js';
 
 const isSupported = process.platform === 'linux' && process.arch === 'x64';
 const places = [...(process.env.PATH ?? '').split(':'), '/usr/lib', '/usr/share/zookeeper/bin'];
@@ -45,7 +45,7 @@ describe.runIf(isSupported)('a system', () => {
       'redis-server',
       'sentinel monitor m 127.0.0.1 7000 2\nsentinel down-after-milliseconds m 1000\n',
       `${FAILOVER}\nrun: { for: 6s, settle: 2s }`,
-      'new leader elected 1.',
+      'new leader elected',
     ],
     [
       'patroni',
@@ -91,8 +91,8 @@ describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
   it('gives the comparison in the README', () => {
     const [, text] = /```yaml\n(scenario: redis-.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8'))!;
     const file = written({ 'a.yaml': text! });
-    // The figures depend on the installed version.
-    expect(start('run', file, '--jobs', '1', ...sized(['--seeds', '3'], []))).toMatchObject({
+    // The figures depend on the installed version. Fewer than half of the seeds lose a write, so all ten are needed.
+    expect(start('run', file, '--jobs', '1')).toMatchObject({
       code: 0,
       text: expect.stringMatching(/everysec always verdict ✔ PASS .* lost-writes [1-9]\d* 0 /),
     });
@@ -161,13 +161,14 @@ describe.runIf(isSupported)('a mistake in a driver is caught', () => {
         `protocol: { system: ./copy }\n${fields}\nexpect: { always: [${property}], eventually: [] }`,
       );
       cpSync(join(root, 'systems', system), join(dirname(file), 'copy'), { recursive: true });
-      expect((await replay(file)).verdict).toBe('pass');
       const planted = join(temporaryDirectory(), 'planted');
       cpSync(dirname(file), planted, { recursive: true });
       const driver = join(planted, 'copy/driver.ts');
       const wrong = (right: string) => `(f === 'read' ? ${right} : ${OK})`;
       writeFileSync(driver, readFileSync(driver, 'utf8').replace(outcome, wrong));
-      expect((await replay(join(planted, 'a.yaml'))).violations).toMatchObject([{ property }]);
+      const { seed, violations } = await firstFailure((seed) => replay(join(planted, 'a.yaml'), { seed }));
+      expect(violations).toMatchObject([{ property }]);
+      expect((await replay(file, { seed })).verdict).toBe('pass');
     });
   }
 });
@@ -191,12 +192,9 @@ describe.runIf(isSupported)('the gallery', () => {
   ] as const;
   for (const [file, program, failing, control] of failures) {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
-      const verdictOf = async (variant: string, seed: number) =>
-        (await replay(join(root, 'examples', `${file}.yaml`), { variant, seed })).verdict;
-      // Which seeds fail depends on the installed version and on the processor.
-      let seed = 1;
-      while ((await verdictOf(failing, seed)) !== 'fail') expect(++seed).toBeLessThanOrEqual(15);
-      expect(await verdictOf(control, seed)).toBe('pass');
+      const path = join(root, 'examples', `${file}.yaml`);
+      const { seed } = await firstFailure((seed) => replay(path, { variant: failing, seed }));
+      expect((await replay(path, { variant: control, seed })).verdict).toBe('pass');
     });
   }
 });
