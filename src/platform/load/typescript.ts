@@ -20,13 +20,20 @@ export function stripsTypes(): boolean {
 }
 
 let isEnabled = false;
+let hasTsx = false;
+
+/** Whether the hooks of the user's tsx are registered. */
+export function usesTsx(): boolean {
+  return hasTsx;
+}
 
 /** Enables importing TypeScript. Before Node 22.18, the user's `tsx` is preferred, because it reads tsconfig.json. */
 export async function enableTypeScript(directory: string): Promise<void> {
   const tsx = loadsTypeScript() ? null : (tsxFrom(directory) ?? tsxFrom(process.cwd()));
   if (tsx !== null) {
     const { register }: { register: () => unknown } = await import(pathToFileURL(tsx).href);
-    register();
+    if (!hasTsx) register();
+    hasTsx = true;
     return;
   }
   if (isEnabled) return;
