@@ -43,6 +43,29 @@ export function disturbancesAmong(steps: readonly Step[], chosen: ReadonlySet<St
 }
 
 /**
+ * Returns, for each node, the last crash before the node's first chosen step, and the restart that followed. No causal
+ * chain leads to such a crash, but the node may have forgotten something, however long ago the crash was.
+ *
+ * @param named the nodes that the violation names, which count even if they have no chosen step
+ */
+export function earlierCrashes(
+  steps: readonly Step[],
+  chosen: ReadonlySet<Step>,
+  named: readonly string[],
+): readonly Disturbance[] {
+  const cast = new Set([...named, ...[...chosen].flatMap(({ node }) => node ?? [])]);
+  return [...cast].flatMap((node) => {
+    const first = Math.min(...[...chosen].filter((step) => step.node === node).map(({ index }) => index));
+    const own = steps.filter((step) => step.node === node && step.index <= first && isTurn(step));
+    const restart = own.findLast((step) => triggerOf(step).kind === 'restart');
+    const crash = own.findLast((step) => triggerOf(step).kind === 'crash' && step.index < (restart?.index ?? 0));
+    if (crash === undefined || restart === undefined) return [];
+    const distance = named.includes(node) ? NEAR : FAR;
+    return [...(isOverAtOnce(crash, own) ? [] : [crash]), restart].map((step) => ({ step, distance }));
+  });
+}
+
+/**
  * Returns the last steps that handled a message that a Byzantine node had altered. Only the nodes that appear in
  * `chosen` are considered.
  */

@@ -2,6 +2,7 @@
 // consists mostly of TCP segments, so the timeline is built from the application's own messages and output.
 import { contentOf } from '../counterexample/message-fields.js';
 import { hasError, isSegment } from '../counterexample/segments.js';
+import type { Disturbance } from './disturbances.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
 
 const DISTURBANCES = ['fault', 'crash', 'restart', 'pause', 'resume'];
@@ -31,8 +32,14 @@ function meaningOf(step: Step): string | null {
 /**
  * Selects the faults, the last steps, unusual errors, and the steps that were repeated, because a retry is the usual cause of a
  * duplicated effect. The remaining rows are filled with the steps that are closest to the selected steps.
+ *
+ * @param needed the faults that the failure depends on, which are kept however many faults follow
  */
-export function exchangeSteps(steps: readonly Step[], limit: number): readonly Selected[] {
+export function exchangeSteps(
+  steps: readonly Step[],
+  needed: readonly Disturbance[],
+  limit: number,
+): readonly Selected[] {
   const meanings = new Map(steps.map((step) => [step, meaningOf(step)]));
   const last =
     steps.findLast((step) => ['deliver', 'timeout', 'durable'].includes(triggerOf(step).kind)) ?? steps.at(-1);
@@ -42,6 +49,7 @@ export function exchangeSteps(steps: readonly Step[], limit: number): readonly S
   const isFault = (step: Step) => DISTURBANCES.includes(triggerOf(step).kind);
   const faults = candidates.flatMap((step, at) => (isFault(step) ? at : [])).slice(-limit);
   const distanceOf = (step: Step, at: number) => {
+    if (needed.some((each) => each.step === step)) return 0;
     const count = counts.get(meanings.get(step))!;
     const fromFault = Math.min(...faults.map((fault) => Math.abs(fault - at)));
     const near = Math.min(candidates.length - 1 - at, fromFault + 0.5);

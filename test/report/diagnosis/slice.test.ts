@@ -135,6 +135,20 @@ describe('the causal slice of a violation', () => {
     expect(timeline.map(({ text }) => text).slice(0, 2)).toEqual(['crashes', 'disk fault of n3']);
   });
 
+  it('includes the last crash of each involved node, however early it was', () => {
+    const reboot = (atUs: number, node: string) => [
+      row(atUs, node, 'crash', { lostWrites: 0 }),
+      row(atUs + 10, node, 'restart', { incarnation: 2 }),
+    ];
+    const trace = [...reboot(100, 'n1'), ...reboot(200, 'n1'), ...reboot(300, 'n9'), ...decision];
+    const { timeline } = diagnose(trace, wrongDecision, [], 'leader');
+    const early = timeline.filter(({ timeUs }) => timeUs < 400);
+    expect(early.map(({ timeUs, node, text }) => `${timeUs} ${node} ${text}`)).toEqual([
+      '200 n1 crashes',
+      '210 n1 restarts',
+    ]);
+  });
+
   it('of a liveness violation includes the last leader and the events since the last success', () => {
     const trace = [
       row(100, 'n1', 'role', { role: 'leader', epoch: 1 }),
