@@ -2,6 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { compare } from '../../src/platform/operations/compare.js';
+import { comparisonReport } from '../../src/report/comparison/report.js';
+import { plainPainter } from '../../src/report/painter.js';
+import { textFor } from '../../src/report/reporters/default-text.js';
+import type { ReportContext } from '../../src/report/reporters/reporter.js';
 import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 
 type Values = (seed: number) => number | null;
@@ -100,6 +104,16 @@ describe('a metric', () => {
     const { verdict, scenarios, text } = await compared(recovery(), after);
     expect({ verdict, seeds: scenarios[0]!.worseSeeds }).toEqual({ verdict: 'pass', seeds: [17] });
     expect(text).toContain('seed 17 is much worse');
+  });
+
+  it('is printed by --quiet despite a pass only if a seed became much worse', async () => {
+    const quietText = async (after: object) => {
+      const comparison = comparisonReport(await compared(recovery(), after));
+      return textFor([], { painter: plainPainter, columns: 80, quiet: true, comparison } as ReportContext, false);
+    };
+    const stalled = scenario({ 'recovery-time': (seed) => (seed === 17 ? 1500 : noisy(seed)) });
+    expect(await quietText(stalled)).toContain('seed 17 is much worse');
+    expect(await quietText(recovery())).toBe('');
   });
 
   it('is skipped if its definition was revised and the runs are the same', async () => {

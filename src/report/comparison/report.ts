@@ -24,6 +24,7 @@ export function comparisonReport(comparison: Comparison): CommandReport {
     command: 'compare',
     verdict: comparison.verdict,
     suites: comparison.scenarios.map(suiteOf),
+    hasFindings: comparison.scenarios.some(({ worseSeeds = [] }) => worseSeeds.length > 0),
     text: ({ painter, columns }) => comparisonText(comparison, painter, columns),
     document: () => comparison,
     markdown: () => comparisonMarkdown(comparison),

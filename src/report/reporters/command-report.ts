@@ -7,6 +7,8 @@ export interface CommandReport {
   readonly command: string;
   readonly verdict: Verdict;
   readonly suites: readonly ReportSuite[];
+  /** True if `--quiet` prints the report even when it passes. */
+  readonly hasFindings?: boolean;
   /** The terminal report, ending with a line break unless it is empty. */
   text(layout: { readonly painter: Painter; readonly columns: number }): string;
   /** The fields of the JSON report that are specific to the command. */

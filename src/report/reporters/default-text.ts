@@ -19,6 +19,6 @@ export function textFor(results: readonly ScenarioResult[], context: ReportConte
   const { painter, columns, quiet, failureOf, skipped, unmatched, shard, comparison } = context;
   const isShard = shard !== null;
   const report = defaultReport(results, { painter, columns, quiet, verbose, failureOf, skipped, unmatched, isShard });
-  const isShown = comparison !== undefined && !(quiet && comparison.verdict === 'pass');
+  const isShown = comparison !== undefined && (!quiet || comparison.verdict !== 'pass' || comparison.hasFindings);
   return [...(report === '' ? [] : [`${report}\n`]), ...(isShown ? [comparison.text(context)] : [])].join('\n');
 }
