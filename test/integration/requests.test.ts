@@ -178,6 +178,12 @@ describe('a nemesis that fires', () => {
     const { verdict, diagnostics } = sweep(load({ nemesis: `[${CUT}, ${NEVER}]` }).scenarios[0]!, 10);
     expect({ verdict, diagnostics }).toMatchObject({ verdict: 'inconclusive', diagnostics: [{ code: 'no-effect' }] });
   });
+
+  it('passes with a note if a listed kind of fault is never injected in fewer seeds', () => {
+    const { verdict, diagnostics } = sweep(load({ nemesis: `[${CUT}, ${NEVER}]` }).scenarios[0]!, 2);
+    const note = { severity: 'note', message: expect.stringMatching(/^nemesis\[1\] .* never fired in any of 2 seeds/) };
+    expect({ verdict, diagnostics }).toMatchObject({ verdict: 'pass', diagnostics: [note] });
+  });
 });
 
 describe.each(Object.keys(mixes))('the nemesis %s reaches', (nemesis) => {

@@ -34,6 +34,7 @@ export function diagnosticsOf(facts: Facts, circumstances: RunConditions): reado
       {
         seeds: facts.seeds.run,
         isPartial: circumstances.seedsArePartial,
+        hasFailed: facts.seeds.failed > 0,
       },
     ),
     ...undecided(facts),

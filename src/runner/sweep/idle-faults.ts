@@ -17,13 +17,14 @@ interface Firings {
 interface Scope {
   readonly seeds: number;
   readonly isPartial: boolean;
+  readonly hasFailed?: boolean;
 }
 
 /** Reports every fault entry and nemesis that had no effect in any seed, with a remedy. */
 export function idleFaults(
   scenario: Scenario,
   { fired, neverFired }: Firings,
-  { seeds, isPartial }: Scope,
+  { seeds, isPartial, hasFailed }: Scope,
 ): readonly Diagnostic[] {
   if (seeds === 0) return [];
   const { faults, nemesis, variant } = scenario;
@@ -49,11 +50,15 @@ export function idleFaults(
     // A server may still check its own state after the fault, so the pass can be right.
     return { code: 'no-effect', severity: isPartial ? 'note' : 'warning', message, line: null };
   });
-  const random = idleNemesis(scenario, fired, seeds, where).map((part): Diagnostic => {
-    // A nemesis without entries is idle in every seed, so even one seed is inconclusive.
-    const dependsOnSeeds = part.severity === 'inconclusive' && nemesis?.entries.length !== 0;
-    return { ...part, severity: isPartial || dependsOnSeeds ? severity : part.severity, line: null };
-  });
+  const random = idleNemesis(scenario, fired, seeds, where).flatMap(
+    ({ mayBeChance, ...part }): readonly Diagnostic[] => {
+      // A failure ends its run early, and needs no further seeds.
+      if (mayBeChance && hasFailed) return [];
+      // A nemesis without entries is idle in every seed, so even one seed is inconclusive.
+      const dependsOnSeeds = part.severity === 'inconclusive' && nemesis?.entries.length !== 0;
+      return [{ ...part, severity: isPartial || dependsOnSeeds ? severity : part.severity, line: null }];
+    },
+  );
   return [...silent, ...ineffective, ...late, ...random];
 }
 

@@ -17,7 +17,10 @@ export type Fired = ReadonlyMap<string, Pick<FiredEntry, 'episodes' | 'withoutEf
 const ENOUGH_SEEDS = 10;
 
 /** `severity` applies to a complete sweep of several seeds. */
-export type IdlePart = Pick<Diagnostic, 'code' | 'message' | 'severity'>;
+export interface IdlePart extends Pick<Diagnostic, 'code' | 'message' | 'severity'> {
+  /** True if the seeds are too few to tell whether the part can have an effect. */
+  readonly mayBeChance?: boolean;
+}
 
 /** @param where the seeds that ran, in words */
 export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, where: string): readonly IdlePart[] {
@@ -50,13 +53,13 @@ export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, whe
       const message = `never fired: ${fault}, because ${whyForbidden(scenario)}. Remove 'keep', or add nodes`;
       return [{ code: 'never-fired', message, severity: 'inconclusive' }];
     }
-    if (seeds < ENOUGH_SEEDS) return [];
     const [code, what] = fired.has(entry.path)
       ? (['no-effect', 'had no effect'] as const)
       : (['never-fired', 'never fired'] as const);
-    const message = `${fault} ${what} in ${where}. Check its target, make it more frequent, or remove it`;
     // Another entry with the same verb has tested this kind of fault.
     const isKindTested = nemesis.entries.some(({ verb, path }) => verb === entry.verb && hadEffect(fired, path));
+    if (seeds < ENOUGH_SEEDS) return isKindTested ? [] : [byChance(code, `${fault} ${what} in ${where}`)];
+    const message = `${fault} ${what} in ${where}. Check its target, make it more frequent, or remove it`;
     return [
       isKindTested ? { code, message, severity: 'warning' } : { code: 'no-effect', message, severity: 'inconclusive' },
     ];
@@ -82,11 +85,12 @@ function withoutStops(
     return [{ code: 'never-fired', message, severity: 'warning' }];
   }
   const mayBeTests = hostOf(protocol).hasTests && run.tests === undefined && memberNames(scenario).length <= 2;
-  if (seeds < ENOUGH_SEEDS && !mayBeTests) return [];
+  const idle = `the nemesis '${mix}' did not ${what} in any seed`;
+  if (seeds < ENOUGH_SEEDS && !mayBeTests) return [byChance('never-fired', idle)];
   const remedy = mayBeTests
     ? "It spares a program that has accepted no request, which may be a test. List the tests in 'run.tests'"
     : "Increase 'run.for'";
-  const message = `the nemesis '${mix}' did not ${what} in any seed. ${remedy}, or add ${scheduled}`;
+  const message = `${idle}. ${remedy}, or add ${scheduled}`;
   return [{ code: 'never-fired', message, severity: seeds < ENOUGH_SEEDS ? 'warning' : 'inconclusive' }];
 }
 
@@ -106,11 +110,12 @@ function withoutLies(
   }
   const lying = entries.filter((entry) => tellsLies(entry) && !isForbidden(scenario, entry));
   const [first] = lying;
-  if (first === undefined || seeds < ENOUGH_SEEDS) return [];
-  if (lying.some(({ path }) => hadEffect(fired, path))) return [];
+  if (first === undefined || lying.some(({ path }) => hadEffect(fired, path))) return [];
+  const idle = `the nemesis '${mix}' made no node lie in any seed`;
+  if (seeds < ENOUGH_SEEDS) return [byChance('no-effect', idle)];
   const lie = Object.keys(first.modifiers).find((name) => first.modifiers[name] === true);
   const message =
-    `the nemesis '${mix}' made no node lie in any seed. If the nodes send their messages early, start the lies ` +
+    `${idle}. If the nodes send their messages early, start the lies ` +
     `earlier, as in 'faults: [{ at: 0s, ${first.verb}: ${memberNames(scenario)[0]}, ${lie}: true }]'`;
   return [{ code: 'no-effect', message, severity: 'inconclusive' }];
 }
@@ -140,6 +145,12 @@ function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan, fired:
   if (omitted.length === 0) return [];
   const message = `the nemesis '${mix}' ${omitted.join(', and ')}. To test the other nodes further, name them in 'faults'`;
   return [{ code: 'never-fired', message, severity: 'note' }];
+}
+
+/** A note, unlike a warning, leaves the exit code unchanged even with `--deny-warnings`. */
+function byChance(code: IdlePart['code'], idle: string): IdlePart {
+  const message = `${idle}. To test this kind of fault, run more seeds`;
+  return { code, message, severity: 'note', mayBeChance: true };
 }
 
 function tellsLies(entry: Pick<NemesisEntry, 'verb'>): boolean {
