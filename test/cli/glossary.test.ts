@@ -12,7 +12,7 @@ async function explain(name: string): Promise<string> {
 
 describe('explain', () => {
   it.each([
-    ...['seed', 'sweep', 'settle', 'nemesis', 'mark', 'planted bug', 'variant', 'control', 'invariant'],
+    ...['seed', 'sweep', 'settle', 'nemesis', 'mark', 'planted bug', 'variant', 'negative control', 'invariant'],
     ...['counterexample', 'deviation', 'assertion', 'hunt', 'explore'],
   ])('defines the glossary term %s', async (term) => {
     expect(await explain(term)).toContain(`${term}  glossary term`);
@@ -20,6 +20,7 @@ describe('explain', () => {
 
   it.each([
     ['office', 'leader'],
+    ['control', 'negative control'],
     ['surprises', 'deviation'],
     ['story', 'counterexample'],
     ['world', 'generated scenario'],
