@@ -58,6 +58,7 @@ class Log extends Description {
  * the first process does, unless a fault has killed that process.
  */
 class NativeGuest implements Guest {
+  readonly isPreemptible = true;
   private readonly context: GuestContext;
   private readonly program: NativeProgram;
   private readonly kernel: Kernel;
@@ -84,6 +85,7 @@ class NativeGuest implements Guest {
       },
       ...{ storage: machine.storage, software: program.software, tracer: program.tracer(), handlerOf },
       continues: () => this.continues(),
+      isPreempted: () => context.host.hasPendingFault?.() === true,
       onLoad: (path) => context.host.loadsCode?.(path),
       endsNode: (process) => this.endsNode(process),
       onProcessEnd: (process) => {

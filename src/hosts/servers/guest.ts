@@ -11,6 +11,8 @@ import type { ServerOptions } from './options.js';
 
 /** A running server, with all its threads and child processes. Each host of servers implements this interface. */
 export interface Guest {
+  /** Whether `run` returns before the program's next system call when the host has a pending fault. */
+  readonly isPreemptible?: boolean;
   /**
    * Runs the program until all of it waits. This method is called after every input, and never during a pause.
    *

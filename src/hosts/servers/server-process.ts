@@ -63,6 +63,7 @@ export class ServerProcess {
     };
     this.guest = program.start(this.context);
     host.runsProgram?.({
+      isPreemptible: this.guest.isPreemptible === true,
       progress: () => ({
         kind: this.hasSucceeded ? 'test' : this.hasServed || this.hasEnded ? 'server' : 'unknown',
         isFinished: this.hasSucceeded,

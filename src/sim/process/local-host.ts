@@ -201,6 +201,10 @@ export class LocalHost implements Host, CopyWatcher {
     this.programs.push(program);
   }
 
+  hasPendingFault(): boolean {
+    return this.core.deferred.length > 0;
+  }
+
   serves(): void {
     this.simulation.programs.servers.add(this.machine.id);
   }

@@ -40,6 +40,8 @@ export interface Progress {
 
 /** The view that a host gives of a user's program. These methods never change the run. */
 export interface Program {
+  /** Whether the program stops before its next system call when `Host.hasPendingFault` returns true. */
+  readonly isPreemptible?: boolean;
   progress(): Progress;
   /** The waits that keep the program from finishing come first. */
   waits(): readonly Wait[];

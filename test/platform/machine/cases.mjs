@@ -59,6 +59,12 @@ function stepsIn(directory, held, node) {
     age: (path) => (Date.now() - fs.statSync(at(path)).mtimeMs < 86_400_000 ? 'new' : 'old'),
     backdate: (path) => fs.utimesSync(at(path), 1e9, 1e9),
     ls: (path) => fs.readdirSync(at(path)).sort().join(),
+    files: () =>
+      fs
+        .readdirSync(directory)
+        .sort()
+        .map((name) => `${name}=${steps.cat(name)}`)
+        .join(),
     mkdir: (path) => fs.mkdirSync(at(path)),
     rmdir: (path) => fs.rmdirSync(at(path)),
     unlink: (path) => fs.unlinkSync(at(path)),
@@ -133,7 +139,7 @@ export default async function (node) {
   for (const [index, line] of process.env.CASES.split('\n').entries()) {
     const [name, script] = line.split(' | ');
     const held = {};
-    fs.mkdirSync(`case${index}`);
+    fs.mkdirSync(`case${index}`, { recursive: true });
     const steps = stepsIn(`case${index}`, held, node);
     for (const step of script.split('; ')) {
       const [call, expected = 'ok'] = step.split(' = ');

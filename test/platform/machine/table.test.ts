@@ -101,6 +101,15 @@ async function inconclusiveIn(protocol: object, cases: readonly string[], seed: 
   return [nameOf(cases[passed]!), ...(await inconclusiveIn(protocol, cases.slice(passed + 1), seed))];
 }
 
+/** Returns the files that a program finds when it restarts after a fault, which it reports as a failed case. */
+async function filesAfter(protocol: object, steps: string, fault: object): Promise<string | undefined> {
+  const env = { CASES: `restart | files = -; ${steps}`, PEER_BIND: '0.0.0.0', PEER_PORT: 7000 };
+  const faults = [{ ...fault, for: '10ms' }];
+  const scenario = { scenario: 'table', protocol: { ...protocol, env }, run: { for: '1s', settle: '1s' }, faults };
+  const { result } = await library.replay(written({ 'table.yaml': JSON.stringify(scenario) }), { pool, seed: 1 });
+  return /files gave (\S+)/.exec(result!.violations[0]?.message ?? '')?.[1];
+}
+
 const servers = (program: string) => ({
   speaks: 'sockets',
   survives: ['pause', 'kill', 'disk'],
@@ -131,6 +140,19 @@ describe.each([
   it('gives the results in the table', async () => {
     for (let seed = 1; seed <= sized(1, 10); seed += 1)
       expect(await inconclusiveIn(protocol, LINUX, seed)).toEqual(inconclusive);
+  });
+
+  it.each([
+    [{ create: 'a' }, 'a='],
+    [{ truncate: 'a' }, 'a='],
+    [{ truncate: 'a', nth: 2 }, 'a=2'],
+    [{ rename: 'a' }, 'b=2'],
+    [{ remove: 'b' }, 'c=4'],
+    // The program first creates a directory, and then the file.
+    [{ write: 'files', nth: 3 }, 'a=1'],
+  ])('is killed by the trigger %j before its next system call', async (when, files) => {
+    const steps = 'put a 1; put a 23; truncate a 1; rename a b; put c 4; unlink b; put d 5';
+    expect(await filesAfter(protocol, steps, { when: { ...when, node: 'cases1' }, kill: 'sender' })).toBe(files);
   });
 
   it('passes disk errors to the program', async () => {

@@ -38,6 +38,8 @@ export interface KernelParts {
   readonly handlerOf: (number: number) => Call;
   /** Called between the turns of threads. Returns false if nothing may run any more. */
   readonly continues: () => boolean;
+  /** Whether a fault must take effect before any thread runs again. */
+  readonly isPreempted: () => boolean;
   /** Called for each installed file that a program executes, or maps as code. */
   readonly onLoad: (path: string) => void;
   /** Whether the status with which a process is ending becomes that of the node. */
@@ -70,7 +72,8 @@ export class Kernel {
     this.parts = parts;
     this.lastId = parts.firstId;
     this.gaps = new Gaps(parts.survived);
-    const steps = { step: (thread: Thread) => this.guardedStep(thread), finish, interrupt, continues: parts.continues };
+    const { continues, isPreempted } = parts;
+    const steps = { step: (thread: Thread) => this.guardedStep(thread), finish, interrupt, continues, isPreempted };
     this.scheduler = new Scheduler(this.clock, parts.random, steps, parts.stalls);
     this.futexes = new Futexes(this.scheduler);
     this.files = new Files(this);

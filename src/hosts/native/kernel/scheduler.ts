@@ -52,6 +52,8 @@ export interface Steps {
   interrupt(thread: Thread): void;
   /** Called between turns. Returns false if nothing may run any more. */
   continues(): boolean;
+  /** Whether a fault must take effect before any thread runs again. */
+  isPreempted(): boolean;
 }
 
 export class Scheduler {
@@ -91,7 +93,7 @@ export class Scheduler {
     clock.ns = Math.max(clock.ns, nowNs);
     this.hasChanged = true;
     while (this.steps.continues()) {
-      if (clock.ns > nowNs + SLICE_NS) return clock.ns;
+      if (clock.ns > nowNs + SLICE_NS || this.steps.isPreempted()) return clock.ns;
       this.endWaits();
       const { runnable } = this;
       if (runnable.length === 0) return this.hasChanged ? clock.ns : this.findEarliest();
@@ -112,6 +114,7 @@ export class Scheduler {
     do {
       this.isLoading = false;
       this.steps.step(thread);
+      this.isYielding ||= this.steps.isPreempted();
       isRunnable = thread.wait === null && !thread.hasEnded && !this.spinning.has(thread);
       stalls = stallChance > 0 && !this.isLoading && random() < stallChance;
     } while (isRunnable && !stalls && !this.isYielding && this.clock.ns <= endNs && random() >= PREEMPTION);

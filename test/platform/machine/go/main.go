@@ -64,6 +64,14 @@ func (s state) file(verb, a, b, c string) (any, error) {
 	case "cat":
 		data, err := os.ReadFile(at(a))
 		return string(data), err
+	case "files":
+		entries, err := os.ReadDir(s.directory)
+		var files []string
+		for _, entry := range entries {
+			data, _ := os.ReadFile(at(entry.Name()))
+			files = append(files, entry.Name()+"="+string(data))
+		}
+		return strings.Join(files, ","), err
 	case "open":
 		fd, err := syscall.Open(at(b), flags[c], 0o644)
 		return s.hold(a, descriptor(fd), err)
