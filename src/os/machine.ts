@@ -2,6 +2,7 @@ import type { Message, Microseconds } from '../sim/message.js';
 import type { Host } from '../sim/node.js';
 import type { OperatingSystem } from '../sim/process/operating-system.js';
 import { Storage, type StorageOptions } from './fs/storage.js';
+import { LingeringConnections } from './net/lingering.js';
 import { isSegment, NetStack } from './net/stack.js';
 
 /**
@@ -19,6 +20,7 @@ const STACK_TIMERS: readonly string[] = ['Socket', 'Retransmit'];
  */
 export class Machine implements OperatingSystem {
   readonly epochUs: number;
+  readonly #lingering = new LingeringConnections();
   #storage: Storage | null = null;
   #host!: Host;
   #net!: NetStack;
@@ -38,6 +40,8 @@ export class Machine implements OperatingSystem {
   #admit(host: Host): void {
     this.#host = host;
     this.#net = new NetStack({
+      lingering: this.#lingering,
+      now: () => host.now(),
       id: host.id,
       names: host.nodes.map((node) => host.nodeName!(node)),
       setTimer: (name, delayUs, id) => host.setTimer(name, delayUs, id),

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HttpLabeller } from '../../src/os/net/http-labels.js';
+import { LingeringConnections } from '../../src/os/net/lingering.js';
 import { addressOf, ipOf, resolveHost } from '../../src/os/net/names.js';
 import { orphansMessage, type Segment } from '../../src/os/net/segment.js';
 import { NetStack } from '../../src/os/net/stack.js';
@@ -23,6 +24,8 @@ function connected(seed = 1, faultRate = 0) {
     return new NetStack({
       id,
       names: ['a', 'b'],
+      lingering: new LingeringConnections(),
+      now: () => link.now,
       setTimer: (_, delayUs, timer) =>
         timers.set(
           timer,

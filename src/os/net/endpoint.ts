@@ -2,10 +2,11 @@ import type { Message, Microseconds } from '../../sim/message.js';
 import type { ResetNotice } from '../../sim/node.js';
 import { copyToKernel, copyToProgram } from '../data.js';
 import { fail } from '../errno.js';
+import { type Occupation, prevents, type Reuse } from './lingering.js';
 import { type Address, ANY_IP, ipOf, isLoopbackIp, LOOPBACK_IP, resolveHost, resolveIp } from './names.js';
 import type { Binding, Ports } from './ports.js';
 import { MAX_DATAGRAM_BYTES, type OrphanedConnection, orphansIn, type Segment, type Service } from './segment.js';
-import type { Acceptor, DatagramListener, NetStack } from './stack.js';
+import type { Acceptor, DatagramListener, Listener, NetStack } from './stack.js';
 import { Connection, type ConnectionListener, type ConnectionOwner } from './tcp.js';
 
 /** What the network stack needs from a program that uses it. */
@@ -24,6 +25,9 @@ export interface NetProgram {
   /** Calls `input`, which may call the listeners of the program's sockets, and then lets the program run. */
   enter(input: () => void): void;
 }
+
+/** Node.js and Go set SO_REUSEADDR on every listening socket. */
+const LISTENER_DEFAULTS: Reuse = { reusesAddress: true, reusesPort: false };
 
 /** The sockets of one program in the stack of its node. Operations report errors by throwing a SystemError. */
 export class Endpoint implements ConnectionOwner {
@@ -86,17 +90,28 @@ export class Endpoint implements ConnectionOwner {
 
   // --- Binding ---
 
-  bindTcp(address: Address, receiver: Acceptor | null, isShared = false): Binding<Acceptor> {
-    return this.#bind(this.#stack.tcp, address, receiver, isShared);
+  bindTcp({ ip, port }: Address, receiver: Acceptor | null, reuse: Reuse = LISTENER_DEFAULTS): Binding<Acceptor> {
+    const stack = this.#stack;
+    const { reusesAddress, reusesPort } = reuse;
+    const isOccupied = (wanted: number) => stack.isOccupied({ ip, port: wanted, reusesAddress, reusesPort });
+    return this.#bind(stack.tcp, { ip, port }, receiver, reusesPort, isOccupied);
   }
 
   bindUdp(address: Address, receiver: DatagramListener, isShared = false): Binding<DatagramListener> {
     return this.#bind(this.#stack.udp, address, receiver, isShared);
   }
 
-  #bind<Receiver>(ports: Ports<Receiver>, { ip, port }: Address, receiver: Receiver | null, isShared: boolean) {
+  #bind<Receiver>(
+    ports: Ports<Receiver>,
+    { ip, port }: Address,
+    receiver: Receiver | null,
+    isShared: boolean,
+    isOccupied?: (port: number) => boolean,
+  ) {
     if (ip !== ANY_IP && ip !== this.ip && !isLoopbackIp(ip)) fail('EADDRNOTAVAIL');
-    const chosen = port || this.#stack.ephemeralPorts.next(ports);
+    if (port !== 0 && isOccupied?.(port)) fail('EADDRINUSE');
+    const chosen =
+      port || this.#stack.ephemeralPorts.next({ has: (each) => ports.has(each) || isOccupied?.(each) === true });
     const binding = ports.add({ ip, port: chosen, owner: this, isShared, receiver });
     this.#bound.set(binding, ports);
     return binding;
@@ -105,6 +120,20 @@ export class Endpoint implements ConnectionOwner {
   unbind(binding: Binding<unknown>): void {
     this.#bound.get(binding)?.remove(binding);
     this.#bound.delete(binding);
+  }
+
+  /** Whether one of the program's connections keeps a socket from binding to an address. */
+  occupies(wanted: Address & Reuse): boolean {
+    for (const connection of this.#connections.values()) {
+      const occupation = connection.localPort === wanted.port ? connection.occupation : null;
+      if (occupation !== null && prevents(occupation, wanted, this.now())) return true;
+    }
+    return false;
+  }
+
+  linger(occupation: Occupation | null): void {
+    // After a fault has ended the process, the rest of its handler has no effect.
+    if (occupation !== null && this.#orphans === null) this.#stack.environment.lingering.add(occupation, this.now());
   }
 
   /** Accepts whole HTTP requests for every port of the node. */
@@ -192,6 +221,10 @@ export class Endpoint implements ConnectionOwner {
     return true;
   }
 
+  now(): Microseconds {
+    return this.#stack.environment.now();
+  }
+
   startTimer(delayUs: Microseconds, callback: () => void): number {
     return this.#stack.startTimer(this, delayUs, callback);
   }
@@ -217,6 +250,9 @@ export class Endpoint implements ConnectionOwner {
       return;
     }
     const connection = type === 'TcpOpen' ? this.#admit(peer, segment) : this.#connections.get($to!);
+    // Linux ignores both steps of a handshake while the listening socket's queue is full, and the client retransmits.
+    if (connection === 'full') return;
+    if (connection?.isHalfOpen && type !== 'TcpReset' && this.#isFull(this.#listenerOf(connection))) return;
     if (connection !== undefined) connection.receive(segment);
     else if (type !== 'TcpReset' && type !== 'TcpAck') this.send(peer, { type: 'TcpReset', $to: $from, $from: 0 });
   }
@@ -233,22 +269,34 @@ export class Endpoint implements ConnectionOwner {
     this.notify(() => this.#bound.has(binding) && binding.receiver!(copyToProgram(data) as Uint8Array, from));
   }
 
-  #admit(peer: number, segment: Segment): Connection | undefined {
+  #admit(peer: number, segment: Segment): Connection | 'full' | undefined {
     const key = `${peer}/${segment.$from}`;
     const local = { ip: this.#stack.destinationOf(peer, segment), port: this.#stack.serviceFor(segment) };
     const remote = { ip: this.#sourceOf(peer, segment), port: segment.$port! };
-    if (!this.#accepted.has(key) && this.#stack.listenerAt(local.ip, local.port, remote.port) !== undefined)
-      this.#accepted.set(key, this.#create(peer, local, remote));
+    const listener = this.#accepted.has(key) ? undefined : this.#stack.listenerAt(local.ip, local.port, remote.port);
+    if (this.#isFull(listener)) return 'full';
+    if (listener !== undefined) this.#accepted.set(key, this.#create(peer, local, remote));
     return this.#accepted.get(key);
+  }
+
+  #listenerOf({ localIp, localPort, remotePort }: Connection): Listener | undefined {
+    return this.#stack.listenerAt(localIp, localPort, remotePort as number);
+  }
+
+  /** As on Linux, a queue has room for one connection more than its backlog. */
+  #isFull(listener: Listener | undefined): boolean {
+    if (listener?.backlog === undefined || this.#accepted.size <= listener.backlog) return false;
+    let queued = 0;
+    for (const each of this.#accepted.values()) if (each.isQueued && this.#listenerOf(each) === listener) queued += 1;
+    return queued > listener.backlog;
   }
 
   /** Hands a connection to its listening socket, or resets it if that socket has been closed during the handshake. */
   accept(connection: Connection): void {
-    const { localIp, localPort, remotePort } = connection;
     connection.isQueued = true;
     this.notify(() => {
       connection.isQueued = false;
-      const listener = this.#stack.listenerAt(localIp, localPort, remotePort as number);
+      const listener = this.#listenerOf(connection);
       if (listener?.owner === this) listener.receiver(connection);
       else connection.reset();
     });

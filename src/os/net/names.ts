@@ -65,3 +65,8 @@ export function resolveIp(host: string, self: number, names: readonly string[]):
 export function hostsFile(names: readonly string[]): string {
   return [`${LOOPBACK_ADDRESS} localhost`, ...names.map((name, node) => `${addressOf(node)} ${name}`), ''].join('\n');
 }
+
+/** Whether two local addresses are equal, or one of them is the wildcard. */
+export function overlap(ip: number, other: number): boolean {
+  return ip === other || ip === ANY_IP || other === ANY_IP;
+}

@@ -1,6 +1,6 @@
 import { fail } from '../errno.js';
 import type { Endpoint } from './endpoint.js';
-import { type Address, ANY_IP } from './names.js';
+import { type Address, ANY_IP, overlap } from './names.js';
 
 const [FIRST_EPHEMERAL_PORT, LAST_PORT] = [49_152, 65_535];
 
@@ -11,6 +11,8 @@ export interface Binding<Receiver> extends Address {
   readonly isShared: boolean;
   /** Null while a TCP socket is bound but does not listen. */
   receiver: Receiver | null;
+  /** The argument of listen(2). If it is absent, any number of connections may wait to be accepted. */
+  backlog?: number;
 }
 
 /** The bound addresses of one node, for either TCP or UDP. The rules are those of bind(2) and ip(7). */
@@ -23,8 +25,8 @@ export class Ports<Receiver> {
 
   add(binding: Binding<Receiver>): Binding<Receiver> {
     const others = this.#byPort.get(binding.port) ?? [];
-    const overlaps = ({ ip }: Address) => ip === binding.ip || ip === ANY_IP || binding.ip === ANY_IP;
-    if (others.some((other) => overlaps(other) && !(other.isShared && binding.isShared))) fail('EADDRINUSE');
+    if (others.some((other) => overlap(other.ip, binding.ip) && !(other.isShared && binding.isShared)))
+      fail('EADDRINUSE');
     this.#byPort.set(binding.port, [...others, binding]);
     return binding;
   }

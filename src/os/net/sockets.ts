@@ -42,7 +42,7 @@ abstract class Socket {
   local: Address = { ip: ANY_IP, port: 0 };
   remote: Address | null = null;
   error: ErrorCode | null = null;
-  /** SO_REUSEADDR and SO_REUSEPORT. Connections do not linger after they close, so TCP ignores the former. */
+  /** SO_REUSEADDR and SO_REUSEPORT. */
   reusesAddress = false;
   reusesPort = false;
   /** Advances whenever data, a connection or an error arrives, which an edge-triggered poll must report. */
@@ -69,17 +69,22 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
 
   bind(address: Address): void {
     if (this.local.port !== 0) fail('EINVAL');
-    this.binding = this.sockets.net.bindTcp(address, null, this.reusesPort);
+    this.binding = this.sockets.net.bindTcp(address, null, this);
     this.local = { ip: this.binding.ip, port: this.binding.port };
   }
 
-  listen(): void {
+  /** @param backlog one less than the number of connections that may wait to be accepted. Default: no limit. */
+  listen(backlog?: number): void {
     if (this.connection !== null) fail('EINVAL');
     if (this.binding === null) this.bind(this.local);
     this.backlog ??= [];
+    if (backlog !== undefined) this.binding!.backlog = backlog;
     this.binding!.receiver = (connection) => {
       const socket = new TcpSocket(this.sockets);
+      socket.reusesAddress = this.reusesAddress;
+      socket.reusesPort = this.reusesPort;
       socket.attach(connection);
+      connection.socket = socket;
       if (this.keepAlive.isOn) socket.setKeepAlive(this.keepAlive);
       connection.isQueued = true;
       this.backlog!.push(socket);
@@ -100,6 +105,8 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
     if (net.nodeAt(to.ip) === net.id && !net.isListening({ ip: to.ip || LOOPBACK_IP, port: to.port }))
       fail('ECONNREFUSED');
     this.attach(net.connect(to, this, this.binding ?? undefined));
+    // A port that the stack has chosen for an outgoing connection is not tracked, and never prevents a bind.
+    if (this.binding !== null) this.connection!.socket = this;
     this.isConnecting = true;
     if (this.keepAlive.isOn) this.setKeepAlive({});
     fail('EINPROGRESS');

@@ -1,7 +1,8 @@
 import type { Message, Microseconds } from '../../sim/message.js';
 import { Endpoint, type NetProgram } from './endpoint.js';
+import type { LingeringConnections, Reuse } from './lingering.js';
 import { type Address, ipOf, LOOPBACK_IP } from './names.js';
-import { EphemeralPorts, Ports } from './ports.js';
+import { type Binding, EphemeralPorts, Ports } from './ports.js';
 import type { OrphanedConnection, Segment, Service } from './segment.js';
 import { type Connection, HTTP_PORT } from './tcp.js';
 
@@ -10,6 +11,9 @@ export interface NetEnvironment {
   readonly id: number;
   /** The host names of all nodes, by ID. */
   readonly names: readonly string[];
+  /** Unlike the stack, this table outlives the process. */
+  readonly lingering: LingeringConnections;
+  now(): Microseconds;
   setTimer(name: string, delayUs: Microseconds, id: number): void;
   cancelTimer(name: string, id: number): void;
 }
@@ -17,6 +21,10 @@ export interface NetEnvironment {
 /** Takes a new connection, and must either set its listener or close it. */
 export type Acceptor = (connection: Connection) => void;
 export type DatagramListener = (data: Uint8Array, from: Address) => void;
+
+export interface Listener extends Pick<Binding<Acceptor>, 'owner' | 'backlog'> {
+  readonly receiver: Acceptor;
+}
 
 /** Whether a kernel message belongs to the network stack. */
 export function isSegment(message: object): message is Segment {
@@ -33,7 +41,7 @@ export class NetStack {
   readonly udp = new Ports<DatagramListener>();
   readonly ephemeralPorts = new EphemeralPorts();
   /** The program that accepts whole HTTP requests for every port, if there is one. */
-  http: { readonly owner: Endpoint; readonly receiver: Acceptor } | null = null;
+  http: Listener | null = null;
   readonly #endpoints: Endpoint[] = [];
   readonly #timers = new Map<number, { readonly owner: Endpoint; readonly callback: () => void }>();
   #lastTimer = 0;
@@ -93,14 +101,19 @@ export class NetStack {
     return port === 'http' && this.http === null ? $tcp : port!;
   }
 
-  listenerAt(
-    ip: number,
-    port: Service,
-    sourcePort: number,
-  ): Pick<NonNullable<NetStack['http']>, 'owner' | 'receiver'> | undefined {
+  listenerAt(ip: number, port: Service, sourcePort: number): Listener | undefined {
     return port === 'http'
       ? (this.http ?? undefined)
-      : ((this.tcp.find({ ip, port }, sourcePort) as NetStack['http']) ?? undefined);
+      : (this.tcp.find({ ip, port }, sourcePort) as Listener | undefined);
+  }
+
+  /** Whether an open or lingering connection keeps a socket from binding to an address. */
+  isOccupied(wanted: Address & Reuse): boolean {
+    const { environment } = this;
+    return (
+      environment.lingering.prevent(wanted, environment.now()) ||
+      this.#endpoints.some((endpoint) => endpoint.occupies(wanted))
+    );
   }
 
   isConnectedTo(peer: number): boolean {

@@ -1,6 +1,7 @@
 import type { Microseconds } from '../../sim/message.js';
 import { copyToProgram } from '../data.js';
 import { ByteQueue } from './byte-queue.js';
+import { LINGER_US, type Occupation, type Reuse } from './lingering.js';
 import type { Address } from './names.js';
 import type { OrphanedConnection, Segment, Service } from './segment.js';
 
@@ -52,6 +53,7 @@ export const DEFAULT_KEEP_ALIVE: KeepAlive = { idleUs: 7_200_000_000, intervalUs
 export interface ConnectionOwner {
   readonly segmentBytes: number;
   readonly sendBufferBytes: number;
+  now(): Microseconds;
   send(to: number, segment: Segment): void;
   /** Starts a timer and returns its ID. */
   startTimer(delayUs: Microseconds, callback: () => void): number;
@@ -61,6 +63,7 @@ export interface ConnectionOwner {
   accept(connection: Connection): void;
   hasConnection(id: number): boolean;
   forget(connection: Connection, peerId: number | undefined): void;
+  linger(occupation: Occupation | null): void;
 }
 
 type Outgoing = Omit<Segment, '$to' | '$from'>;
@@ -77,9 +80,13 @@ export class Connection {
   listener: ConnectionListener | null = null;
   /** Whether the connection waits for the program to accept it. Linux resets such a connection if the process ends. */
   isQueued = false;
+  /** The options of the socket, if the connection keeps other sockets from binding to its local address. */
+  socket: (Reuse & { readonly resetsOnClose: boolean }) | null = null;
   readonly #owner: ConnectionOwner;
   #labeller: Labeller | null = null;
-  #isClosedByProgram = false;
+  #closedByProgramUs: Microseconds | null = null;
+  /** Whether this end closed its sending direction before the peer did. Only that end enters TIME_WAIT. */
+  #hasEndedFirst = false;
   #peerId: number | undefined;
   #state: 'connecting' | 'half-open' | 'open' | 'closed' = 'half-open';
 
@@ -132,6 +139,21 @@ export class Connection {
     if (this.#state !== 'open' || this.#end !== null) return 0;
     const { segmentBytes, sendBufferBytes } = this.#owner;
     return Math.max(0, this.#freeSegments * segmentBytes + sendBufferBytes - this.#outbox.length);
+  }
+
+  get isHalfOpen(): boolean {
+    return this.#state === 'half-open';
+  }
+
+  get occupation(): Occupation | null {
+    return this.#occupationAfter(this.#closedByProgramUs ?? Number.POSITIVE_INFINITY);
+  }
+
+  #occupationAfter(closedUs: Microseconds): Occupation | null {
+    if (this.socket === null) return null;
+    const { reusesAddress, reusesPort } = this.socket;
+    const port = this.localPort as number;
+    return { ip: this.localIp, port, reusesAddress, reusesPort, untilUs: closedUs + LINGER_US };
   }
 
   get #freeSegments(): number {
@@ -195,6 +217,7 @@ export class Connection {
 
   /** Closes the sending direction, after the data in the send buffer. */
   end(): void {
+    this.#hasEndedFirst ||= !this.#hasReceivedEnd;
     this.#end ??= 'queued';
     this.flush();
   }
@@ -205,7 +228,7 @@ export class Connection {
    */
   close(): void {
     this.listener = null;
-    this.#isClosedByProgram = true;
+    this.#closedByProgramUs ??= this.#owner.now();
     if (this.#state === 'open' && this.#inbox.length === 0) this.end();
     else this.reset();
   }
@@ -251,16 +274,18 @@ export class Connection {
 
   onReset(): void {
     // After both ends have closed, a reset only means that the peer has already discarded the connection.
-    if (this.#end === 'sent' && this.#hasReceivedEnd) this.forget();
+    if (this.#end === 'sent' && this.#hasReceivedEnd) this.#finish();
     else if (this.#state === 'connecting') this.#fail('ECONNREFUSED');
     else this.#fail(this.#hasReceivedEnd ? 'EPIPE' : 'ECONNRESET');
   }
 
-  /** Returns what the peer would still receive if the process ended now. */
+  /** Called when the process ends. Returns what the peer will still receive. */
   orphan(): OrphanedConnection | null {
     if (this.#state !== 'open') return null;
     const ends = { peer: this.peer, $to: this.#peerId! };
     if (this.#inbox.length > 0 || this.isQueued) return { ...ends, segments: null };
+    if ((this.#hasEndedFirst || !this.#hasReceivedEnd) && !this.socket?.resetsOnClose)
+      this.#owner.linger(this.#occupationAfter(this.#closedByProgramUs ?? this.#owner.now()));
     const last: Outgoing[] = [...this.#unacked.values()].map(({ segment }) => segment);
     // If a fault ends the process at the moment when it sends a segment, the stream ends before that segment.
     if (this.#outbox.length > 0 && !this.#isSending)
@@ -286,8 +311,14 @@ export class Connection {
   #afterReceiving(): void {
     const buffer = this.#buffer;
     if (this.#inbox.length >= RECEIVE_BUFFER_BYTES && buffer.full === buffer.drained) buffer.full += 1;
-    if (this.#end === 'sent' && this.#hasReceivedEnd && this.#unacked.size === 0) this.forget();
+    if (this.#end === 'sent' && this.#hasReceivedEnd && this.#unacked.size === 0) this.#finish();
     else this.#restartProbing();
+  }
+
+  /** Discards a connection that both ends have closed. */
+  #finish(): void {
+    if (this.#hasEndedFirst) this.#owner.linger(this.#occupationAfter(this.#owner.now()));
+    this.forget();
   }
 
   #onAccept({ $from, $port }: Segment): void {
@@ -323,7 +354,8 @@ export class Connection {
       if (!this.#owner.hasConnection(this.id)) return false;
     }
     const isRefused =
-      this.#isClosedByProgram && segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
+      this.#closedByProgramUs !== null &&
+      segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
     if (isRefused) this.reset();
     return !isRefused;
   }

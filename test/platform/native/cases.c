@@ -89,6 +89,12 @@ static int bound(int type) {
 }
 static int dial(int type) { g = socket(AF_INET, type, 0); return connect(g, (void *)&address, sizeof address); }
 static void tcp(void) { f = bound(SOCK_STREAM), dial(SOCK_STREAM), f = accept(f, 0, 0); }
+static int tcpWith(int option) { int fd = socket(AF_INET, SOCK_STREAM, 0); if (option) setsockopt(fd, SOL_SOCKET, option, &(int){1}, 4); return fd; }
+static void rebind(int option) { int fd = tcpWith(option); S(bind(fd, (void *)&address, sizeof address)), close(fd); }
+static void rebinds(void) { usleep(20000), rebind(0), rebind(SO_REUSEADDR), rebind(SO_REUSEPORT); }
+// Leaves the accepted end of a connection in f and the other end in g, and closes the listening socket.
+static void served(int option) { close(bound(SOCK_STREAM)), e = tcpWith(option), bind(e, (void *)&address, sizeof address), listen(e, 8), dial(SOCK_STREAM), f = accept(e, 0, 0), close(e); }
+static void dials(void) { dial(SOCK_STREAM | SOCK_NONBLOCK), S(poll(&(struct pollfd){g, POLLOUT}, 1, 200)); }
 static int named(int type) { f = socket(AF_UNIX, type, 0); int result = bind(f, (void *)&path, sizeof path); listen(f, 8); return result; }
 static int dialNamed(int type) { g = socket(AF_UNIX, type, 0); return connect(g, (void *)&path, sizeof path); }
 static int passed(int fd) {
@@ -197,6 +203,18 @@ int main(void) {
   CASE("TCP", tcp(), write(g, "ab", 2), got(f), close(g), got(f));
   CASE("TCP refused", close(bound(SOCK_STREAM)), S(dial(SOCK_STREAM)));
   CASE("TCP port in use", bound(SOCK_STREAM), S(bind(socket(AF_INET, SOCK_STREAM, 0), (void *)&address, sizeof address)));
+  CASE("TCP port of an open connection", served(0), rebinds());
+  CASE("TCP port in FIN_WAIT", served(0), close(f), rebinds());
+  CASE("TCP port in TIME_WAIT", served(0), close(f), got(g), close(g), rebinds());
+  CASE("TCP port in TIME_WAIT with SO_REUSEADDR", served(SO_REUSEADDR), close(f), got(g), close(g), rebinds());
+  CASE("TCP port in TIME_WAIT with SO_REUSEPORT", served(SO_REUSEPORT), close(f), got(g), close(g), rebinds());
+  CASE("TCP port in TIME_WAIT at other addresses", served(0), close(f), got(g), close(g), address.sin_addr.s_addr = 0, rebinds(), address.sin_addr.s_addr = htonl(0x7f000002), rebinds());
+  CASE("TCP port after the client has closed first", served(0), close(g), got(f), close(f), rebinds());
+  CASE("TCP port after a reset", served(0), write(g, "a", 1), await(f, POLLIN), close(f), rebinds());
+  CASE("TCP port after data for a closed socket", served(0), close(f), got(g), write(g, "a", 1), rebinds());
+  CASE("TCP port of a killed process", served(0), e = CHILD(pause()), close(f), kill(e, SIGKILL), reap(e), got(g), close(g), rebinds());
+  CASE("TCP backlog", listen(f = bound(SOCK_STREAM), 1), dials(), dials(), dials(), accept(f, 0, 0), await(g, POLLOUT), polled(g));
+  CASE("Unix backlog", named(SOCK_STREAM), listen(f, 0), S(dialNamed(SOCK_STREAM)), S(dialNamed(SOCK_STREAM | SOCK_NONBLOCK)), CHILD(usleep(9999), accept(f, 0, 0)), S(dialNamed(SOCK_STREAM)));
   CASE("TCP not connected", f = socket(AF_INET, SOCK_STREAM, 0), got(f), polled(f), S(accept(f, 0, 0)), S(listen(1, 1)));
   CASE("TCP without waiting", bound(SOCK_STREAM), S(dial(SOCK_STREAM | SOCK_NONBLOCK)), await(g, POLLOUT), got(g), S(connect(g, (void *)&address, 16)), S(connect(g, (void *)&address, 16)));
   CASE("TCP half-closed", tcp(), shutdown(g, SHUT_WR), got(f), polled(f), write(f, "a", 1), got(g));

@@ -27,6 +27,29 @@ describe.runIf(isSupported)('a native program', () => {
     }
   });
 
+  describe.runIf(find('gcc'))('that restarts with an open connection', () => {
+    const source = `#include <netinet/in.h>
+      int main(int count, char **args) {
+        int fd = socket(AF_INET, SOCK_STREAM, 0), reuses = atoi(args[1]);
+        struct sockaddr_in at = {AF_INET, htons(7000), {htonl(0x7f000001)}};
+        setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &reuses, 4);
+        if (bind(fd, &at, sizeof at) < 0) dprintf(1, "in use\\n");
+        else listen(fd, 8), connect(socket(AF_INET, SOCK_STREAM, 0), &at, sizeof at), accept(fd, 0, 0), dprintf(1, "bound\\n");
+        pause();
+      }`;
+
+    it.each([
+      [{ kill: 'n1', for: '59s' }, 0, 'in use'],
+      [{ stop: 'n1', for: '1s' }, 0, 'in use'],
+      [{ kill: 'n1', for: '61s' }, 0, 'bound'],
+      [{ crash: 'n1', for: '1s' }, 0, 'bound'],
+      [{ kill: 'n1', for: '1s' }, 1, 'bound'],
+    ])('after %j, with SO_REUSEADDR = %i, finds its port %s', async (fault, reuses, outcome) => {
+      const fields = { faults: [{ at: '1s', ...fault }], run: { for: '70s', settle: '1s' } };
+      expect((await replay(compiled(source, fields, ['./program', `${reuses}`]))).log).toEqual(['bound', outcome]);
+    });
+  });
+
   it('repeats its random numbers, dates and process IDs, which depend on the seed', async () => {
     const file = scenario(shell('echo $$ $(date +%s.%N) $(od -An -N8 -tx8 /dev/urandom)'));
     const [first, again, other] = [await replay(file), await replay(file), await replay(file, 2)];

@@ -13,6 +13,8 @@ import { addDescriptor } from './descriptors.js';
 import { persist } from './transfers.js';
 
 const LEVEL = { ip: 0, socket: 1, tcp: 6, ipv6: 41 };
+/** The default of net.core.somaxconn. */
+const LONGEST_BACKLOG = 4096;
 const PROTOCOL = { tcp: 6, udp: 17 };
 const [RECEIVE_TIMEOUT, SEND_TIMEOUT] = [optionKey(LEVEL.socket, 20), optionKey(LEVEL.socket, 21)];
 const MULTICAST = [optionKey(LEVEL.ip, 35), optionKey(LEVEL.ip, 42), optionKey(LEVEL.ipv6, 20)];
@@ -68,6 +70,8 @@ const accept: Call = (thread, fd, at, lengthAt, flags) => {
   return persist(thread, listener, { flags: 0, timeoutNs: listener.receiveTimeoutNs }, () => {
     const socket = listener.accept();
     if (typeof socket === 'number') return socket;
+    // The queue has room again for a process that waits in connect.
+    if (socket instanceof UnixSocket) thread.kernel.scheduler.hasChanged = true;
     putAddress(thread, socket.peerAddress ?? socket.localAddress, at, lengthAt);
     return addDescriptor(thread, socket, flags);
   });
@@ -80,6 +84,12 @@ const connect: Call = (thread, fd, at, length) => {
   if (socket instanceof InetSocket) gaps.onStarted(thread.process);
   const result = socket.connect(addressAt(thread, at, length), thread);
   scheduler.hasChanged = true;
+  if (result === E.EAGAIN)
+    return persist(thread, socket, { flags: 0, timeoutNs: socket.sendTimeoutNs }, () => {
+      const retried = socket.connect(addressAt(thread, at, length), thread);
+      scheduler.hasChanged ||= retried !== E.EAGAIN;
+      return retried;
+    });
   if ((result !== E.EINPROGRESS && result !== E.EALREADY) || socket.flags & O.nonBlocking) return result;
   const poll = () => (socket.events(thread) & OUT ? socket.connect(addressAt(thread, at, length), thread) : undefined);
   const deadline = socket.sendTimeoutNs > 0 ? clock.ns + socket.sendTimeoutNs : NEVER;
@@ -135,9 +145,9 @@ export const SOCKET_CALLS: Readonly<Record<string, Call>> = {
     return thread.memory.put(at, ints(...ends.map((end) => addDescriptor(thread, end, type))));
   },
   bind: (thread, fd, at, length) => socketAt(thread, fd).bind(addressAt(thread, at, length), thread),
-  listen: (thread, fd) => {
+  listen: (thread, fd, backlog) => {
     thread.kernel.gaps.onStarted(thread.process);
-    return socketAt(thread, fd).listen(thread);
+    return socketAt(thread, fd).listen(thread, Math.min(backlog >>> 0, LONGEST_BACKLOG));
   },
   accept: (thread, fd, at, lengthAt) => accept(thread, fd, at, lengthAt, 0, 0, 0),
   accept4: accept,

@@ -121,8 +121,8 @@ class Stream extends InetSocket<TcpSocket> {
     this.inner.resetsOnClose = Boolean(this.option(1, 13)) && this.option(1, 13, 1) === 0;
   }
 
-  override listen(): number {
-    if (this.unreachablePort === null) this.inner.listen();
+  override listen(_thread: Thread, backlog: number): number {
+    if (this.unreachablePort === null) this.inner.listen(backlog);
     else this.inner.backlog ??= [];
     return 0;
   }

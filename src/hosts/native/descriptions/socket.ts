@@ -40,7 +40,7 @@ export abstract class Socket extends Description {
   /** Null unless the socket is connected. */
   abstract get peerAddress(): Uint8Array | null;
   abstract bind(address: Uint8Array, thread: Thread): number;
-  /** Returns EINPROGRESS if the caller must wait until the socket is writable. */
+  /** Returns EINPROGRESS if the caller must wait until the socket is writable, and EAGAIN if it must try again. */
   abstract connect(address: Uint8Array, thread: Thread): number;
   abstract receive(limit: number, peeks: boolean): Received | number;
   abstract send(bytes: Uint8Array, to: Uint8Array | null, thread: Thread, rights?: readonly Description[]): number;
@@ -49,7 +49,7 @@ export abstract class Socket extends Description {
     return false;
   }
 
-  listen(_thread: Thread): number {
+  listen(_thread: Thread, _backlog: number): number {
     return E.EOPNOTSUPP;
   }
 

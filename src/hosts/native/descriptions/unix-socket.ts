@@ -32,6 +32,7 @@ export class UnixSocket extends Socket {
   private ownerId: number;
   private peer: UnixSocket | null = null;
   private backlog: UnixSocket[] | null = null;
+  private backlogLimit = 0;
   private readonly inbox: Packet[] = [];
   private inboxBytes = 0;
   private arrivals = 0;
@@ -84,10 +85,11 @@ export class UnixSocket extends Socket {
     return this.backlog !== null;
   }
 
-  override listen({ process }: Thread): number {
+  override listen({ process }: Thread, backlog: number): number {
     if (this.kind === KIND.datagram) return E.EOPNOTSUPP;
     if (this.name === '' || this.peer !== null) return E.EINVAL;
     this.backlog ??= [];
+    this.backlogLimit = backlog;
     this.ownerId = process.id;
     return 0;
   }
@@ -104,6 +106,7 @@ export class UnixSocket extends Socket {
     }
     if (target.backlog === null) return E.ECONNREFUSED;
     if (this.peer !== null) return E.EISCONN;
+    if (target.backlog.length > target.backlogLimit) return E.EAGAIN;
     const accepted = new UnixSocket(thread, this.kind);
     [accepted.name, accepted.ownerId, this.ownerId] = [target.name, target.ownerId, thread.process.id];
     this.pairWith(accepted);

@@ -163,7 +163,10 @@ export class ServerWasi extends Wasi {
   }
 
   sock_bind(fd: number, ip: number, port: number): void {
-    this.socket(fd).bind({ ip: ip >>> 0, port });
+    const socket = this.socket(fd);
+    // On Linux, Go sets SO_REUSEADDR on every listening socket.
+    if (socket instanceof TcpSocket) socket.reusesAddress = true;
+    socket.bind({ ip: ip >>> 0, port });
   }
 
   sock_listen(fd: number): void {
