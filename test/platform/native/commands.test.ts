@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/runner/result.js';
@@ -90,6 +90,17 @@ describe.runIf(isSupported)('with native nodes', () => {
     expect(warnings).toContain('have changed since this run was recorded: /project/libcode.so. ');
     expect(warnings).toContain('recorded on the processor Z80');
     expect(warnings).toContain('recorded with PATH=/bin,');
+  });
+
+  it('replay does not mention Go when an executable has changed', () => {
+    const file = scenario(['./main'], { files: { main: '#!/bin/sh\nexit 3' } });
+    const directory = dirname(file);
+    chmodSync(join(directory, 'main'), 0o755);
+    splitbrain(['run', file, '--seed', '1'], { directory });
+    writeFileSync(join(directory, 'main'), '#!/bin/sh\nexit 4');
+    const warnings = oneLine(splitbrain(['replay', 'splitbrain-failures/native-1.json'], { directory }).stderr);
+    expect(warnings).toContain("the binary of './main' has changed");
+    expect(warnings).not.toContain('Go');
   });
 
   it('a preparation is cached for later commands, until something that it has looked at changes', () => {

@@ -217,7 +217,7 @@ describe('a Go program', { timeout: 600_000 }, () => {
     const replay = () => splitbrain(['replay', 'failures/probe-1.json'], { directory: second });
     expect(replay()).toMatchObject({ stdout: expect.stringContaining('matches the artifact'), stderr: '' });
     writeFileSync(join(second, 'more.go'), 'package main\n\nfunc init() { seen[-1] = false }\n');
-    expect(replay().stderr).toContain("the binary of '.' has changed");
+    expect(replay().stderr).toMatch(/the binary of '\.' has changed.*Go\s+version/s);
   });
 });
 

@@ -27,7 +27,11 @@ export function programsOf(directory: string): Programs & { readonly servers: Se
   const wasm = (goBuild: MaelstromBuild): ProtocolDefinition => {
     const own = modules[goBuild];
     const protocol = wasmPrograms((file) => own.get(file)?.pool() ?? null, launch);
-    registerBinaries(protocol, () => Object.fromEntries([...own].map(([file, { digest }]) => [file, digest])));
+    registerBinaries(
+      protocol,
+      () => Object.fromEntries([...own].map(([file, { digest }]) => [file, digest])),
+      (file) => !file.endsWith('.wasm'),
+    );
     return { ...protocol, goBuild, confinesPrograms: () => !hasNative };
   };
   const servers = new Servers(directory);

@@ -15,6 +15,8 @@ export interface NativeRecord {
 
 interface Source {
   readonly binaries: () => Binaries;
+  /** Whether splitbrain builds this binary from a Go package. */
+  readonly isBuilt: (name: string) => boolean;
   readonly native: ((loaded: readonly string[]) => NativeRecord) | undefined;
 }
 
@@ -26,9 +28,10 @@ const known = new WeakMap<object, Source>();
 export function registerBinaries(
   { node }: ProtocolDefinition,
   binaries: Source['binaries'],
+  isBuilt: Source['isBuilt'],
   native?: Source['native'],
 ): void {
-  known.set(node, { binaries, native });
+  known.set(node, { binaries, isBuilt, native });
 }
 
 /** Returns undefined if the nodes are neither servers nor WebAssembly programs. */
@@ -71,6 +74,8 @@ export function changedBinaries(recorded: Binaries | undefined, protocol: Protoc
   return changed.map(
     ([name, digest]) =>
       `warning: ${/\.\w+$/.test(name) ? 'the file' : 'the binary of'} '${name}' has changed since this run was recorded (${recorded![name]}, now ${digest}). ` +
-      'A different program or Go version gives a different run for the same seed.',
+      (known.get(protocol.node)!.isBuilt(name)
+        ? 'A different program or Go version gives a different run for the same seed.'
+        : 'The seed may give a different run.'),
   );
 }
