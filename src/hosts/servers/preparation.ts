@@ -38,6 +38,8 @@ export function prepare({ program, image, options, ...command }: Preparation, on
   const name = 'prepare';
   const disk = new NodeDisk(true);
   const clock = { nowUs: 0, wakesAtUs: null as Microseconds | null };
+  /** When each timer of the network stack expires, by its ID. */
+  const socketTimers = new Map<number, Microseconds>();
   const loaded = new Set<string>();
   const ignore = () => {};
   const host = {
@@ -49,9 +51,14 @@ export function prepare({ program, image, options, ...command }: Preparation, on
       now: () => clock.nowUs,
       wallClock: () => clock.nowUs,
     },
-    ...{ sendUnforced: ignore, becomes: ignore, mark: ignore, quit: ignore, cancelTimer: ignore },
-    setTimer(timer, delayUs) {
+    ...{ sendUnforced: ignore, becomes: ignore, mark: ignore, quit: ignore },
+    setTimer(timer, delayUs, id) {
       if (timer === 'Wake') clock.wakesAtUs = clock.nowUs + delayUs;
+      else socketTimers.set(id as number, clock.nowUs + delayUs);
+    },
+    cancelTimer(timer, id) {
+      if (timer === 'Wake') clock.wakesAtUs = null;
+      else socketTimers.delete(id as number);
     },
     fileStore: (create) => disk.mount(create, { now: () => clock.nowUs, isEnding: () => false }),
     loadsCode: (path) => void loaded.add(path),
@@ -69,13 +76,22 @@ export function prepare({ program, image, options, ...command }: Preparation, on
     options: { ...options, stalls: false, exitCodes: [] },
   });
   try {
-    for (process.run(); !process.hasEnded; process.onWakeTimeout()) {
-      if (clock.wakesAtUs === null || clock.wakesAtUs > PREPARATION_US)
+    for (process.run(); !process.hasEnded; ) {
+      let [socketTimer, nextUs] = [null as number | null, clock.wakesAtUs ?? Number.POSITIVE_INFINITY];
+      for (const [id, atUs] of socketTimers) if (atUs < nextUs) [socketTimer, nextUs] = [id, atUs];
+      if (nextUs > PREPARATION_US)
         throw new ProgramError(
           `'prepare' did not end within ${PREPARATION_US / 1e6} virtual seconds. It must stop any server that it starts.`,
         );
-      [clock.nowUs, clock.wakesAtUs] = [clock.wakesAtUs, null];
+      clock.nowUs = nextUs;
       onStep();
+      if (socketTimer === null) {
+        clock.wakesAtUs = null;
+        process.onWakeTimeout();
+      } else {
+        socketTimers.delete(socketTimer);
+        machine.net.onTimeout(socketTimer);
+      }
     }
     return { image: imageOf(machine.storage.root) as DirectoryImage, loaded: [...loaded] };
   } catch (error) {

@@ -50,6 +50,19 @@ describe.runIf(isSupported)('a native program', () => {
     });
   });
 
+  it.runIf(find('gcc'))('retransmits to a full backlog during `prepare`', async () => {
+    const source = `#include <netinet/in.h>
+      int main() {
+        int fd = socket(AF_INET, SOCK_STREAM, 0);
+        struct sockaddr_in at = {AF_INET, htons(7000)};
+        bind(fd, &at, sizeof at), listen(fd, 0);
+        if (fork() == 0) return usleep(9999), accept(fd, 0, 0) < 0;
+        for (int i = 0; i < 2; i++) if (connect(socket(AF_INET, SOCK_STREAM, 0), &at, sizeof at) < 0) return 1;
+      }`;
+    const file = compiled(source, { protocol: { prepare: ['./program'] } }, ['true']);
+    expect((await replay(file)).verdict).toBe('pass');
+  });
+
   it('repeats its random numbers, dates and process IDs, which depend on the seed', async () => {
     const file = scenario(shell('echo $$ $(date +%s.%N) $(od -An -N8 -tx8 /dev/urandom)'));
     const [first, again, other] = [await replay(file), await replay(file), await replay(file, 2)];
