@@ -75,13 +75,25 @@ export class FileSystem {
       return new OpenFile(this.storage, this.create(place, fileImage(''), mode.permissions ?? 0o666), mode);
     }
     if (isExclusive) fail('EEXIST');
-    const inode = existing(place, path);
+    return this.openInode(existing(place, path), mode);
+  }
+
+  openInode(inode: Inode, mode: OpenMode): OpenFile {
     if (inode.type !== 'directory' && mode.directory) fail('ENOTDIR');
     if (inode.type === 'symlink') fail('ELOOP');
     if (inode.type === 'directory' && (mode.write || mode.create)) fail('EISDIR');
     this.requireAccess(inode, (mode.read ? READ : 0) | (mode.write ? WRITE : 0));
     if (inode.type === 'file' && mode.truncate) this.storage.resize(inode, 0);
     return new OpenFile(this.storage, inode, mode);
+  }
+
+  /** Opens a new file that has no name, as O_TMPFILE does. Unless `mode` is exclusive, `linkInode` can give it one. */
+  openUnnamed(directory: Directory, mode: OpenMode): OpenFile {
+    this.requireAccess(directory, WRITE | SEARCH);
+    const permissions = (mode.permissions ?? 0o666) & 0o7777 & ~this.umask;
+    const file = this.storage.createUnnamed(directory, { ...fileImage(''), ...this.user, mode: permissions });
+    file.awaitsName = !mode.exclusive;
+    return new OpenFile(this.storage, file, mode);
   }
 
   makeDirectory(base: Directory, path: string, permissions = 0o777): void {
@@ -102,12 +114,17 @@ export class FileSystem {
   }
 
   link(fromBase: Directory, fromPath: string, toBase: Directory, toPath: string, follows = false): void {
-    const inode = this.lookUp(fromBase, fromPath, follows);
+    this.linkInode(this.lookUp(fromBase, fromPath, follows), toBase, toPath);
+  }
+
+  linkInode(inode: Inode, toBase: Directory, toPath: string): void {
+    if (inode.nameCount === 0 && !(inode.type === 'file' && inode.awaitsName)) fail('ENOENT');
     const to = this.resolve(toBase, toPath, false);
     if (to.inode !== undefined) fail('EEXIST');
     if (inode.isVolatile !== to.directory.isVolatile) fail('EXDEV');
     if (inode.type === 'directory') fail('EPERM');
     this.storage.link(this.changeable(to), inode);
+    if (inode.type === 'file') inode.awaitsName = false;
   }
 
   unlink(base: Directory, path: string): void {

@@ -58,6 +58,8 @@ export class RegularFile extends BaseInode {
   readonly failures = { count: 0, reported: 0 };
   /** Up to this offset, `fallocate` has reserved space. */
   reservedBytes = 0;
+  /** Whether the file was created without a name, and may still be given its first one. */
+  awaitsName = false;
   #image: Pick<FileImage, 'size' | 'pages'>;
   #pages: Map<number, Uint8Array> | null = null;
   #size: number | null = null;

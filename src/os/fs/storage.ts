@@ -8,7 +8,7 @@ import { drawIndex, type RandomStream, randomStream } from '../../sim/random/ran
 import { textOf } from '../data.js';
 import { fail, LimitExceeded } from '../errno.js';
 import { type Durability, type NameChange, type Step, Unsynced } from './durability.js';
-import { type DirectoryImage, type Image, PAGE_BYTES } from './image.js';
+import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES } from './image.js';
 import { Directory, type Inode, imageOf, RegularFile, SpecialFile, SymbolicLink } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
 import { matchesPath } from './path-pattern.js';
@@ -189,6 +189,12 @@ export class Storage implements FileStore {
     const op = image.type === 'directory' ? 'mkdir' : 'create';
     this.changeNames(step, 'create', inode, [[entry, inode]], () => ({ op, path: inode.path, inode: inode.number }));
     return inode;
+  }
+
+  /** Creates a file that has no name. Reports call it `#` and its number, as Linux does. */
+  createUnnamed(directory: Directory, image: FileImage): RegularFile {
+    const file = new RegularFile(FIRST_INODE + this.begin().sequence - 1, image, this.user.dateUs());
+    return Object.assign(file, { parent: directory, name: `#${file.number}`, isVolatile: directory.isVolatile });
   }
 
   link(entry: Entry, inode: Inode): void {

@@ -103,6 +103,8 @@ static int passed(int fd) {
   sendmsg(p[0], &message, 0), close(fd), control.fd = -1, recvmsg(p[1], &message, 0);
   return control.fd;
 }
+static char *byDescriptor(int fd) { static char name[32]; return sprintf(name, "/proc/self/fd/%d", fd), name; }
+static int publish(int fd) { return linkat(AT_FDCWD, byDescriptor(fd), AT_FDCWD, "a", AT_SYMLINK_FOLLOW); }
 static void script(const char *text) { close(file(text)), chmod("a", 0755); }
 
 int main(void) {
@@ -115,6 +117,11 @@ int main(void) {
   CASE("status flags", file(""), fcntl(f, F_SETFL, O_APPEND | O_NONBLOCK), S(fcntl(dup(f), F_GETFL)));
   CASE("closing twice", file(""), S(close(f)), S(close(f)));
   CASE("close_range", dup(1), dup(1), close_range(3, 3, 0), S(fcntl(3, F_GETFD)), S(fcntl(4, F_GETFD)));
+  CASE("file size limit", file(""), on(SIGXFSZ, counts, 0), setrlimit(RLIMIT_FSIZE, &(struct rlimit){3, 3}), S(write(f, "abcd", 4)), S(calls), S(write(f, "e", 1)), S(write(f, "", 0)), S(pwrite(f, "ab", 2, 2)), S(ftruncate(f, 4)), S(fallocate(f, 0, 0, 4)), S(ftruncate(f, 3)), S(calls));
+  CASE("file size limit ends a process", file("abc"), setrlimit(RLIMIT_FSIZE, &(struct rlimit){2, 2}), S(write(open("a", O_WRONLY | O_APPEND), "d", 1)));
+  CASE("unnamed file", f = open(".", O_TMPFILE | O_RDWR, 0666), write(f, "ab", 2), fstat(f, &st), S(st.st_nlink), S(st.st_mode), got(open(byDescriptor(f), 0)), S(publish(f)), got(open("a", 0)), S(publish(f)), unlink("a"), S(publish(f)));
+  CASE("unnamed file errors", S(publish(open(".", O_TMPFILE | O_RDWR | O_EXCL, 0666))), S(open(".", O_TMPFILE, 0666)), S(open("a", O_TMPFILE | O_RDWR, 0666)), file(""), S(open("a", O_TMPFILE | O_RDWR, 0666)));
+  CASE("deleted file in /proc", file("abc"), unlink("a"), got(open(byDescriptor(f), 0)), S(publish(f)));
   CASE("descriptor limit", setrlimit(RLIMIT_NOFILE, &(struct rlimit){4, 4}), S(dup(1)), S(dup(1)));
   CASE("access mode", file("a"), S(write(open("a", O_RDONLY), "x", 1)), got(open("a", O_WRONLY)));
   CASE("bad address", file("abc"), S(syscall(SYS_read, f, 8, 1)), S(syscall(SYS_open, 8, 0)));

@@ -9,7 +9,18 @@ const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
 const replay = replayIn(pool);
 
-const HEADERS = ['errno', 'fcntl', 'pthread', 'stdlib', 'string', 'unistd', 'netinet/in', 'sys/mman', 'sys/socket'];
+const HEADERS = [
+  'errno',
+  'fcntl',
+  'pthread',
+  'stdlib',
+  'string',
+  'unistd',
+  'netinet/in',
+  'sys/mman',
+  'sys/resource',
+  'sys/socket',
+];
 const program = (body: string, fields = {}) =>
   compiled(
     `#define _GNU_SOURCE\n${HEADERS.map((name) => `#include <${name}.h>\n`).join('')}
@@ -72,6 +83,12 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     [/\/dev\/ptmx/, 'return posix_openpt(O_RDWR) < 0;'],
     [/user|uid/, 'return setuid(1) < 0;'],
     [/multicast|option/, multicast],
+    [/RLIMIT_AS/, 'setrlimit(RLIMIT_AS, &(struct rlimit){1 << 26, 1 << 26}); return malloc(1 << 27) != 0;'],
+    [/RLIMIT_STACK/, 'setrlimit(RLIMIT_STACK, &(struct rlimit){-1, -1}); return ((char *)alloca(1 << 26))[0];'],
+    [/open descriptors/, 'return setrlimit(RLIMIT_NOFILE, &(struct rlimit){100000, 100000}) < 0;'],
+    [/another user/, 'return chown(".", 1, 1) < 0;'],
+    [/devices/, 'return mknod("a", S_IFCHR | 0600, 0x103) < 0;'],
+    [/ioctl 0x80086601/, 'long flags; return ioctl(open(".", 0), 0x80086601, &flags) < 0;'],
     [/semget/, 'return semget(0, 1, 0600) < 0;'],
     [/IPv6/, ipv6],
     [/socket/, 'return socket(AF_PACKET, SOCK_RAW, 0) < 0;'],

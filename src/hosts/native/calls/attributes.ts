@@ -85,8 +85,10 @@ function fileOrNull(thread: Thread, fd: number): FileNode | null {
 const chmod: Call = (thread, base, address, mode) =>
   change(thread, nodeAt(thread, base, address), { mode: mode & 0o7777 });
 
-function chown(_node: FileNode | null, user: number, group: number): number {
-  return [user, group].every((id) => (id | 0) === USER_ID || (id | 0) === -1) ? 0 : E.EPERM;
+function chown({ kernel, process }: Thread, _node: FileNode | null, user: number, group: number): number {
+  return [user, group].every((id) => (id | 0) === USER_ID || (id | 0) === -1)
+    ? 0
+    : kernel.gaps.refuseProbe(process, 'giving a file to another user', E.EPERM);
 }
 
 /** @param unit the nanoseconds in the second field of each time, or 0 if there is no such field */
@@ -126,10 +128,11 @@ export const ATTRIBUTE_CALLS: Readonly<Record<string, Call>> = {
   fchmodat: chmod,
   chmod: inWorkingDirectory(chmod),
   fchmod: (thread, fd, mode) => change(thread, fileOrNull(thread, fd), { mode: mode & 0o7777 }),
-  fchownat: (thread, base, address, user, group, flags) => chown(nodeAt(thread, base, address, flags), user, group),
-  chown: (thread, address, user, group) => chown(nodeAt(thread, CWD, address), user, group),
-  lchown: (thread, address, user, group) => chown(nodeAt(thread, CWD, address, AT.noFollow), user, group),
-  fchown: (thread, fd, user, group) => chown(fileOrNull(thread, fd), user, group),
+  fchownat: (thread, base, address, user, group, flags) =>
+    chown(thread, nodeAt(thread, base, address, flags), user, group),
+  chown: (thread, address, user, group) => chown(thread, nodeAt(thread, CWD, address), user, group),
+  lchown: (thread, address, user, group) => chown(thread, nodeAt(thread, CWD, address, AT.noFollow), user, group),
+  fchown: (thread, fd, user, group) => chown(thread, fileOrNull(thread, fd), user, group),
   utimensat: (thread, base, address, at, flags) =>
     setTimes(thread, address === 0 ? fileOrNull(thread, base) : nodeAt(thread, base, address, flags), at, 1),
   futimesat: (thread, base, address, at) => setTimes(thread, nodeAt(thread, base, address), at, 1000),

@@ -11,6 +11,8 @@ import { bytesOf, ints, joined } from '../memory.js';
 import { lockRecord } from './locks.js';
 
 const CHANGEABLE_FLAGS = O.nonBlocking | O.append | O.direct;
+/** The types of the ioctls for the flags and extents of files, such as FS_IOC_GETFLAGS and FS_IOC_FSGETXATTR. */
+const FILE_SYSTEM_REQUESTS = [0x66, 0x58];
 const LARGE_FILE = 0x8000;
 
 /** @param flags may contain O_NONBLOCK and O_CLOEXEC */
@@ -132,8 +134,10 @@ const ioctl: Call = (thread, fd, given, at) => {
     case 0x541b: // FIONREAD
       return description.unreadBytes === null ? E.ENOTTY : memory.put(at, ints(description.unreadBytes));
     default:
+      if (description instanceof FileDescription && FILE_SYSTEM_REQUESTS.includes((request >> 8) & 0xff))
+        return kernel.gaps.refuseProbe(process, `the ioctl 0x${request.toString(16)}`, E.ENOTTY);
       if ((description.mode & TYPE.mask) !== TYPE.socket) return E.ENOTTY;
-      // SIOCOUTQ and SIOCATMARK. The other requests are for terminals and for particular file systems.
+      // SIOCOUTQ and SIOCATMARK. The other requests are for terminals.
       if (request === 0x5411 || request === 0x8905) return memory.put(at, ints(0));
       return request >> 8 === 0x89 ? describeInterface(thread, request, at) : E.ENOTTY;
   }

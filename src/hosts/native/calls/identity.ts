@@ -7,14 +7,36 @@ import { bytesOf, ints, joined, longs } from '../memory.js';
 import { processWithId } from './processes.js';
 
 const UNLIMITED = -1;
+/** The limits whose values have no effect. The remaining ones concern features that a node does not have. */
+const NOT_ENFORCED: Readonly<Record<number, string>> = {
+  0: 'CPU',
+  2: 'DATA',
+  3: 'STACK',
+  6: 'NPROC',
+  9: 'AS',
+  11: 'SIGPENDING',
+};
 
-function changeLimit({ memory }: Thread, process: Process, resource: number, at: number, oldAt: number): number {
+function changeLimit(
+  { memory, kernel, process: caller }: Thread,
+  process: Process,
+  resource: number,
+  at: number,
+  oldAt: number,
+): number {
   const [soft, hard] = process.limits.get(resource) ?? [UNLIMITED, UNLIMITED];
   if (at !== 0) {
     const wanted = [memory.long(at), memory.long(at + 8)] as const;
     const exceeds = (a: number, b: number) => b !== UNLIMITED && (a === UNLIMITED || a > b);
     if (exceeds(wanted[0], wanted[1])) return E.EINVAL;
+    // The hard limit on open files is lower than on most real machines.
+    if (exceeds(wanted[1], hard) && hard === LIMITS.descriptors && resource === RESOURCE.files)
+      return kernel.gaps.refuseProbe(caller, `more than ${LIMITS.descriptors} open descriptors`, E.EPERM);
     if (exceeds(wanted[1], hard)) return E.EPERM;
+    const ignored = NOT_ENFORCED[resource];
+    if (ignored !== undefined && exceeds(soft, wanted[0])) kernel.gaps.refuse(process, `a lower RLIMIT_${ignored}`, 0);
+    else if (resource === RESOURCE.stack && wanted[0] !== soft)
+      kernel.gaps.refuseProbe(process, 'a higher RLIMIT_STACK', 0);
     process.limits.set(resource, wanted);
     if (resource === RESOURCE.files) process.descriptors.limit = wanted[0];
   }

@@ -92,9 +92,8 @@ const link: Call = (thread, fromBase, fromAt, toBase, toAt, flags) => {
   const { kernel } = thread;
   const node = nodeAt(thread, fromBase, fromAt, (flags & AT.emptyPath) | (flags & AT.follow ? 0 : AT.noFollow));
   if (node.type === 'virtual') return E.EXDEV;
-  const from = node.links === 0 ? reject(E.ENOENT) : node.path;
   return create(thread, toBase, toAt, ({ directory, name }) =>
-    kernel.files.systemOf(thread).link(kernel.parts.storage.root, from, directory, name),
+    kernel.files.systemOf(thread).linkInode(node, directory, name),
   );
 };
 
@@ -111,7 +110,8 @@ const symlink: Call = (thread, targetAt, base, address) => {
 };
 
 const mknod: Call = (thread, base, address, mode) => {
-  const system = thread.kernel.files.systemOf(thread);
+  const { files, gaps } = thread.kernel;
+  const system = files.systemOf(thread);
   const [type, permissions] = [mode & TYPE.mask || TYPE.file, mode & 0o7777];
   return create(thread, base, address, ({ directory, name }) => {
     if (type === TYPE.file) system.open(directory, name, { create: true, write: true, permissions }).close();
@@ -119,7 +119,11 @@ const mknod: Call = (thread, base, address, mode) => {
       system.makeSpecial(
         directory,
         name,
-        type === TYPE.fifo ? 'fifo' : type === TYPE.socket ? 'socket' : reject(E.EPERM),
+        type === TYPE.fifo
+          ? 'fifo'
+          : type === TYPE.socket
+            ? 'socket'
+            : reject(gaps.refuseProbe(thread.process, 'creating devices', E.EPERM)),
         permissions,
       );
   });

@@ -96,7 +96,7 @@ export class Files {
 
   open(thread: Caller, base: FileNode, path: string, flags: number, permissions = 0o666): Description {
     const has = (flag: number) => (flags & flag) !== 0;
-    if (has(O.temporary)) reject(E.EOPNOTSUPP);
+    if (has(O.temporary)) return this.openUnnamed(thread, this.lookUp(thread, base, path), flags, permissions);
     const isExclusive = has(O.create) && has(O.exclusive);
     const place = this.place(thread, base, path, { follows: !has(O.noFollow) && !isExclusive, changes: has(O.create) });
     const { node } = place;
@@ -115,22 +115,32 @@ export class Files {
         return new VirtualFile(this.kernel, node, flags);
       }
     } else if (path.endsWith('/')) reject(E.EISDIR);
-    // A link in /proc can lead to a file that has no name in that directory.
-    const isNamed = place.directory.type === 'directory' || node === undefined;
-    const [directory, name] = isNamed
-      ? [this.own(thread, place).directory, place.name]
-      : [this.kernel.parts.storage.root, node.path];
-    const file = this.systemOf(thread).open(directory, name, {
+    const mode = {
       read: (flags & O.access) !== O.writeOnly,
       write: has(O.access),
       create: has(O.create),
       truncate: has(O.truncate),
       permissions,
-    });
+    };
+    const system = this.systemOf(thread);
+    // A link in /proc can lead to a file that has no name in that directory, or no name at all.
+    const isNamed = place.directory.type === 'directory' || node === undefined;
+    const file = isNamed
+      ? system.open(this.own(thread, place).directory, place.name, mode)
+      : system.openInode(node, mode);
     const opened = { ...place, node: file.inode };
     if (node === undefined) this.watches.notify(opened, CHANGE.create);
     else if (has(O.truncate)) this.watches.notify(opened, CHANGE.modify);
     return new DiskFile(this.kernel, file, opened, flags);
+  }
+
+  private openUnnamed(thread: Caller, directory: FileNode, flags: number, permissions: number): Description {
+    if ((flags & O.access) === 0 || flags & O.create) reject(E.EINVAL);
+    if (typeOf(directory) !== TYPE.directory) reject(E.ENOTDIR);
+    if (directory.type !== 'directory') return this.refuseChange(thread, directory.path);
+    const mode = { read: (flags & O.access) !== O.writeOnly, write: true, exclusive: (flags & O.exclusive) !== 0 };
+    const file = this.systemOf(thread).openUnnamed(directory, { ...mode, permissions });
+    return new DiskFile(this.kernel, file, { directory, name: file.inode.name, node: file.inode }, flags);
   }
 
   private openFifo(inode: Inode, flags: number): Description {

@@ -4,6 +4,8 @@ import { Description, O, TYPE } from '../descriptions/description.js';
 import { CHANGE } from '../descriptions/inotify.js';
 import { E, reject } from '../errno.js';
 import type { Kernel } from '../kernel/kernel.js';
+import { SIG, SOURCE, sendSignal } from '../kernel/signals.js';
+import { RESOURCE } from '../kernel/tasks.js';
 import { bytesOf } from '../memory.js';
 import { type FileNode, modeOf, statusOf, typeOf, type VirtualNode } from './nodes.js';
 import type { Place } from './paths.js';
@@ -89,10 +91,25 @@ export class DiskFile extends FileDescription {
     return bytes.subarray(0, this.file.read(bytes, offset));
   }
 
+  /** RLIMIT_FSIZE of the calling process. */
+  private get sizeLimit(): number {
+    const soft = this.kernel.scheduler.current?.process.limits.get(RESOURCE.fileSize)?.[0] ?? -1;
+    return soft < 0 ? Number.POSITIVE_INFINITY : soft;
+  }
+
+  private requireSize(size: number): void {
+    if (size <= this.sizeLimit) return;
+    const thread = this.kernel.scheduler.current!;
+    sendSignal(thread.process, { number: SIG.XFSZ, code: SOURCE.user, sender: thread.process.id }, thread);
+    reject(E.EFBIG);
+  }
+
   /** With O_APPEND, Linux ignores the offset. */
   writeAt(offset: number, bytes: Uint8Array): number {
     if (!this.isWritable) reject(E.EBADF);
-    const count = this.file.write(bytes, this.flags & O.append ? this.size : offset);
+    const at = this.flags & O.append ? this.size : offset;
+    if (bytes.length > 0) this.requireSize(at + 1);
+    const count = this.file.write(bytes.subarray(0, Math.max(0, this.sizeLimit - at)), at);
     this.kernel.files.watches.notify(this.place, CHANGE.modify);
     return count;
   }
@@ -106,6 +123,7 @@ export class DiskFile extends FileDescription {
 
   resize(size: number): void {
     if (!this.isWritable || size < 0) reject(E.EINVAL);
+    if (size > this.size) this.requireSize(size);
     this.file.truncate(size);
     this.kernel.files.watches.notify(this.place, CHANGE.modify);
   }

@@ -5,7 +5,7 @@ import { ints, joined } from '../memory.js';
 import { endProcess, tellParent } from './lifecycle.js';
 import type { Process, Thread } from './tasks.js';
 
-export const SIG = { KILL: 9, PIPE: 13, ALRM: 14, TERM: 15, CHLD: 17, CONT: 18, STOP: 19 } as const;
+export const SIG = { KILL: 9, PIPE: 13, ALRM: 14, TERM: 15, CHLD: 17, CONT: 18, STOP: 19, XFSZ: 25 } as const;
 /** The values of `si_code` for kill, tgkill, a timer and the kernel. */
 export const SOURCE = { user: 0, thread: -6, timer: -2, kernel: 0x80 } as const;
 export const [DEFAULT, IGNORE] = [0, 1];

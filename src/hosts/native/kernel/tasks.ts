@@ -15,7 +15,7 @@ export type Call = (thread: Thread, a: number, b: number, c: number, d: number, 
 /** The process on whose behalf a path is resolved, and its thread if it has one yet. */
 export type Caller = Pick<Thread, 'kernel' | 'process'> & { readonly id?: number };
 
-export const RESOURCE = { stack: 3, core: 4, files: 7 } as const;
+export const RESOURCE = { fileSize: 1, stack: 3, core: 4, files: 7 } as const;
 
 export class Process {
   readonly id: number;
