@@ -1,5 +1,6 @@
 // The events that the definition of a metric leaves out. They are measured too, so that a bound cannot pass silently
 // because of them.
+import { LATENCY } from './availability/operation-latency.js';
 import { unownedOutages } from './availability/recovery.js';
 import { lengthOf, longestOf, type Period } from './availability/stalls.js';
 import { withoutDetection, withoutFailover } from './leadership/leadership.js';
@@ -63,6 +64,13 @@ export const omissions: readonly Omission[] = [
     measure: (run) => unownedOutages(run).map((outage) => (outage.resumedUs === null ? null : lengthOf(outage))),
   },
   {
+    name: 'unanswered',
+    metrics: [LATENCY],
+    what: 'leaves out the operations that get no response during an outage',
+    coveredBy: 'available-time',
+    measure: waitsInOutages,
+  },
+  {
     name: 'short-stalls',
     metrics: ['available-time'],
     what: 'leaves out repeated stalls that are shorter than expect.deadline',
@@ -104,6 +112,14 @@ export function omissionsFor(listed: readonly { readonly metric: string }[]): re
   return omissions.filter(
     ({ metrics, coveredBy, isAlwaysReported }) => (isAlwaysReported || metrics.some(isListed)) && !isListed(coveredBy),
   );
+}
+
+/** The times for which clients waited in vain during outages. */
+function waitsInOutages({ service: { operations }, outages: { periods }, endUs }: MeasuredRun): Values {
+  return operations
+    .filter(({ outcome }) => outcome !== 'ok' && outcome !== 'fail')
+    .filter(({ invokedUs }) => periods.some(({ fromUs, untilUs }) => fromUs <= invokedUs && invokedUs < untilUs))
+    .map(({ invokedUs, endedUs }) => (endedUs ?? endUs) - invokedUs);
 }
 
 /** The deadline excuses one short stall, so the stalls count only if they add up to more than the deadline. */

@@ -35,6 +35,10 @@ faults: [{ at: 1s, crash: primary, for: 500ms }, { at: 3s, crash: { all: backup 
 faults: [${[3, 5, 7].map((at) => `{ at: ${at}s, pause: leader, for: 800ms }`)}]`,
     'detection-time.p50: { atMost: 750ms }',
   ],
+  unanswered: [
+    `${raft}\n${clients}\nrun: { for: 6s, settle: 1s }\nfaults: [{ at: 1s, crash: majority, for: forever }]`,
+    'operation-latency.max: { atMost: 500ms }',
+  ],
   'later-observers': [
     `${slowObserver}\nfaults: [{ at: 1s, crash: n1, for: forever }]`,
     'detection-time: { atMost: 250ms }',
