@@ -65,6 +65,9 @@ export class LivenessWatch implements FaultWatcher {
       leaderRole,
       office: leaderRole,
       losesMessages: losesMessages(scenario),
+      hasPermanentFaults: [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].some(
+        ({ lasts }) => lasts === 'forever',
+      ),
       clientsGoOn: scenario.clients.count > 0 && scenario.clients.untilUs === null,
       model: scenario.clients.workload?.model ?? null,
       held: convergesOn === undefined ? null : (node) => replicaState(convergesOn, world, node),
