@@ -139,6 +139,18 @@ describe.runIf(isSupported)('a native program', () => {
     ]);
   });
 
+  it.each([
+    [{ pause: 'n1', for: '2s' }, ['before', 'after 02']],
+    [{ stop: 'n1', for: 'forever' }, ['before']],
+    [{ kill: 'n1', for: 'forever' }, ['before']],
+    [{ kill: 'n1', process: 'bash' }, ['before']],
+  ])('makes no further system call before %j, if a change to a file triggers it', async (fault, log) => {
+    const script = "echo before; : > a; printf 'after %(%S)T\\n' -1; sleep 9";
+    const faults = [{ when: { create: 'a' }, ...fault }];
+    const file = scenario(['bash', '-c', script], { faults, protocol: { stalls: false } });
+    expect((await replay(file)).log).toEqual(log);
+  });
+
   describe('with a kill that names a process', () => {
     const killing = (process: string, script: string, ...others: object[]) =>
       scenario(shell(script), { faults: [{ at: '1s', kill: 'n1', process }, ...others] });
