@@ -93,7 +93,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   it('drives faults from a Vitest file, and reports a failed `expect` with its seed', () => {
     cpSync(join(root, 'test/docs/simulation-example.js'), join(folder.path, 'faults.test.js'));
     const { output } = node('node_modules/vitest/vitest.mjs', 'run', 'faults.test.js', '--reporter=verbose');
-    expect(output).toMatch(/Tests {2}2 failed \| 1 passed/);
+    expect(output).toMatch(/Tests {2}3 failed \| 2 passed/);
+    expect(output).toMatch(/process\.exit\(0\)\s+was\s+called\s+before/);
     expect(output).toMatch(/first in seed 1.*expected ''\s+to be 'x'.*faults\.test\.js:\d+/s);
     expect(output).toContain("Reproduce: add 'seed: 1'");
     expect(output).toMatch(/did\s+not\s+finish\s+within\s+50\s+ms/);

@@ -1,4 +1,4 @@
-// async.test.ts runs this file with Vitest, in a project that has installed splitbrain. Two of its tests must fail.
+// async.test.ts runs this file with Vitest, in a project that has installed splitbrain. Three of its tests must fail.
 import fs from 'node:fs';
 import { createServer } from 'node:http';
 import { simulation } from 'splitbrain/vitest';
@@ -43,4 +43,23 @@ describe('a store', () => {
   });
 
   simulation('is too slow', { hosts: { store }, seeds: 1, within: 50 }, (sim) => sim.sleep(100));
+
+  simulation('exits early', { hosts: { store }, seeds: 1 }, () => {
+    try {
+      process.exit(0);
+    } catch {}
+  });
+
+  simulation('names wrong arguments', { hosts: { store }, seeds: 1 }, async (sim) => {
+    for (const method of ['crash', 'kill', 'stop', 'restart', 'pause', 'resume', 'isolate'])
+      await expect(sim[method]()).rejects.toThrow(`sim.${method}(host): the argument 'host' is missing`);
+    await expect(sim.partition(['store'])).rejects.toThrow("the argument 'other' is missing");
+    await expect(sim.partition([1], 'test')).rejects.toThrow("'one' must be the name of a host");
+    await expect(sim.crash('db')).rejects.toThrow("there is no host 'db'. Hosts: store, test.");
+    await expect(sim.crash('store', 'test')).rejects.toThrow('too many arguments');
+    await expect(sim.sleep('2s')).rejects.toThrow("'ms' must be a number of milliseconds, but got '2s'");
+    await Promise.all(['store'].map(sim.crash));
+    // Work that the body leaves behind never continues.
+    sim.sleep(5).then(() => process.exit(1));
+  });
 });

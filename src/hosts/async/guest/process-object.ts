@@ -30,6 +30,8 @@ export interface ProcessSettings {
   readonly env: Readonly<Record<string, string>>;
   /** The path of the entry point. */
   readonly script: string;
+  /** Returns the error for an exit with code 0, or null if the program may exit now. */
+  earlyExitError(): string | null;
   /** Called when the process starts to exit. What it writes to its sockets afterwards is discarded. */
   onExit(): void;
 }
@@ -71,7 +73,7 @@ function outputStream(fd: number): object {
 }
 
 /** Creates the global `process`. `shutDown` delivers the SIGTERM of a `stop` fault. */
-export function createProcessObject({ env, script, onExit }: ProcessSettings): {
+export function createProcessObject({ env, script, earlyExitError, onExit }: ProcessSettings): {
   readonly process: ProcessObject;
   shutDown(): void;
   isStopping(): boolean;
@@ -87,8 +89,10 @@ export function createProcessObject({ env, script, onExit }: ProcessSettings): {
       isExiting = true;
       process.emit('exit', Number(process.exitCode ?? 0));
     }
+    const error =
+      Number(process.exitCode ?? 0) === 0 ? earlyExitError() : `the program called process.exit(${process.exitCode})`;
     if (isStopping) current.port.exit();
-    else if (Number(process.exitCode ?? 0) !== 0) fatal(`the program called process.exit(${process.exitCode})`);
+    else if (error !== null) fatal(error);
     else current.port.quit();
     onExit();
     current.fatal ??= { error: EXITED };

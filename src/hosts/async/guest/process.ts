@@ -45,6 +45,7 @@ export function createProcess(
   const { process, shutDown, isStopping, exit } = createProcessObject({
     env: port.env,
     script: program.script,
+    earlyExitError: (): string | null => system.earlyExitError,
     onExit: () => net.orphans(),
   });
   const fetch = (input: unknown, init?: RequestInit) => fetchOver(net, input, init);
@@ -53,7 +54,7 @@ export function createProcess(
   const system: System = {
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
     ...{ missing, complete, refuseOptions, refuseChanges, unsupported, giveUp, attributeToGap, requireAmong },
-    ...{ hasMainFunction: false, main: null, mainIn, distortion: null },
+    ...{ hasMainFunction: false, main: null, mainIn, distortion: null, earlyExitError: null },
     finishesLoading() {
       state.isLoaded = true;
     },

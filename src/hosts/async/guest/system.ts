@@ -40,6 +40,8 @@ export interface System {
    * node runs.
    */
   main: ((node: AsyncNode) => unknown) | null;
+  /** While this is set, `process.exit(0)` fails the run with this message. */
+  earlyExitError: string | null;
   /** Reports that the program's modules have been evaluated. */
   finishesLoading(): void;
   /** Set by a module whose limitations may make other programs fail. See `Program.distortion`. */

@@ -29,20 +29,36 @@ async function runTest(node: AsyncNode, { hosts, within = DEFAULT_WITHIN_MS }: S
   const late = sim.sleep(within).then(() => {
     throw new Error(`The test did not finish within ${within} ms of virtual time. To allow more time, raise 'within'.`);
   });
+  system.earlyExitError = 'process.exit(0) was called before the test finished. To end a test early, return from it.';
   // Wait for a millisecond, so that the hosts start before the body runs.
   await Promise.race([sim.sleep(1).then(() => body(sim)), late]);
+  system.earlyExitError = null;
   // Pause all nodes, so that nothing that happens after the test can affect its result.
   node.observe({ kind: 'test:fault', verb: 'pause', groups: [node.nodes] } as never);
 }
 
 function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
   const ended = new Set<string>();
-  const nodesIn = (hosts: string | readonly string[]) =>
-    [hosts].flat().flatMap((host) => {
-      if (roles.includes(host)) return node.nodesOf(host);
-      if (node.nodes.includes(host)) return host;
-      throw new TypeError(`There is no host '${host}'. Hosts: ${roles.join(', ')}.`);
+  const isHost = (name: unknown) => roles.includes(name as string) || node.nodes.includes(name as string);
+  /** Checks the arguments of a method, and returns the nodes that each of them selects. */
+  const groupsIn = (method: string, given: readonly unknown[], parameters: readonly string[] = ['host']) => {
+    const refuse = (problem: string): never => {
+      throw new TypeError(`sim.${method}(${parameters.join(', ')}): ${problem}. Hosts: ${roles.join(', ')}.`);
+    };
+    // Other extra arguments are allowed, because `hosts.map(sim.crash)` passes an index.
+    if ([given[parameters.length]].flat().some(isHost))
+      refuse(`too many arguments. To select several hosts, pass an array`);
+    return parameters.map((parameter, index) => {
+      if (given[index] === undefined) refuse(`the argument '${parameter}' is missing`);
+      return [given[index]].flat().flatMap((host) => {
+        if (typeof host !== 'string')
+          return refuse(`'${parameter}' must be the name of a host or an array of names, but got ${described(host)}`);
+        if (!isHost(host)) refuse(`there is no host '${host}'`);
+        return roles.includes(host) ? node.nodesOf(host) : host;
+      });
     });
+  };
+  const nodesIn = (method: string, given: readonly unknown[]) => groupsIn(method, given)[0]!;
   /**
    * Requests a fault or a recovery. It takes effect after the current event, so the promise resolves in a later event.
    */
@@ -53,28 +69,44 @@ function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
   const start = (verb: string, ...groups: (readonly string[])[]) => report({ kind: 'test:fault', verb, groups });
   const recover = (verbs: readonly string[], nodes: readonly string[]) =>
     report({ kind: 'test:recovery', verbs, nodes });
-  const end = (verb: string) => async (host: string) => {
-    for (const name of nodesIn(host)) {
-      ended.add(name);
-      await start(verb, [name]);
-    }
-  };
+  const end =
+    (verb: string) =>
+    async (...given: readonly unknown[]) => {
+      for (const name of nodesIn(verb, given)) {
+        ended.add(name);
+        await start(verb, [name]);
+      }
+    };
   return {
     node,
     crash: end('crash'),
     kill: end('kill'),
     stop: end('stop'),
-    async restart(host) {
-      for (const name of nodesIn(host)) if (!ended.delete(name)) await start('crash', [name]);
-      await recover(ENDINGS, nodesIn(host));
+    async restart(...given) {
+      const nodes = nodesIn('restart', given);
+      for (const name of nodes) if (!ended.delete(name)) await start('crash', [name]);
+      await recover(ENDINGS, nodes);
     },
-    async pause(host) {
-      for (const name of nodesIn(host)) await start('pause', [name]);
+    async pause(...given) {
+      for (const name of nodesIn('pause', given)) await start('pause', [name]);
     },
-    resume: async (host) => recover(['pause'], nodesIn(host)),
-    isolate: async (host) => start('isolate', nodesIn(host)),
-    partition: async (one, other) => start('partition', nodesIn(one), nodesIn(other)),
+    resume: async (...given) => recover(['pause'], nodesIn('resume', given)),
+    isolate: async (...given) => start('isolate', nodesIn('isolate', given)),
+    partition: async (...given) => start('partition', ...groupsIn('partition', given, ['one', 'other'])),
     heal: () => recover(['isolate', 'partition'], node.nodes),
-    sleep,
+    sleep(ms) {
+      if (!Number.isNaN(Number(ms))) return sleep(ms);
+      const problem =
+        ms === undefined
+          ? "the argument 'ms' is missing"
+          : `'ms' must be a number of milliseconds, but got ${described(ms)}`;
+      return Promise.reject(new TypeError(`sim.sleep(ms): ${problem}.`));
+    },
   };
+}
+
+function described(value: unknown): string {
+  if (typeof value === 'function') return 'a function';
+  if (typeof value === 'object' && value !== null) return 'an object';
+  return typeof value === 'string' ? `'${value}'` : String(value);
 }
