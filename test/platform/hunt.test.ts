@@ -126,6 +126,17 @@ describe('a corpus', () => {
     expect(await hunt(file, options)).toMatchObject({ verdict: 'pass', regressions: [{ verdict: 'pass' }] });
   });
 
+  it('does not call a failure known if the protocol has other settings', async () => {
+    const directory = temporaryDirectory();
+    const file = join(directory, 'throws.yaml');
+    writeFileSync(join(directory, 'main.js'), "export default () => { throw new Error('broken'); };");
+    writeFileSync(file, 'scenario: throws\nprotocol: { main: ./main.js }\nnodes: 1\n');
+    const options = { seeds: 1, generator: 1, corpus: join(directory, 'corpus'), pool };
+    const isKnown = async (bug: string) =>
+      (await hunt(file, { ...options, set: { 'protocol.env.BUG': bug } })).findings[0]!.isKnown;
+    expect([await isKnown('a'), await isKnown('b'), await isKnown('a')]).toEqual([false, false, true]);
+  });
+
   it('tries other seeds before it calls a failure fixed', async () => {
     const directory = temporaryDirectory();
     const options = { bail: true, corpus: join(directory, 'corpus'), pool };

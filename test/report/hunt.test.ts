@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HuntResult } from '../../src/jobs/hunt/result.js';
 import { HuntTally } from '../../src/jobs/hunt/tally.js';
 import type { Shrunk } from '../../src/jobs/shrink/shrink.js';
-import { isSameKind, signatureOf } from '../../src/platform/corpus/signature.js';
+import { hasSameSettings, isSameKind, signatureOf } from '../../src/platform/corpus/signature.js';
 import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
 import { huntText } from '../../src/report/hunt.js';
 import { plainPainter } from '../../src/report/painter.js';
@@ -56,6 +56,15 @@ describe('the report of a hunt', () => {
 
   it('treats failures that differ only in network settings as one kind', () => {
     expect(isSameKind(signatureOf('protocol: raft'), signatureOf('protocol: raft\nnetwork: { loss: 1% }'))).toBe(true);
+  });
+
+  it('ignores the value of an option only if the hunt chose it', () => {
+    const [saved, found] = ['protocol: { use: raft, batch: 2 }', 'protocol: { batch: 3, use: raft }'];
+    expect(hasSameSettings(saved, found, { protocol: 'raft' })).toBe(true);
+    expect(hasSameSettings(saved, found, { protocol: { use: 'raft', batch: 3 } })).toBe(false);
+    expect(hasSameSettings('protocol: { system: redis, appendonly: no }', 'protocol: { system: redis }', {})).toBe(
+      false,
+    );
   });
 
   it('explains a seed that shrinking changed', () => {

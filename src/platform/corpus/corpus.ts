@@ -5,17 +5,20 @@ import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { commandVerdict } from '../../runner/verdict.js';
+import type { Document } from '../../scenario/text/document.js';
 import { forwardSlashes } from '../files/files.js';
 import { makeDirectory, writeNewFile } from '../files/sink.js';
 import { readText } from '../files/text-file.js';
 import { OutputError } from '../files/write-all.js';
 import { type Rerun, type RerunPlan, rerun } from './rerun.js';
-import { isSameKind, signatureOf } from './signature.js';
+import { hasSameSettings, isSameKind, signatureOf } from './signature.js';
 
 /** A failing scenario that may be added to a corpus. */
 export interface Candidate {
   /** The name of the scenario in which the failure was found. */
   readonly name: string;
+  /** The fields of that scenario, without any that a hunt generated. */
+  readonly document: Document;
   readonly property: string;
   readonly cause?: string | undefined;
   /** The scenario as YAML, with paths that are relative to the corpus directory. */
@@ -68,7 +71,7 @@ export class Corpus {
 
   /**
    * Saves a scenario under the next unused name, unless its failure is already known. A failure is known if an existing
-   * file for the same scenario and property has the same signature and still fails.
+   * file for the same scenario and property has the same signature and protocol settings, and still fails.
    *
    * @throws OutputError if the file cannot be written
    */
@@ -91,9 +94,14 @@ export class Corpus {
     }
   }
 
-  private async reproduces(file: string, { property, cause, text }: Candidate, plan: RerunPlan): Promise<boolean> {
+  private async reproduces(
+    file: string,
+    { document, property, cause, text }: Candidate,
+    plan: RerunPlan,
+  ): Promise<boolean> {
     try {
-      if (!isSameKind(signatureOf(readText(file)), signatureOf(text))) return false;
+      const saved = readText(file);
+      if (!isSameKind(signatureOf(saved), signatureOf(text)) || !hasSameSettings(saved, text, document)) return false;
       if (!this.results.has(file)) await this.rerun([file], plan);
     } catch (error) {
       if (error instanceof UsageError) return false;

@@ -183,7 +183,8 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
   // cannot hang, because the same run has already finished once.
   const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
   try {
-    const added = await corpus.add({ name: subject.scenario.name, property, cause, text }, again);
+    const { scenario, document } = subject;
+    const added = await corpus.add({ name: scenario.name, document, property, cause, text }, again);
     const isFinished = added.isKnown || draft.cutOffAfter === null;
     const saved = isFinished
       ? added

@@ -35,7 +35,7 @@ export async function keepFailures(
         continue;
       }
       const { file, isKnown } = await corpus.add(
-        { name, property: violation.property, cause: violation.cause, text: shrunk.text },
+        { name, document: subject.document, property: violation.property, cause: violation.cause, text: shrunk.text },
         plan,
       );
       onWarning(

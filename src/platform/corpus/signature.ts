@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Document } from '../../scenario/text/document.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { dataOf, sourceOf } from '../../scenario/text/tree.js';
@@ -25,9 +26,8 @@ const NAMING = ['use', 'preset', 'run', 'speaks', 'survives', 'main', 'replace',
 const NETWORK = { loss: 'message loss', duplicate: 'message duplication', corrupt: 'message corruption' };
 
 export function signatureOf(text: string): Signature {
-  const tree = parseYaml(sourceOf('', text, null), new Problems());
-  const document = mapOf(tree === null ? null : dataOf(tree));
-  const protocol = typeof document.protocol === 'string' ? { use: document.protocol } : mapOf(document.protocol);
+  const document = documentOf(text);
+  const protocol = protocolOf(document);
   const faults = (Array.isArray(document.faults) ? document.faults : []).map((fault) => {
     const { at: _at, when, for: _for, ...entry } = mapOf(fault);
     const [verb = ''] = Object.keys(entry);
@@ -68,6 +68,29 @@ function disturbancesOf({ network, nemesis, clocks }: Document): readonly string
 
 export function isSameKind(a: Signature, b: Signature): boolean {
   return a.protocol === b.protocol && a.bug === b.bug && a.kind === b.kind;
+}
+
+/**
+ * Whether a saved scenario has the same protocol settings as a new one. The values of options that a hunt chose at
+ * random are ignored.
+ *
+ * @param subject the user's scenario, from which the new one was derived
+ */
+export function hasSameSettings(saved: string, found: string, subject: Document): boolean {
+  const [before, now, fixed] = [protocolOf(documentOf(saved)), protocolOf(documentOf(found)), protocolOf(subject)];
+  const isRandom = (name: string) => name in now && !(name in fixed);
+  return Object.keys({ ...before, ...now }).every(
+    (name) => isRandom(name) || isDeepStrictEqual(before[name], now[name]),
+  );
+}
+
+function documentOf(text: string): Document {
+  const tree = parseYaml(sourceOf('', text, null), new Problems());
+  return mapOf(tree === null ? null : dataOf(tree));
+}
+
+function protocolOf({ protocol }: Document): Document {
+  return typeof protocol === 'string' ? { use: protocol } : mapOf(protocol);
 }
 
 function mapOf(value: unknown): Document {
