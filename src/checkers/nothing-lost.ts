@@ -46,7 +46,8 @@ class NothingLost implements Listener {
   onDeliver(from: NodeId, _to: NodeId, message: Message): void {
     this.server = from;
     if (this.context.entryServers === undefined || message.type !== 'Reply') return;
-    if ((message as Reply).result.outcome === 'redirect') this.redirecting.add(from);
+    // The client reports a reply that has no result.
+    if ((message as Partial<Reply>).result?.outcome === 'redirect') this.redirecting.add(from);
     else this.redirecting.delete(from);
   }
 

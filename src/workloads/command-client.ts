@@ -4,7 +4,7 @@ import type { Handlers, NodeId, Timeouts } from '../sim/message.js';
 import { Node } from '../sim/node.js';
 import { Tally } from '../sim/tally.js';
 import type { Status } from '../sim/world.js';
-import { type ClientOptions, requestOf } from './client.js';
+import { type ClientOptions, requestOf, resultOf } from './client.js';
 
 /** The name of the timer that makes a `CommandClient` retry when it has not been redirected. */
 export const LOST_PATIENCE = 'AskAgain';
@@ -58,9 +58,11 @@ export class CommandClient
     this.send(server, this.open!);
   }
 
-  onReply(from: NodeId, { sequence, result, seen }: Reply): void {
+  onReply(from: NodeId, reply: Reply): void {
+    const { sequence, seen } = reply;
     const { index: process, servers } = this.options;
     if (this.open === null || sequence !== this.sequence) return;
+    const result = resultOf(reply);
     if (result.outcome === 'redirect') {
       this.mayAsk();
       return;

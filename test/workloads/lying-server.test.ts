@@ -16,12 +16,12 @@ class Oracle extends Node<Request | Reply> {
   }
 }
 
-const oracles = (answers: number) =>
+const oracles = (answers: number, node: typeof Oracle = Oracle) =>
   defineProtocol<Request, never>({
     name: 'oracles',
     about: 'Three servers that hold nothing, one of which says that it does.',
     nodes: 3,
-    node: Oracle,
+    node,
     receives: { Request: true },
     timers: {},
     workloads: ['register'],
@@ -36,4 +36,14 @@ it('a forged reply is accepted if one reply suffices, but never if two must matc
   const { violations, metrics } = verdict(2);
   expect(violations).toEqual([]);
   expect(metrics.availability).toEqual([{ value: 1, fault: null }]);
+});
+
+it('a reply without a result is reported by the name of the field', () => {
+  class Forgetful extends Oracle {
+    override onRequest(client: NodeId, { session, sequence }: Request): void {
+      this.send(client, { type: 'Reply', session, sequence } as Reply);
+    }
+  }
+  const { violations } = recorded(scenarioOf('clients: { count: 1 }', oracles(1, Forgetful))).result;
+  expect(violations[0]!.message).toMatch(/^c1 handles Reply from n\d: the field 'result' is missing\.[^\n]*$/);
 });

@@ -2,7 +2,7 @@ import type { Operation, Reply, Request } from '../../models/client.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message.js';
 import { Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
-import type { ClientOptions } from '../client.js';
+import { type ClientOptions, resultOf } from '../client.js';
 import { LateReplies } from '../late-replies.js';
 import type { ClientsPlan } from '../workload.js';
 import type { Caller, OperationGenerator } from './generator.js';
@@ -105,11 +105,11 @@ export class MaelstromClient
 
   onReply(_from: NodeId, reply: Reply): void {
     const { open, process, sequence, sent } = this;
-    const { result } = reply;
     const isAwaited = open !== null && reply.session === sent.session && reply.sequence === sent.sequence;
     const warning = this.lateReplies.count(isAwaited, this.options.plan.timeoutUs);
     if (warning !== null) this.host.warn?.(warning);
     if (!isAwaited) return;
+    const result = resultOf(reply);
     this.cancelTimer('Attempt');
     if (result.outcome === 'unknown') {
       this.onAttemptTimeout();
