@@ -13,6 +13,16 @@ function said(protocol: string, rest = '') {
 
 describe('conflicting options', () => {
   it.each([
+    ['acks: 2', 'nodes: 2', 'nodes: 3'],
+    ['acks: 2, witnesses: 1', 'nodes: 3', 'nodes: 4'],
+    ['acks: 1', 'nodes: 1', 'nodes: 2'],
+  ])('%s needs more backups than %s provides', (options, few, enough) => {
+    const protocol = `{ use: primary-backup, mode: semi-synchronous, ${options} }`;
+    expect(said(protocol, few).warnings).toEqual([expect.stringContaining("Raise 'nodes', or lower 'acks'")]);
+    expect(said(protocol, enough)).toEqual({ errors: [], warnings: [] });
+  });
+
+  it.each([
     ['{ use: swim, timeout: 200ms, period: 200ms }', '{ use: swim, timeout: 199ms, period: 200ms }', /'timeout'/],
     ['{ use: primary-backup, deadAfter: 20ms }', '{ use: primary-backup, deadAfter: 21ms }', /'deadAfter'/],
     [

@@ -88,6 +88,15 @@ function warningsFor(options: Readonly<Record<string, unknown>>, { nodes }: Surr
   return cases.flatMap(([applies, piece]) => (applies ? [piece] : []));
 }
 
+function ineffectiveOptions(options: Readonly<Record<string, unknown>>, { nodes }: Surroundings): readonly string[] {
+  const { mode, acks, backups, witnesses } = options as Omit<PrimaryBackupOptions, 'model'>;
+  // `warningsFor` covers the case in which `acks` is greater than `backups`.
+  if (mode !== 'semi-synchronous' || nodes == null || acks > backups || acks < nodes - witnesses) return [];
+  return [
+    "'acks' is above the number of replicas that can be backups, so the primary acknowledges updates that fewer than 'acks' backups have stored. Raise 'nodes', or lower 'acks'",
+  ];
+}
+
 export const primaryBackup = defineBuiltInProtocol<
   PrimaryBackupMessage | Request | Reconfigure,
   'Report' | 'Resend' | 'Check' | 'ViewElection' | 'ViewHeartbeat'
@@ -197,6 +206,7 @@ export const primaryBackup = defineBuiltInProtocol<
   promises: promisesOf,
   liveness: [progress],
   warnings: warningsFor,
+  ineffectiveOptions,
   survives: crashRecovery,
   survivesToo: () => ['reconfigure'],
   cooperates: ['reconfigure'],
