@@ -37,8 +37,8 @@ export function hitInWords(
 }
 
 /** Formats a sentence such as `Without the crash of n2 at 3.100 s the run passes.` */
-export function decisiveSentence({ verb, nodes, cut, startUs, intercepted }: Decisive): string {
-  const fault = intercepted === undefined ? hitInWords(verb, nodes, cut) : interceptedInWords(intercepted);
+export function decisiveSentence({ verb, nodes, cut, process, startUs, intercepted }: Decisive): string {
+  const fault = intercepted === undefined ? hitInWords(verb, nodes, cut, process) : interceptedInWords(intercepted);
   return `Without the ${fault} at ${moment(startUs)} the run passes.`;
 }
 
@@ -56,11 +56,11 @@ export function interceptedInWords({ action, delayUs, message, from, to }: Inter
 /** Describes an out-of-bounds sample, such as `seed 17: 612 ms after the crash of n2 at 3.100 s`. */
 export function sampleSentence(
   seed: number,
-  { verb, nodes, cut, startUs }: FaultEpisode & Pick<Decisive, 'cut'>,
+  { verb, nodes, cut, process, startUs }: FaultEpisode & Pick<Decisive, 'cut' | 'process'>,
   valueUs: number | null,
 ): string {
   const took = valueUs === null ? 'not reached' : figure(valueUs / 1_000, 'ms');
-  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut)} at ${moment(startUs)}`;
+  return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${moment(startUs)}`;
 }
 
 /** Describes where a run reached a forbidden coverage mark, as in `seed 17: n2 reaches split-vote at 3.100 s`. */

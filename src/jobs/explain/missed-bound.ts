@@ -1,3 +1,4 @@
+import { processOf } from '../../faults/traits.js';
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import {
@@ -130,10 +131,11 @@ function explainSample(
   const fault = faults.find(({ id }) => id === worst?.fault);
   if (worst === undefined || fault === undefined || unit !== 'ms') return null;
   const untilUs = Math.min(virtualTimeUs, fault.startUs + lengthOf(worst));
-  const cut = (trace.find((row) => row.kind === 'fault' && row.fault === fault.id)?.cut ?? []) as readonly string[][];
+  const start = trace.find((row) => row.kind === 'fault' && row.fault === fault.id);
+  const cut = (start?.cut ?? []) as readonly string[][];
   return {
     timeline: keyEventsBetween(trace, fault.startUs, untilUs, leaderRole),
-    example: sampleSentence(seed, { ...fault, cut }, worst.value),
+    example: sampleSentence(seed, { ...fault, cut, process: start && processOf(start) }, worst.value),
   };
 }
 

@@ -10,6 +10,8 @@ import { type Failing, Trial } from './trial.js';
 export interface Decisive extends FaultEpisode {
   /** The network links that the fault cut, as pairs of node names. */
   readonly cut: readonly (readonly string[])[];
+  /** The name of the processes to which the fault is limited. */
+  readonly process?: string | undefined;
   /** For a message fault, the affected message. */
   readonly intercepted?: Intercepted;
 }
@@ -78,7 +80,9 @@ export function* decisiveFault(
   yield* failsWith(others);
   if (trial.isOver || !trial.hasPassed({ ...document, faults: others }, seed)) return null;
   const found = failing.result.faults.find(({ entry }) => entry === `faults[${enough - 1}]`);
-  return found === undefined ? null : { ...found, ...targetsOf(found, trace) };
+  if (found === undefined) return null;
+  const { process } = faults[enough - 1] as Pick<Decisive, 'process'>;
+  return { ...found, ...targetsOf(found, trace), ...(process !== undefined && { process }) };
 }
 
 function targetsOf(

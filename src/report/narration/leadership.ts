@@ -1,4 +1,4 @@
-import { faultNamed } from '../../faults/traits.js';
+import { faultNamed, processOf } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { epochInWords } from '../counterexample/narrate.js';
 import { hitInWords } from '../faults-in-words.js';
@@ -38,7 +38,13 @@ export const leadership: Topic = ({ protocol: { leaderRole }, nodes, words, cont
   };
 };
 
-function since({ verb, nodes, cut, timeUs }: TraceRow, nowUs: number): string {
-  const hit = hitInWords(String(verb), nodes as readonly string[], cut as readonly (readonly string[])[]);
+function since(fault: TraceRow, nowUs: number): string {
+  const { verb, nodes, cut, timeUs } = fault;
+  const hit = hitInWords(
+    String(verb),
+    nodes as readonly string[],
+    cut as readonly (readonly string[])[],
+    processOf(fault),
+  );
   return `${span(nowUs - timeUs)} after the ${hit}`;
 }

@@ -169,6 +169,18 @@ describe.runIf(isSupported)('a native program', () => {
       expect(result.faults.filter(({ noEffect }) => noEffect)).toEqual([]);
     });
 
+    it('names the process if the failure depends on the kill', () => {
+      const { stdout } = splitbrain([
+        'run',
+        killing('sleep', 'sleep 2 || exit 1; sleep 99'),
+        '--seed',
+        '1',
+        '--jobs',
+        '1',
+      ]);
+      expect(stdout).toContain('Without the kill of sleep on n1 at 1.000 s the run passes.');
+    });
+
     it('is inconclusive if no process has that name', () => {
       const { code, stdout } = splitbrain(['run', killing('slee', supervisor), '--seeds', '2', '--jobs', '1']);
       expect(stdout.replace(/\s+/g, ' ')).toMatch(/kill of slee on n1\) had no effect .* had the name 'slee'/);
