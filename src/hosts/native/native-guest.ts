@@ -137,17 +137,30 @@ class NativeGuest implements Guest {
 
   run(nowUs: Microseconds): Microseconds | null {
     const { kernel, context } = this;
-    const { host, machine } = context;
-    kernel.clock.wallOffsetUs = Math.round(machine.dateUs() - host.now()) - BOOT_NS / 1000;
+    const { host } = context;
+    kernel.scheduler.setWallOffset(this.wallOffsetUs);
     kernel.clock.ns = Math.max(kernel.clock.ns, BOOT_NS + 1000 * nowUs);
     if (this.first === null) this.start();
     const next = kernel.scheduler.run(BOOT_NS + 1000 * nowUs);
     const { unusual } = kernel.gaps;
     if (unusual.size > 0)
       host.warn?.(`${context.name} asked for something that is not simulated: ${[...unusual].join('; ')}`);
-    if (this.status === null) return next === NEVER ? null : Math.ceil((next - BOOT_NS) / 1000);
-    kernel.mappings.collect();
-    throw new GuestExit(this.status >> 8, this.status & 0x7f || null);
+    if (this.status !== null) {
+      kernel.mappings.collect();
+      throw new GuestExit(this.status >> 8, this.status & 0x7f || null);
+    }
+    // The program itself may have triggered a jump, and begun to wait afterwards.
+    if (kernel.clock.wallOffsetUs !== this.wallOffsetUs && this.watchesWallClock()) return nowUs;
+    return next === NEVER ? null : Math.ceil((next - BOOT_NS) / 1000);
+  }
+
+  private get wallOffsetUs(): Microseconds {
+    const { host, machine } = this.context;
+    return Math.round(machine.dateUs() - host.now()) - BOOT_NS / 1000;
+  }
+
+  watchesWallClock(): boolean {
+    return this.kernel.scheduler.watchesWallClock;
   }
 
   gaps(): Gaps {

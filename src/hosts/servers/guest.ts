@@ -25,6 +25,8 @@ export interface Guest {
   signal(signal: number): boolean;
   /** Queues SIGKILL for the processes with this name, and returns whether there is one. A `run` may be in progress. */
   queueKill?(name: string): boolean;
+  /** Whether the program needs a `run` after a jump of the wall clock. */
+  watchesWallClock?(): boolean;
   /** SIGSTOP and SIGCONT. These methods may change only the guest's own state. A `run` follows `onResume`. */
   onPause?(): void;
   onResume?(): void;

@@ -120,6 +120,10 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     return this.#process?.queueKill(name) ?? false;
   }
 
+  watchesWallClock(): boolean {
+    return this.#process?.watchesWallClock() ?? false;
+  }
+
   onSignalTimeout(): void {
     this.#process!.run();
   }

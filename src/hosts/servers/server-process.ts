@@ -106,6 +106,10 @@ export class ServerProcess {
     return isFound;
   }
 
+  watchesWallClock(): boolean {
+    return !this.hasEnded && this.guest.watchesWallClock?.() === true;
+  }
+
   onPause(): void {
     this.guest.onPause?.();
   }

@@ -88,7 +88,7 @@ export class Lifecycle {
     else this.core.push(new SimulationEvent(this.core.time + delay, 0, START, node, -1, 0, false, null, null, null));
   }
 
-  /** Lets a process act on a queued signal, as soon as no handler is running and the process is not paused. */
+  /** Lets a process act on a signal or a clock jump, as soon as no handler is running and it is not paused. */
   wake(machine: Machine): void {
     this.timers.set(machine, 'Signal', 0);
   }

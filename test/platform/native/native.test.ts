@@ -63,6 +63,40 @@ describe.runIf(isSupported)('a native program', () => {
     expect((await replay(file)).verdict).toBe('pass');
   });
 
+  // A test cannot set the real clock, so the expected results come from clock_settime(2) and timerfd_create(2).
+  it.runIf(find('gcc')).each([
+    ['-60s', 65],
+    ['2s', 3],
+    ['100s', 2],
+  ])('follows a jump of %s with its absolute deadlines on the wall clock, and no others', async (jump, seconds) => {
+    const source = `#define _GNU_SOURCE
+      ${['errno', 'pthread', 'semaphore', 'signal', 'string', 'sys/timerfd'].map((name) => `#include <${name}.h>`).join('\n')}
+      #define CASE(name, ...) if (fork() == 0) { __VA_ARGS__; clock_gettime(CLOCK_MONOTONIC, &end); \\
+        return dprintf(1, "%s %ld\\n", name, end.tv_sec - start.tv_sec), 0; }
+      struct timespec start, end; struct itimerspec wall, five = {{0}, {5}}, last = {{0}, {1L << 62}};
+      long count; sem_t semaphore; timer_t timer; pthread_mutex_t mutex; pthread_mutexattr_t kind; pthread_t thread;
+      void *holds(void *unused) { pthread_mutex_lock(&mutex), pause(); }
+      int expires(int flags, void *at) { int fd = timerfd_create(0, 0); timerfd_settime(fd, flags, at, 0); return read(fd, &count, 8); }
+      int main() {
+        clock_gettime(CLOCK_MONOTONIC, &start), clock_gettime(CLOCK_REALTIME, &wall.it_value), wall.it_value.tv_sec += 5;
+        CASE("futex", sem_init(&semaphore, 0, 0), sem_timedwait(&semaphore, &wall.it_value));
+        CASE("lock", pthread_mutexattr_setprotocol(&kind, PTHREAD_PRIO_INHERIT), pthread_mutex_init(&mutex, &kind),
+          pthread_create(&thread, 0, holds, 0), sleep(1), pthread_mutex_timedlock(&mutex, &wall.it_value));
+        CASE("sleep", clock_nanosleep(CLOCK_REALTIME, TIMER_ABSTIME, &wall.it_value, 0));
+        CASE("timer", signal(SIGALRM, (void *)getpid), timer_create(0, 0, &timer), timer_settime(timer, TIMER_ABSTIME, &wall, 0), pause());
+        CASE("timerfd", expires(TFD_TIMER_ABSTIME, &wall));
+        CASE(strerrorname_np(errno), expires(TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET, &last));
+        CASE("relative sleep", clock_nanosleep(CLOCK_REALTIME, 0, &five.it_value, 0));
+        CASE("relative timerfd", expires(0, &five));
+        CASE("monotonic", end = start, end.tv_sec += 5, clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &end, 0));
+      }`;
+    const fields = { faults: [{ at: '2s', clock: 'n1', jump }], run: { for: '70s', settle: '1s' } };
+    const moved = ['futex', 'lock', 'sleep', 'timer', 'timerfd'].map((name) => `${name} ${seconds}`);
+    expect((await replay(compiled(source, fields))).log.toSorted()).toEqual(
+      [...moved, 'ECANCELED 2', 'relative sleep 5', 'relative timerfd 5', 'monotonic 5'].toSorted(),
+    );
+  });
+
   it('repeats its random numbers, dates and process IDs, which depend on the seed', async () => {
     const file = scenario(shell('echo $$ $(date +%s.%N) $(od -An -N8 -tx8 /dev/urandom)'));
     const [first, again, other] = [await replay(file), await replay(file), await replay(file, 2)];

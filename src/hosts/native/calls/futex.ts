@@ -36,14 +36,14 @@ function operate({ memory }: Thread, address: number, code: number): boolean {
 }
 
 /** Takes a priority-inheriting mutex. Threads have no priorities, so it is an ordinary one that holds its owner's ID. */
-function lock(thread: Thread, address: number, key: string, deadline: number | null): number {
+function lock(thread: Thread, address: number, key: string, deadline: number | null, followsWallClock = false): number {
   const { memory, kernel, id } = thread;
   const value = memory.int(address);
   if ((value & OWNER) === id) return E.EDEADLK;
   if ((value & OWNER) === 0) return memory.put(address, ints(id | (value & (OWNER_DIED | WAITERS))));
   if (deadline === null) return E.EAGAIN;
   memory.put(address, ints(value | WAITERS));
-  return kernel.futexes.wait(thread, key, -1, { deadline, timedOut: E.ETIMEDOUT, restarts: 'never' });
+  return kernel.futexes.wait(thread, key, -1, { deadline, followsWallClock, timedOut: E.ETIMEDOUT, restarts: 'never' });
 }
 
 function unlock({ memory, kernel, id }: Thread, address: number, key: string): number {
@@ -68,6 +68,7 @@ const futex: Call = (thread, address, operation, value, timeout, other, bits) =>
       if (memory.int(address) !== (value | 0)) return E.EAGAIN;
       return futexes.wait(thread, key, isPlain ? -1 : bits | 0, {
         deadline,
+        followsWallClock: isWall && !isPlain,
         timedOut: E.ETIMEDOUT,
         restarts: timeout === 0,
       });
@@ -84,8 +85,10 @@ const futex: Call = (thread, address, operation, value, timeout, other, bits) =>
       return futexes.wake(key, value | 0) + (holds ? futexes.wake(keyOf(other), timeout | 0) : 0);
     }
     case OPERATION.lock:
-    case OPERATION.lock2:
-      return lock(thread, address, key, deadlineAt(thread, timeout, isWall || command === OPERATION.lock));
+    case OPERATION.lock2: {
+      const followsWallClock = isWall || command === OPERATION.lock;
+      return lock(thread, address, key, deadlineAt(thread, timeout, followsWallClock), followsWallClock);
+    }
     case OPERATION.tryLock:
       return lock(thread, address, key, null);
     case OPERATION.unlock:

@@ -17,21 +17,21 @@ import { addDescriptor } from './descriptors.js';
 
 /** The key of a process's alarm among its timers. */
 const ALARM = -1;
-const ABSOLUTE = 1;
+const [ABSOLUTE, CANCEL_ON_SET] = [1, 2];
 const NOTIFY = { none: 1, thread: 4 };
 
 interface ClockTimer extends Timer {
   readonly isWallClock?: boolean;
 }
 
-function sleep(thread: Thread, deadline: number, restAt: number): number {
+function sleep(thread: Thread, deadline: number, restAt: number, followsWallClock = false): number {
   const { clock, scheduler } = thread.kernel;
   const onEnd = () =>
     deadline > clock.ns && deadline < NEVER && thread.memory.offer(restAt, timeOf(deadline - clock.ns));
   // Linux lets a sleep last 50 microseconds longer. Increasing that slack in a series of sleeps thins out polling loops,
   // such as the one in which Go watches a thread that is in a system call.
   const slack = deadline <= clock.ns ? 0 : Math.min(1e6, 50_000 << (2 * Math.min(3, thread.repeats)));
-  return scheduler.block(thread, { deadline: deadline + slack, onEnd });
+  return scheduler.block(thread, { deadline: deadline + slack, followsWallClock, onEnd });
 }
 
 function restOf({ kernel }: Thread, { deadline }: Timer): number {
@@ -45,9 +45,10 @@ function putTimer(thread: Thread, timer: Timer, at: number, unit = 1): number {
 
 function setTimer(thread: Thread, timer: ClockTimer, flags: number, at: number, oldAt: number, unit = 1): number {
   const [interval, isOff] = [durationAt(thread, at, unit), durationAt(thread, at + 16, unit) === 0];
-  const deadline =
-    flags & ABSOLUTE ? deadlineAt(thread, at + 16, timer.isWallClock === true) : deadlineAfter(thread, at + 16, unit);
+  const isWall = timer.isWallClock === true;
+  const deadline = flags & ABSOLUTE ? deadlineAt(thread, at + 16, isWall) : deadlineAfter(thread, at + 16, unit);
   putTimer(thread, timer, oldAt, unit);
+  timer.followsWallClock = isWall && (flags & ABSOLUTE) !== 0;
   thread.kernel.scheduler.setTimer(timer, isOff ? NEVER : deadline, interval);
   return 0;
 }
@@ -109,7 +110,7 @@ export const TIME_CALLS: Readonly<Record<string, Call>> = {
   nanosleep: (thread, at, restAt) => sleep(thread, deadlineAfter(thread, at), restAt),
   clock_nanosleep: (thread, id, flags, at, restAt) =>
     flags & ABSOLUTE
-      ? sleep(thread, deadlineAt(thread, at, isWallClock(id | 0)), 0)
+      ? sleep(thread, deadlineAt(thread, at, isWallClock(id | 0)), 0, isWallClock(id | 0))
       : sleep(thread, deadlineAfter(thread, at), restAt),
   times: ({ memory, kernel, process }, at) =>
     memory.offer(at, longs(Math.floor(process.cpuNs / 1e7), 0, 0, 0)) + Math.floor(kernel.clock.ns / 1e7),
@@ -141,7 +142,9 @@ export const TIME_CALLS: Readonly<Record<string, Call>> = {
   timerfd_settime: (thread, fd, flags, at, oldAt) => {
     const timer = timerAt(thread, fd);
     timer.expirations = 0;
-    return setTimer(thread, timer, flags, at, oldAt);
+    setTimer(thread, timer, flags, at, oldAt);
+    const hadUnreadJump = timer.watchJumps(timer.followsWallClock && (flags & CANCEL_ON_SET) !== 0);
+    return hadUnreadJump && durationAt(thread, at + 16) > 0 ? E.ECANCELED : 0;
   },
   timerfd_gettime: (thread, fd, at) => putTimer(thread, timerAt(thread, fd), at),
 };

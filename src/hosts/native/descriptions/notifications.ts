@@ -54,9 +54,11 @@ export class TimerDescription extends Description implements Timer {
   deadline = NEVER;
   interval = 0;
   expirations = 0;
+  followsWallClock = false;
   readonly isWallClock: boolean;
   private readonly scheduler: Scheduler;
   private firings = 0;
+  private hasUnreadJump = false;
 
   constructor(scheduler: Scheduler, isWallClock: boolean) {
     super();
@@ -74,6 +76,20 @@ export class TimerDescription extends Description implements Timer {
     this.scheduler.hasChanged = true;
   }
 
+  /** Sets or clears TFD_TIMER_CANCEL_ON_SET. Returns true if the flag stays set and a jump had not been reported. */
+  watchJumps(isOn: boolean): boolean {
+    const { hasUnreadJump, scheduler } = this;
+    this.hasUnreadJump = false;
+    if (isOn) scheduler.jumpWatchers.add(this);
+    else scheduler.jumpWatchers.delete(this);
+    return isOn && hasUnreadJump;
+  }
+
+  onClockJump(): void {
+    this.hasUnreadJump = true;
+    this.fire(1);
+  }
+
   override events(): number {
     return this.expirations > 0 ? IN : 0;
   }
@@ -83,14 +99,17 @@ export class TimerDescription extends Description implements Timer {
   }
 
   override read(limit: number): Uint8Array | number {
-    const { expirations } = this;
+    const { expirations, hasUnreadJump } = this;
     if (limit < 8) return E.EINVAL;
     this.expirations = 0;
+    this.hasUnreadJump = false;
+    if (hasUnreadJump) return E.ECANCELED;
     return expirations === 0 ? E.EAGAIN : longs(expirations);
   }
 
   override close(): void {
     this.scheduler.setTimer(this, NEVER, 0);
+    this.watchJumps(false);
   }
 }
 

@@ -11,6 +11,9 @@ export const NEVER = Number.POSITIVE_INFINITY;
 /** The result of a call that has suspended or ended its thread. */
 export const BLOCKED = Number.NEGATIVE_INFINITY;
 
+/** No run lasts until this time, which is about 52 days. */
+export const DISTANT_NS = 2 ** 52;
+
 /** How far a node's clock may run ahead of the simulation before the node has to wait for it. */
 const SLICE_NS = 200_000;
 /** The chance of switching to another runnable thread at a system call. */
@@ -23,7 +26,9 @@ const STALL_NS = [10, 20, 40, 80, 160, 320, 640, 1280].map((us) => 1000 * us);
 export interface Wait {
   /** Attempts the operation. Returns undefined if the thread must keep waiting. */
   readonly poll?: () => number | undefined;
-  readonly deadline?: number;
+  deadline?: number;
+  /** Whether the deadline is a point on the wall clock, and therefore moves when that clock jumps. */
+  readonly followsWallClock?: boolean;
   /** The result at the deadline. */
   readonly timedOut?: number;
   /** Whether SA_RESTART applies, or 'never' if signals do not interrupt the wait. */
@@ -39,6 +44,8 @@ export interface Wait {
 export interface Timer {
   deadline: number;
   interval: number;
+  /** As for a `Wait`. */
+  followsWallClock?: boolean;
   /** @param count the number of expirations, which is more than 1 if the node was paused */
   fire(count: number): void;
 }
@@ -63,6 +70,8 @@ export class Scheduler {
   isYielding = false;
   /** Set by a call at which a stall would only slow the start of a program. */
   isLoading = false;
+  /** The timers that report every jump of the wall clock, whether or not they are set. */
+  readonly jumpWatchers = new Set<{ onClockJump(): void }>();
   private readonly clock: SharedClock;
   private readonly random: RandomStream;
   private readonly steps: Steps;
@@ -168,13 +177,37 @@ export class Scheduler {
     this.earliest = Math.min(this.earliest, deadline);
   }
 
+  private get wallClockDeadlines(): readonly (Wait | Timer)[] {
+    const waits = [...this.waiting].map(({ wait }) => wait!);
+    return [...waits, ...this.timers].filter(
+      ({ followsWallClock, deadline }) => followsWallClock && deadline !== NEVER,
+    );
+  }
+
+  /** Whether a jump of the wall clock would affect a wait or a timer. */
+  get watchesWallClock(): boolean {
+    return this.jumpWatchers.size > 0 || this.wallClockDeadlines.length > 0;
+  }
+
+  /** Sets the wall clock. All deadlines are kept in monotonic time, so those that follow the wall clock must move. */
+  setWallOffset(offsetUs: number): void {
+    const jumpNs = 1000 * (offsetUs - this.clock.wallOffsetUs);
+    if (jumpNs === 0) return;
+    this.clock.wallOffsetUs = offsetUs;
+    for (const each of this.wallClockDeadlines) {
+      each.deadline = each.deadline! - jumpNs;
+      this.earliest = Math.min(this.earliest, each.deadline);
+    }
+    for (const watcher of this.jumpWatchers) watcher.onClockJump();
+  }
+
   private findEarliest(): number {
     let earliest = NEVER;
     for (const { wait, process } of this.waiting)
       if (!process.isStopped) earliest = Math.min(earliest, wait!.deadline ?? NEVER);
     for (const timer of this.timers) earliest = Math.min(earliest, timer.deadline);
     this.earliest = earliest;
-    return earliest;
+    return earliest > DISTANT_NS ? NEVER : earliest;
   }
 
   private endWaits(): void {

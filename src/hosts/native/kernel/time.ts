@@ -2,13 +2,16 @@
 import { E, reject } from '../errno.js';
 import { int64, longs } from '../memory.js';
 import type { SharedClock } from '../tracer.js';
-import { NEVER } from './scheduler.js';
+import { DISTANT_NS, NEVER } from './scheduler.js';
 import type { Thread } from './tasks.js';
 
 /** The monotonic clock at the start of a run. Some runtimes treat a time of zero as missing. */
 export const BOOT_NS = 1000e9;
 /** The `unit` of a `timeval`. */
 export const MICROSECONDS = 1000;
+
+/** About 146 years. */
+const LONGEST_JUMP_NS = 2 ** 62;
 
 export function isWallClock(id: number): boolean {
   return id === 0 || id === 5 || id === 8 || id === 11;
@@ -35,11 +38,13 @@ export function deadlineAfter(thread: Thread, address: number, unit = 1): number
 export function deadlineAt(thread: Thread, address: number, isWall: boolean): number {
   if (address === 0) return NEVER;
   const [seconds, ns] = timeAt(thread, address, 1);
-  return limited((seconds * 1e6 - (isWall ? thread.kernel.clock.wallOffsetUs : 0)) * 1000 + ns);
+  const deadline = (seconds * 1e6 - (isWall ? thread.kernel.clock.wallOffsetUs : 0)) * 1000 + ns;
+  // A jump of the wall clock can bring a distant deadline near.
+  return isWall && deadline < LONGEST_JUMP_NS ? deadline : limited(deadline);
 }
 
 function limited(deadline: number): number {
-  return deadline > 2 ** 52 ? NEVER : deadline;
+  return deadline > DISTANT_NS ? NEVER : deadline;
 }
 
 /** Returns a `timespec`, or a `timeval`. */
