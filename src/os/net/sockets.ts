@@ -6,7 +6,13 @@ import { HttpLabeller } from './http-labels.js';
 import { type Address, ANY_IP, LOOPBACK_IP } from './names.js';
 import type { Binding } from './ports.js';
 import type { Acceptor, DatagramListener } from './stack.js';
-import { type Connection, type ConnectionListener, DEFAULT_KEEP_ALIVE, type KeepAlive } from './tcp.js';
+import {
+  type Connection,
+  type ConnectionListener,
+  DEFAULT_KEEP_ALIVE,
+  DEFAULT_TIMEOUTS,
+  type KeepAlive,
+} from './tcp.js';
 
 /** A description for which a program can wait. */
 export interface Pollable extends Description {
@@ -61,6 +67,7 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
   isConnecting = false;
   /** Set by SO_LINGER with a timeout of 0. */
   resetsOnClose = false;
+  readonly timeouts = { ...DEFAULT_TIMEOUTS };
   readonly isShut = { reading: false, writing: false };
   private binding: Binding<Acceptor> | null = null;
   private keepAlive = { ...DEFAULT_KEEP_ALIVE, isOn: false };
@@ -117,6 +124,7 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
     this.local = { ip: connection.localIp, port: connection.localPort as number };
     this.remote = { ip: connection.remoteIp, port: connection.remotePort as number };
     connection.listener = this;
+    connection.timeouts = this.timeouts;
     connection.labeller = new HttpLabeller();
   }
 

@@ -49,6 +49,16 @@ export interface KeepAlive {
 /** The Linux defaults: tcp_keepalive_time, tcp_keepalive_intvl and tcp_keepalive_probes. */
 export const DEFAULT_KEEP_ALIVE: KeepAlive = { idleUs: 7_200_000_000, intervalUs: 75_000_000, probes: 9 };
 
+/** When a connection gives up. */
+export interface Timeouts {
+  /** TCP_USER_TIMEOUT: how long data may wait for its acknowledgement. 0 leaves that to the retry counts. */
+  readonly userUs: Microseconds;
+  /** TCP_SYNCNT. */
+  readonly openRetries: number;
+}
+
+export const DEFAULT_TIMEOUTS: Timeouts = { userUs: 0, openRetries: OPEN.retries };
+
 /** What a connection needs from its stack. */
 export interface ConnectionOwner {
   readonly segmentBytes: number;
@@ -82,6 +92,7 @@ export class Connection {
   isQueued = false;
   /** The options of the socket, if the connection keeps other sockets from binding to its local address. */
   socket: (Reuse & { readonly resetsOnClose: boolean }) | null = null;
+  timeouts = DEFAULT_TIMEOUTS;
   readonly #owner: ConnectionOwner;
   #labeller: Labeller | null = null;
   #closedByProgramUs: Microseconds | null = null;
@@ -108,6 +119,8 @@ export class Connection {
 
   #keepAlive: KeepAlive | null = null;
   #probeTimer: number | null = null;
+  /** When the user timeout began: at the handshake, a retransmission, or a probe of a closed window with data waiting. */
+  #stalledSinceUs: Microseconds | null = null;
 
   constructor(owner: ConnectionOwner, id: number, peer: number, local: Address<Service>, remote: Address<Service>) {
     this.#owner = owner;
@@ -141,6 +154,15 @@ export class Connection {
     return Math.max(0, this.#freeSegments * segmentBytes + sendBufferBytes - this.#outbox.length);
   }
 
+  /** The written bytes that the peer has not acknowledged. As on Linux, the end of the stream counts as one. */
+  get unacknowledgedBytes(): number {
+    if (this.#state === 'closed') return 0;
+    let count = this.#outbox.length + Number(this.#end === 'queued');
+    for (const { segment } of this.#unacked.values())
+      count += segment.data instanceof Uint8Array ? segment.data.length : Number(segment.type === 'TcpEnd');
+    return count;
+  }
+
   get isHalfOpen(): boolean {
     return this.#state === 'half-open';
   }
@@ -164,6 +186,7 @@ export class Connection {
   open(fallback = HTTP_PORT, addresses: Pick<Segment, '$ip' | '$source'> = {}): void {
     const $tcp = fallback === HTTP_PORT ? undefined : fallback;
     this.#state = 'connecting';
+    this.#stalledSinceUs = this.#owner.now();
     this.#transmit(
       0,
       { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort, $tcp, ...addresses },
@@ -327,6 +350,7 @@ export class Connection {
     this.#peerId = $from;
     this.remotePort = $port ?? this.remotePort;
     this.#stopRetransmitting(0);
+    this.#stalledSinceUs = null;
     // The service `http` needs no TcpEstablished segment, because the request follows immediately and completes the
     // handshake.
     if (this.remotePort !== 'http') this.#sendNext({ type: 'TcpEstablished', $seq: 1 });
@@ -341,6 +365,7 @@ export class Connection {
     this.#peerBuffer.drained = Math.max(this.#peerBuffer.drained, $drained);
     const isNew = $seq !== undefined && this.#stopRetransmitting($seq);
     const hasReopened = wasClosed && this.#freeSegments > 0;
+    if (isNew || hasReopened) this.#stalledSinceUs = null;
     this.flush();
     if (isNew || hasReopened) this.#owner.notify(() => this.listener?.onWritable?.());
   }
@@ -392,10 +417,28 @@ export class Connection {
   #transmit(sequence: number, segment: Outgoing, { waitUs, retries }: typeof DATA): void {
     this.#post(segment);
     const timer = this.#owner.startTimer(waitUs, () => {
-      if (retries === 0) this.#fail('ETIMEDOUT');
-      else this.#transmit(sequence, segment, { waitUs: doubled(waitUs), retries: retries - 1 });
+      if (this.#givesUp(retries)) this.#fail('ETIMEDOUT');
+      else this.#transmit(sequence, segment, { waitUs: this.#backOff(waitUs), retries: retries - 1 });
     });
     this.#unacked.set(sequence, { segment, timer });
+  }
+
+  /** Whether to fail instead of retransmitting. The user timeout replaces the retry count, except in the handshake. */
+  #givesUp(retriesLeft: number): boolean {
+    const { userUs, openRetries } = this.timeouts;
+    if (this.#patienceUs() <= 0) return true;
+    return this.#state === 'connecting' ? OPEN.retries - retriesLeft >= openRetries : userUs === 0 && retriesLeft <= 0;
+  }
+
+  #backOff(waitUs: Microseconds): Microseconds {
+    return Math.min(doubled(waitUs), this.#patienceUs());
+  }
+
+  /** Starts the user timeout unless it is running, and returns the time that is left of it. */
+  #patienceUs(): Microseconds {
+    const [nowUs, { userUs }] = [this.#owner.now(), this.timeouts];
+    this.#stalledSinceUs ??= nowUs;
+    return userUs === 0 ? Number.POSITIVE_INFINITY : this.#stalledSinceUs + userUs - nowUs;
   }
 
   #stopRetransmitting(sequence: number): boolean {
@@ -408,22 +451,40 @@ export class Connection {
   #restartProbing(): void {
     this.#stopProbing();
     if (this.#state !== 'open') return;
-    if (this.#peerBuffer.full > this.#peerBuffer.drained) this.#probeAfter(DATA.waitUs, DATA.retries, doubled);
-    else if (this.#keepAlive !== null) {
-      const { idleUs, intervalUs, probes } = this.#keepAlive;
-      this.#probeAfter(idleUs, probes, () => intervalUs);
-    }
+    if (this.#peerBuffer.full > this.#peerBuffer.drained) this.#probeWindow(DATA.waitUs, DATA.retries);
+    else if (this.#keepAlive !== null) this.#probeIdlePeer(this.#keepAlive, 0);
   }
 
-  #probeAfter(waitUs: Microseconds, probes: number, nextWait: (waitUs: Microseconds) => Microseconds): void {
+  /** The user timeout ends a connection whose data waits for the window, even if the peer answers every probe. */
+  #probeWindow(waitUs: Microseconds, retries: number): void {
+    this.#probeAfter(waitUs, () => {
+      const isWaiting = this.#outbox.length > 0;
+      if (retries === 0 || (isWaiting && this.#patienceUs() <= 0)) return null;
+      return () => this.#probeWindow(isWaiting ? this.#backOff(waitUs) : doubled(waitUs), retries - 1);
+    });
+  }
+
+  /** After one unanswered probe, the user timeout replaces the number of probes. */
+  #probeIdlePeer(settings: KeepAlive, sent: number): void {
+    const { idleUs, intervalUs, probes } = settings;
+    this.#probeAfter(sent === 0 ? idleUs : intervalUs, () => {
+      const { userUs } = this.timeouts;
+      const givesUp = userUs === 0 ? sent >= probes : sent > 0 && idleUs + sent * intervalUs >= userUs;
+      return givesUp ? null : () => this.#probeIdlePeer(settings, sent + 1);
+    });
+  }
+
+  /** @param decide returns what follows the probe, or null to fail the connection instead of probing */
+  #probeAfter(waitUs: Microseconds, decide: () => (() => void) | null): void {
     this.#probeTimer = this.#owner.startTimer(waitUs, () => {
       this.#probeTimer = null;
       // While data is unacknowledged, its retransmissions decide when the connection fails.
       if (this.#unacked.size > 0) return;
-      if (probes === 0) this.#fail('ETIMEDOUT');
+      const next = decide();
+      if (next === null) this.#fail('ETIMEDOUT');
       else {
         this.#post({ type: 'TcpProbe' });
-        this.#probeAfter(nextWait(waitUs), probes - 1, nextWait);
+        next();
       }
     });
   }

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -95,6 +96,16 @@ static void rebinds(void) { usleep(20000), rebind(0), rebind(SO_REUSEADDR), rebi
 // Leaves the accepted end of a connection in f and the other end in g, and closes the listening socket.
 static void served(int option) { close(bound(SOCK_STREAM)), e = tcpWith(option), bind(e, (void *)&address, sizeof address), listen(e, 8), dial(SOCK_STREAM), f = accept(e, 0, 0), close(e); }
 static void dials(void) { dial(SOCK_STREAM | SOCK_NONBLOCK), S(poll(&(struct pollfd){g, POLLOUT}, 1, 200)); }
+static int setTcp(int fd, int name, int value) { return setsockopt(fd, IPPROTO_TCP, name, &value, 4); }
+static void option(int fd, int level, int name) { int value; getsockopt(fd, level, name, &value, &(socklen_t){4}), S(value); }
+static void fill(int fd) { do while (send(fd, buffer, sizeof buffer, MSG_DONTWAIT) > 0); while (poll(&(struct pollfd){fd, POLLOUT}, 1, 50)); }
+static void unsent(int fd) { int bytes; ioctl(fd, TIOCOUTQ, &bytes), S(bytes > 0); }
+// Shows whether closing took the whole second that SO_LINGER allows.
+static void lingers(int fd) {
+  struct timespec from, to;
+  setsockopt(fd, SOL_SOCKET, SO_LINGER, &(struct linger){1, 1}, 8), clock_gettime(CLOCK_MONOTONIC, &from), S(close(fd)), clock_gettime(CLOCK_MONOTONIC, &to);
+  S(to.tv_sec - from.tv_sec + (to.tv_nsec - from.tv_nsec) / 1e9 > 0.95);
+}
 static int named(int type) { f = socket(AF_UNIX, type, 0); int result = bind(f, (void *)&path, sizeof path); listen(f, 8); return result; }
 static int dialNamed(int type) { g = socket(AF_UNIX, type, 0); return connect(g, (void *)&path, sizeof path); }
 static int passed(int fd) {
@@ -206,6 +217,11 @@ int main(void) {
   CASE("stale socket", S(dialNamed(SOCK_STREAM)), named(SOCK_STREAM), close(f), S(dialNamed(SOCK_STREAM)), S(named(SOCK_STREAM)));
   CASE("named datagrams", named(SOCK_DGRAM), S(dialNamed(SOCK_STREAM)), dialNamed(SOCK_DGRAM), write(g, "a", 1), got(f));
   CASE("peer credentials", struct ucred it; socketpair(AF_UNIX, SOCK_STREAM, 0, p), getsockopt(p[0], SOL_SOCKET, SO_PEERCRED, &it, &(socklen_t){12}), S(it.pid == getpid()));
+  CASE("TCP timeouts", f = bound(SOCK_STREAM), option(f, IPPROTO_TCP, TCP_USER_TIMEOUT), S(setTcp(f, TCP_USER_TIMEOUT, -1)), S(setTcp(f, TCP_SYNCNT, 0)), S(setTcp(f, TCP_USER_TIMEOUT, 7000)), dial(SOCK_STREAM), option(accept(f, 0, 0), IPPROTO_TCP, TCP_USER_TIMEOUT));
+  CASE("user timeout at a closed window", tcp(), setTcp(g, TCP_USER_TIMEOUT, 100), fill(g), got(g));
+  CASE("unsent bytes", tcp(), unsent(g), fill(g), unsent(g), socketpair(AF_UNIX, SOCK_STREAM, 0, p), write(p[0], "a", 1), unsent(p[0]), got(p[1]), unsent(p[0]));
+  CASE("lingering", tcp(), write(g, "a", 1), lingers(g), got(f), tcp(), fill(g), e = dup(g), lingers(g), lingers(e));
+  CASE("signal while lingering", tcp(), fill(g), on(SIGALRM, counts, SA_RESTART), ticks(), lingers(g));
   CASE("receive timeout", socketpair(AF_UNIX, SOCK_STREAM, 0, p), setsockopt(p[0], SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){0, 999}, 16), got(p[0]));
   CASE("TCP", tcp(), write(g, "ab", 2), got(f), close(g), got(f));
   CASE("TCP refused", close(bound(SOCK_STREAM)), S(dial(SOCK_STREAM)));

@@ -74,6 +74,9 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
 
   const multicast = `struct ip_mreq group = {{htonl(0xe00000fb)}};
     return setsockopt(socket(AF_INET, SOCK_DGRAM, 0), IPPROTO_IP, IP_ADD_MEMBERSHIP, &group, sizeof group) < 0;`;
+  const udp = 'int fd = socket(AF_INET, SOCK_DGRAM, 0);';
+  const serves = `struct sockaddr_in at = {AF_INET, htons(80)}; int server = socket(AF_INET, SOCK_STREAM, 0), client = socket(AF_INET, SOCK_STREAM, 0);
+    bind(server, &at, sizeof at); listen(server, 1); connect(client, &at, sizeof at); write(client, "a", 1);`;
   const ipv6 = `struct sockaddr_in6 to = {AF_INET6, htons(80), 0, {{{0xfd, 1}}}};
     return connect(socket(AF_INET6, SOCK_STREAM, 0), &to, sizeof to) < 0;`;
 
@@ -89,11 +92,23 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     [/another user/, 'return chown(".", 1, 1) < 0;'],
     [/devices/, 'return mknod("a", S_IFCHR | 0600, 0x103) < 0;'],
     [/ioctl 0x80086601/, 'long flags; return ioctl(open(".", 0), 0x80086601, &flags) < 0;'],
+    [/SO_RCVLOWAT/, `${udp} setsockopt(fd, SOL_SOCKET, SO_RCVLOWAT, &(int){9}, 4); ${serves} return 1;`],
+    [/option 99 of level 6/, `${udp} setsockopt(fd, 6, 99, &(int){1}, 4); return 1;`],
+    [/TCP_INFO/, 'char info[8]; getsockopt(socket(AF_INET, SOCK_STREAM, 0), 6, 11, info, &(int){8}); return 1;'],
+    [/broadcast/, `${udp} return sendto(fd, "a", 1, 0, &(struct sockaddr_in){AF_INET, 9, {-1}}, 16) < 0;`],
     [/semget/, 'return semget(0, 1, 0600) < 0;'],
     [/IPv6/, ipv6],
     [/socket/, 'return socket(AF_PACKET, SOCK_RAW, 0) < 0;'],
   ])('that fails without %s is inconclusive', async (feature, body) => {
     expect(await whyInconclusive(program(body))).toMatch(feature);
+  });
+
+  it('is blamed for its failure after it has set harmless socket options, or left others at their defaults', async () => {
+    const body = `int fd = socket(AF_INET, SOCK_STREAM, 0);
+      int options[][3] = {{1, SO_SNDBUF, 9999}, {1, SO_BROADCAST, 1}, {6, 1, 1}, {0, IP_TOS, 16}, {1, SO_RCVLOWAT, 1}, {1, SO_TIMESTAMP, 0}};
+      for (int i = 0; i < 6; i++) setsockopt(fd, options[i][0], options[i][1], &options[i][2], 4);
+      return 1;`;
+    expect((await replay(program(body))).verdict).toBe('fail');
   });
 
   it('that never finishes after a refusal has the refusal in its report', async () => {

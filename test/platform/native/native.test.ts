@@ -14,7 +14,11 @@ const replay = replayIn(pool);
 
 describe.runIf(isSupported)('a native program', () => {
   it.runIf(find('gcc'))('gets the same results from system calls as on Linux', async () => {
-    const file = compiled(readFileSync(join(import.meta.dirname, 'cases.c'), 'utf8'), {}, shell('./program | sort'));
+    const file = compiled(
+      readFileSync(join(import.meta.dirname, 'cases.c'), 'utf8'),
+      { run: { for: '20s', settle: '1s' } },
+      shell('./program | sort'),
+    );
     const options = { cwd: temporaryDirectory(), encoding: 'utf8' } as const;
     const expected = execFileSync('sh', ['-c', '"$0" | LC_ALL=C sort', join(dirname(file), 'program')], options)
       .trimEnd()
@@ -61,6 +65,36 @@ describe.runIf(isSupported)('a native program', () => {
       }`;
     const file = compiled(source, { protocol: { prepare: ['./program'] } }, ['true']);
     expect((await replay(file)).verdict).toBe('pass');
+  });
+
+  // The expected times follow from tcp(7), and from a first retransmission after 1 s for a SYN and 200 ms for data.
+  it.runIf(find('gcc'))('gives up on an unreachable peer when its TCP options say so', async () => {
+    const source = `#include <errno.h>
+      #include <netinet/in.h>
+      #include <netinet/tcp.h>
+      #include <time.h>
+      #define CASE(name, ...) if (fork() == 0) { fd = socket(AF_INET, SOCK_STREAM, 0); __VA_ARGS__; \\
+        return dprintf(1, "%s %ld\\n", name, errno == ETIMEDOUT ? time(0) - start : -1), 0; }
+      #define SET(name, value) setsockopt(fd, IPPROTO_TCP, name, &(int){value}, 4)
+      int fd; struct sockaddr_in at = {AF_INET};
+      int dial() { return connect(fd, &at, sizeof at); }
+      int main(int count, char **args) {
+        long start = time(0); at.sin_port = htons(80);
+        if (count == 1) return fd = socket(AF_INET, SOCK_STREAM, 0), bind(fd, &at, sizeof at), listen(fd, 9), pause();
+        at.sin_addr.s_addr = htonl(0x0a000001), usleep(100000);
+        CASE("data", dial(), SET(TCP_USER_TIMEOUT, 2000), sleep(2), write(fd, "a", 1), read(fd, &count, 1));
+        CASE("patient", dial(), SET(TCP_USER_TIMEOUT, 1200000), sleep(2), write(fd, "a", 1), read(fd, &count, 1));
+        CASE("keep-alive", SET(TCP_USER_TIMEOUT, 6000), SET(TCP_KEEPIDLE, 2), SET(TCP_KEEPINTVL, 1), SET(TCP_KEEPCNT, 1),
+          setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &(int){1}, 4), dial(), read(fd, &count, 1));
+        CASE("connect", SET(TCP_USER_TIMEOUT, 4000), sleep(2), dial());
+        CASE("retries", SET(TCP_SYNCNT, 2), sleep(2), dial());
+      }`;
+    const fields = {
+      faults: [{ at: '1s', partition: [['a1'], ['b1']], for: 'forever' }],
+      run: { for: '1210s', settle: '1s' },
+    };
+    const { log } = await replay(compiled(source, fields, { a: ['./program'], b: ['./program', 'client'] }));
+    expect(log).toEqual(['data 4', 'connect 6', 'keep-alive 6', 'retries 9', 'patient 1202']);
   });
 
   // A test cannot set the real clock, so the expected results come from clock_settime(2) and timerfd_create(2).

@@ -1,9 +1,9 @@
 import { ipOf } from '../../../os/net/names.js';
-import { type Description, O, TYPE } from '../descriptions/description.js';
+import { type Description, O } from '../descriptions/description.js';
 import { bytesOfIp, interfacesOf } from '../descriptions/netlink.js';
 import { EventCounter } from '../descriptions/notifications.js';
 import { Pipe, PipeEnd } from '../descriptions/pipe.js';
-import { FAMILY } from '../descriptions/socket.js';
+import { FAMILY, Socket } from '../descriptions/socket.js';
 import { E } from '../errno.js';
 import { FileDescription } from '../files/open-files.js';
 import type { Call, Thread } from '../kernel/tasks.js';
@@ -31,6 +31,16 @@ function close(thread: Thread, fd: number): number {
   process.descriptors.close(fd | 0);
   return 0;
 }
+
+/** With SO_LINGER, closing the last descriptor of a socket waits until the peer has acknowledged its data. */
+const closeAndLinger: Call = (thread, fd) => {
+  const socket = thread.at(fd);
+  close(thread, fd);
+  if (!(socket instanceof Socket) || socket.lingerNs === 0 || socket.references > 0) return 0;
+  const { scheduler, clock } = thread.kernel;
+  const poll = () => (socket.unsentBytes === 0 ? 0 : undefined);
+  return scheduler.block(thread, { poll, deadline: clock.ns + socket.lingerNs, interrupted: 0 });
+};
 
 function duplicate(thread: Thread, from: number, to: number, closesOnExec: boolean): number {
   const { descriptors } = thread.process;
@@ -136,15 +146,20 @@ const ioctl: Call = (thread, fd, given, at) => {
     default:
       if (description instanceof FileDescription && FILE_SYSTEM_REQUESTS.includes((request >> 8) & 0xff))
         return kernel.gaps.refuseProbe(process, `the ioctl 0x${request.toString(16)}`, E.ENOTTY);
-      if ((description.mode & TYPE.mask) !== TYPE.socket) return E.ENOTTY;
-      // SIOCOUTQ and SIOCATMARK. The other requests are for terminals.
-      if (request === 0x5411 || request === 0x8905) return memory.put(at, ints(0));
-      return request >> 8 === 0x89 ? describeInterface(thread, request, at) : E.ENOTTY;
+      if (!(description instanceof Socket)) return E.ENOTTY;
+      if (request === 0x5411) return memory.put(at, ints(description.unsentBytes)); // SIOCOUTQ
+      // SIOCATMARK is never true, because urgent data is refused.
+      if (request === 0x8905) return memory.put(at, ints(0));
+      if (request >> 8 !== 0x89) return E.ENOTTY;
+      // The other requests of this type, such as SIOCGSTAMP and SIOCOUTQNSD, have no `ifreq`.
+      return request >= 0x8910 && request !== 0x894b
+        ? describeInterface(thread, request, at)
+        : kernel.gaps.refuse(process, `the ioctl 0x${request.toString(16)}`, E.ENOTTY);
   }
 };
 
 export const DESCRIPTOR_CALLS: Readonly<Record<string, Call>> = {
-  close,
+  close: closeAndLinger,
   close_range: (thread, first, last, flags) => {
     const { descriptors } = thread.process;
     for (const [fd] of descriptors.entries()) {

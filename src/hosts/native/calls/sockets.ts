@@ -1,7 +1,9 @@
+import { DEFAULT_TIMEOUTS } from '../../../os/net/tcp.js';
 import { O, OUT } from '../descriptions/description.js';
 import { InetSocket } from '../descriptions/inet-socket.js';
 import { Netlink } from '../descriptions/netlink.js';
-import { FAMILY, KIND, optionKey, Socket } from '../descriptions/socket.js';
+import { FAMILY, KIND, Socket } from '../descriptions/socket.js';
+import { LEVEL, missingOption, optionKey, SIMULATED } from '../descriptions/socket-options.js';
 import { BUFFER_BYTES, UnixSocket } from '../descriptions/unix-socket.js';
 import { E, reject } from '../errno.js';
 import { NEVER } from '../kernel/scheduler.js';
@@ -12,25 +14,32 @@ import { ints } from '../memory.js';
 import { addDescriptor } from './descriptors.js';
 import { persist } from './transfers.js';
 
-const LEVEL = { ip: 0, socket: 1, tcp: 6, ipv6: 41 };
 /** The default of net.core.somaxconn. */
 const LONGEST_BACKLOG = 4096;
 const PROTOCOL = { tcp: 6, udp: 17 };
-const [RECEIVE_TIMEOUT, SEND_TIMEOUT] = [optionKey(LEVEL.socket, 20), optionKey(LEVEL.socket, 21)];
+/** Values outside these ranges get EINVAL. */
+const RANGES = new Map([
+  [SIMULATED.TCP_SYNCNT, { least: 1, most: 127 }],
+  [SIMULATED.TCP_USER_TIMEOUT, { least: 0, most: 2 ** 31 }],
+]);
 const MULTICAST = [optionKey(LEVEL.ip, 35), optionKey(LEVEL.ip, 42), optionKey(LEVEL.ipv6, 20)];
 /** The values of options that the program has not set, where they are not four zero bytes. */
 const DEFAULTS = new Map([
   [optionKey(LEVEL.socket, 7), ints(BUFFER_BYTES)],
   [optionKey(LEVEL.socket, 8), ints(BUFFER_BYTES)],
-  [optionKey(LEVEL.socket, 13), ints(0, 0)],
-  [RECEIVE_TIMEOUT, new Uint8Array(16)],
-  [SEND_TIMEOUT, new Uint8Array(16)],
+  [SIMULATED.SO_LINGER, ints(0, 0)],
+  [optionKey(LEVEL.socket, 18), ints(1)],
+  [optionKey(LEVEL.socket, 19), ints(1)],
+  [optionKey(LEVEL.socket, 42), ints(-1)],
+  [SIMULATED.SO_RCVTIMEO, new Uint8Array(16)],
+  [SIMULATED.SO_SNDTIMEO, new Uint8Array(16)],
   [optionKey(LEVEL.ip, 2), ints(64)],
   [optionKey(LEVEL.ip, 4), ints()],
   [optionKey(LEVEL.tcp, 2), ints(8192)],
-  [optionKey(LEVEL.tcp, 4), ints(7200)],
-  [optionKey(LEVEL.tcp, 5), ints(75)],
-  [optionKey(LEVEL.tcp, 6), ints(9)],
+  [SIMULATED.TCP_KEEPIDLE, ints(7200)],
+  [SIMULATED.TCP_KEEPINTVL, ints(75)],
+  [SIMULATED.TCP_KEEPCNT, ints(9)],
+  [SIMULATED.TCP_SYNCNT, ints(DEFAULT_TIMEOUTS.openRetries)],
   // TCP_INFO, of which only the state "established" is filled in.
   [optionKey(LEVEL.tcp, 11), Uint8Array.from({ length: 232 }, (_, index) => Number(index === 0))],
 ]);
@@ -100,9 +109,16 @@ const setOption: Call = (thread, fd, level, name, at, length) => {
   const [socket, key] = [socketAt(thread, fd), optionKey(level, name)];
   if (socket.family === FAMILY.unix && (level | 0) !== LEVEL.socket) return E.EOPNOTSUPP;
   if (MULTICAST.includes(key)) return thread.kernel.gaps.refuse(thread.process, 'multicast', E.ENODEV);
-  if (key === RECEIVE_TIMEOUT) socket.receiveTimeoutNs = durationAt(thread, at, MICROSECONDS);
-  if (key === SEND_TIMEOUT) socket.sendTimeoutNs = durationAt(thread, at, MICROSECONDS);
-  socket.options.set(key, thread.memory.bytes(at, Math.min(256, length >>> 0)));
+  if (key === SIMULATED.SO_RCVTIMEO) socket.receiveTimeoutNs = durationAt(thread, at, MICROSECONDS);
+  if (key === SIMULATED.SO_SNDTIMEO) socket.sendTimeoutNs = durationAt(thread, at, MICROSECONDS);
+  const value = thread.memory.bytes(at, Math.min(256, length >>> 0));
+  const range = RANGES.get(key);
+  if (range && (value.length < 4 || thread.memory.int(at) < range.least || thread.memory.int(at) > range.most))
+    return E.EINVAL;
+  const [missing, usual] = [missingOption(level, name), DEFAULTS.get(key)];
+  if (missing !== null && value.some((byte, index) => byte !== (usual?.[index] ?? 0)))
+    thread.kernel.gaps.refuseForGood(missing);
+  socket.options.set(key, value);
   socket.applyOptions();
   return 0;
 };
@@ -131,6 +147,8 @@ const getOption: Call = (thread, fd, level, name, at, lengthAt) => {
   const [socket, key, { memory }] = [socketAt(thread, fd), optionKey(level, name), thread];
   if (socket.family === FAMILY.unix && (level | 0) !== LEVEL.socket) return E.EOPNOTSUPP;
   const state = (level | 0) === LEVEL.socket ? stateOf(socket, name | 0) : undefined;
+  const missing = state === undefined && !socket.options.has(key) ? missingOption(level, name) : null;
+  if (missing !== null) thread.kernel.gaps.refuseForGood(missing);
   const value = (state ?? socket.options.get(key) ?? DEFAULTS.get(key) ?? ints(0)).subarray(0, memory.int(lengthAt));
   return memory.put(at, value) + memory.put(lengthAt, ints(value.length));
 };

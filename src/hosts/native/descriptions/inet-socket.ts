@@ -4,14 +4,17 @@
  */
 import type { Address } from '../../../os/net/names.js';
 import { TcpSocket, UdpSocket } from '../../../os/net/sockets.js';
+import { DEFAULT_TIMEOUTS } from '../../../os/net/tcp.js';
 import { attempt, E, reject } from '../errno.js';
 import type { Thread } from '../kernel/tasks.js';
 import { joined, viewOf } from '../memory.js';
 import { ERR, HUP, IN, OUT, RDHUP } from './description.js';
 import { bytesOfIp } from './netlink.js';
-import { FAMILY, KIND, optionKey, type Received, Socket } from './socket.js';
+import { FAMILY, KIND, type Received, Socket } from './socket.js';
+import { SIMULATED } from './socket-options.js';
 
 const buffer = new Uint8Array(2 ** 18);
+const KEEP_ALIVE = [SIMULATED.TCP_KEEPIDLE, SIMULATED.TCP_KEEPINTVL, SIMULATED.TCP_KEEPCNT];
 
 function textOfAddress({ ip, port }: Address): string {
   return `${bytesOfIp(ip).join('.')}:${port}`;
@@ -39,8 +42,8 @@ export abstract class InetSocket<Inner extends TcpSocket | UdpSocket = TcpSocket
     return `${this.kind === KIND.stream ? 'TCP' : 'UDP'} ${remote === null ? `port ${local.port}` : `to ${textOfAddress(remote)}`}`;
   }
 
-  protected option(level: number, name: number, index = 0): number | undefined {
-    const bytes = this.options.get(optionKey(level, name));
+  protected option(key: number, index = 0): number | undefined {
+    const bytes = this.options.get(key);
     return bytes && (bytes.length >= 4 * index + 4 ? viewOf(bytes).getInt32(4 * index, true) : bytes[0]);
   }
 
@@ -72,14 +75,14 @@ export abstract class InetSocket<Inner extends TcpSocket | UdpSocket = TcpSocket
 
   bind(bytes: Uint8Array, thread: Thread): number {
     const address = this.decode(bytes, thread);
-    if (this.family === FAMILY.inet6 && this.option(41, 26)) this.unreachablePort = address.port;
+    if (this.family === FAMILY.inet6 && this.option(SIMULATED.IPV6_V6ONLY)) this.unreachablePort = address.port;
     else this.inner.bind(address);
     return 0;
   }
 
   override applyOptions(): void {
-    this.inner.reusesAddress = Boolean(this.option(1, 2));
-    this.inner.reusesPort = Boolean(this.option(1, 15));
+    this.inner.reusesAddress = Boolean(this.option(SIMULATED.SO_REUSEADDR));
+    this.inner.reusesPort = Boolean(this.option(SIMULATED.SO_REUSEPORT));
   }
 
   override takeError(): number {
@@ -114,11 +117,19 @@ class Stream extends InetSocket<TcpSocket> {
 
   override applyOptions(): void {
     super.applyOptions();
-    const [idle = 7200, interval = 75, probes = 9] = [4, 5, 6].map((name) => this.option(6, name));
-    const isOn = this.option(1, 9);
+    const [idle = 7200, interval = 75, probes = 9] = KEEP_ALIVE.map((key) => this.option(key));
+    const isOn = this.option(SIMULATED.SO_KEEPALIVE);
     if (isOn !== undefined)
       this.inner.setKeepAlive({ isOn: isOn !== 0, idleUs: idle * 1e6, intervalUs: interval * 1e6, probes });
-    this.inner.resetsOnClose = Boolean(this.option(1, 13)) && this.option(1, 13, 1) === 0;
+    const lingerSeconds = this.option(SIMULATED.SO_LINGER) ? this.option(SIMULATED.SO_LINGER, 1)! >>> 0 : null;
+    this.inner.resetsOnClose = lingerSeconds === 0;
+    this.lingerNs = (lingerSeconds ?? 0) * 1e9;
+    this.inner.timeouts.userUs = 1000 * (this.option(SIMULATED.TCP_USER_TIMEOUT) ?? 0);
+    this.inner.timeouts.openRetries = this.option(SIMULATED.TCP_SYNCNT) ?? DEFAULT_TIMEOUTS.openRetries;
+  }
+
+  override get unsentBytes(): number {
+    return this.inner.connection?.unacknowledgedBytes ?? 0;
   }
 
   override listen(_thread: Thread, backlog: number): number {
@@ -192,7 +203,11 @@ class Datagrams extends InetSocket<UdpSocket> {
 
   send(bytes: Uint8Array, to: Uint8Array | null, thread: Thread): number {
     if (to === null) return this.inner.write(bytes);
-    this.inner.sendTo(bytes, this.decode(to, thread));
-    return bytes.length;
+    const address = this.decode(to, thread);
+    const result = attempt(() => this.inner.sendTo(bytes, address)) ?? bytes.length;
+    const kind = address.ip >>> 28 === 0xe ? 'multicast' : (address.ip & 0xff) === 0xff ? 'broadcast' : null;
+    return result === E.EHOSTUNREACH && kind !== null
+      ? thread.kernel.gaps.refuse(thread.process, kind, result)
+      : result;
   }
 }

@@ -16,10 +16,6 @@ export interface Received {
   readonly rights?: readonly Description[];
 }
 
-export function optionKey(level: number, name: number): number {
-  return 65_536 * (level | 0) + (name | 0);
-}
-
 /** A socket of any family. Addresses are the bytes of a `sockaddr`, and results may be negative error numbers. */
 export abstract class Socket extends Description {
   override mode = TYPE.socket | 0o777;
@@ -29,6 +25,8 @@ export abstract class Socket extends Description {
   options = new Map<number, Uint8Array>();
   receiveTimeoutNs = 0;
   sendTimeoutNs = 0;
+  /** How long `close` waits for `unsentBytes` to reach 0. */
+  lingerNs = 0;
 
   constructor(family: number, kind: number) {
     super();
@@ -47,6 +45,11 @@ export abstract class Socket extends Description {
 
   get isListening(): boolean {
     return false;
+  }
+
+  /** The result of SIOCOUTQ. */
+  get unsentBytes(): number {
+    return 0;
   }
 
   listen(_thread: Thread, _backlog: number): number {

@@ -132,6 +132,11 @@ export class UnixSocket extends Socket {
     return this.kind === KIND.datagram ? (this.inbox[0]?.bytes.length ?? 0) : this.inboxBytes;
   }
 
+  /** Linux adds the overhead of its buffers. */
+  override get unsentBytes(): number {
+    return this.kind === KIND.datagram && this.peer?.peer !== this ? 0 : (this.peer?.inboxBytes ?? 0);
+  }
+
   override takeError(): number {
     const { error } = this;
     this.error = 0;

@@ -54,7 +54,7 @@ export class Gaps {
     return this.add(process, what, true, result);
   }
 
-  /** Records a refusal that stays open, because the program cannot be expected to handle it. */
+  /** Records a refusal that stays open, because the program cannot notice it or cannot be expected to handle it. */
   refuseForGood(what: string): void {
     this.unusual.add(what);
     this.fatal.add(what);

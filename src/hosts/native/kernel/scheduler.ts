@@ -31,6 +31,8 @@ export interface Wait {
   readonly followsWallClock?: boolean;
   /** The result at the deadline. */
   readonly timedOut?: number;
+  /** The result after a signal. Default: EINTR. */
+  readonly interrupted?: number;
   /** Whether SA_RESTART applies, or 'never' if signals do not interrupt the wait. */
   readonly restarts?: boolean | 'never';
   /** Returns the result after a signal, for a call that has already done a part of its work. */

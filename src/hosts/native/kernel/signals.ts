@@ -84,12 +84,12 @@ export function continueAfterStop(process: Process): void {
 
 /** Ends a thread's wait if it has a signal to handle. */
 export function interrupt(thread: Thread): void {
-  const { restarts, partial } = thread.wait!;
+  const { restarts, partial, interrupted = E.EINTR } = thread.wait!;
   if (restarts === 'never' || thread.process.isStopped) return;
   const action = takeSignal(thread);
   if (action === null) return;
   const done = partial?.() ?? 0;
-  thread.kernel.scheduler.wake(thread, done || E.EINTR);
+  thread.kernel.scheduler.wake(thread, done || interrupted);
   if (done === 0 && restarts && action.flags & SA.restart) thread.real.repeatCall();
 }
 
