@@ -1,4 +1,4 @@
-import type { Message, Microseconds } from '../sim/message.js';
+import type { Message, Microseconds, NodeId } from '../sim/message.js';
 import type { Host } from '../sim/node.js';
 import type { OperatingSystem } from '../sim/process/operating-system.js';
 import { Storage, type StorageOptions } from './fs/storage.js';
@@ -42,6 +42,7 @@ export class Machine implements OperatingSystem {
     this.#net = new NetStack({
       lingering: this.#lingering,
       now: () => host.now(),
+      departureTime: (to) => host.departureTime!(to as NodeId),
       id: host.id,
       names: host.nodes.map((node) => host.nodeName!(node)),
       setTimer: (name, delayUs, id) => host.setTimer(name, delayUs, id),

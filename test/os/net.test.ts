@@ -26,6 +26,7 @@ function connected(seed = 1, faultRate = 0) {
       names: ['a', 'b'],
       lingering: new LingeringConnections(),
       now: () => link.now,
+      departureTime: () => link.now,
       setTimer: (_, delayUs, timer) =>
         timers.set(
           timer,

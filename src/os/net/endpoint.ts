@@ -225,6 +225,10 @@ export class Endpoint implements ConnectionOwner {
     return this.#stack.environment.now();
   }
 
+  departureTime(to: number): Microseconds | null {
+    return this.#stack.environment.departureTime(to);
+  }
+
   startTimer(delayUs: Microseconds, callback: () => void): number {
     return this.#stack.startTimer(this, delayUs, callback);
   }

@@ -14,6 +14,8 @@ export interface NetEnvironment {
   /** Unlike the stack, this table outlives the process. */
   readonly lingering: LingeringConnections;
   now(): Microseconds;
+  /** See `Host.departureTime`. */
+  departureTime(to: number): Microseconds | null;
   setTimer(name: string, delayUs: Microseconds, id: number): void;
   cancelTimer(name: string, id: number): void;
 }

@@ -3,6 +3,7 @@ import { copyToProgram } from '../data.js';
 import { ByteQueue } from './byte-queue.js';
 import { LINGER_US, type Occupation, type Reuse } from './lingering.js';
 import type { Address } from './names.js';
+import { RoundTrips } from './round-trips.js';
 import type { OrphanedConnection, Segment, Service } from './segment.js';
 
 // The Linux defaults: the initial retransmission timeouts for SYN and data segments, the maximum timeout, and the retry
@@ -65,6 +66,8 @@ export interface ConnectionOwner {
   readonly sendBufferBytes: number;
   now(): Microseconds;
   send(to: number, segment: Segment): void;
+  /** See `Host.departureTime`. */
+  departureTime(to: number): Microseconds | null;
   /** Starts a timer and returns its ID. */
   startTimer(delayUs: Microseconds, callback: () => void): number;
   stopTimer(id: number): void;
@@ -77,6 +80,13 @@ export interface ConnectionOwner {
 }
 
 type Outgoing = Omit<Segment, '$to' | '$from'>;
+
+interface Unacknowledged {
+  readonly segment: Outgoing;
+  /** When each transmission of the segment leaves the link's queue, latest first. Null if that is not known yet. */
+  readonly departures: (Microseconds | null)[];
+  timer: number;
+}
 
 /** One end of a connection. Data arrives once and in order, and is retransmitted during a partition. */
 export class Connection {
@@ -106,7 +116,9 @@ export class Connection {
   #isSending = false;
   #end: 'queued' | 'sent' | null = null;
   /** Segments and their retransmission timers, by sequence number. Sequence number 0 belongs to TcpOpen. */
-  readonly #unacked = new Map<number, { readonly segment: Outgoing; readonly timer: number }>();
+  readonly #unacked = new Map<number, Unacknowledged>();
+  /** Null until a timeout finds its segment still queued on the link. Stored seeds depend on fixed timeouts until then. */
+  #roundTrips: RoundTrips | null = null;
   /** The peer's window is closed while its buffer has filled up more often than it has been drained. */
   readonly #peerBuffer = { full: 0, drained: 0 };
 
@@ -416,11 +428,29 @@ export class Connection {
 
   #transmit(sequence: number, segment: Outgoing, { waitUs, retries }: typeof DATA): void {
     this.#post(segment);
-    const timer = this.#owner.startTimer(waitUs, () => {
-      if (this.#givesUp(retries)) this.#fail('ETIMEDOUT');
+    const onTimeout = () => {
+      const remainingUs = this.#remainingWait(sent, waitUs);
+      if (remainingUs > 0) sent.timer = this.#owner.startTimer(remainingUs, onTimeout);
+      else if (this.#givesUp(retries)) this.#fail('ETIMEDOUT');
       else this.#transmit(sequence, segment, { waitUs: this.#backOff(waitUs), retries: retries - 1 });
-    });
-    this.#unacked.set(sequence, { segment, timer });
+    };
+    const departures = [this.#owner.departureTime(this.peer), ...(this.#unacked.get(sequence)?.departures ?? [])];
+    const sent: Unacknowledged = { segment, departures, timer: this.#owner.startTimer(waitUs, onTimeout) };
+    this.#unacked.set(sequence, sent);
+  }
+
+  /**
+   * Returns how much longer a segment waits for its acknowledgement after its timer has expired. Like Linux
+   * (skb_still_in_host_queue), a sender never retransmits a segment that is still in its own queue.
+   */
+  #remainingWait({ departures }: Unacknowledged, waitUs: Microseconds): Microseconds {
+    const nowUs = this.#owner.now();
+    departures[0] ??= this.#owner.departureTime(this.peer);
+    const departureUs = departures[0] ?? nowUs;
+    if (departureUs > nowUs) this.#roundTrips ??= new RoundTrips();
+    if (this.#roundTrips === null) return 0;
+    const remainingUs = departureUs + this.#roundTrips.allowanceUs + waitUs - nowUs;
+    return this.#stalledSinceUs === null ? remainingUs : Math.min(remainingUs, this.#patienceUs());
   }
 
   /** Whether to fail instead of retransmitting. The user timeout replaces the retry count, except in the handshake. */
@@ -442,8 +472,10 @@ export class Connection {
   }
 
   #stopRetransmitting(sequence: number): boolean {
-    const timer = this.#unacked.get(sequence)?.timer;
-    if (timer !== undefined) this.#owner.stopTimer(timer);
+    const sent = this.#unacked.get(sequence);
+    if (sent === undefined) return false;
+    this.#owner.stopTimer(sent.timer);
+    this.#roundTrips?.measure(sent.departures, this.#owner.now());
     return this.#unacked.delete(sequence);
   }
 

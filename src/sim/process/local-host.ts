@@ -106,6 +106,13 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.transport.leave(this.machine.id, to, this.isolated(message));
   }
 
+  departureTime(to: NodeId): Microseconds | null {
+    const { machine, core } = this;
+    const trouble = this.simulation.network.touched(machine.id, to)?.trouble;
+    if (trouble == null) return this.now();
+    return machine.outbox.first === null ? machine.clock.localAt(core.time + trouble.queuedFor(core.time)) : null;
+  }
+
   setTimer(name: string, delayUs: Microseconds, about?: string | number): void {
     if (!this.isOpen && this.isMuted()) return;
     this.simulation.timers.set(this.machine, name, delayUs, about);
