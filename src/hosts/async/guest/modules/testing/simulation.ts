@@ -95,11 +95,8 @@ function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {
     partition: async (...given) => start('partition', ...groupsIn('partition', given, ['one', 'other'])),
     heal: () => recover(['isolate', 'partition'], node.nodes),
     sleep(ms) {
-      if (!Number.isNaN(Number(ms))) return sleep(ms);
-      const problem =
-        ms === undefined
-          ? "the argument 'ms' is missing"
-          : `'ms' must be a number of milliseconds, but got ${described(ms)}`;
+      if (!Number.isNaN(Number(ms ?? 0))) return sleep(ms);
+      const problem = `'ms' must be a number of milliseconds, but got ${described(ms)}`;
       return Promise.reject(new TypeError(`sim.sleep(ms): ${problem}.`));
     },
   };
