@@ -136,7 +136,7 @@ describe.each([
   ],
   ['WebAssembly', servers(here('go')), ['permissions']],
   ...(isLinux && process.arch === 'x64' ? [['native', servers(binary), []] as const] : []),
-] as const)('the %s host', (_, protocol, inconclusive) => {
+] as const)('the %s host', (host, protocol, inconclusive) => {
   it('gives the results in the table', async () => {
     for (let seed = 1; seed <= sized(1, 10); seed += 1)
       expect(await inconclusiveIn(protocol, LINUX, seed)).toEqual(inconclusive);
@@ -148,11 +148,16 @@ describe.each([
     [{ truncate: 'a', nth: 2 }, 'a=2'],
     [{ rename: 'a' }, 'b=2'],
     [{ remove: 'b' }, 'c=4'],
-    // The program first creates a directory, and then the file.
-    [{ write: 'files', nth: 3 }, 'a=1'],
   ])('is killed by the trigger %j before its next system call', async (when, files) => {
     const steps = 'put a 1; put a 23; truncate a 1; rename a b; put c 4; unlink b; put d 5';
     expect(await filesAfter(protocol, steps, { when: { ...when, node: 'cases1' }, kill: 'sender' })).toBe(files);
+  });
+
+  it("counts each change for 'write: files' only if the program is native", async () => {
+    // The program first creates a directory, and then the file.
+    const [nth, files] = host === 'native' ? [3, 'a=1'] : [1, 'a=23'];
+    const when = { write: 'files', nth, node: 'cases1' };
+    expect(await filesAfter(protocol, 'put a 1; put a 23', { when, kill: 'sender' })).toBe(files);
   });
 
   it('passes disk errors to the program', async () => {
