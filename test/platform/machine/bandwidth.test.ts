@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { project, scenarioOf, simulate } from '../async/simulate.js';
 
 /** Returns the seconds that an upload of 100 KB takes at 10 KB/s. Headers add 6% to the 10 seconds of data. */
-async function uploadSeconds(fault: object, beforeWriting: string): Promise<number> {
+async function uploadSeconds(fault: object, beforeWriting: string, byte = 120): Promise<number> {
   const directory = project({
     'server.ts': `import net from 'node:net'; net.createServer((socket) => socket.resume()).listen(7000);`,
     'client.ts': `import fs from 'node:fs'; import net from 'node:net';
       const socket = net.connect(7000, 'server1', () => {
         const start = Date.now();
         ${beforeWriting}
-        socket.end('x'.repeat(100_000)).on('end', () => console.log((Date.now() - start) / 1000)).resume();
+        socket.end(Buffer.alloc(100_000, ${byte})).on('end', () => console.log((Date.now() - start) / 1000)).resume();
       });`,
   });
   const faults = [{ at: '0s', link: { from: 'client1', to: 'server1' }, rate: '10KB/s', for: '60s', ...fault }];
@@ -27,4 +27,8 @@ it.each([
   const seconds = await uploadSeconds(fault, beforeWriting);
   expect(seconds).toBeGreaterThan(10);
   expect(seconds).toBeLessThan(limit);
+});
+
+it('an upload of zeros takes as long as one of letters', async () => {
+  expect(await uploadSeconds({}, '', 0)).toBe(await uploadSeconds({}, ''));
 });
