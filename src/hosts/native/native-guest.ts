@@ -89,7 +89,7 @@ class NativeGuest implements Guest {
       onLoad: (path) => context.host.loadsCode?.(path),
       endsNode: (process) => this.endsNode(process),
       onProcessEnd: (process) => {
-        if (this.endsNode(process)) this.status ??= this.isFirstKilled ? SIG.KILL : process.status;
+        if (this.endsNode(process)) this.status ??= this.statusAfter(process);
       },
     });
   }
@@ -133,6 +133,12 @@ class NativeGuest implements Guest {
   private endsNode(process: Process): boolean {
     const isLast = [...this.kernel.processes.values()].every(({ status }) => status !== null);
     return isLast || (process === this.first && process.status !== 0 && !this.isFirstKilled);
+  }
+
+  /** Processes may give up when a fault kills their parent, but a crash of their own is still a failure. */
+  private statusAfter({ status }: Process): number | null {
+    const hasCrashed = ![0, SIG.PIPE, SIG.TERM].includes(status! & 0x7f);
+    return this.isFirstKilled && !hasCrashed ? SIG.KILL : status;
   }
 
   run(nowUs: Microseconds): Microseconds | null {

@@ -237,6 +237,11 @@ describe.runIf(isSupported)('a native program', () => {
       expect(result.faults.filter(({ noEffect }) => noEffect)).toEqual([]);
     });
 
+    it('fails if a process that outlives the first one crashes', async () => {
+      const { violations } = await replay(killing('sh', "bash -c 'sleep 2; kill -ABRT $$'; echo dead"));
+      expect(violations).toMatchObject([{ property: 'exception', message: expect.stringContaining('signal 6') }]);
+    });
+
     it('names the process if the failure depends on the kill', () => {
       const { stdout } = splitbrain([
         'run',
