@@ -16,11 +16,15 @@ export function isClass(value: unknown): value is new (...args: never) => object
   return typeof value === 'function' && isRecord(value.prototype);
 }
 
+/** Whether a value can be called without `new`. Only the `class` syntax makes a function's prototype read-only. */
+function isCallable(value: unknown): boolean {
+  return typeof value === 'function' && Object.getOwnPropertyDescriptor(value, 'prototype')?.writable !== false;
+}
+
 /** Describes a value for an error message, such as `'raft'`, `5` or `a list`. */
 export function describe(value: unknown): string {
   if (typeof value === 'string') return `'${value.length > 40 ? `${value.slice(0, 40)}…` : value}'`;
-  if (isClass(value)) return `the class ${value.name}`;
-  if (typeof value === 'function') return 'a function';
+  if (typeof value === 'function') return isCallable(value) ? 'a function' : `the class ${value.name}`;
   if (Array.isArray(value)) return 'a list';
   if (isRecord(value)) return `an object (${value.constructor?.name ?? 'without a class'})`;
   return String(value);
@@ -83,8 +87,6 @@ const name = expecting(
 const text = expecting('a string', isText);
 const count = expecting('a positive integer', (value) => isCount(value) && value !== 0);
 const flag = expecting('true or false', (value) => typeof value === 'boolean');
-/** A plain `function` is also a constructor, so only the source text distinguishes it from a class. */
-const isCallable = (value: unknown) => typeof value === 'function' && !/^class\b/.test(String(value));
 const callable = expecting('a function', isCallable);
 const names = listOf(text, "a list of names, such as ['crash', 'pause']");
 const isNodeClasses = (value: unknown) =>
@@ -131,17 +133,13 @@ function objectOf(shape: Readonly<Record<string, Rule>>, expected: string): Rule
   };
 }
 
-const create = expecting(
-  'a function that creates a listener: (context) => new MyProperty(context)',
-  (value) => typeof value === 'function' && !isClass(value),
-);
+const create = expecting('a function that creates a listener: (context) => new MyProperty(context)', isCallable);
 const property = objectOf({ name, about: text, source: text, create }, 'a property: { name, about, source, create }');
 /**
  * Custom liveness monitors use an older definition format, so only the fields that every simulation needs are
  * validated.
  */
-const isMonitor = (value: unknown) =>
-  isRecord(value) && isText(value.about) && typeof value.create === 'function' && !isClass(value.create);
+const isMonitor = (value: unknown) => isRecord(value) && isText(value.about) && isCallable(value.create);
 const livenessProperty = objectOf(
   {
     name,
@@ -223,7 +221,7 @@ const metrics: Rule = (value, path, report) => {
     if (!metricName.test(each)) report(`'${path}': ${describe(each)} is not a kebab-case name, such as my-metric`);
     metric(definition, `${path}.${each}`, report);
   }
-  if (typeof value.create !== 'function' || isClass(value.create)) {
+  if (!isCallable(value.create)) {
     report(`'${path}' has no function that creates a listener: ${metricsExample}`);
   }
 };
