@@ -9,10 +9,9 @@ const window = (fromUs: number, toUs: number, number = 0) => ({ id: number, from
 const invocation = { process: 0, sequence: 1, f: 'write', key: 'x1', value: 7 };
 
 describe('progress', () => {
-  function setting(hasPermanentFaults = false) {
+  function setting() {
     const world = new FakeWorld();
-    const model = { operations: { read: { readOnly: true } } };
-    const progress = new Progress({ remaining: world, leaderRole: 'leader', model, hasPermanentFaults } as never);
+    const progress = new Progress(world, 'leader');
     const [c1, c2] = [id(3), id(4)];
     const at = (time: number) => {
       world.time = time;
@@ -20,25 +19,6 @@ describe('progress', () => {
     };
     return { world, progress, at, c1, c2 };
   }
-
-  // W is an answered write, w a write without a response, R an answered read, and | the start of the settle phase.
-  it.each([
-    ['only reads are answered', `WW|${'wR'.repeat(10)}`, false, 'late'],
-    ['too few writes were tried', `WW|${'wR'.repeat(9)}`, false, 'idle'],
-    ['the writes failed before the settle phase', `WW${'w'.repeat(10)}|wR`, false, 'idle'],
-    ['a write is answered in the end', `WW|${'wR'.repeat(10)}W`, false, 'idle'],
-    ['writes were always unreliable', `wwwW|${'wR'.repeat(10)}`, false, 'idle'],
-    ['a fault lasts for ever', `WW|${'wR'.repeat(10)}`, true, 'idle'],
-  ])('at the end of a run in which %s', (_, history, hasPermanentFaults, kind) => {
-    const { at, c1, progress } = setting(hasPermanentFaults);
-    for (const [time, letter] of [...history].entries()) {
-      if (letter === '|') continue;
-      at(time).onInvoke(c1, { ...invocation, f: letter === 'R' ? 'read' : 'write' });
-      if (letter === 'w') progress.onInfo(c1);
-      else progress.onOk(c1);
-    }
-    expect(progress.stillHolds(window(history.indexOf('|'), 100)).kind).toBe(kind);
-  });
 
   it('is met when every waiting client gets a response, and measures the slowest', () => {
     const { at, c1, c2 } = setting();

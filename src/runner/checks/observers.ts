@@ -90,7 +90,7 @@ export function observersOf(
     record !== false,
   );
   const permanentFailures = new PermanentFailures(world);
-  const liveness = new LivenessWatch(world, new RemainingWorld(world, permanentFailures), scenario, judge);
+  const liveness = new LivenessWatch(world, new RemainingWorld(world, permanentFailures), scenario, judge, history);
   const isDetector = protocol.isDetector === true;
   const shared: MetricsContext['shared'] = (name, create) => judge.shared(name, create);
   const fail = (message: string) =>

@@ -12,6 +12,7 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
+import type { HistoryRecorder } from '../../workloads/history-recorder.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
@@ -52,7 +53,7 @@ export class LivenessWatch implements FaultWatcher {
    * @param remaining a view of the cluster that excludes permanently failed nodes, because liveness properties do not
    * apply to them
    */
-  constructor(world: World, remaining: World, scenario: Scenario, judge: PropertyChecker) {
+  constructor(world: World, remaining: World, scenario: Scenario, judge: PropertyChecker, history: HistoryRecorder) {
     this.world = world;
     this.expectations = scenario.expect.eventually;
     this.judge = judge;
@@ -65,6 +66,7 @@ export class LivenessWatch implements FaultWatcher {
       leaderRole,
       office: leaderRole,
       losesMessages: losesMessages(scenario),
+      operations: () => history.operations,
       hasPermanentFaults: [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].some(
         ({ lasts }) => lasts === 'forever',
       ),
