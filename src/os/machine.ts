@@ -42,7 +42,7 @@ export class Machine implements OperatingSystem {
     this.#net = new NetStack({
       lingering: this.#lingering,
       now: () => host.now(),
-      departureTime: (to) => host.departureTime!(to as NodeId),
+      departureTime: (to) => (host.departureTime === undefined ? host.now() : host.departureTime(to as NodeId)),
       id: host.id,
       names: host.nodes.map((node) => host.nodeName!(node)),
       setTimer: (name, delayUs, id) => host.setTimer(name, delayUs, id),

@@ -64,7 +64,7 @@ describe.runIf(isSupported)('a native program', () => {
         for (int i = 0; i < 2; i++) if (connect(socket(AF_INET, SOCK_STREAM, 0), &at, sizeof at) < 0) return 1;
       }`;
     const file = compiled(source, { protocol: { prepare: ['./program'] } }, ['true']);
-    expect((await replay(file)).verdict).toBe('pass');
+    expect(await replay(file)).toMatchObject({ verdict: 'pass', inconclusive: [] });
   });
 
   // The expected times follow from tcp(7), and from a first retransmission after 1 s for a SYN and 200 ms for data.
