@@ -1,6 +1,6 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
-import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
+import type { BuiltInLivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import { seconds } from '../../checkers/wording.js';
@@ -60,7 +60,7 @@ export class LivenessWatch implements FaultWatcher {
     const logs: ReplicatedLogs[] = [];
     const { protocol } = scenario;
     const { convergesOn, leaderRole = null } = protocol;
-    const context: LivenessContext = {
+    const context: BuiltInLivenessContext = {
       world,
       remaining,
       leaderRole,
