@@ -54,7 +54,7 @@ function flags() {
 
 /** Writes the example files that protocol authors start from, and returns the commands that run them. */
 async function writeProtocolFiles() {
-  const page = ['your-own-protocol.md', 'node-api.md']
+  const page = ['protocols/your-own-protocol.md', 'reference/node-api.md']
     .map((name) => readFileSync(join(root, 'docs', name), 'utf8'))
     .join('\n');
   const commands = [];

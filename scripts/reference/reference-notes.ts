@@ -76,7 +76,7 @@ export const TRIGGER_NOTES: readonly string[] = [
     '- `from`, `to` and `node` accept a node, a client, a role, `any`, `{ all: follower }`, or a list of these. They are resolved when the event occurs.',
     "- When a message is sent, the sender's earlier writes are durable. If the trigger crashes the sender, the message is not sent.",
     '- All writes by one handler count as one event. A sync also counts as one event.',
-    "- A trigger on a program's files can instead count each change, so that its fault comes [before the next system call](../machine.md#faults-between-system-calls).",
+    "- A trigger on a program's files can instead count each change, so that its fault comes [before the next system call](machine.md#faults-between-system-calls).",
     '- The fault can target the `sender` or `receiver`. For an event without a message, both names refer to the node on which the event occurred.',
     "- `observe` accepts the protocol's roles and its custom observations, whose names contain a colon (`lock:granted`). It also accepts these standard observations: OBSERVED.",
   ].join('\n'),

@@ -37,7 +37,10 @@ export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): 
   if (fault.lies !== undefined) return { anyOf: ['lie-told'], missing: 'it changed no message' };
   if (verb === 'pause') return { anyOf: [], missing: 'the node was down for the whole pause' };
   if (fault.subject === 'membership' && modifiers['expected'] !== 'refused') {
-    return { anyOf: [], missing: "no node reported the change (see 'reconfigure' in docs/any-language.md)" };
+    return {
+      anyOf: [],
+      missing: "no node reported the change (see 'reconfigure' in docs/real-software/any-language.md)",
+    };
   }
   if (verb === 'link') return { anyOf: linkEffects, missing: 'it affected no message' };
   if (verb === 'clock' && modifiers['jump'] !== undefined) {

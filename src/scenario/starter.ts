@@ -47,7 +47,7 @@ export function starterForSystem(name: string, system: string, definition: Syste
   const counts = Object.entries(roles).map(([role, { nodes }]) => [role, nodes] as const);
   return [
     `# yaml-language-server: $schema=${schema}`,
-    `# See docs/systems.md, or run splitbrain explain ${system}.`,
+    `# See docs/real-software/systems.md, or run splitbrain explain ${system}.`,
     `scenario: ${name}`,
     '',
     `# ${about}`,

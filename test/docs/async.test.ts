@@ -34,8 +34,8 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   const run = (...args: readonly string[]) =>
     node('node_modules/splitbrain/bin/splitbrain.js', 'run', ...args, '--jobs', '1');
 
-  it('follows docs/async.md, which shows the files of examples/shop', () => {
-    const page = read('docs/async.md');
+  it('follows docs/real-software/async.md, which shows the files of examples/shop', () => {
+    const page = read('docs/real-software/async.md');
     for (const name of SHOP) expect(page).toContain(read('examples/shop', name));
     expect(follow(page, folder)).toBe(page);
   });
@@ -79,13 +79,13 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it.runIf(hasPostgres)('runs the real PostgreSQL as a host of `simulation`', () => {
-    expect(read('docs/library.md')).toContain(read('examples/postgres/accounts.test.js'));
+    expect(read('docs/ci/library.md')).toContain(read('examples/postgres/accounts.test.js'));
     const { code, output } = node('--test', 'postgres/accounts.test.js');
     expect(code, output).toBe(0);
   });
 
-  it('runs the test of docs/library.md with node:test', () => {
-    expect(read('docs/library.md')).toContain(read('examples/shop/shop.test.js'));
+  it('runs the test of docs/ci/library.md with node:test', () => {
+    expect(read('docs/ci/library.md')).toContain(read('examples/shop/shop.test.js'));
     const { code, output } = node('--test', 'shop/shop.test.js');
     expect(code, output).toBe(0);
   });

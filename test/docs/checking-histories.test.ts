@@ -8,20 +8,22 @@ import { models } from '../../src/models/registry.js';
 import { root, temporaryDirectory } from '../cli/binary.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
 
-const text = page('checking-histories.md');
+const text = page('scenarios/checking-histories.md');
 
 /** To refresh the output: vitest run test/docs -u */
 it('shows what its commands print', async () => {
   const directory = temporaryDirectory();
   layOut(text, directory);
-  await expect(withRealOutput(text, directory)).toMatchFileSnapshot(join(root, 'docs', 'checking-histories.md'));
+  await expect(withRealOutput(text, directory)).toMatchFileSnapshot(
+    join(root, 'docs', 'scenarios/checking-histories.md'),
+  );
 });
 
 it('links to headings that exist', () => {
   const links = [...text.matchAll(/\]\(([^):#]+)#([^)]+)\)/g)].map(([, file, heading]) => [file!, heading!] as const);
   expect(links.length).toBeGreaterThan(0);
   for (const [file, heading] of links) {
-    expect(existsSync(join(root, 'docs', file))).toBe(true);
+    expect(existsSync(join(root, 'docs/scenarios', file))).toBe(true);
     const headings = [...page(file).matchAll(/^#+ (.*)$/gm)].map((match) =>
       match[1]!.replace(/[^\w -]/g, '').replaceAll(' ', '-'),
     );

@@ -7,13 +7,15 @@ import { anomalies, anomalyNamed, levels } from '../../src/checkers/transactions
 import { root, temporaryDirectory } from '../cli/binary.js';
 import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
 
-const text = page('checking-transactions.md');
+const text = page('scenarios/checking-transactions.md');
 
 /** To refresh the output: vitest run test/docs -u */
 it('shows what its commands print', async () => {
   const directory = temporaryDirectory();
   layOut(text, directory);
-  await expect(withRealOutput(text, directory)).toMatchFileSnapshot(join(root, 'docs', 'checking-transactions.md'));
+  await expect(withRealOutput(text, directory)).toMatchFileSnapshot(
+    join(root, 'docs', 'scenarios/checking-transactions.md'),
+  );
 });
 
 it('describes every anomaly as the code does', () => {

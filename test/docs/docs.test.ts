@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { exitCode } from '../../src/cli/exit-code.js';
 import { protocols } from '../../src/protocols/registry.js';
@@ -48,8 +48,8 @@ describe('word limit', () => {
 /** A page that needs an installed package or other programs has a separate test file, which runs its commands. */
 function hasOwnTest(path: string): boolean {
   // The node API page continues the project of the first protocol guide.
-  const tested = path === 'node-api.md' ? 'your-own-protocol.md' : path;
-  return existsSync(join(root, 'test', 'docs', tested.replace(/\.md$/, '.test.ts')));
+  const tested = path === 'reference/node-api.md' ? 'protocols/your-own-protocol.md' : path;
+  return existsSync(join(root, 'test', 'docs', `${basename(tested, '.md')}.test.ts`));
 }
 
 // To refresh the output on the pages: `npx vitest run test/docs -u`.
@@ -103,8 +103,9 @@ it('the schema lists the fields of reports, and docs/reference/formats.md those 
 
 describe('docs/protocols', () => {
   it('has a page for every protocol', () => {
+    const guides = ['choosing', 'your-own-protocol', 'your-own-replicated-protocol'];
     expect(readdirSync(join(root, 'docs', 'protocols')).sort()).toEqual(
-      protocols.map(({ name }) => `${name}.md`).sort(),
+      [...guides, ...protocols.map(({ name }) => name)].map((name) => `${name}.md`).sort(),
     );
   });
 });
@@ -133,8 +134,8 @@ describe.each(protocolPages)('docs/protocols/%s.md', (name, protocol) => {
   });
 });
 
-describe('docs/architecture.md', () => {
-  const text = page('architecture.md');
+describe('docs/internals/architecture.md', () => {
+  const text = page('internals/architecture.md');
 
   it('lists every observation', () => {
     const source = readFileSync(join(root, 'src', 'sim', 'listening', 'observation.ts'), 'utf8');

@@ -84,7 +84,7 @@ function referencePage(): string {
   });
   const intro =
     'Generated from the doc comments by `npx vitest run test/docs/exports.test.ts -u`. The type declarations have the full\n' +
-    'signatures and describe each type, and [library.md](../library.md) has examples.';
+    'signatures and describe each type, and [library.md](../ci/library.md) has examples.';
   return `${['# Library reference', intro, ...sections].join('\n\n')}\n`;
 }
 

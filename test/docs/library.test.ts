@@ -4,11 +4,11 @@ import { expect, it, onTestFinished } from 'vitest';
 import { follow } from './page.js';
 import { Folder, root } from './shell.js';
 
-it.skipIf(process.platform === 'win32')('docs/library.md shows what its scripts print', async () => {
+it.skipIf(process.platform === 'win32')('docs/ci/library.md shows what its scripts print', async () => {
   const folder = new Folder();
   folder.run('npm install splitbrain');
   onTestFinished(() => folder.remove());
-  const path = join(root, 'docs', 'library.md');
+  const path = join(root, 'docs', 'ci/library.md');
   const page = follow(readFileSync(path, 'utf8'), folder);
   // Updating the snapshot must never put a stack trace on the page.
   expect(page).not.toMatch(/^Node\.js v/m);

@@ -3,12 +3,12 @@ import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { sized } from '../size.js';
 import { page, rows } from './excerpts.js';
 
-const text = page('questions.md');
+const text = page('start/questions.md');
 const seeds = sized(['--seeds', '2', '--jobs', '1'], []);
 const reportOf = (args: readonly string[]) => splitbrain([...args, ...seeds], { directory: temporaryDirectory() });
 
 const questions = rows(text).map(([, , link, figures]) => ({
-  file: /\(\.\.\/(.+)\)/.exec(link!)![1]!,
+  file: /\(\.\.\/\.\.\/(.+)\)/.exec(link!)![1]!,
   figures: figures!.split(', '),
 }));
 

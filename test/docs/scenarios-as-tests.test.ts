@@ -7,7 +7,7 @@ import { Folder, root } from './shell.js';
 
 const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
 
-describe('scenarios as tests in docs/library.md', () => {
+describe('scenarios as tests in docs/ci/library.md', () => {
   let folder: Folder;
 
   /** Sets up the page's project with the output of `npm pack`. */
@@ -15,7 +15,7 @@ describe('scenarios as tests in docs/library.md', () => {
     folder = new Folder();
     folder.run('npm install splitbrain');
     folder.write('package.json', '{ "type": "module" }');
-    follow(readFileSync(join(root, 'docs', 'library.md'), 'utf8').split('## Commands as functions')[0]!, folder);
+    follow(readFileSync(join(root, 'docs', 'ci/library.md'), 'utf8').split('## Commands as functions')[0]!, folder);
     for (const name of ['vitest', '@types']) {
       symlinkSync(join(root, 'node_modules', name), join(folder.path, 'node_modules', name), 'junction');
     }

@@ -5,11 +5,11 @@ import { page, withRealOutput, writeFiles } from './excerpts.js';
 import { Folder, root } from './shell.js';
 
 // To refresh the output on the page: `npx vitest run test/docs/tutorial.test.ts -u`.
-it('docs/tutorial.md runs as typed in a project that installed the tarball', async () => {
+it('docs/start/tutorial.md runs as typed in a project that installed the tarball', async () => {
   const folder = new Folder();
   onTestFinished(() => folder.remove());
   folder.run('npm install splitbrain');
-  const text = page('tutorial.md');
+  const text = page('start/tutorial.md');
   writeFiles(text, folder.path);
 
   const binary = join(folder.path, 'node_modules', 'splitbrain', 'bin', 'splitbrain.js');
@@ -23,5 +23,5 @@ it('docs/tutorial.md runs as typed in a project that installed the tarball', asy
     });
     return { code: status, stdout, stderr };
   });
-  await expect(actual).toMatchFileSnapshot(join(root, 'docs', 'tutorial.md'));
+  await expect(actual).toMatchFileSnapshot(join(root, 'docs', 'start/tutorial.md'));
 });

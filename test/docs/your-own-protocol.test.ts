@@ -8,7 +8,7 @@ import { follow } from './page.js';
 import { Folder, root } from './shell.js';
 
 // The second page continues the project of the first.
-const pages = ['your-own-protocol.md', 'node-api.md'];
+const pages = ['protocols/your-own-protocol.md', 'reference/node-api.md'];
 
 describe('the examples for protocol authors', () => {
   let folder: Folder;
@@ -56,8 +56,8 @@ it.each(pages)('docs/%s links to files that exist', (name) => {
   expect(links.filter((link) => !existsSync(join(dirname(file), link)))).toEqual([]);
 });
 
-it('docs/node-api.md lists every definition field', () => {
-  const fields = names(section(page('node-api.md'), 'Definition fields')).flatMap((cell) => cell.split(', '));
+it('docs/reference/node-api.md lists every definition field', () => {
+  const fields = names(section(page('reference/node-api.md'), 'Definition fields')).flatMap((cell) => cell.split(', '));
   expect(fields.sort()).toEqual([...definitionFields()].sort());
 });
 

@@ -5,7 +5,7 @@ import { page } from './excerpts.js';
 import { follow } from './page.js';
 import { Folder, root } from './shell.js';
 
-const name = 'your-own-replicated-protocol.md';
+const name = 'protocols/your-own-replicated-protocol.md';
 const text = page(name);
 
 describe(`docs/${name}`, () => {

@@ -1,5 +1,5 @@
 scenario: system-patroni
-about: The outage of one writer, in the measured setups of docs/fidelity.md.
+about: The outage of one writer, in the measured setups of docs/evidence/fidelity.md.
 protocol: { system: patroni, stalls: false }
 network: { latency: 100us..1ms }
 clients: { count: 1, rate: 10/s, timeout: 2s, retry: { attempts: 5000, backoff: 50ms, longest: 50ms } }

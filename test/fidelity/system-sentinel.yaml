@@ -1,5 +1,5 @@
 scenario: system-sentinel
-about: The time until a replica is promoted, in the measured setup of docs/fidelity.md.
+about: The time until a replica is promoted, in the measured setup of docs/evidence/fidelity.md.
 protocol: { system: redis-sentinel, down-after-milliseconds: 1000, failover-timeout: 3000, repl-diskless-sync-delay: 0, stalls: false }
 network: { latency: 100us..1ms }
 clients: { count: 1 }

@@ -87,7 +87,7 @@ function startPage(heading: string, picture: string, lessons: readonly Lesson[])
 <p><a href="playground.html"><img src="data:image/png;base64,${picture}" alt="The player, which shows a cluster during a run"></a></p>
 <ul class="ways">
 ${link('playground.html', 'Playground', 'Edit a scenario, run it, and share the result as a link.')}
-${link('docs/tutorial.html', 'Tutorial', 'Get started with the command line.')}
+${link('docs/start/tutorial.html', 'Tutorial', 'Get started with the command line.')}
 </ul>
 <h2>Lessons</h2>
 <ul class="ways">

@@ -92,7 +92,10 @@ export function readManifest(directory: string): v.InferOutput<typeof manifest> 
   const parsed = v.safeParse(manifest, parseYaml(file));
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
-  throw new UsageError(`${file}: ${v.getDotPath(issue) ?? 'top level'}: ${issue.message}.`, 'See docs/labs.md.');
+  throw new UsageError(
+    `${file}: ${v.getDotPath(issue) ?? 'top level'}: ${issue.message}.`,
+    'See docs/teaching/labs.md.',
+  );
 }
 
 function parseYaml(file: string): unknown {

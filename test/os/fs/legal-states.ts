@@ -4,7 +4,7 @@
  * - fsync(2): a sync makes a file's data and size durable. Its name is durable only after a sync of the directory.
  * - Linux's admin-guide/ext4: with `data=ordered`, data is written before the metadata that refers to it is committed.
  *   With `auto_da_alloc`, the data of a file is written before a rename by which it replaces another.
- * - docs/machine.md: sectors survive independently, the changes to one directory survive in order, and a sync on ext4
+ * - docs/reference/machine.md: sectors survive independently, the changes to one directory survive in order, and a sync on ext4
  *   commits the journal up to the last change of the synced file.
  *
  * A file's content has one letter for each sector.

@@ -24,7 +24,7 @@ const SESSION_STATE = `select case
   else '' end`;
 
 export const NATIVE_POSTGRES =
-  "On x86-64 Linux, a role such as 'db: { system: postgres }' runs the real PostgreSQL (see docs/systems.md)";
+  "On x86-64 Linux, a role such as 'db: { system: postgres }' runs the real PostgreSQL (see docs/real-software/systems.md)";
 
 export function refuse(feature: string): never {
   return system.giveUp(

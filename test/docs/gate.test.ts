@@ -1,0 +1,224 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the page is a workflow, which has such expressions.
+import { spawnSync } from 'node:child_process';
+import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { binary, passing, root, temporaryDirectory } from '../cli/binary.js';
+
+const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
+const blocks = [...text.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, yaml]) => parse(yaml!));
+const workflowText = readFileSync(join(root, 'ci', 'github.yml'), 'utf8');
+const workflow = parse(workflowText);
+const action = parse(readFileSync(join(root, 'action.yml'), 'utf8'));
+const gitlab = parse(readFileSync(join(root, 'ci', 'gitlab.yml'), 'utf8'));
+
+const inconclusive = `scenario: never-fires
+protocol: raft
+clients: { count: 1, rate: 20/s }
+run: { for: 1s, settle: 1s, seeds: 1..6 }
+faults: [{ at: 900ms, isolate: candidate, for: 50ms }]
+`;
+
+/** Creates a project with scenarios and an `npx` that runs this splitbrain. */
+function project(scenario: string): string {
+  const directory = temporaryDirectory();
+  mkdirSync(join(directory, 'scenarios'));
+  writeFileSync(join(directory, 'scenarios', 'a.yaml'), scenario);
+  mkdirSync(join(directory, 'bin'));
+  writeFileSync(join(directory, 'bin', 'npx'), `#!/bin/sh\nshift 2\nexec "${process.execPath}" "${binary}" "$@"\n`);
+  chmodSync(join(directory, 'bin', 'npx'), 0o755);
+  return directory;
+}
+
+function shell(directory: string, script: string, environment: Readonly<Record<string, string>> = {}) {
+  const { CI: _ci, GITHUB_ACTIONS: _github, ...inherited } = process.env;
+  const path = `${join(directory, 'bin')}${delimiter}${process.env.PATH}`;
+  const { status, stdout, stderr } = spawnSync('bash', ['-e', '-c', script], {
+    cwd: directory,
+    env: { ...inherited, PATH: path, ...environment },
+    encoding: 'utf8',
+  });
+  return { code: status, stdout, stderr };
+}
+
+describe('the actions of the workflows', () => {
+  /** The first major versions that run on Node 24: GitHub removes Node 20 from its runners. */
+  const least: Readonly<Record<string, number>> = {
+    ...{ checkout: 5, 'setup-node': 5, 'upload-artifact': 6, 'download-artifact': 7 },
+  };
+
+  it('use a supported Node version, and match between the page and the repository', () => {
+    const files = ['.github/workflows/ci.yml', 'action.yml'];
+    const own = files.map((file) => readFileSync(join(root, file), 'utf8')).join('');
+    const versions = new Map<string, Set<number>>();
+    for (const [, name = '', version] of (text + workflowText + own).matchAll(/uses: actions\/([\w-]+)@v(\d+)/g)) {
+      versions.set(name, (versions.get(name) ?? new Set()).add(Number(version)));
+    }
+    expect([...versions.keys()].sort()).toEqual(Object.keys(least).sort());
+    for (const [name, [version, ...others]] of versions) {
+      expect(version, name).toBeGreaterThanOrEqual(least[name]!);
+      expect(others, name).toEqual([]);
+    }
+  });
+});
+
+it('a job that needs shards also runs after one has failed', () => {
+  const jobs = [workflow, ...blocks].flatMap(({ jobs = {} }) => Object.values<{ needs?: string; if?: string }>(jobs));
+  expect(jobs.filter(({ needs }) => needs).map((job) => job.if)).toEqual(['${{ always() }}', '${{ always() }}']);
+});
+
+describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
+  const stepOf = (name: string, runId: number, shard = 0): string =>
+    workflow.jobs[name].steps
+      .find(({ run }: { run?: string }) => run?.includes('splitbrain'))
+      .run.replace('${{ github.run_id }}', runId)
+      .replace('${{ matrix.shard }}', shard);
+
+  it('leaves the verdict to the last job, which refuses the reports of another run', () => {
+    const directory = project(inconclusive);
+    for (const shard of workflow.jobs.shard.strategy.matrix.shard) {
+      expect(shell(directory, stepOf('shard', 1, shard), { GITHUB_ACTIONS: 'true' }).code).toBe(0);
+    }
+    const summary = join(directory, 'summary.md');
+    const environment = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: summary, GITHUB_WORKSPACE: directory };
+    const { code, stderr } = shell(directory, stepOf('report', 1), environment);
+    expect([code, stderr]).toEqual([3, expect.stringContaining('::warning file=scenarios/a.yaml,line=')]);
+    expect(readFileSync(summary, 'utf8')).toContain('| scenario |');
+    expect(existsSync(join(directory, 'junit.xml'))).toBe(true);
+    expect(shell(directory, stepOf('report', 2))).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining("not '2'"),
+    });
+  });
+
+  it('fails both jobs if a shard could not run', () => {
+    const directory = project('scenario: broken\n');
+    expect([stepOf('shard', 1, 1), stepOf('report', 1)].map((step) => shell(directory, step).code)).toEqual([2, 2]);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('ci/kubernetes', () => {
+  /** Runs each pod of a Job as a local process, and remembers how the Job ended. */
+  const kubectl = `#!${process.execPath}
+    const fs = require('node:fs');
+    if (process.argv[2] === 'get') console.log(fs.readFileSync(process.env.PROJECT + '/ending', 'utf8'));
+    if (process.argv[2] === 'create') {
+      process.chdir(process.env.PROJECT);
+      const { metadata, spec } = require(${JSON.stringify(join(root, 'node_modules/yaml'))}).parse(fs.readFileSync(0, 'utf8'));
+      const args = spec.template.spec.containers[0].args.map((arg) => arg.replace('/reports/', './'));
+      const pod = (_, index) => require('node:child_process').spawnSync(process.execPath, [${JSON.stringify(binary)}, ...args], {
+        env: spec.completionMode === 'Indexed' ? { JOB_COMPLETION_INDEX: index } : {},
+      }).status === 0;
+      const isComplete = Array(spec.completions ?? 1).fill().every(pod);
+      fs.writeFileSync('ending', isComplete ? 'SuccessCriteriaMet Complete' : 'FailureTarget Failed');
+      console.log('job.batch/' + metadata.name);
+    }`;
+
+  it('passes, and does not pass again on the reports of the earlier run', () => {
+    const directory = project(passing);
+    const envsubst = '#!/bin/sh\nsed "s|[$]{RUN_ID}|$RUN_ID|g; s|[$]{IMAGE}|$IMAGE|g"\n';
+    for (const [name, script] of Object.entries({ kubectl, envsubst }))
+      writeFileSync(join(directory, 'bin', name), script, { mode: 0o755 });
+    const sweep = () =>
+      shell(directory, 'bash "$SCRIPT"', {
+        SCRIPT: join(root, 'ci/kubernetes/sweep.sh'),
+        PROJECT: directory,
+        IMAGE: 'project',
+        RUN_ID: 'r1',
+      }).code;
+    expect(sweep()).toBe(0);
+    expect(JSON.parse(readFileSync(join(directory, 'r1.json'), 'utf8')).scenarios[0].seeds.run).toBe(3);
+    writeFileSync(join(directory, 'scenarios', 'a.yaml'), 'scenario: broken\n');
+    expect(sweep()).toBe(1);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('the action', () => {
+  /** Runs a step as GitHub would, with its expressions evaluated and its variables in the environment. */
+  function step(directory: string, name: string, answers: Readonly<Record<string, string>>) {
+    const { run, env } = action.runs.steps.find((each: { name?: string }) => each.name === name);
+    const answered = Object.entries<string>(env).map(([variable, value]) => {
+      const [, expression] = /^\$\{\{ (.*) \}\}$/.exec(value)!;
+      const given = answers[expression!] ?? action.inputs[expression!.replace('inputs.', '')]?.default;
+      if (given === undefined) throw new Error(`nothing answers ${expression}`);
+      return [variable, given];
+    });
+    const github = { GITHUB_ACTIONS: 'true', GITHUB_ACTION_PATH: root, GITHUB_REPOSITORY: 'a/b' };
+    return shell(directory, run, {
+      ...{ ...github, GITHUB_OUTPUT: join(directory, 'output') },
+      ...Object.fromEntries(answered),
+    });
+  }
+
+  it('runs, annotates and lists the files to upload', () => {
+    const directory = project(inconclusive);
+    const { code, stderr } = step(directory, 'Run scenarios', { 'inputs.options': '--seeds 1..4' });
+    expect(code).toBe(3);
+    expect(stderr).toContain('::warning file=scenarios/a.yaml,line=');
+    expect(readFileSync(join(directory, 'output'), 'utf8')).toBe('name=splitbrain-report\n');
+    const report = JSON.parse(readFileSync(join(directory, 'splitbrain-report', 'report.json'), 'utf8'));
+    expect(report.scenarios[0].seeds.run).toBe(4);
+  });
+
+  it('fails on a regression against its baseline, under the given name', () => {
+    const directory = project(passing.replace('1..3', '1..10'));
+    expect(step(directory, 'Run scenarios', {}).code).toBe(0);
+    renameSync(join(directory, 'splitbrain-report', 'report.json'), join(directory, 'main report.json'));
+    const options = '--set protocol.electionTimeout=300..600ms';
+    const inputs = { 'inputs.name': 'slow', 'inputs.baseline': 'main report.json', 'inputs.options': options };
+    expect(step(directory, 'Run scenarios', inputs).code).toBe(1);
+    expect(readFileSync(join(directory, 'output'), 'utf8')).toBe('name=splitbrain-report\nname=slow-report\n');
+    expect(readFileSync(join(directory, 'splitbrain-report', 'report.md'), 'utf8')).toContain('REGRESSION');
+  });
+
+  it('leaves the verdict of shards to the job that merges them', () => {
+    const directory = project(inconclusive);
+    for (const shard of ['1/2', '2/2']) {
+      expect(step(directory, 'Run scenarios', { 'inputs.shard': shard }).code).toBe(0);
+    }
+    expect(readFileSync(join(directory, 'output'), 'utf8')).toBe('name=splitbrain-shard-1\nname=splitbrain-shard-2\n');
+    expect(step(directory, 'Run scenarios', { 'inputs.shard': 'merge' }).code).toBe(3);
+    expect(step(project('scenario: broken\n'), 'Run scenarios', { 'inputs.shard': '1/2' }).code).toBe(2);
+  });
+
+  it.each([
+    ['writes a comment', '', 'api --silent repos/a/b/issues/7/comments --field'],
+    ['writes over its own', '12', 'api --silent --method PATCH repos/a/b/issues/comments/12 --field'],
+  ])('%s with the table', (_, before, call) => {
+    const directory = project(passing);
+    // A stub for the GitHub CLI that logs its arguments.
+    const gh = `#!/bin/sh\necho "$*" >> calls\ncase "$*" in *--jq*) echo "${before}" ;; esac\n`;
+    writeFileSync(join(directory, 'bin', 'gh'), gh, { mode: 0o755 });
+    step(directory, 'Run scenarios', {});
+    const pullRequest = { 'github.token': 'none', 'github.event.pull_request.number': '7' };
+    expect(step(directory, 'Comment on the pull request', pullRequest)).toMatchObject({ code: 0, stdout: '' });
+    expect(readFileSync(join(directory, 'calls'), 'utf8')).toContain(call);
+    expect(readFileSync(join(directory, 'splitbrain-report', 'table.md'), 'utf8')).toContain('| ✔ pass | small |');
+  });
+
+  it('suggests a missing permission if it cannot comment', () => {
+    const directory = project(passing);
+    writeFileSync(join(directory, 'bin', 'gh'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+    step(directory, 'Run scenarios', {});
+    const pullRequest = { 'github.token': 'none', 'github.event.pull_request.number': '7' };
+    const { code, stdout } = step(directory, 'Comment on the pull request', pullRequest);
+    expect([code, stdout]).toEqual([0, expect.stringContaining('pull-requests: write')]);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('the GitLab jobs', () => {
+  it('shard the seeds and merge the results', () => {
+    const directory = project(passing);
+    mkdirSync(join(directory, 'node_modules'));
+    symlinkSync(root, join(directory, 'node_modules', 'splitbrain'));
+    const script = (name: string) => gitlab[name].script.join('\n');
+    for (const index of ['1', '2']) {
+      const environment = { ...gitlab['.splitbrain'].variables, CI_NODE_INDEX: index, CI_NODE_TOTAL: '2' };
+      expect(shell(directory, script('splitbrain'), environment).code).toBe(0);
+    }
+    const { code, stdout } = shell(directory, script('splitbrain-report'));
+    expect([code, stdout]).toEqual([0, expect.stringContaining('3 of 3 seeds')]);
+    expect(existsSync(join(directory, gitlab['splitbrain-report'].artifacts.reports.junit))).toBe(true);
+  });
+});
