@@ -1,5 +1,5 @@
 // Measures how quickly a hunt finds each planted bug:
-//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--bail] [--generator 1|2]
+//   npm run hunt-bugs -- [protocol …] [--bug NAME …] [--all-properties] [--cap SECONDS] [--bail] [--generator 1|2|3]
 // Only end-to-end properties are checked, unless `--all-properties` is given. Each hunt lasts `--cap` CPU seconds
 // (default: 10), and gives the failing seeds per CPU second with a 95% interval. With `--bail`, it ends at the first
 // failure and gives only its time. `--none 600` instead fuzzes the correct protocols with all
@@ -18,7 +18,7 @@ const { values, positionals } = parseArgs({
     bug: { type: 'string', multiple: true, default: [] },
     name: { type: 'string', default: 'hunt' },
     bail: { type: 'boolean', default: false },
-    generator: { type: 'string', default: '2' },
+    generator: { type: 'string', default: '3' },
     'all-properties': { type: 'boolean', default: false },
     help: { type: 'boolean' },
   },
@@ -63,7 +63,7 @@ function* runs(library, protocol, bug, name, cap) {
   const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
   const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry());
   const profile = values.generator === '1' ? null : withoutPause(probe(base));
-  const generator = new ScenarioGenerator(base, { name, profile });
+  const generator = new ScenarioGenerator(base, { name, profile, variesWorkload: values.generator === '3' });
   for (let seed = 1, seconds = 0; seconds <= cap; seed += 1) {
     const generated = generator.of(seed);
     const reduced = {

@@ -1,5 +1,10 @@
+import type { Microseconds } from '../sim/message.js';
 import { exponential, naturalLog } from '../sim/random/exact-math.js';
-import type { ClientsPlan } from './workload.js';
+import type { ClientsPlan, Phase, PhasesPlan } from './workload.js';
+
+const PHASE_ORDER: readonly Phase[] = ['mixed', 'oneKey', 'readOnly', 'idle'];
+
+type ChoicesPlan = Pick<ClientsPlan, 'mix' | 'keys' | 'skew' | 'phases'> & Partial<Pick<ClientsPlan, 'workload'>>;
 
 /**
  * The weighted operations and the keys from which clients choose. All clients share the same key strings, so map
@@ -14,13 +19,25 @@ export class Choices {
   private readonly operations: readonly string[];
   private readonly weights: readonly number[];
   private readonly sum: number;
+  private readonly cycle: { readonly phases: PhasesPlan; readonly choices: Record<Phase, Choices | null> } | undefined;
 
-  constructor({ mix, keys, skew = 0 }: Pick<ClientsPlan, 'mix' | 'keys' | 'skew'>) {
+  constructor(plan: ChoicesPlan) {
+    const { mix, keys, skew = 0, phases } = plan;
+    this.cycle = phases && {
+      phases,
+      choices: { mixed: this, oneKey: new Choices({ mix, keys: 1 }), readOnly: readsOf(plan), idle: null },
+    };
     this.keys = keys;
     this.shares = skew === 0 ? null : zipf(keys, skew);
     this.operations = Object.keys(mix);
     this.weights = Object.values(mix);
     this.sum = this.weights.reduce((sum, weight) => sum + weight, 0);
+  }
+
+  /** The choices of the workload phase at a time, or null if clients are idle. */
+  at(timeUs: Microseconds): Choices | null {
+    const { cycle } = this;
+    return cycle === undefined ? this : cycle.choices[phaseAt(timeUs, cycle.phases)];
   }
 
   /** Picks an operation according to the weights, given a uniform random number in [0, 1). */
@@ -40,6 +57,21 @@ export class Choices {
     this.names[index] ??= `x${index + 1}`;
     return this.names[index];
   }
+}
+
+function readsOf({ mix, keys, skew = 0, workload }: ChoicesPlan): Choices | null {
+  const reads = Object.entries(mix).filter(([f, weight]) => weight > 0 && workload?.model.operations[f]?.readOnly);
+  return reads.length === 0 ? null : new Choices({ mix: Object.fromEntries(reads), keys, skew });
+}
+
+function phaseAt(timeUs: Microseconds, { lengthsUs, untilUs }: PhasesPlan): Phase {
+  if (timeUs >= untilUs) return 'mixed';
+  let offsetUs = timeUs % PHASE_ORDER.reduce((sum, phase) => sum + lengthsUs[phase], 0);
+  for (const phase of PHASE_ORDER) {
+    offsetUs -= lengthsUs[phase];
+    if (offsetUs < 0) return phase;
+  }
+  return 'mixed';
 }
 
 /** Zipf's law: the k-th key has weight 1/k^skew. */

@@ -41,6 +41,7 @@ export class OpenClient
     const { untilUs = null } = this.options.plan;
     if (untilUs !== null && this.now() >= untilUs) return;
     this.awaitNext();
+    if (this.options.choices.at(this.now()) === null) return;
     if (this.slots.length >= MAX_IN_FLIGHT && this.slots.every(({ isBusy }) => isBusy)) return;
     if (this.limiter.admits(this.now())) this.idleSlot().begin();
   }

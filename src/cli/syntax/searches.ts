@@ -51,7 +51,11 @@ export function addHunt(program: Command, answer: Answer): void {
     .option(...options.deferVerdict)
     .option(...options.runId)
     .option('--name <text>', 'string from which the seeds are derived, such as a commit ID', '1')
-    .option('--generator <version>', 'scenario generator: 1 has only one-off faults, and never changes', '2')
+    .option(
+      '--generator <version>',
+      'scenario generator: 1 has one-off faults, 2 adds recurring faults, 3 adds workload phases',
+      '3',
+    )
     .option(...options.outputDir)
     .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')
     .option('--bail', 'stop at the first failing seed')

@@ -100,9 +100,7 @@ export const persistentClients: ClientPattern = (context) => {
 /** Clients that read often and write rarely, so that a briefly isolated node misses no writes. */
 export const rareWriters: ClientPattern = (context) => {
   const { draws, time } = context;
-  const workload = randomWorkload(context, ({ mix, model }) =>
-    Object.keys(mix).some((name) => model.operations[name]?.readOnly) ? 100 : 1,
-  );
+  const workload = randomWorkload(context, (each) => (hasReads(each) ? 100 : 1));
   return {
     ...common(context, workload, 0.1, 0.3),
     ...withMoreReads(context, workload, [10, 20]),
@@ -120,6 +118,50 @@ export const scatteredClients: ClientPattern = (context) => ({
   rate: context.time.rate(3, 8),
   keys: context.draws.pick([4, 8, 16]),
 });
+
+/** Clients that ask every server, and only read for longer than a failover takes, between very few writes. */
+export const mostlyReadingClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const usualWeight = preferringFirst(context);
+  const workload = randomWorkload(context, (each) => usualWeight(each) * (hasReads(each) ? 100 : 1));
+  return {
+    ...common(context, workload, 0.2, 0.5),
+    ...withPhases(context, { mixed: time.random(0.1, 0.4), readOnly: time.random(1.5, 3) }),
+    count: draws.pick([3, 4]),
+    rate: time.rate(2, 5),
+    keys: keysOf(draws, workload, 1),
+    ask: 'any',
+  };
+};
+
+/** Clients that are idle for several timeouts between short bursts of operations. */
+export const burstyClients: ClientPattern = (context) => ({
+  ...busyClients(context),
+  ...withPhases(context, { mixed: context.time.random(0.3, 1.5), idle: context.time.random(1.5, 5) }),
+});
+
+/** Clients that all update one key at once, each through any server, and then read it. */
+export const contendingClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
+  return {
+    ...common(context, workload, 0.5, 1.2),
+    ...withPhases(context, { oneKey: time.random(0.3, 1), readOnly: time.random(0.2, 0.6) }),
+    count: draws.pick([3, 4, 5]),
+    rate: time.rate(8, 20),
+    keys: keysOf(draws, workload, 1),
+    ask: 'any',
+  };
+};
+
+/** Maelstrom's clients follow their own schedule. */
+function withPhases({ base }: ClientContext, phases: Document): Document {
+  return base.sets('clients', 'maelstrom') ? {} : { phases };
+}
+
+function hasReads({ mix, model }: WorkloadDefinition): boolean {
+  return Object.keys(mix).some((name) => model.operations[name]?.readOnly);
+}
 
 /** The timeout is between `low` and `high`, but long enough for a healthy cluster to respond. */
 function common(

@@ -68,6 +68,11 @@ export const deposedLeader: Pattern = ({ draws, time, leader }) => {
   return [{ ...fault, every: time.random(0.5, 2), for: time.range(1.2, draws.between(2, 5)), max: 1 }];
 };
 
+/** Cuts the leader off from its peers, for long enough that its successor completes several operations. */
+export const isolatedLeader: Pattern = ({ time, leader }) => [
+  { isolate: leader ?? 'any', every: time.random(0.5, 1.5), for: time.range(3, 6), max: 1 },
+];
+
 /** Suspends the leader together with its clock, as a migration of its virtual machine does. */
 export const suspendedLeader: Pattern = ({ draws, time, leader, replicas, from, until }) => {
   const faults: Document[] = [];

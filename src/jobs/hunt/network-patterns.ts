@@ -22,6 +22,20 @@ export const lateVotes: Pattern = (context) => {
 export const heldVotes: Pattern = (context) =>
   someVotes(context).map((deliver) => ({ when: { deliver }, chance: percent(context.draws, 40, 70), message: 'hold' }));
 
+/**
+ * Delivers some of the routine messages to a leader at the start of that node's next term, or several timeouts late. In
+ * a protocol without a leader, the messages to any node are delayed.
+ */
+export const repliesOfEarlierTerms: Pattern = (context) => {
+  const { draws, time, leader, profile } = context;
+  const types = profile.messages.frequent.length > 0 ? profile.messages.frequent : messageTypes(context);
+  const chance = percent(draws, 10, 50);
+  if (leader !== null && draws.chance(0.5))
+    return types.map((deliver) => ({ when: { deliver, to: leader }, chance, message: 'hold' }));
+  const message = { delay: time.range(1, draws.between(3, 8)) };
+  return types.map((send) => ({ when: { send, ...(leader !== null && { to: leader }) }, chance, message }));
+};
+
 /** Duplicates votes. This matters only if a quorum needs more than one vote from other nodes. */
 export const duplicatedVotes: Pattern = (context) =>
   someVotes(context).map((send) => ({ when: { send }, chance: percent(context.draws, 50, 100), message: 'duplicate' }));

@@ -23,7 +23,7 @@ import type { Profile } from './profile.js';
 import { recurringScenario } from './recurring-scenario.js';
 import { seedsPerScenario } from './result.js';
 import { churn, fileChanges, recovery, restarts, type Strategy } from './strategies/index.js';
-import { isTurnOfFiles, rotated, rotatedForOneServer } from './strategies/rotation.js';
+import { isTurnOfFiles, rotated, rotatedForOneServer, withInsertions } from './strategies/rotation.js';
 
 /** The timing of scenarios with one-off faults is fixed, and suits protocols whose timeout is at most this long. */
 const ONE_OFF_TIMEOUT_US = 700_000;
@@ -38,6 +38,8 @@ export interface GeneratorSettings {
   readonly name: string;
   /** The observed behaviour of the protocol, or null for generator 1, which has only one-off faults. */
   readonly profile: Profile | null;
+  /** Set for generator 3, which adds scenarios with workload phases and late replies to those of generator 2. */
+  readonly variesWorkload?: boolean;
 }
 
 export interface GeneratedScenario extends Draft {
@@ -68,6 +70,17 @@ export class ScenarioGenerator {
   }
 
   private generate(index: number): GeneratedScenario {
+    const { name, profile, variesWorkload } = this.settings;
+    const { scenario, isOneDurableProgram } = this.base;
+    if (profile === null || !variesWorkload || isOneDurableProgram || scenario.clients.count === 0)
+      return this.fromRotation(index);
+    const turn = withInsertions(index, scenario.protocol);
+    if (typeof turn === 'number') return this.fromRotation(turn);
+    const draws = new Draws(randomStream(name, `workload ${index}`));
+    return this.recurring(draws, turn, profile) ?? this.fromRotation(index);
+  }
+
+  private fromRotation(index: number): GeneratedScenario {
     const { name, profile } = this.settings;
     const draws = new Draws(randomStream(name, `world ${index}`));
     if (profile === null) return this.oneOff(draws, null);

@@ -208,7 +208,7 @@ function* fewerOperations({ document }: Failing): Generator<Document> {
     if (fewer < Number(rate)) yield changed({ rate: `${fewer}/s` });
   const mix = Object.keys(fieldsOf(clients.mix));
   for (const operation of mix) if (mix.length > 1) yield changed({ mix: without(fieldsOf(clients.mix), operation) });
-  for (const key of ['retry', 'think', 'timeout']) {
+  for (const key of ['phases', 'retry', 'think', 'timeout']) {
     if (clients[key] !== undefined) yield { ...document, clients: without(clients, key) };
   }
 }

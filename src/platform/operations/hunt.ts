@@ -216,9 +216,9 @@ export async function hunt(target: ScenarioInput, options: HuntOptions = {}): Pr
   });
 }
 
-function generatorVersionOf({ generator = 2 }: HuntOptions): number {
-  if (['1', '2'].includes(String(generator))) return Number(generator);
-  throw new UsageError(`--generator takes 1 or 2, not '${generator}'.`);
+function generatorVersionOf({ generator = 3 }: HuntOptions): number {
+  if (['1', '2', '3'].includes(String(generator))) return Number(generator);
+  throw new UsageError(`--generator takes 1, 2 or 3, not '${generator}'.`);
 }
 
 function limitsOf({ seeds, bail, maxFailures = 20, timeBudget, corpus }: HuntOptions, shard: Shard | null) {
@@ -258,6 +258,7 @@ async function search(
       generatorVersionOf(options) === 1 ? null : await pool.run('probe', subject, null, { signal: stop.signal });
     const settings: GeneratorSettings = {
       name,
+      variesWorkload: generatorVersionOf(options) === 3,
       profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
     };
     const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };

@@ -4,3 +4,4 @@ export * from './leadership.js';
 export * from './membership.js';
 export * from './progress.js';
 export type { Strategy } from './strategy.js';
+export * from './workload.js';

@@ -55,6 +55,19 @@ const FOR_ONE_SERVER = [
   [strategies.unsyncedWrites, strategies.restarts, strategies.unsyncedWrites, strategies.reordering],
 ].flat();
 
+/** The kinds of scenario that generator 3 inserts between those of the rotation. */
+const INSERTED = [strategies.readOnlyPhases, strategies.contendedKey, strategies.lateReplies, strategies.idlePeriods];
+/** The last of this many scenarios is an inserted one. */
+const INSERTION_PERIOD = 6;
+
+/** Maps the index of a scenario in generator 3 to an inserted kind of scenario, or to a turn of the rotation. */
+export function withInsertions(index: number, protocol: ProtocolDefinition): strategies.Strategy | number {
+  const earlier = Math.floor(index / INSERTION_PERIOD);
+  if ((index + 1) % INSERTION_PERIOD !== 0) return index - earlier;
+  const supported = INSERTED.filter(({ disturbsNetwork }) => !disturbsNetwork || survives(protocol, 'network'));
+  return supported[earlier % supported.length]!;
+}
+
 /**
  * Whether a turn tests changes to files instead of following the rotation. The periods share no factor with the length
  * of a rotation, so every other kind of scenario still gets its turns.
