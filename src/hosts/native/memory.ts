@@ -20,7 +20,9 @@ export function int64(view: DataView, at: number): number {
 
 /** Returns 32-bit integers as bytes. */
 export function ints(...values: readonly number[]): Uint8Array {
-  return new Uint8Array(new Int32Array(values).buffer);
+  const bytes = new Uint8Array(4 * values.length);
+  for (let at = 0; at < bytes.length; at += 1) bytes[at] = values[at >> 2]! >> (8 * (at & 3));
+  return bytes;
 }
 
 /** Returns 64-bit integers as bytes. */
@@ -75,7 +77,8 @@ export class Memory {
 
   /** The result is valid until the next access to any thread's memory. */
   view(address: number, length: number): DataView {
-    return viewOf(this.peek(address, length));
+    if (length > 16) return viewOf(this.peek(address, length));
+    return this.thread.view(address, length) ?? reject(E.EFAULT);
   }
 
   bytes(address: number, length: number): Uint8Array {
@@ -115,6 +118,7 @@ export class Memory {
   }
 
   gather(vector: Vector): Uint8Array {
+    if (vector.length === 1) return this.bytes(vector[0]![0], lengthOf(vector));
     const bytes = new Uint8Array(lengthOf(vector));
     let at = 0;
     for (const [address, length] of vector) {

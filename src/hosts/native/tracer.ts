@@ -4,6 +4,7 @@
  */
 
 import type { CoreDump } from '../../sim/process/programs.js';
+import type { SharedRanges } from './files/shared-ranges.js';
 
 /** Why a thread has stopped. A positive number is the signal of a fault, such as SIGSEGV. */
 export const STOP = {
@@ -83,6 +84,8 @@ export interface ProcessIdentity {
 export interface TracedThread {
   /** The number and the six arguments of the call at which the thread has stopped. */
   readonly call: Float64Array;
+  /** The shared mappings of the process. The kernel adds them, and the tracer follows munmap, mremap and mprotect. */
+  readonly shared: SharedRanges;
   /** The signals that the thread blocks. Bit 0 is signal 1. */
   mask: bigint;
   /**
@@ -97,6 +100,8 @@ export interface TracedThread {
   repeatCall(): void;
   /** Returns null if the memory is not readable. The result is valid until the next access to any thread. */
   read(address: number, length: number): Uint8Array | null;
+  /** Like `read` for a few bytes, but allocates nothing. The view is longer than asked for. */
+  view(address: number, length: number): DataView | null;
   /** Returns false if the memory is not writable. */
   write(address: number, bytes: Uint8Array): boolean;
   /** Installs the handler of a signal that the processor can raise. */

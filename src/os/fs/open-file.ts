@@ -92,7 +92,11 @@ export class OpenFile implements Description {
 
   sync(options: SyncOptions = {}): Sync {
     const { inode } = this;
-    const sync = this.storage.sync(inode, { ...options, reportedFailures: this.reportedFailures });
+    const sync = this.storage.sync(inode, {
+      dataOnly: options.dataOnly,
+      blocks: options.blocks,
+      reportedFailures: this.reportedFailures,
+    });
     if (inode.type === 'file') this.reportedFailures = inode.failures.count;
     return sync;
   }

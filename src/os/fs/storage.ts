@@ -125,7 +125,7 @@ export class Storage implements FileStore {
     file.write(at, bytes);
     this.touch(file, at, at + length);
     if (file.isVolatile) return;
-    this.unsynced.addData(file, { ...step, at, length, sizeBefore, before });
+    this.unsynced.addData(file, { sequence: step.sequence, timeUs: step.timeUs, at, length, sizeBefore, before });
     this.lastWrites.delete(file);
     this.lastWrites.set(file, { at, length });
     this.record(() => ({ op: 'write', path: file.path, inode: file.number, at, data: textOf(bytes) }));
@@ -284,13 +284,8 @@ export class Storage implements FileStore {
     this.syncs = [...this.syncs.filter((each) => each.record > journal.durable), sync];
     const what = hasFailed ? ({ op: 'fail', code: 'EIO' } as const) : ({ op: 'sync' } as const);
     this.record(() => ({ ...what, path: inode?.path ?? '/', inode: inode?.number ?? 0 }), sync);
-    return {
-      error: hasFailed ? 'EIO' : null,
-      endsAtUs: blocks && this.firstUnreal === null ? this.device.reserveSync?.() : undefined,
-      get isDone() {
-        return journal.durable >= record;
-      },
-    };
+    const endsAtUs = blocks && this.firstUnreal === null ? this.device.reserveSync?.() : undefined;
+    return new SyncProgress(journal, record, hasFailed ? 'EIO' : null, endsAtUs);
   }
 
   // --- Errors ---
@@ -463,5 +458,24 @@ export class Storage implements FileStore {
     this.lastWrites.clear();
     this.root = this.inodeOf(1, (copy as Image | undefined) ?? this.options.image(), this.options.epochUs) as Directory;
     this.root.nameCount = 1;
+  }
+}
+
+/** An object literal with a getter would get a new hidden class each time. */
+class SyncProgress implements Sync {
+  readonly error: Sync['error'];
+  readonly endsAtUs: Sync['endsAtUs'];
+  private readonly journal: { readonly durable: number };
+  private readonly record: number;
+
+  constructor(journal: { readonly durable: number }, record: number, error: Sync['error'], endsAtUs: Sync['endsAtUs']) {
+    this.journal = journal;
+    this.record = record;
+    this.error = error;
+    this.endsAtUs = endsAtUs;
+  }
+
+  get isDone(): boolean {
+    return this.journal.durable >= this.record;
   }
 }

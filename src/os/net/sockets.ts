@@ -38,6 +38,7 @@ export class Sockets {
 
   /** Sends what the program has written, so that small writes share a segment. */
   flush(): void {
+    if (this.unflushed.size === 0) return;
     for (const connection of this.unflushed) connection.flush();
     this.unflushed.clear();
   }

@@ -218,7 +218,10 @@ export class Connection {
     if (this.#state !== 'open') return;
     while (this.#outbox.length > 0 && this.#freeSegments > 0) {
       const data = this.#outbox.take(this.#owner.segmentBytes);
-      this.#sendNext({ type: 'TcpData', ...this.#labeller?.label(data), $seq: this.#sent + 1, data });
+      const [label, $seq] = [this.#labeller?.label(data), this.#sent + 1];
+      this.#sendNext(
+        label ? Object.assign({ type: 'TcpData' }, label, { $seq, data }) : { type: 'TcpData', $seq, data },
+      );
     }
     if (this.#end !== 'queued' || this.#outbox.length > 0) return;
     this.#end = 'sent';
@@ -527,7 +530,7 @@ export class Connection {
   }
 
   #post(segment: Outgoing): void {
-    this.#owner.send(this.peer, { ...segment, $to: this.#peerId, $from: this.id });
+    this.#owner.send(this.peer, Object.assign({}, segment, { $to: this.#peerId, $from: this.id }));
   }
 
   #fail(code: TcpErrorCode): void {

@@ -164,10 +164,7 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     expect((await replay(program('char settings[120] = {0}; syscall(425, 8, settings);'))).warnings).toBeUndefined();
   });
 
-  it.each([
-    ['personality', 135],
-    ['ptrace', 101],
-  ])('is refused before any seed runs on a machine that does not allow %s', (name, number) => {
+  it.each([['ptrace', 101]])('is refused before any seed runs on a machine that does not allow %s', (name, number) => {
     // This wrapper gives one call the error EPERM, as a container's seccomp profile would.
     const source = `#include <linux/filter.h>
       #include <linux/seccomp.h>

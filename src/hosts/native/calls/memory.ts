@@ -1,8 +1,8 @@
 /** Mappings of files and shared memory. Private anonymous memory is left to Linux. */
 import { O } from '../descriptions/description.js';
 import { E, reject } from '../errno.js';
-import type { SharedRange } from '../files/mappings.js';
 import { type DiskFile, FileDescription } from '../files/open-files.js';
+import type { SharedMemory } from '../files/shared-ranges.js';
 import type { Call, Thread } from '../kernel/tasks.js';
 import { USER_ID } from '../limits.js';
 import { ints, joined, longs } from '../memory.js';
@@ -15,13 +15,9 @@ const MAP = { shared: 1, fixed: 0x10, anonymous: 0x20, locked: 0x2000, hugePages
 const IPC = { create: 0o1000, exclusive: 0o2000, readOnly: 0o10000, remove: 0, status: 2 };
 const [PAGE, SYNCHRONOUS] = [4096, 4];
 
-function map({ real, process }: Thread, mapping: Mapping, identity: Pick<SharedRange, 'key' | 'file'>): number {
+function map({ real }: Thread, mapping: Mapping, memory: SharedMemory): number {
   const start = real.map(mapping);
-  if (start < 0 || !(mapping.flags & MAP.shared)) return start;
-  const end = start + Math.ceil(mapping.length / PAGE) * PAGE;
-  // munmap is not trapped, so a range is forgotten when another takes its place.
-  const others = process.shared.filter((range) => range.start < start || range.end > end);
-  process.shared = [{ ...identity, start, end, offset: mapping.offset }, ...others];
+  if (start >= 0 && mapping.flags & MAP.shared) real.shared.add(start, mapping.length, memory, mapping.offset);
   return start;
 }
 
@@ -58,12 +54,10 @@ const mmap: Call = (thread, address, length, protection, given, fd, offset) => {
 };
 
 const msync: Call = (thread, address, _length, flags) => {
-  const { kernel, process } = thread;
+  const { kernel } = thread;
   if (address % PAGE !== 0) return E.EINVAL;
   if (!(flags & SYNCHRONOUS)) return 0;
-  const range = process.shared.find(({ start, end }) => address >= start && address < end);
-  // If mremap has moved the mapping, the file is unknown. Syncing too much never blames the program.
-  const file = range === undefined ? null : range.file;
+  const file = thread.real.shared.at(address)?.memory.file;
   return file === undefined ? 0 : waitForSync(thread, kernel.parts.storage.sync(file, { dataOnly: true }));
 };
 
@@ -89,9 +83,10 @@ const shmctl: Call = ({ kernel, memory }, id, command, at) => {
   const { key, size, handle } = segments.get(id | 0) ?? reject(E.EINVAL);
   if ((command & 0xff) === IPC.remove && segments.delete(id | 0)) kernel.parts.tracer.memoryFiles.close(handle);
   if ((command & 0xff) !== IPC.status) return 0;
-  const users = [...kernel.processes.values()].flatMap(({ shared }) =>
-    shared.filter((range) => range.key === `segment ${id | 0}`),
-  );
+  const living = [...kernel.processes.values()].filter(({ status }) => status === null);
+  const users = living
+    .flatMap(({ threads }) => threads[0]!.real.shared.all)
+    .filter((range) => range.memory.key === `segment ${id | 0}`);
   return memory.put(
     at,
     joined(
@@ -120,9 +115,8 @@ export const MEMORY_CALLS: Readonly<Record<string, Call>> = {
       { key: `segment ${id | 0}` },
     );
   },
-  shmdt: ({ process, real }, address) => {
-    const range = process.shared.find(({ start }) => start === address) ?? reject(E.EINVAL);
-    process.shared = process.shared.filter((each) => each !== range);
+  shmdt: ({ real }, address) => {
+    const range = real.shared.all.find(({ start }) => start === address) ?? reject(E.EINVAL);
     real.unmap(address, range.end - address);
     return 0;
   },

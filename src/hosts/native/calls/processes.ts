@@ -18,8 +18,8 @@ const WAIT = { noHang: 1, stopped: 2, exited: 4, continued: 8, keep: 0x1000000 }
 const CONTINUED = 0xffff;
 
 function fork(parent: Process, child: Process): void {
-  const { group, session, umask, executable, args, variables, shared } = parent;
-  Object.assign(child, { group, session, umask, executable, args, variables, shared } satisfies Partial<Process>);
+  const { group, session, umask, executable, args, variables } = parent;
+  Object.assign(child, { group, session, umask, executable, args, variables } satisfies Partial<Process>);
   child.parent = parent;
   child.descriptors = parent.descriptors.fork();
   child.actions = new Map(parent.actions);

@@ -1,3 +1,4 @@
+import { CALL_NAMES } from '../abi/call-names.js';
 import { E } from '../errno.js';
 import type { Call } from '../kernel/tasks.js';
 import { ATTRIBUTE_CALLS } from './attributes.js';
@@ -7,7 +8,6 @@ import { FUTEX_CALLS } from './futex.js';
 import { IDENTITY_CALLS } from './identity.js';
 import { MEMORY_CALLS } from './memory.js';
 import { MESSAGE_CALLS } from './messages.js';
-import { CALL_NAMES } from './names.js';
 import { PATH_CALLS } from './paths.js';
 import { POLLING_CALLS } from './polling.js';
 import { PROCESS_CALLS } from './processes.js';

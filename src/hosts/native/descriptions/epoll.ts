@@ -1,5 +1,4 @@
 import type { Thread } from '../kernel/tasks.js';
-import { viewOf } from '../memory.js';
 import { Description, ERR, HUP, IN, OUT } from './description.js';
 
 const [ONE_SHOT, EDGE] = [1 << 30, 1 << 31];
@@ -18,7 +17,7 @@ class Interest {
   constructor(description: Description, record: Uint8Array) {
     this.description = description;
     this.record = record;
-    this.wanted = viewOf(record).getInt32(0, true);
+    this.wanted = record[0]! | (record[1]! << 8) | (record[2]! << 16) | (record[3]! << 24);
   }
 
   due(thread: Thread): number {
@@ -38,7 +37,8 @@ class Interest {
     this.seenInput = this.description.inputEdge;
     this.seenOutput = this.description.outputEdge;
     this.isArmed = (this.wanted & ONE_SHOT) === 0;
-    viewOf(this.record).setInt32(0, events, true);
+    // Asking a small array for its buffer would move it out of the heap.
+    for (let at = 0; at < 4; at += 1) this.record[at] = events >> (8 * at);
     return this.record;
   }
 }

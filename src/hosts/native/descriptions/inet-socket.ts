@@ -44,7 +44,15 @@ export abstract class InetSocket<Inner extends TcpSocket | UdpSocket = TcpSocket
 
   protected option(key: number, index = 0): number | undefined {
     const bytes = this.options.get(key);
-    return bytes && (bytes.length >= 4 * index + 4 ? viewOf(bytes).getInt32(4 * index, true) : bytes[0]);
+    return (
+      bytes &&
+      (bytes.length >= 4 * index + 4
+        ? bytes[4 * index]! |
+          (bytes[4 * index + 1]! << 8) |
+          (bytes[4 * index + 2]! << 16) |
+          (bytes[4 * index + 3]! << 24)
+        : bytes[0])
+    );
   }
 
   protected encode({ ip, port }: Address): Uint8Array {
@@ -160,8 +168,8 @@ class Stream extends InetSocket<TcpSocket> {
     if (inner.connection === null) return OUT | HUP;
     if (inner.error !== null) return IN | OUT | ERR | HUP | RDHUP;
     if (inner.isConnecting) return 0;
-    const ended = inner.isAtEnd ? RDHUP | (inner.isShut.writing ? HUP : 0) : 0;
-    return (inner.isReadable ? IN : 0) | (inner.isWritable ? OUT : 0) | ended;
+    const input = inner.unreadBytes > 0 ? IN : inner.isAtEnd ? IN | RDHUP | (inner.isShut.writing ? HUP : 0) : 0;
+    return input | (inner.isWritable ? OUT : 0);
   }
 
   receive(limit: number, peeks: boolean): Received | number {

@@ -13,15 +13,6 @@ const CHUNK = 2 ** 20;
 /** How often stores become dirty pages, so that background writeback finds them. */
 const COLLECTION_NS = 5e9;
 
-export interface SharedRange {
-  readonly start: number;
-  readonly end: number;
-  /** The same for every mapping of the same memory. */
-  readonly key: string;
-  readonly offset: number;
-  readonly file?: RegularFile;
-}
-
 /** A System V shared memory segment. */
 export interface Segment {
   readonly key: number;

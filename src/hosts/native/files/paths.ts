@@ -86,8 +86,8 @@ export function resolve(thread: Caller, base: FileNode, path: string, { follows,
     const isLast = names.length === 0;
     let node = childOf(thread, directory, name, isLast && changes);
     if (node === undefined) {
-      const place = { directory, name, node };
-      return isLast ? place : { ...place, unreachable: childPath(directory, [name, ...names.reverse()].join('/')) };
+      if (isLast) return { directory, name, node };
+      return { directory, name, node, unreachable: childPath(directory, [name, ...names.reverse()].join('/')) };
     }
     if (typeOf(node) === TYPE.symlink && (follows || !isLast || needsDirectory)) {
       const { leadsTo, target } = node as VirtualNode;

@@ -7,6 +7,7 @@ import type { Thread } from './tasks.js';
 export const [WAITERS, OWNER_DIED, OWNER] = [1 << 31, 1 << 30, 0x3fffffff];
 /** Linux stops at the same length, in case the list is circular. */
 const LONGEST_ROBUST_LIST = 2048;
+const CACHED_KEYS = 4096;
 
 interface Waiter {
   readonly thread: Thread;
@@ -24,9 +25,16 @@ export class Futexes {
   }
 
   /** A futex in a shared mapping has the same key in every process. */
-  keyOf({ process }: Thread, address: number, isPrivate: boolean): string {
-    const range = isPrivate ? undefined : process.shared.find(({ start, end }) => address >= start && address < end);
-    return range === undefined ? `${process.id} ${address}` : `${range.key} ${address - range.start + range.offset}`;
+  keyOf({ process, real }: Thread, address: number, isPrivate: boolean): string {
+    const range = isPrivate ? undefined : real.shared.at(address);
+    if (range !== undefined) return `${range.memory.key} ${address - range.start + range.offset}`;
+    const { futexKeys } = process;
+    let key = futexKeys.get(address);
+    if (key !== undefined) return key;
+    if (futexKeys.size > CACHED_KEYS) futexKeys.clear();
+    key = `${process.id} ${address}`;
+    futexKeys.set(address, key);
+    return key;
   }
 
   waiters(key: string): readonly Thread[] {
@@ -36,7 +44,14 @@ export class Futexes {
   wait(thread: Thread, key: string, bits: number, wait: Wait): number {
     const waiter = { thread, bits, key };
     this.enqueue(waiter);
-    return this.scheduler.block(thread, { ...wait, onEnd: () => this.dequeue(waiter) });
+    const { deadline, followsWallClock, timedOut, restarts } = wait;
+    return this.scheduler.block(thread, {
+      deadline,
+      followsWallClock,
+      timedOut,
+      restarts,
+      onEnd: () => this.dequeue(waiter),
+    });
   }
 
   wake(key: string, limit: number, bits = -1): number {
@@ -88,7 +103,7 @@ export class Futexes {
 
   private dequeue(waiter: Waiter): void {
     const queue = this.queues.get(waiter.key)!;
-    queue.splice(queue.indexOf(waiter), 1);
-    if (queue.length === 0) this.queues.delete(waiter.key);
+    if (queue.length === 1) this.queues.delete(waiter.key);
+    else queue.splice(queue.indexOf(waiter), 1);
   }
 }

@@ -46,7 +46,6 @@ export function endProgram(process: Process, kept: Thread | null): void {
     kernel.futexes.abandon(thread);
   }
   if (kernel.failed[0]?.process !== process) real.kill();
-  process.shared = [];
   kernel.scheduler.hasChanged = true;
 }
 

@@ -249,7 +249,9 @@ export class Scheduler {
       return result;
     }
     if (thread.hasEnded) return BLOCKED;
-    thread.wait = wait;
+    // One shape for all waits keeps the loops over waiting threads monomorphic.
+    const { followsWallClock, interrupted, restarts, partial, endsOnContinue, onEnd } = wait;
+    thread.wait = { poll, deadline, timedOut, followsWallClock, interrupted, restarts, partial, endsOnContinue, onEnd };
     this.waiting.add(thread);
     if (poll !== undefined) this.polling.add(thread);
     this.earliest = Math.min(this.earliest, deadline);
@@ -266,9 +268,9 @@ export class Scheduler {
 
   private endWait(thread: Thread): void {
     const onEnd = thread.wait?.onEnd;
+    if (thread.wait?.poll !== undefined) this.polling.delete(thread);
     thread.wait = null;
     this.waiting.delete(thread);
-    this.polling.delete(thread);
     if (onEnd !== undefined) attempt(onEnd);
   }
 }

@@ -1,6 +1,5 @@
 import { DescriptorTable } from '../../../os/descriptors.js';
 import type { Description } from '../descriptions/description.js';
-import type { SharedRange } from '../files/mappings.js';
 import type { FileNode } from '../files/nodes.js';
 import { LIMITS } from '../limits.js';
 import { Memory } from '../memory.js';
@@ -39,8 +38,8 @@ export class Process {
   variables: readonly string[] = [];
   /** How many programs the process has executed. */
   execs = 0;
-  /** The shared mappings, newest first. */
-  shared: readonly SharedRange[] = [];
+  /** Caches the keys of private futexes, because formatting an address is slow. */
+  readonly futexKeys = new Map<number, string>();
   actions = new Map<number, Action>();
   readonly pending: Signal[] = [];
   /** The POSIX timers by ID, and the alarm under -1. */

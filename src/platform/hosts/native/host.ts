@@ -7,7 +7,8 @@ import { type Feature, FeatureRefused, Supervisor } from './tracing/supervisor.j
 const IN_A_CONTAINER = 'In a container, use a seccomp profile that allows it';
 const REFUSALS: Readonly<Record<Feature, string>> = {
   proc: 'this system does not let a process open or execute files through /proc',
-  personality: `this system refuses personality(ADDR_NO_RANDOMIZE), which disables address randomisation. ${IN_A_CONTAINER}`,
+  layout:
+    'this system refuses both personality(ADDR_NO_RANDOMIZE) and prctl(PR_SET_MM_MAP), so addresses would not repeat. Allow one of them; the second needs a kernel with CONFIG_CHECKPOINT_RESTORE',
   ptrace: `this system refuses ptrace. Set kernel.yama.ptrace_scope to 0 or 1, and do not run splitbrain under strace -f. ${IN_A_CONTAINER}`,
   tsc: `this system refuses prctl(PR_SET_TSC). ${IN_A_CONTAINER}`,
   seccomp: `this system refuses seccomp filters. ${IN_A_CONTAINER}`,

@@ -1,5 +1,6 @@
 /** What /proc says about the memory of a traced process. */
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
+import * as C from '../../../../hosts/native/abi/constants.js';
 
 export const PAGE = 4096;
 const PAGES_PER_READ = 2 ** 17;
@@ -44,6 +45,11 @@ export function touchedRanges(pid: number, { start, end }: Region): readonly (re
   return ranges;
 }
 
-export function residentBytes(pid: number): number {
-  return PAGE * Number(readFileSync(`/proc/${pid}/statm`, 'latin1').split(' ')[1]);
+/** Unlike the current size, the peak hardly depends on the moment at which it is read. */
+export function peakResidentBytes(pid: number): number {
+  return 1024 * Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1] ?? 0);
+}
+
+export function hasRandomAddresses(pid: number): boolean {
+  return !(Number.parseInt(readFileSync(`/proc/${pid}/personality`, 'latin1'), 16) & C.ADDR_NO_RANDOMIZE);
 }

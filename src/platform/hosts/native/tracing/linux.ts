@@ -7,8 +7,10 @@ export const SYS = {
   close: 3,
   lseek: 8,
   mmap: 9,
+  mprotect: 10,
   munmap: 11,
   sigaction: 13,
+  mremap: 25,
   setitimer: 38,
   clone: 56,
   exit: 60,
@@ -16,9 +18,11 @@ export const SYS = {
   kill: 62,
   ptrace: 101,
   sigsuspend: 130,
+  prctl: 157,
   archPrctl: 158,
   setAffinity: 203,
   getAffinity: 204,
+  exitGroup: 231,
   tgkill: 234,
   getcpu: 309,
   readMemory: 310,
@@ -58,6 +62,8 @@ export class Linux {
   readonly base: number;
   readonly bytes: Buffer;
   readonly words: Int32Array;
+  readonly buffer: ArrayBufferLike;
+  readonly data: DataView;
   private readonly koffi = process.getBuiltinModule('node:module').createRequire(join(packageRoot(), 'package.json'))(
     'koffi',
   ) as Koffi;
@@ -71,6 +77,8 @@ export class Linux {
     const arena = this.mmap(0, AT.data + DATA_BYTES, 3, 0x22, -1, 0);
     this.base = Number(this.koffi.address(arena));
     this.bytes = Buffer.from(this.koffi.view(arena, AT.data + DATA_BYTES));
+    this.buffer = this.bytes.buffer;
+    this.data = new DataView(this.buffer, AT.data, 16);
     this.words = new Int32Array(this.bytes.buffer, 0, AT.data / 4);
   }
 

@@ -1,3 +1,4 @@
+import * as C from '../../../../hosts/native/abi/constants.js';
 import { AT, DATA_BYTES, get64, type Linux, SYS, set64 } from './linux.js';
 
 /** Indexes into `user_regs_struct`. */
@@ -66,7 +67,8 @@ export class Ptrace {
     this.status = status;
     if ((status & 0xff) !== 0x7f) return EVENT.gone;
     const event = status >> 16;
-    if (event === 7) return EVENT.call;
+    // In a container, the filter reports most calls with SIGSYS, which is never delivered.
+    if (event === 7 || status >> 8 === C.SIGSYS) return EVENT.call;
     return event === 0 ? status >> 8 : event === 4 ? EVENT.exec : EVENT.other;
   }
 
@@ -149,7 +151,7 @@ export class Ptrace {
   read(address: number, length: number): Uint8Array | null {
     if (length <= DATA_BYTES) {
       const isRead = this.transfer(SYS.readMemory, address, length);
-      return isRead ? new Uint8Array(this.linux.bytes.buffer, AT.data, length) : null;
+      return isRead ? new Uint8Array(this.linux.buffer, AT.data, length) : null;
     }
     const bytes = new Uint8Array(length);
     for (let at = 0; at < length; at += DATA_BYTES) {
@@ -158,6 +160,10 @@ export class Ptrace {
       bytes.set(part, at);
     }
     return bytes;
+  }
+
+  view(address: number, length: number): DataView | null {
+    return this.transfer(SYS.readMemory, address, length) ? this.linux.data : null;
   }
 
   /** Returns null if the memory is not readable. */

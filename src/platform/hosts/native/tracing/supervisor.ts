@@ -23,7 +23,7 @@ const SIGCHLD = 17;
 /** What the launcher needs from Linux, by the exit code with which it reports a refusal. */
 const FEATURES = {
   101: 'proc',
-  102: 'personality',
+  102: 'layout',
   103: 'ptrace',
   104: 'tsc',
   105: 'seccomp',
@@ -48,6 +48,8 @@ export class Supervisor implements Tracer {
   readonly memoryFiles: MemoryFiles = memoryFilesOf(this.linux);
   private readonly launcher = this.linux.memoryFile();
   private processes = 0;
+  /** Whether Linux insists on random addresses. Unknown until the first launch. */
+  choosesAddresses: boolean | undefined;
 
   /** @param launcher another build of `guest/launcher.c`, in base 64 */
   constructor(launcher = LAUNCHER) {
@@ -74,7 +76,11 @@ export class Supervisor implements Tracer {
     let event = thread.wait();
     if (event !== EVENT.gone) thread.setOptions();
     while (event !== EVENT.gone && event !== EVENT.exec) event = thread.proceed();
-    if (event === EVENT.exec) return Tracee.started(this, thread, random);
+    if (event === EVENT.exec) {
+      const tracee = Tracee.started(this, thread, random);
+      if (tracee === 'refused') throw new FeatureRefused('layout');
+      return tracee === 'again' ? this.launch({ executable, args, variables, random }) : tracee;
+    }
     this.removeProcess();
     const code = (thread.status >> 8) & 0xff;
     // A sandbox may kill a process instead of returning an error.

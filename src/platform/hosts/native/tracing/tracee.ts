@@ -1,4 +1,7 @@
 import { readFileSync } from 'node:fs';
+import * as C from '../../../../hosts/native/abi/constants.js';
+import { SharedRanges } from '../../../../hosts/native/files/shared-ranges.js';
+import { bitOf } from '../../../../hosts/native/kernel/signals.js';
 import { LIMITS, USER_ID } from '../../../../hosts/native/limits.js';
 import { placeInWords } from '../../../../hosts/native/stacks.js';
 import {
@@ -13,26 +16,29 @@ import { LimitExceeded } from '../../../../os/errno.js';
 import { userCode } from '../../../load/load-settings.js';
 import { backtrace, LoadedCode } from '../inspection/backtrace.js';
 import type { DumpedThread } from '../inspection/core-file.js';
-import { residentBytes } from './address-space.js';
+import { hasRandomAddresses, peakResidentBytes } from './address-space.js';
 import { type Loop, SIGTRAP, Stepper, TICK } from './busy-loops.js';
+import { Layout } from './layout.js';
 import { get64, SYS, set64 } from './linux.js';
+import { MemoryCalls } from './memory-calls.js';
 import { EVENT, Ptrace, R, REGISTER_WORDS } from './ptrace.js';
 import { replaceRandomDevice } from './random-device.js';
 import { GADGET, GADGET_ADDRESS, POLLS, RETURN, SHARED, SHARED_BYTES } from './shared-pages.js';
 import type { Supervisor } from './supervisor.js';
 
 const ARGUMENTS = [R.di, R.si, R.dx, R.r10, R.r8, R.r9];
-const [SIGKILL, SIGSEGV, SIGCHLD] = [9, 11, 17];
 /** A timer interrupts each process after this much real computation. The program never sees the timer's signal. */
 const TICK_US = 20_000;
-/** If SIGTRAP or SIGSEGV were blocked, a single step or a trapped RDTSC would make Linux remove the program's handler. */
-const NEVER_BLOCKED = [SIGTRAP, SIGSEGV, TICK].reduce((mask, signal) => mask | (1n << BigInt(signal - 1)), 0n);
+/** Tracing raises these signals. If one of them were blocked, Linux would remove the program's handler for it. */
+const NEVER_BLOCKED = bitOf(SIGTRAP) | bitOf(C.SIGSEGV) | bitOf(C.SIGSYS) | bitOf(TICK);
 /** Trapping CPUID slows every context switch, so it lasts only while new code is likely to probe the processor. */
 const CPUID_STOPS = 20_000;
-/** CLONE_VM, FS, FILES, SIGHAND, THREAD, SYSVSEM and SETTLS. The simulated kernel implements the other flags. */
-const REAL_CLONE_FLAGS = 0xd0f00;
-const [CLONE_PARENT, CLONE_THREAD] = [0x8000, 0x10000];
-const AUXILIARY = { uid: 11, egid: 14, random: 25, executable: 31, vdso: 33 };
+/** The simulated kernel implements the other flags. */
+const REAL_CLONE_FLAGS =
+  C.CLONE_VM | C.CLONE_FS | C.CLONE_FILES | C.CLONE_SIGHAND | C.CLONE_THREAD | C.CLONE_SYSVSEM | C.CLONE_SETTLS;
+/** Roughly as many calls on memory as the supervisor performs during one tick. */
+const MEMORY_CALLS_PER_TICK = 1000;
+const STOPS_PER_HEARTBEAT = 16;
 
 interface RealProcess {
   /** In the order of their creation. Linux keeps the first thread until the process ends. */
@@ -40,6 +46,7 @@ interface RealProcess {
   /** The number of stops for which CPUID is still trapped. */
   cpuidStops: number;
   readonly provenLoops: Set<string>;
+  readonly shared: SharedRanges;
 }
 
 /** One real thread under ptrace. */
@@ -50,39 +57,95 @@ export class Tracee implements TracedThread {
   private readonly process: RealProcess;
   /** The registers with which the thread will resume. */
   private readonly registers = new Int32Array(REGISTER_WORDS);
+  private readonly memoryCalls: MemoryCalls;
   private trapsCpuid = false;
+  private stops = 0;
+  /** The ticks since the simulated kernel last resumed the thread. */
+  private ticks = 0;
+  /** The bit of SIGSYS, if the program has asked to block that signal. */
+  private pretendedMask = 0n;
   private loop: Loop | null = null;
 
   private constructor(supervisor: Supervisor, thread: Ptrace, process: RealProcess) {
     this.supervisor = supervisor;
     this.thread = thread;
     this.process = process;
+    this.memoryCalls = new MemoryCalls(
+      thread.pid,
+      this.inject.bind(this),
+      process.shared,
+      supervisor.choosesAddresses!,
+    );
     process.threads.push(this);
   }
 
-  /** Installs the virtual clock in a new program, and replaces what Linux has told it about the real machine. */
-  static started(supervisor: Supervisor, thread: Ptrace, random: Uint8Array): Tracee {
-    const tracee = new Tracee(supervisor, thread, { threads: [], cpuidStops: CPUID_STOPS, provenLoops: new Set() });
+  /**
+   * Prepares a program that has not yet executed an instruction. Returns 'again' if it must be started once more, and
+   * 'refused' if Linux does not let its addresses repeat.
+   */
+  static started(supervisor: Supervisor, thread: Ptrace, random: Uint8Array): Tracee | 'again' | 'refused' {
+    supervisor.choosesAddresses ??= hasRandomAddresses(thread.pid);
+    const tracee = new Tracee(supervisor, thread, {
+      threads: [],
+      cpuidStops: CPUID_STOPS,
+      provenLoops: new Set(),
+      shared: new SharedRanges(),
+    });
     tracee.load();
     tracee.set(R.ax, 0);
-    const [entry, stack] = [tracee.get(R.ip), tracee.get(R.sp)];
+    const layout = supervisor.choosesAddresses ? new Layout(thread, tracee.get(R.sp)) : null;
+    if (layout?.collides) {
+      tracee.kill();
+      return 'again';
+    }
+    tracee.mapSharedPages();
+    if (layout !== null && !tracee.moveTo(layout)) {
+      tracee.kill();
+      return 'refused';
+    }
+    tracee.startTicks();
+    tracee.replaceAuxiliaryVector(random);
+    return tracee;
+  }
+
+  /** The code for injected calls is in those pages, so this one call borrows the program's entry point. */
+  private mapSharedPages(): void {
+    const { thread } = this;
+    const entry = this.get(R.ip);
     const original = Buffer.from(thread.read(entry, GADGET.length)!);
     thread.poke(entry, GADGET);
-    tracee.inject(SYS.mmap, [SHARED, SHARED_BYTES, 7, 0x11, 0, 0], entry);
+    const protection = C.PROT_READ | C.PROT_WRITE | C.PROT_EXEC;
+    this.inject(SYS.mmap, [SHARED, SHARED_BYTES, protection, C.MAP_SHARED | C.MAP_FIXED, 0, 0], entry);
     thread.poke(entry, original);
-    tracee.startTicks();
+  }
+
+  private moveTo(layout: Layout): boolean {
+    const stack = layout.apply(this.inject.bind(this), (bytes) => this.supervisor.shared.scratch(bytes));
+    if (stack === null) return false;
+    this.set(R.ip, layout.moved(this.get(R.ip)));
+    this.set(R.sp, stack);
+    return true;
+  }
+
+  /** Installs the virtual clock, and replaces what Linux has told the program about the real machine. */
+  private replaceAuxiliaryVector(random: Uint8Array): void {
+    const { thread } = this;
+    const stack = this.get(R.sp);
     const put = (at: number, value: number) =>
       thread.write(at, new Uint8Array(BigUint64Array.of(BigInt(value)).buffer));
     let at = stack + 8 * (thread.readWord(stack)! + 2);
     while (thread.readWord(at) !== 0) at += 8;
     for (at += 8; thread.readWord(at) !== 0; at += 16) {
       const type = thread.readWord(at)!;
-      if (type === AUXILIARY.vdso) put(at + 8, SHARED);
-      else if (type === AUXILIARY.random) thread.write(thread.readWord(at + 8)!, random);
-      else if (type === AUXILIARY.executable) put(at + 8, thread.readWord(stack + 8)!);
-      else if (type >= AUXILIARY.uid && type <= AUXILIARY.egid) put(at + 8, USER_ID);
+      if (type === C.AT_SYSINFO_EHDR) put(at + 8, SHARED);
+      else if (type === C.AT_RANDOM) thread.write(thread.readWord(at + 8)!, random);
+      else if (type === C.AT_EXECFN) put(at + 8, thread.readWord(stack + 8)!);
+      else if (type >= C.AT_UID && type <= C.AT_EGID) put(at + 8, USER_ID);
     }
-    return tracee;
+  }
+
+  get shared(): SharedRanges {
+    return this.process.shared;
   }
 
   private get(register: number): number {
@@ -142,19 +205,24 @@ export class Tracee implements TracedThread {
   resume(clock: SharedClock, signal: Delivery | number | null): number {
     const { shared } = this.supervisor;
     // The host has its own limits, and every stop advances the clock, so the worker is not hung.
-    userCode.onProgress?.();
+    if (this.stops++ % STOPS_PER_HEARTBEAT === 0) userCode.onProgress?.();
     // An injected call would discard the fault at which the thread has stopped.
     if (typeof signal !== 'number') this.updateCpuid();
     if (typeof signal === 'object' && signal !== null) this.stopAtDelivery(signal);
     shared.setClock(clock);
+    this.ticks = 0;
     let stop = this.run(typeof signal === 'number' ? signal : (signal?.signal ?? 0));
-    while (stop === SIGSEGV && this.emulateInstruction()) stop = shared.hasReadsLeft ? this.run(0) : STOP.polls;
+    for (let count = 1; ; count += 1) {
+      if (stop === C.SIGSEGV && this.emulateInstruction()) stop = shared.hasReadsLeft ? this.run(0) : STOP.polls;
+      else if (stop === STOP.call && this.performMemoryCall()) stop = this.run(0);
+      else break;
+      // The timer does not count the supervisor's work, so it would hardly notice an endless loop of these calls.
+      if (count % MEMORY_CALLS_PER_TICK === 0) this.onTick();
+    }
     clock.ns = shared.ns;
     if (stop !== STOP.call) return stop;
-    const { call } = this;
-    call[0] = this.get(R.call);
-    for (let index = 0; index < 6; index += 1) call[index + 1] = this.get(ARGUMENTS[index]!);
-    return call[0] === POLLS ? STOP.polls : stop;
+    if (this.call[0] === SYS.exitGroup) this.checkMemory();
+    return this.call[0] === POLLS ? STOP.polls : stop;
   }
 
   private run(signal: number): number {
@@ -170,9 +238,7 @@ export class Tracee implements TracedThread {
     }
     event ??= thread.proceed(signal);
     for (let ticks = 1; event === TICK; ticks += 1) {
-      this.checkLimits(ticks);
-      // On a busy machine, the watchdog would otherwise end a long computation before it reaches its limit.
-      userCode.onProgress?.();
+      this.onTick();
       // The first tick may come at any time. Later searches become rarer, so that they slow a long computation little.
       const stepper = ticks > 1 && (ticks & (ticks - 1)) === 0 ? new Stepper(thread) : null;
       const found = stepper?.findLoop(this.process.provenLoops);
@@ -181,7 +247,20 @@ export class Tracee implements TracedThread {
     }
     if (event < 0) this.expect(event, EVENT.call);
     this.load();
+    if (event === EVENT.call) this.loadCall();
     return event;
+  }
+
+  private loadCall(): void {
+    const { call } = this;
+    call[0] = this.get(R.call);
+    for (let index = 0; index < ARGUMENTS.length; index += 1) call[index + 1] = this.get(ARGUMENTS[index]!);
+  }
+
+  private performMemoryCall(): boolean {
+    const result = this.memoryCalls.perform(this.call);
+    if (result !== null) this.set(R.ax, result);
+    return result !== null;
   }
 
   private waitIn(loop: Loop, stop: number): number {
@@ -190,10 +269,17 @@ export class Tracee implements TracedThread {
     return stop;
   }
 
-  private checkLimits(ticks: number): void {
-    if (residentBytes(this.thread.pid) > LIMITS.memoryBytes)
+  private checkMemory(): void {
+    if (peakResidentBytes(this.thread.pid) > LIMITS.memoryBytes)
       throw new LimitExceeded(`used more than ${LIMITS.memoryBytes / 2 ** 30} GB of memory in one process`);
-    if (ticks * TICK_US < LIMITS.computeSeconds * 1e6) return;
+  }
+
+  private onTick(): void {
+    // On a busy machine, the watchdog would otherwise end a long computation before it reaches its limit.
+    userCode.onProgress?.();
+    this.checkMemory();
+    this.ticks += 1;
+    if (this.ticks * TICK_US < LIMITS.computeSeconds * 1e6) return;
     this.load();
     throw new LimitExceeded(
       `computed for ${LIMITS.computeSeconds} s without a system call, in ${placeInWords(this.stack())}. ` +
@@ -205,7 +291,7 @@ export class Tracee implements TracedThread {
     const { processor } = this.supervisor;
     const isWanted = processor.trapsCpuid && this.process.cpuidStops-- > 0;
     if (isWanted === this.trapsCpuid) return;
-    processor.trapsCpuid = this.inject(SYS.archPrctl, [0x1012, Number(!isWanted)]) === 0;
+    processor.trapsCpuid = this.inject(SYS.archPrctl, [C.ARCH_SET_CPUID, Number(!isWanted)]) === 0;
     this.trapsCpuid = isWanted && processor.trapsCpuid;
   }
 
@@ -232,8 +318,8 @@ export class Tracee implements TracedThread {
   private stopAtDelivery({ signal, action, info, mask }: Delivery): void {
     const { thread } = this;
     this.handleFault(signal, action);
-    // SIGVTALRM is the signal of the ticks, so the thread is stopped with another one. `run` then replaces it.
-    const sent = signal === TICK ? SIGTRAP : signal;
+    // These two would look like a tick or a call, so the thread is stopped with another signal, which `run` replaces.
+    const sent = signal === TICK || signal === C.SIGSYS ? SIGTRAP : signal;
     thread.send(sent);
     const during = new Uint8Array(BigUint64Array.of((mask ?? thread.mask) & ~NEVER_BLOCKED).buffer);
     // rt_sigsuspend stops the thread at the delivery, and makes the handler return to the thread's own mask.
@@ -257,15 +343,20 @@ export class Tracee implements TracedThread {
   }
 
   get mask(): bigint {
-    return this.thread.mask;
+    return this.thread.mask | this.pretendedMask;
   }
 
   set mask(mask: bigint) {
+    this.pretendedMask = mask & bitOf(C.SIGSYS);
     this.thread.mask = mask & ~NEVER_BLOCKED;
   }
 
   read(address: number, length: number): Uint8Array | null {
     return this.thread.read(address, length);
+  }
+
+  view(address: number, length: number): DataView | null {
+    return this.thread.view(address, length);
   }
 
   write(address: number, bytes: Uint8Array): boolean {
@@ -274,21 +365,23 @@ export class Tracee implements TracedThread {
 
   /** The descriptor of a mapped file is closed at once, so the program cannot use it. */
   map({ backing, address, length, protection, flags, offset, isWritable }: Mapping): number {
-    if (backing === null) return this.inject(SYS.mmap, [address, length, protection, flags, -1, 0]);
+    const mmap = (fd: number) => this.memoryCalls.mmap({ address, length, protection, flags, fd, offset });
+    if (backing === null) return mmap(-1);
     const { supervisor } = this;
-    if (protection & 4) this.process.cpuidStops = CPUID_STOPS;
-    const mode = isWritable && typeof backing === 'number' ? 2 : 0;
+    if (protection & C.PROT_EXEC) this.process.cpuidStops = CPUID_STOPS;
+    const mode = isWritable && typeof backing === 'number' ? C.O_RDWR : C.O_RDONLY;
     const fd = this.inject(SYS.open, [supervisor.shared.scratch(supervisor.pathOf(backing)), mode]);
     if (fd < 0) return fd;
-    const result = this.inject(SYS.mmap, [address, length, protection, flags, fd, offset]);
+    const result = mmap(fd);
     this.inject(SYS.close, [fd]);
-    if (protection & 4 && result >= 0 && typeof backing === 'string')
+    if (flags & C.MAP_POPULATE) this.checkMemory();
+    if (protection & C.PROT_EXEC && result >= 0 && typeof backing === 'string')
       replaceRandomDevice(this.thread, { path: backing, address: result, offset, length });
     return result;
   }
 
   unmap(address: number, length: number): void {
-    this.inject(SYS.munmap, [address, length]);
+    this.memoryCalls.munmap(address, length);
   }
 
   memoryMap(): string {
@@ -298,9 +391,9 @@ export class Tracee implements TracedThread {
   /** The supervisor is the real parent of every process. */
   clone(flags: number, stack: number, tls: number): Tracee {
     const { supervisor, thread, process } = this;
-    const isThread = (flags & CLONE_THREAD) !== 0;
+    const isThread = (flags & C.CLONE_THREAD) !== 0;
     const tid = this.inject(SYS.clone, [
-      (flags & REAL_CLONE_FLAGS) | (isThread ? 0 : CLONE_PARENT | SIGCHLD),
+      (flags & REAL_CLONE_FLAGS) | (isThread ? 0 : C.CLONE_PARENT | C.SIGCHLD),
       stack,
       0,
       0,
@@ -308,14 +401,16 @@ export class Tracee implements TracedThread {
     ]);
     if (tid < 0) throw new LimitExceeded('needs a thread that this machine has no room for; see `ulimit -u`');
     if (!isThread) supervisor.addProcess();
+    const shared = flags & C.CLONE_VM ? process.shared : new SharedRanges(process.shared.all);
     const child = new Tracee(
       supervisor,
       new Ptrace(supervisor.linux, isThread ? thread.pid : tid, tid),
-      isThread ? process : { threads: [], cpuidStops: process.cpuidStops, provenLoops: new Set() },
+      isThread ? process : { threads: [], cpuidStops: process.cpuidStops, provenLoops: new Set(), shared },
     );
     child.thread.wait();
     const fs = child.thread.register(R.fs);
     child.registers.set(this.registers);
+    child.pretendedMask = this.pretendedMask;
     child.trapsCpuid = this.trapsCpuid;
     child.set(R.fs, fs);
     child.set(R.ax, 0);
@@ -334,7 +429,7 @@ export class Tracee implements TracedThread {
   kill(): void {
     const threads = this.process.threads.splice(0);
     if (threads.length === 0) return;
-    this.supervisor.linux.call(SYS.kill, this.thread.pid, SIGKILL, 0, 0, 0, 0);
+    this.supervisor.linux.call(SYS.kill, this.thread.pid, C.SIGKILL, 0, 0, 0, 0);
     for (const { thread } of threads.reverse()) while (thread.wait() !== EVENT.gone);
     this.supervisor.removeProcess();
   }
