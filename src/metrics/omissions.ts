@@ -1,9 +1,11 @@
 // The events that the definition of a metric leaves out. They are measured too, so that a bound cannot pass silently
 // because of them.
+
+import { settlePhaseOmissions } from './availability/fault-phase.js';
 import { LATENCY } from './availability/operation-latency.js';
 import { unownedOutages } from './availability/recovery.js';
 import { lengthOf, longestOf, type Period } from './availability/stalls.js';
-import { withoutDetection, withoutFailover } from './leadership/leadership.js';
+import { withoutDetection, withoutEarlierSuspicions, withoutFailover } from './leadership/leadership.js';
 import type { MeasuredRun, MetricsContext, Sample } from './metric.js';
 import { LAST_DETECTION } from './protocol/last-detection.js';
 
@@ -21,8 +23,11 @@ export interface Omission {
   readonly remedy?: string;
   /** If true, the default report would mislead, so the omission is reported even without a bound. */
   readonly isAlwaysReported?: true;
-  /** If true, the run did not observe the events to their end, so a bound that depends on them is inconclusive. */
-  readonly isUnobserved?: true;
+  /**
+   * Why the metric differs from what the user meant, unless that follows from its definition. `unobserved` events have no
+   * known length. For `settle-phase`, the samples of the fault phase replace the metric's instead of adding to them.
+   */
+  readonly cause?: 'unobserved' | 'settle-phase';
   /** Returns the samples that the metrics would have if they included the events. */
   measure(run: MeasuredRun, context: MetricsContext, samples: Readonly<Record<string, readonly Sample[]>>): Values;
 }
@@ -30,7 +35,7 @@ export interface Omission {
 const OPEN_STALL = {
   what: 'leaves out the rest of a stall that is in progress when the clients stop writing',
   remedy: "Keep the clients writing until the end, or end the faults well before 'run.for'",
-  isUnobserved: true,
+  cause: 'unobserved',
 } as const;
 
 export const omissions: readonly Omission[] = [
@@ -47,6 +52,14 @@ export const omissions: readonly Omission[] = [
     what: 'leaves out faults that end before a node suspects the leader',
     coveredBy: 'leaderless-time',
     measure: ({ episodes }, context) => withoutDetection(episodes, context),
+  },
+  {
+    name: 'suspected-earlier',
+    metrics: ['detection-time'],
+    what: 'counts a false suspicion from before the fault as an instant detection',
+    remedy: 'Start the fault when no node suspects its target',
+    cause: 'unobserved',
+    measure: ({ episodes }, context) => withoutEarlierSuspicions(episodes, context),
   },
   {
     name: 'later-observers',
@@ -104,6 +117,7 @@ export const omissions: readonly Omission[] = [
       return periods.length > 0 && endUs - testedUs > service.rule.deadlineUs ? [1 - totalOf(periods) / testedUs] : [];
     },
   },
+  ...settlePhaseOmissions,
 ];
 
 /** The omissions to measure and report for a scenario that lists these metrics. */

@@ -59,7 +59,7 @@ export function sampleSentence(
   { verb, nodes, cut, process, startUs }: FaultEpisode & Pick<Decisive, 'cut' | 'process'>,
   valueUs: number | null,
 ): string {
-  const took = valueUs === null ? 'not reached' : figure(valueUs / 1_000, 'ms');
+  const took = valueUs === null ? 'not observed' : figure(valueUs / 1_000, 'ms');
   return `seed ${seed}: ${took} after the ${hitInWords(verb, nodes, cut, process)} at ${moment(startUs)}`;
 }
 

@@ -1,6 +1,5 @@
 import type { ScenarioResult } from '../runner/result.js';
-import { visible } from '../text/display.js';
-import { INLINE_FILE } from '../text/names.js';
+import { replayCommand, replayFileCommand } from '../text/commands.js';
 
 /**
  * Returns the shell command that reproduces a seed. This is normally `replay`, but a nondeterministic seed needs a
@@ -22,56 +21,4 @@ export function reproduceCommand(
   return replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict }, seed, command, extra);
 }
 
-/** The arguments that select a scenario on the command line. */
-export interface ReplayTarget {
-  readonly file: string;
-  readonly variant: string | null;
-  readonly bug: string | null;
-  /** The values given with `--set`, keyed by dotted path. */
-  readonly flags: Readonly<Record<string, string>>;
-  readonly isStrict: boolean;
-}
-
-export function replayCommand(
-  { file, variant, bug, flags, isStrict }: ReplayTarget,
-  seed: number,
-  command = 'replay',
-  extra: readonly string[] = [],
-): string {
-  if (file === INLINE_FILE) {
-    const set = Object.keys(flags).length === 0 ? null : flags;
-    const checkDeterminism = extra.includes('--check-determinism') || null;
-    const given = Object.entries({ seed, checkDeterminism, strict: isStrict || null, variant, bug, set });
-    const fields = given.flatMap(([name, value]) => (value === null ? [] : [`${name}: ${JSON.stringify(value)}`]));
-    return visible(`await ${command}(scenario, { ${fields.join(', ')} })`);
-  }
-  const parts = ['npx', 'splitbrain', command, quoted(file), '--seed', String(seed), ...extra];
-  if (isStrict) parts.push('--strict');
-  if (variant !== null) parts.push('--variant', quoted(variant));
-  if (bug !== null) parts.push('--bug', quoted(bug));
-  for (const [path, value] of Object.entries(flags)) parts.push('--set', quoted(`${path}=${value}`));
-  return parts.join(' ');
-}
-
-/** Returns the shell command that replays a saved seed or schedule. */
-export function replayFileCommand(file: string): string {
-  return `npx splitbrain replay ${quoted(file)}`;
-}
-
-/**
- * Quotes one word for the shell. Double quotes are preferred, because POSIX shells, PowerShell and cmd treat them
- * alike. Single quotes are used if a POSIX shell would expand the contents. Control characters are written as
- * `$'\U0000001b'`, which bash, zsh and recent POSIX shells understand.
- */
-export function quoted(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  if (visible(word) !== word) return `$'${[...word].map(escapedCharacter).join('')}'`;
-  if (!/["$`\\!]/.test(word)) return `"${word}"`;
-  return `'${word.replaceAll("'", `'\\''`)}'`;
-}
-
-function escapedCharacter(character: string): string {
-  if (character === '\\' || character === "'") return `\\${character}`;
-  if (visible(character) === character) return character;
-  return `\\U${character.codePointAt(0)!.toString(16).padStart(8, '0')}`;
-}
+export { quoted, type ReplayTarget, replayCommand, replayFileCommand } from '../text/commands.js';

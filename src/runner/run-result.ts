@@ -1,6 +1,7 @@
 import type { Sample } from '../metrics/metric.js';
 import type { Status } from '../sim/world.js';
 import type { HistoryEvent } from '../workloads/history.js';
+import type { RemarkKind } from './verdict/facts.js';
 
 /** `inconclusive` means that a requested check could not be completed. */
 export type Verdict = 'pass' | 'fail' | 'inconclusive';
@@ -79,8 +80,17 @@ export interface RunResult {
   readonly outages?: readonly ClientOutage[];
   /** Probable errors in the protocol's code or definition, such as a misspelled role. Absent if there are none. */
   readonly warnings?: readonly string[];
+  /** The warnings and notes about this seed. Absent if there are none. */
+  readonly facts?: readonly RunFact[];
   /** In a hunt: a property that failed with a settle phase of `missedUs`, but held with one of `metUs`. */
   readonly slow?: { readonly property: string; readonly missedUs: number; readonly metUs: number };
+}
+
+/** Something that a seed has shown about a check. `kind` names its row in docs/reference/verdicts.md. */
+export interface RunFact {
+  readonly kind: RemarkKind;
+  readonly property: string;
+  readonly message: string;
 }
 
 /** A rerun of a seed in which every scripted fault starts later. */

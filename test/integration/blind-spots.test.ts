@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { omissions } from '../../src/metrics/omissions.js';
+import { SHIFTS } from '../../src/runner/experiments/shift.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
-import { SHIFTS } from '../../src/runner/shifted-faults.js';
 import { Sweep } from '../../src/runner/sweep/sweep.js';
 import { directoryWith, splitbrain } from '../cli/binary.js';
 import { library, written } from '../platform/built.js';
@@ -23,6 +23,11 @@ const clients = 'clients: { count: 2, rate: 10/s }';
 const stopping = 'clients: { count: 2, rate: 10/s, until: settle, retry: { attempts: 2 } }';
 const unobserved = `${raft}\n${stopping}\nrun: { for: 3s, settle: 5s }\nfaults: [{ at: 2500ms, crash: [n1, n2], for: forever }]`;
 const slowObserver = `protocol: heartbeat\nnodes: 3\nrun: { for: 6s, settle: 1s }\noptions: { n3: { shift: 3s } }`;
+
+const slowLink = `protocol: primary-backup\nnodes: 2\nclients: { count: 2, rate: 50/s, mix: { write: 1 } }\nrun: { for: 2s }
+faults: [{ at: 0s, link: { from: primary, to: backup }, delay: 200ms }]`;
+const downUntilSettle = `protocol: two-phase-commit\nclients: { count: 1, rate: 10/s, retry: { attempts: 1 } }\nrun: { for: 2s }
+faults: [{ at: 200ms, crash: coordinator }]`;
 
 const cases: Readonly<Record<string, readonly [scenario: string, bound: string]>> = {
   'same-leader': [
@@ -52,6 +57,19 @@ clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at:
     `${raft}\n${clients}\nrun: { for: 5s, settle: 1s }\nnemesis: [{ crash: all, gap: 350ms, for: 450ms, between: [1s, 5s] }]`,
     'available-time: { atLeast: 95% }',
   ],
+  'suspected-earlier': [
+    `protocol: heartbeat\nnodes: 3\nrun: { for: 3s }\nfaults: [{ at: 1s, block: { from: n1, to: n2 } }, { at: 2s, crash: n1 }]`,
+    'detection-time: { atMost: 10ms }',
+  ],
+  'operation-latency-before-settle': [slowLink, 'operation-latency.p50: { atMost: 50ms }'],
+  'throughput-before-settle': [slowLink, 'throughput: { atLeast: 30/s }'],
+  'goodput-before-settle': [slowLink, 'goodput: { atLeast: 30/s }'],
+  'availability-before-settle': [downUntilSettle, 'availability: { atLeast: 70% }'],
+  'available-time-before-settle': [downUntilSettle, 'available-time: { atLeast: 40% }'],
+  'abort-rate-before-settle': [
+    downUntilSettle.replace('coordinator', '{ all: participant }'),
+    'abort-rate: { atMost: 40% }',
+  ],
   'open-stall': [unobserved, 'longest-outage: { atMost: 1500ms }'],
   'open-stall-time': [unobserved, 'available-time: { atLeast: 95% }'],
   'time-without-clients': [
@@ -60,12 +78,12 @@ clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at:
   ],
 };
 
-describe.each(omissions)('the omission $name', ({ name, what, coveredBy, isUnobserved }) => {
+describe.each(omissions)('the omission $name', ({ name, what, coveredBy, cause }) => {
   it('is reported beside a bound that passes, unless the scenario measures the events', () => {
     const [scenario, bound] = cases[name]!;
     const { verdict, diagnostics } = swept(scenario, bound);
-    expect(verdict).toBe(isUnobserved ? 'inconclusive' : 'pass');
-    const severity = isUnobserved ? 'inconclusive' : name === 'outages-between-faults' ? 'note' : 'warning';
+    expect(verdict).toBe(cause ? 'inconclusive' : 'pass');
+    const severity = cause ? 'inconclusive' : name === 'outages-between-faults' ? 'note' : 'warning';
     expect(diagnostics).toContainEqual(expect.objectContaining({ severity, message: expect.stringContaining(what) }));
     if (coveredBy !== undefined)
       expect(JSON.stringify(swept(scenario, `${bound}, ${coveredBy}: {}`).diagnostics)).not.toContain(what);
@@ -161,7 +179,7 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
     return { verdict: result!.verdict, runs, remarks };
   }
 
-  it.each([beat('10s'), beat('9999..10000ms'), patroni])(
+  it.each([beat('10s'), beat('9999..10000ms'), beat('9750..10000ms', '{ atLeast: 1ms, atMost: 2400ms }'), patroni])(
     'is inconclusive, and the suggested range fails',
     async (text) => {
       const { verdict, remarks } = await outcomeOf(text);
@@ -172,17 +190,17 @@ expect: { metrics: { recovery-time.max: { atMost: 25s } } }`;
     },
   );
 
-  it('gets only a note if the bound holds in every phase, or if both sides are bounded', async () => {
-    for (const bound of ['{ atMost: 3100ms }', '{ atLeast: 900ms, atMost: 2100ms }', '{}']) {
+  it('gets only a note if the bound holds in every phase', async () => {
+    for (const bound of ['{ atMost: 3100ms }', '{}']) {
       const text = beat('10s', bound).replace(', loss: 1%', '');
       expect((await outcomeOf(text)).remarks).toMatchObject([{ severity: 'note' }]);
     }
   });
 
-  it('costs a constant number of runs, and none for a range', async () => {
+  it('costs a constant number of runs, and none for a wide range', async () => {
     const rerun = async (text: string) => (await outcomeOf(text)).runs.filter(({ shifted }) => shifted !== undefined);
     expect(await rerun(beat('10s'))).toHaveLength(SHIFTS.length);
-    expect(await rerun(beat('10..11s', '{ atMost: 4s }'))).toHaveLength(0);
+    expect(await rerun(beat('10..14s', '{ atMost: 4s }'))).toHaveLength(0);
   });
 
   it('leaves the runs of the seeds unchanged', async () => {

@@ -246,7 +246,8 @@ export function resultOf(runs: readonly RunResult[], changes: Partial<ScenarioRe
     ...changes,
   };
   const circumstances = {
-    seedsArePartial: false,
+    scope: runs.length === 1 ? ('only-seed' as const) : ('whole' as const),
+    swept: [],
     fewerWillDo: result.verdict === 'pass',
     denyWarnings: false,
     reported: [],

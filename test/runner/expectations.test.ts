@@ -210,7 +210,7 @@ describe('metrics', () => {
     expect(result.verdict).toBe('inconclusive');
     expect(raft('{ recovery-time.min: { atMost: 500ms } }', { faults }).verdict).toBe('fail');
     expect(result.metrics['recovery-time']).toMatchObject({ count: 3, censored: 3 });
-    expect(result.expectations[0]!.detail).toContain('not reached by the end of the run');
+    expect(result.expectations[0]!.detail).toContain('not observed by the end of the run');
   });
 });
 
@@ -261,7 +261,7 @@ describe('eventually', () => {
     const result = raft('{ progress: true, within: 5s, after: settle }', forEver);
     expect(result.verdict).toBe('inconclusive');
     expect(result.expectations[0]!.detail).toBe(
-      'the run ended before the deadline of this expectation; increase run.settle',
+      "nothing to check: the run ended before the deadline of this expectation. Increase 'run.settle'",
     );
   });
 

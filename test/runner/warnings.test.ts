@@ -136,7 +136,9 @@ describe('a fault without effect', () => {
 describe('the reason why nothing was checked', () => {
   it('names the fault that a liveness bound waits for', () => {
     const { expectations } = resultOf({ expect: '{ eventually: [{ progress: true, within: 1s, after: partition }] }' });
-    expect(expectations.at(-1)!.detail).toBe("nothing to check: no 'partition' fault fired");
+    expect(expectations.at(-1)!.detail).toBe(
+      "nothing to check: no 'partition' fault fired. Add one, or change 'after'",
+    );
   });
 
   it('says how to keep a node down for strong completeness', () => {

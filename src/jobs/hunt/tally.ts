@@ -1,14 +1,18 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { hostOf } from '../../protocols/kit/host.js';
+import { EXERCISE_IT } from '../../runner/checks/expectations.js';
 import { Findings } from '../../runner/checks/findings.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import { MAIN_FUNCTIONS } from '../../runner/run-result.js';
 import { ExaminedTotals } from '../../runner/sweep/examined-totals.js';
 import { idleFaults, silentEntries } from '../../runner/sweep/idle-faults.js';
 import { missingEvidence } from '../../runner/sweep/missing-evidence.js';
+import { SeedFacts } from '../../runner/sweep/seed-facts.js';
 import { entryOf } from '../../runner/sweep/tally.js';
 import { seedCount } from '../../runner/sweep/wording.js';
+import { diagnosticOf, type Fact, IN_REASON } from '../../runner/verdict/facts.js';
+import { severityOf } from '../../runner/verdict/table.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Document } from '../../scenario/text/document.js';
 import { isAboutLateReplies } from '../../workloads/late-replies.js';
@@ -44,6 +48,7 @@ export class HuntTally {
   private readonly document: Document;
   private readonly examined: ExaminedTotals;
   private readonly findings = new Findings();
+  private readonly seedFacts = new SeedFacts();
   private warnings: readonly string[] = [];
   private firstVacuous: RunResult | null = null;
   private slow: { seeds: number; readonly first: RunResult } | null = null;
@@ -90,6 +95,7 @@ export class HuntTally {
     this.examined.add(run);
     this.addEvidence(run);
     this.findings.add(run);
+    this.seedFacts.add(run);
     if (run.slow !== undefined) this.slow = { seeds: (this.slow?.seeds ?? 0) + 1, first: this.slow?.first ?? run };
     if (this.warnings.length === 0 && run.warnings !== undefined)
       this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
@@ -130,11 +136,18 @@ export class HuntTally {
 
   /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
   get diagnostics(): readonly Diagnostic[] {
-    const diagnostics = [...this.withoutEvidence, ...this.findings.diagnostics(this.scenario.expect, false)];
+    const scope = this.counts.run === 1 ? 'only-seed' : 'whole';
+    return this.facts.map((fact) => diagnosticOf(fact, scope));
+  }
+
+  private get facts(): readonly Fact[] {
+    const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
+    // Notes describe the faults and the length of single generated scenarios, which the user did not choose.
+    facts.push(...this.seedFacts.facts.filter(({ kind }) => severityOf(kind) !== 'note'));
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {
       const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };
-      diagnostics.push(...idleFaults(this.scenario, firings, { seeds: this.counts.run, isPartial: false }));
+      facts.push(...idleFaults(this.scenario, { ...firings, seeds: this.counts, hasVerdict: true, swept: [] }));
     }
     if (this.slow !== null) {
       const { seed, slow } = this.slow.first;
@@ -142,14 +155,14 @@ export class HuntTally {
       const message =
         `slow convergence in ${seedCount(this.slow.seeds)}. In seed ${seed}, ${slow!.property} failed with a settle ` +
         `phase of ${missed}, but held with one of ${met}. To make such a delay fail, set run.settle`;
-      diagnostics.push({ code: 'protocol', severity: 'warning', message, line: null });
+      facts.push({ kind: 'slow-convergence', message });
     }
     if (this.seeds.inconclusive > 0) {
       const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;
       const { property, why } = inconclusive[0]!;
       const count = this.seeds.inconclusive === 1 ? '1 seed is' : `${this.seeds.inconclusive} seeds are`;
       const message = `${count} undecided. First seed ${seed}, ${property}: ${why}`;
-      diagnostics.push({ code: 'undecided', severity: 'inconclusive', message, line: null });
+      facts.push({ kind: 'undecided', remedy: IN_REASON, message });
     }
     const { vacuous, passed } = this.counts;
     if (vacuous > 0 && passed > vacuous) {
@@ -157,7 +170,7 @@ export class HuntTally {
       const message =
         `${vacuous} of the ${passed + vacuous} seeds without a failure had too few successful ` +
         `operations to show anything. First seed ${seed}: ${inconclusive[0]!.why}`;
-      diagnostics.push({ code: 'nothing-checked', severity: 'note', message, line: null });
+      facts.push({ kind: 'not-covered', message });
     }
     const ignored = (['eventually', 'sometimes', 'violated', 'metrics'] as const).filter((kind) =>
       this.scenario.expect[kind].some(
@@ -167,19 +180,18 @@ export class HuntTally {
     if (ignored.length > 0) {
       const names = ignored.map((kind) => `expect.${kind}`).join(', ');
       const message = `these expectations are not applied to generated scenarios: ${names}`;
-      diagnostics.push({ code: 'scenario', severity: 'note', message, line: null });
+      facts.push({ kind: 'remark', message });
     }
     if (this.ignoresResults) {
       const message = `no property checks the results that clients get; for an eventually consistent store, add '${readsConverge.name}' to 'liveness'`;
-      diagnostics.push({ code: 'nothing-checked', severity: 'warning', message, line: null });
+      facts.push({ kind: 'probable-mistake', code: 'nothing-checked', message });
     }
-    for (const message of this.warnings)
-      diagnostics.push({ code: 'protocol', severity: 'warning', message, line: null });
-    return diagnostics;
+    for (const message of this.warnings) facts.push({ kind: 'probable-mistake', message });
+    return facts;
   }
 
   /** Reports the checks that examined nothing in the whole hunt. */
-  private get withoutEvidence(): readonly Diagnostic[] {
+  private get withoutEvidence(): readonly Fact[] {
     const { scenario, examined, seeds } = this;
     if (seeds.run === 0 || seeds.passed < seeds.run) return [];
     const checks = examined.names.filter((name) => name !== MAIN_FUNCTIONS);
@@ -193,16 +205,11 @@ export class HuntTally {
     const hasVerdict = idle.length < checks.length || examined.windows > 0 || scenario.expect.never.length > 0;
     const idleDefaults = idle.filter((each) => !named.includes(each));
     return [
-      ...named.map(([name, why]): Diagnostic => {
-        return {
-          code: 'nothing-checked',
-          severity: 'inconclusive',
-          message: `${name} examined nothing: ${why}`,
-          line: null,
-        };
+      ...named.map(([name, why]): Fact => {
+        return { kind: 'idle-check', message: `${name} examined nothing: ${why}`, remedy: EXERCISE_IT };
       }),
-      ...examined.tests.diagnostics(scenario),
-      ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }, false),
+      ...examined.tests.facts(scenario),
+      ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }),
     ];
   }
 

@@ -1,5 +1,7 @@
 import type { Diagnostic, RunResult, ScenarioResult } from '../../runner/result.js';
+import { areSiblings, mayBeControl, type Swept } from '../../runner/sweep/control-variants.js';
 import { type RunStore, Sweep } from '../../runner/sweep/sweep.js';
+import { diagnosticOf, IN_REASON } from '../../runner/verdict/facts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { SeedOutcome } from './run-one.js';
@@ -59,6 +61,9 @@ export class Collector {
   private readonly ran: number[];
   private readonly finished = new Map<number, ScenarioResult>();
   private current: { readonly job: number; readonly sweep: Sweep } | null = null;
+  private readonly swept: Swept[] = [];
+  /** The variants whose seeds have run, and whose results wait for a sibling. */
+  private readonly waiting: { readonly job: number; readonly sweep: Sweep }[] = [];
 
   constructor(jobs: readonly ScenarioSeeds[], plan: CollectorPlan) {
     this.jobs = jobs;
@@ -82,7 +87,8 @@ export class Collector {
     this.divergence = divergence;
     if (divergence !== null) {
       const message = `seed ${result.seed} is not deterministic: it ran differently the second time`;
-      this.sweepOf(job).report({ code: 'nondeterminism', severity: 'inconclusive', message, line: null });
+      const remedy = 'Use only the clock and the random numbers that the simulator provides';
+      this.sweepOf(job).report(diagnosticOf({ kind: 'not-reproducible', message, remedy }));
     }
     this.doubt ??= doubt;
   }
@@ -97,8 +103,8 @@ export class Collector {
   /** Seeds arrive in scenario order, so a new scenario means that the previous one is complete. */
   private sweepOf(job: number): Sweep {
     if (this.current?.job === job) return this.current.sweep;
-    this.finish();
     const { scenario, seeds } = this.jobs[job]!;
+    this.finish(scenario);
     const store = this.plan.createStore(scenario);
     const sweep = new Sweep(scenario, {
       seedsArePartial: seeds.partial,
@@ -109,10 +115,17 @@ export class Collector {
     return sweep;
   }
 
-  /** Computes the result of the current scenario. */
-  private finish(): void {
-    if (this.current !== null) this.evaluate(this.current.job, this.current.sweep);
+  /** Computes the result of the current scenario, unless it depends on the variant that runs next. */
+  private finish(next?: Scenario): void {
+    if (this.current === null) return;
+    const { job, sweep } = this.current;
+    const swept = { scenario: this.jobs[job]!.scenario, fired: sweep.evidence.fired };
+    const mustWait = this.waiting.length > 0 || mayBeControl(swept);
+    this.swept.push(swept);
+    this.waiting.push(this.current);
     this.current = null;
+    if (mustWait && next !== undefined && areSiblings(swept.scenario, next)) return;
+    for (const each of this.waiting.splice(0)) this.evaluate(each.job, each.sweep);
   }
 
   /** Ends the sweep. Scenarios in which no seed ran also get a result. */
@@ -132,7 +145,7 @@ export class Collector {
     const fewerWillDo = this.plan.fewerWillDo() && lost.length === 0;
     const isShort = this.ran[job]! < planned;
     const limitedBy = seeds.isOneSeed ? 'seed' : isShort && fewerWillDo && !seeds.partial ? 'time-budget' : undefined;
-    const result = sweep.finish(seeds.partial || isShort, { planned, fewerWillDo, limitedBy });
+    const result = sweep.finish(seeds.partial || isShort, { planned, fewerWillDo, limitedBy, swept: this.swept });
     this.finished.set(job, result);
     this.plan.onScenario?.(result);
   }
@@ -154,5 +167,5 @@ export function lostSeedsDiagnostic({ seeds, reason }: LostSeeds): Diagnostic {
   const which =
     seeds.length === 1 ? `seed ${seeds[0]} has` : `${seeds.length} seeds, starting with seed ${seeds[0]}, have`;
   const message = `${which} no result: ${reason.split('\n')[0]}`;
-  return { code: 'lost-seeds', severity: 'inconclusive', message, line: null };
+  return diagnosticOf({ kind: 'seeds-not-run', code: 'lost-seeds', message, remedy: IN_REASON });
 }

@@ -1,5 +1,5 @@
+import { runShifted, SHIFTS } from '../../runner/experiments/shift.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
-import { runShifted, SHIFTS } from '../../runner/shifted-faults.js';
 import type { Interruptible } from '../../runner/turns.js';
 import { seedVerdict } from '../../runner/verdict.js';
 import type { Isolation, Job } from '../job.js';
@@ -37,8 +37,8 @@ export const seedsJob = (isolation: Isolation | null): Job<SeedsInput, SeedOutco
       yield 'events';
       const ran = yield* runOne(scenario, seed, input, seed === input.sample, warn);
       const fraction = SHIFTS[input.shifted?.indexOf(seed) ?? -1];
-      const shifted = fraction === undefined ? null : yield* runShifted(scenario, ran.result, fraction);
-      const outcome = shifted === null ? ran : { ...ran, result: { ...ran.result, shifted } };
+      const outcome =
+        fraction === undefined ? ran : { ...ran, result: yield* runShifted(scenario, ran.result, fraction) };
       const isRepeated = isolation !== null && seed < (input.first ?? seed) + ISOLATED_SEEDS;
       yield isRepeated ? yield* withSharingChecked(outcome, isolation) : outcome;
     }

@@ -1,5 +1,6 @@
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
+import { SHRUNK_SUFFIX } from '../../runner/verdict/scope.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
 import type { Job } from '../job.js';
 import { ShrinkSearch, type Shrunk } from './shrink.js';
@@ -43,7 +44,7 @@ export interface DescribeInput {
 export function shrunkDocument(name: string, { after: { document, violation }, end }: Shrunk): Document {
   const { scenario: _name, about: _about, faults, ...rest } = document;
   return {
-    scenario: `${name.replace(/-shrunk$/, '')}-shrunk`,
+    scenario: name.endsWith(SHRUNK_SUFFIX) ? name : name + SHRUNK_SUFFIX,
     about: `A ${end === 'minimal' ? 'minimal' : 'partly shrunk'} run that violates ${violation.property}.`,
     ...rest,
     ...(Array.isArray(faults) && faults.length > 0 ? { faults } : {}),

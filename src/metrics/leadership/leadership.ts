@@ -135,6 +135,20 @@ export function withoutFailover(episodes: readonly MeasuredEpisode[], context: M
   });
 }
 
+/** For each server that was already suspected when a fault disabled it, the time until the next suspicion began. */
+export function withoutEarlierSuspicions(
+  episodes: readonly MeasuredEpisode[],
+  context: MetricsContext,
+): readonly number[] {
+  const log = leadershipLogOf(context);
+  return episodes.flatMap((episode) =>
+    episode.disabled.flatMap(({ node, suspected }) => {
+      const nextUs = suspected ? log.firstSuspicionOf(node, episode.startUs) : null;
+      return nextUs != null && nextUs < backAt(node, episode, episodes) ? [nextUs - episode.startUs] : [];
+    }),
+  );
+}
+
 /** For each fault that disabled the leader and has no detection time, the time for which it went undetected. */
 export function withoutDetection(episodes: readonly MeasuredEpisode[], context: MetricsContext): readonly number[] {
   const [log, watch] = [leadershipLogOf(context), leadershipWatchOf(context)];

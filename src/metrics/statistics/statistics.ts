@@ -4,7 +4,7 @@ export type Unit = 'ms' | 'share' | 'count' | '1/s';
 /**
  * The text that reports show for a statistic whose value is unknown because the run ended before the measured event.
  */
-export const NOT_REACHED = 'not reached by the end of the run';
+export const NOT_REACHED = 'not observed by the end of the run';
 
 /** The statistics of the samples of one metric. */
 export interface Statistics {

@@ -4,6 +4,7 @@ import { plainPainter } from '../../report/painter.js';
 import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore, Sweep } from '../../runner/sweep/sweep.js';
+import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { hasCounterexample } from '../../runner/verdict.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { parseChanges } from '../load/changes.js';
@@ -66,7 +67,7 @@ async function withOtherSeeds(subject: Subject, plan: RerunPlan): Promise<Scenar
   const run = [...result.runs].at(-1)!;
   failing.add(run);
   const message = `the saved seed ${scenario.run.seeds[0]!.first} passes now, but seed ${run.seed} fails`;
-  failing.report({ code: 'scenario', severity: 'note', message, line: null });
+  failing.report(diagnosticOf({ kind: 'remark', message }));
   return failing.finish();
 }
 

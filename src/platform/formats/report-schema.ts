@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import type { Comparison } from '../../jobs/compare/result.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
+import type { RemarkKind } from '../../runner/verdict/facts.js';
+import { table } from '../../runner/verdict/table.js';
 import { changesSchema, count, sourceSchema } from './read-document.js';
 
 // The fields of JSON reports, as `schema/report.json` describes them. A field that an earlier version did not write is
@@ -95,6 +97,8 @@ const shifted = object({ byMs: time, spanMs: time, samples: values }, ({ byMs, s
   samples,
 }));
 
+const fact = v.object({ kind: v.picklist(Object.keys(table) as RemarkKind[]), property: text, message: text });
+
 const runFields = v.object({
   seed: count,
   verdict: verdict,
@@ -113,6 +117,7 @@ const runFields = v.object({
   succeeded: v.optional(counts),
   metrics: v.record(text, v.array(sample)),
   omitted: v.optional(values),
+  facts: v.optional(v.array(fact)),
   shifted: v.optional(shifted),
   latency: v.nullable(
     object({ minMs: time, maxMs: time, meanMs: v.optional(time) }, ({ minMs, maxMs, meanMs }) => ({

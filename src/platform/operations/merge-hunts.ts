@@ -3,6 +3,7 @@ import type { Finding, HuntEvidence, HuntResult } from '../../jobs/hunt/result.j
 import { huntText } from '../../report/hunt.js';
 import { plainPainter } from '../../report/painter.js';
 import type { Diagnostic } from '../../runner/result.js';
+import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { findingOf, worstVerdict } from '../../runner/verdict.js';
 import { isSameKind, signatureOf } from '../corpus/signature.js';
 import { findReports } from '../files/files.js';
@@ -82,7 +83,7 @@ function differenceOf(a: HuntShard, b: HuntShard): string | null {
 
 function interruptionOf({ shard }: HuntShard): Diagnostic {
   const message = `shard ${shard.index} was stopped by a signal`;
-  return { code: 'seeds-not-run', severity: 'inconclusive', message, line: null };
+  return diagnosticOf({ kind: 'seeds-not-run', message, remedy: 'Run that shard again' });
 }
 
 /**

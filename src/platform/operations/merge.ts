@@ -70,11 +70,12 @@ export async function mergeShards(files: readonly string[], options: MergeOption
     await selectScenarios(shard.sources, { ...shard.changes, isStored: true }, { painter, onWarning }),
     shard.filter ?? null,
   );
-  const results = selection.scenarios
-    .map((scenario) => gather(scenario, shards, options))
+  const gathered = selection.scenarios.map((scenario) => ({ scenario, ...gather(scenario, shards, options) }));
+  const swept = gathered.map(({ scenario, sweep }) => ({ scenario, fired: sweep.evidence.fired }));
+  const results = gathered
     .filter(({ planned }) => planned > 0)
     .map(({ sweep, planned, metricRevisions }) => ({
-      ...sweep.finish(undefined, { planned, fewerWillDo: false }),
+      ...sweep.finish(undefined, { planned, fewerWillDo: false, swept }),
       metricRevisions,
     }));
   const revised = results.flatMap(({ metricRevisions, evidence, metrics }) =>

@@ -43,6 +43,8 @@ export function warningLines({ diagnostics }: ScenarioResult, painter: Painter, 
       const lines = diagnostic.message.split('\n').flatMap((message, index) => {
         const indent = message.startsWith(' ') ? '  ' : '';
         const text = index === 0 ? diagnosticText({ ...diagnostic, message }) : printable(message);
+        // A wrapped command could not be pasted.
+        if (text.startsWith('npx ')) return [text];
         return wrap(text, columns - 2 - indent.length).map((line) => indent + line);
       });
       return hang(`${glyph} `, lines);

@@ -7,198 +7,187 @@ import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/s
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { ExpectationResult, Statistics } from '../result.js';
+import type { Counts } from '../run-result.js';
 import type { Evidence } from '../sweep/evidence.js';
+import { type Fact, IN_REASON, textOf, unmetVerdict } from '../verdict/facts.js';
+import { isPart } from '../verdict/scope.js';
+import type { Scope } from '../verdict/table.js';
 
 interface Case {
   readonly scenario: Scenario;
   readonly evidence: Evidence;
   readonly metrics: Readonly<Record<string, Statistics>>;
-  /** True if only some seeds ran. An unmet expectation that depends on all seeds then gets no verdict. */
-  readonly seedsArePartial: boolean;
+  readonly scope: Scope;
 }
+
+/** What the runs show about one expectation: that it holds, or the fact that keeps it from passing. */
+type Outcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & { readonly seed?: number | null };
 
 /** Checks every expectation of a scenario against its runs, in file order. */
 export function checkExpectations(all: Case): readonly ExpectationResult[] {
-  const { always, eventually, sometimes, never, violated, metrics } = all.scenario.expect;
-  // A property that is expected to be violated is not also required to hold.
-  const isControl = (name: string) => violated.some(({ property }) => property === name);
-  // A run that reached a limit of the simulator ended early, so it cannot prove that an event never occurs.
-  const undecidedIf =
-    (...verdicts: readonly string[]) =>
-    (result: ExpectationResult): ExpectationResult =>
-      all.evidence.undecided.has(NOT_SIMULATED) && verdicts.includes(result.verdict)
-        ? { ...result, verdict: 'inconclusive', detail: 'not decided: a run ended early' }
-        : result;
-  const unlessKnown = (result: ExpectationResult): ExpectationResult =>
-    result.verdict === 'fail' && all.evidence.findings.known.has(result.name)
-      ? { ...result, verdict: 'not-judged', detail: 'known to fail', firstSeed: null }
-      : result;
+  const { scenario, evidence, scope } = all;
+  const { always, eventually, sometimes, never, violated, metrics } = scenario.expect;
+  const result = (
+    kind: ExpectationResult['kind'],
+    name: string,
+    at: Position | null,
+    outcome: Outcome,
+    examined?: Counts,
+  ) => {
+    return { kind, name, line: at?.line ?? null, ...(examined && { examined }), ...resultOf(outcome, scope) };
+  };
   return [
-    ...always.map((expectation) => unlessKnown(checkAlways(all, expectation))),
-    ...eventually.flatMap((expectation, index) =>
-      isControl(expectation.property) ? [] : [unlessKnown(checkEventually(all, expectation, index))],
+    ...always.map((each) =>
+      result('always', each.property, each.position, checkAlways(all, each), evidence.examined.of(each.property)),
     ),
-    ...sometimes.map(({ mark, position }) => checkSometimes(all, mark, position)).map(undecidedIf('fail')),
-    ...never.map(({ mark, position }) => checkNever(all, mark, position)).map(undecidedIf('pass')),
-    ...violated.map(({ property, position }) => checkViolated(all, property, position)).map(undecidedIf('fail')),
-    ...metrics.map((expectation, index) => checkMetric(all, expectation, index)).map(undecidedIf('pass', 'fail')),
+    ...eventually.flatMap((each, index) => {
+      // A property that is expected to be violated is not also required to hold.
+      if (violated.some(({ property }) => property === each.property)) return [];
+      const windows = evidence.windows[index]?.count ?? 0;
+      return result('eventually', each.property, each.position, checkEventually(all, each, index), { windows });
+    }),
+    ...sometimes.map(({ mark, position }) => result('sometimes', mark, position, checkSometimes(all, mark))),
+    ...never.map(({ mark, position }) => result('never', mark, position, checkNever(all, mark))),
+    ...violated.map(({ property, position }) => result('violated', property, position, checkViolated(all, property))),
+    ...metrics.map((each, index) => result('metric', each.name, each.position, checkMetric(all, each, index))),
   ];
 }
 
-/**
- * Checks the expectations of a sweep that stopped because its time budget ran out. If the completed seeds do not meet
- * an expectation, its result is inconclusive, because the remaining seeds might have met it.
- */
-export function checkOutOfTime(all: Case): readonly ExpectationResult[] {
-  const ifComplete = checkExpectations({ ...all, seedsArePartial: false });
-  return checkExpectations({ ...all, seedsArePartial: true }).map((result, index) => {
-    if (result.verdict === ifComplete[index]!.verdict) return result;
-    return { ...result, verdict: 'inconclusive', detail: `undecided when the time budget ran out: ${result.detail}` };
-  });
+function resultOf(outcome: Outcome, scope: Scope): Pick<ExpectationResult, 'verdict' | 'detail' | 'firstSeed'> {
+  const firstSeed = outcome.seed ?? null;
+  if (outcome.kind === 'holds') return { verdict: 'pass', detail: outcome.message, firstSeed };
+  const verdict = unmetVerdict(outcome.kind, scope);
+  return { verdict, detail: verdict === 'inconclusive' ? whyInconclusive(outcome, scope) : outcome.message, firstSeed };
 }
 
-/**
- * Checks the expectations against one seed that the user selected. If the seed misses a bound on a percentile or a
- * mean, the result is inconclusive rather than a failure, because such a bound can be checked only over a whole sweep.
- */
-export function checkOneSeed(all: Case): readonly ExpectationResult[] {
-  return checkExpectations(all).map((result) => {
-    if (result.kind !== 'metric' || result.verdict !== 'not-judged' || result.firstSeed === null) return result;
-    return {
-      ...result,
-      verdict: 'inconclusive',
-      detail: `${result.detail} in this seed; this bound can be checked only over a whole sweep`,
-    };
-  });
+function whyInconclusive(fact: Fact, scope: Scope): string {
+  const needsMoreSeeds = unmetVerdict(fact.kind, 'part') === 'not-judged';
+  if (needsMoreSeeds && scope === 'out-of-time')
+    return `undecided when the time budget ran out: ${fact.message}. Increase --time-budget`;
+  if (fact.kind === 'statistic-out-of-bounds')
+    return `${fact.message} in this seed; this bound can be checked only over a whole sweep`;
+  return fact.kind === 'idle-check' ? `nothing to check: ${textOf(fact)}` : textOf(fact);
+}
+
+const KNOWN: Outcome = { kind: 'known-finding', message: 'known to fail' };
+
+/** A run that reached a limit of the simulator ended early, so it cannot show that an event never occurs. */
+const ENDED_EARLY: Outcome = { kind: 'undecided', message: 'not decided: a run ended early', remedy: IN_REASON };
+
+function hasEndedEarly({ evidence }: Case): boolean {
+  return evidence.undecided.has(NOT_SIMULATED);
 }
 
 function checkAlways(
-  { scenario, evidence, seedsArePartial }: Case,
+  { scenario, evidence }: Case,
   { property: name, isJudged, position }: Scenario['expect']['always'][number],
-): ExpectationResult {
-  const broken = evidence.violated.get(name);
-  const undecided = evidence.undecided.get(name);
-  const examined = evidence.examined.of(name);
-  const common = { kind: 'always', name, line: lineOf(position), ...(examined && { examined }) } as const;
+): Outcome {
   if (!isJudged) {
-    const detail = `cannot be checked for ${scenario.protocol.name} in this scenario`;
-    return { ...common, verdict: 'inconclusive', detail, firstSeed: null };
+    const message = `cannot be checked for ${scenario.protocol.name} in this scenario`;
+    return { kind: 'undecided', message, remedy: "Remove it from 'expect.always'" };
   }
+  const broken = evidence.violated.get(name);
   if (broken !== undefined) {
-    return { ...common, verdict: 'fail', detail: `violated in ${seedCount(broken.seeds)}`, firstSeed: broken.first };
+    if (evidence.findings.known.has(name)) return KNOWN;
+    return { kind: 'violated', message: `violated in ${seedCount(broken.seeds)}`, seed: broken.first };
   }
+  const undecided = evidence.undecided.get(name);
   if (undecided !== undefined) {
-    const detail = `not decided in ${seedCount(undecided.seeds)}: ${undecided.why}`;
-    return { ...common, verdict: 'inconclusive', detail, firstSeed: undecided.first };
+    const message = `not decided in ${seedCount(undecided.seeds)}: ${undecided.why}`;
+    return { kind: 'undecided', message, remedy: IN_REASON, seed: undecided.first };
   }
   const why = evidence.examined.whyIdle(name);
-  if (why !== null) return { ...common, ...nothingToCheck(why, seedsArePartial, position) };
-  return { ...common, verdict: 'pass', detail: '', firstSeed: null };
+  if (why !== null) return nothingToCheck(why, position);
+  const shifted = { kind: 'violated-when-shifted', property: name } as const;
+  if (evidence.seedFacts.has(shifted))
+    return { kind: shifted.kind, message: 'holds as written, but is violated if the faults start later' };
+  return { kind: 'holds', message: '' };
 }
 
-/**
- * Handles a property for which no relevant event occurred. The scenario's result is inconclusive only if the scenario
- * lists the expectation explicitly and all seeds have run.
- */
-function nothingToCheck(why: string, seedsArePartial: boolean, position: Position | null) {
-  if (seedsArePartial || position === null) return { verdict: 'not-judged', detail: why, firstSeed: null } as const;
-  return { verdict: 'inconclusive', detail: `nothing to check: ${why}`, firstSeed: null } as const;
+/** The remedy for a check that the scenario lists, and that examined nothing. */
+export const EXERCISE_IT = "Make the scenario exercise it, or remove it from 'expect'";
+
+function nothingToCheck(message: string, position: Position | null): Outcome {
+  return { kind: position === null ? 'not-covered' : 'idle-check', message, remedy: EXERCISE_IT };
 }
 
-function checkEventually(all: Case, expectation: EventuallyExpectation, index: number): ExpectationResult {
-  const { scenario, evidence, seedsArePartial } = all;
+function checkEventually({ scenario, evidence }: Case, expectation: EventuallyExpectation, index: number): Outcome {
+  const { property, after, withinUs, position } = expectation;
   const windows = evidence.windows[index];
-  const examined = { windows: windows?.count ?? 0 };
-  const common = {
-    kind: 'eventually',
-    name: expectation.property,
-    line: lineOf(expectation.position),
-    examined,
-  } as const;
   if (windows !== undefined && windows.late.seeds > 0) {
-    const detail = `not in ${seedCount(windows.late.seeds)}`;
-    return { ...common, verdict: 'fail', detail, firstSeed: windows.late.first };
+    if (evidence.findings.known.has(property)) return KNOWN;
+    return { kind: 'late', message: `not in ${seedCount(windows.late.seeds)}`, seed: windows.late.first };
   }
+  if (evidence.undecided.has(NOT_SIMULATED)) return ENDED_EARLY;
   if (windows !== undefined && windows.slowest !== null) {
     const { tookUs, seed } = windows.slowest;
-    return { ...common, verdict: 'pass', detail: `slowest ${inMilliseconds(tookUs)}, seed ${seed}`, firstSeed: null };
+    return { kind: 'holds', message: `slowest ${inMilliseconds(tookUs)}, seed ${seed}` };
   }
-  const why = findLiveness(expectation.property, scenario.protocol)?.whyIdle;
-  if (why !== undefined) return { ...common, ...nothingToCheck(why, seedsArePartial, expectation.position) };
-  const { after, withinUs } = expectation;
-  const isCut = after.kind === 'settle' && withinUs > scenario.run.settleUs;
-  const lacksFault = after.kind === 'fault' && ![...evidence.fired.values()].some(({ verb }) => verb === after.verb);
-  const detail = isCut
-    ? 'the run ended before the deadline of this expectation; increase run.settle'
-    : `nothing to check: ${lacksFault ? `no '${after.verb}' fault fired` : 'no time window had an operation'}`;
-  return { ...common, verdict: seedsArePartial ? 'not-judged' : 'inconclusive', detail, firstSeed: null };
-}
-
-function checkSometimes(all: Case, name: string, position: Position | null) {
-  const { evidence, seedsArePartial } = all;
-  const reached = evidence.marks.get(name);
-  const common = { kind: 'sometimes', name, line: lineOf(position) } as const;
-  if (reached !== undefined) {
-    const detail = `in ${reached.seeds} of ${seedCount(evidence.runs)}`;
-    return { ...common, verdict: 'pass', detail, firstSeed: reached.first } as const;
+  const why = findLiveness(property, scenario.protocol)?.whyIdle;
+  if (why !== undefined) return nothingToCheck(why, position);
+  if (after.kind === 'settle' && withinUs > scenario.run.settleUs) {
+    const message = 'the run ended before the deadline of this expectation';
+    return { kind: 'idle-check', message, remedy: "Increase 'run.settle'" };
   }
-  const detail = inTooFew(all);
-  return { ...common, verdict: seedsArePartial ? 'not-judged' : 'fail', detail, firstSeed: null } as const;
+  if (after.kind === 'fault' && ![...evidence.fired.values()].some(({ verb }) => verb === after.verb))
+    return { kind: 'idle-check', message: `no '${after.verb}' fault fired`, remedy: "Add one, or change 'after'" };
+  const remedy = "Keep the clients running, or set 'expect.eventually'";
+  return { kind: 'idle-check', message: 'no time window had an operation', remedy };
 }
 
-function checkNever({ evidence }: Case, name: string, position: Position | null): ExpectationResult {
-  const reached = evidence.marks.get(name);
-  const common = { kind: 'never', name, line: lineOf(position) } as const;
-  const all = seedCount(evidence.runs);
-  if (reached === undefined) return { ...common, verdict: 'pass', detail: inNoneOf(evidence.runs), firstSeed: null };
-  return { ...common, verdict: 'fail', detail: `in ${reached.seeds} of ${all}`, firstSeed: reached.first };
+function checkSometimes(all: Case, name: string): Outcome {
+  const reached = all.evidence.marks.get(name);
+  if (reached === undefined) return notSeen(all);
+  return { kind: 'holds', message: `in ${reached.seeds} of ${seedCount(all.evidence.runs)}`, seed: reached.first };
 }
 
-function checkViolated(all: Case, name: string, position: Position | null) {
-  const { evidence, seedsArePartial } = all;
-  const violated = evidence.violated.get(name);
-  const common = { kind: 'violated', name, line: lineOf(position) } as const;
-  if (violated !== undefined) {
-    const detail = `in ${violated.seeds} of ${seedCount(evidence.runs)}, first in seed ${violated.first}`;
-    return { ...common, verdict: 'pass', detail, firstSeed: violated.first } as const;
-  }
-  const detail = inTooFew(all);
-  return { ...common, verdict: seedsArePartial ? 'not-judged' : 'fail', detail, firstSeed: null } as const;
+function checkNever(all: Case, name: string): Outcome {
+  const { marks, runs } = all.evidence;
+  const reached = marks.get(name);
+  if (reached === undefined) return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'holds', message: inNoneOf(runs) };
+  return { kind: 'violated', message: `in ${reached.seeds} of ${seedCount(runs)}`, seed: reached.first };
 }
 
-function checkMetric(all: Case, expectation: MetricExpectation, index: number): ExpectationResult {
-  const { evidence, metrics, seedsArePartial } = all;
-  const { name, metric, stat, position } = expectation;
-  const common = { kind: 'metric', name, line: lineOf(position) } as const;
+function checkViolated(all: Case, name: string): Outcome {
+  const violated = all.evidence.violated.get(name);
+  if (violated === undefined) return notSeen(all);
+  const message = `in ${violated.seeds} of ${seedCount(all.evidence.runs)}, first in seed ${violated.first}`;
+  return { kind: 'holds', message, seed: violated.first };
+}
+
+function notSeen(all: Case): Outcome {
+  return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'not-seen', message: inTooFew(all) };
+}
+
+function checkMetric(all: Case, expectation: MetricExpectation, index: number): Outcome {
+  const { evidence, metrics, scenario } = all;
+  const { metric, stat } = expectation;
   const statistics = metrics[metric];
   const samples = evidence.samples.of(metric);
-  if (isOnlyShown(expectation)) {
-    const detail =
-      statistics === undefined ? 'no samples' : figureOf(statistics, stat && statisticOf(stat, samples, statistics));
-    return { ...common, verdict: 'not-judged', detail, firstSeed: null };
-  }
   if (statistics === undefined) {
-    return {
-      ...common,
-      verdict: seedsArePartial ? 'not-judged' : 'inconclusive',
-      detail: 'no samples',
-      firstSeed: null,
-    };
+    const remedy = `'splitbrain explain ${metric}' says what gives a sample`;
+    return { kind: isOnlyShown(expectation) ? 'remark' : 'idle-check', message: 'no samples', remedy };
   }
+  if (isOnlyShown(expectation))
+    return { kind: 'remark', message: figureOf(statistics, stat && statisticOf(stat, samples, statistics)) };
+  if (hasEndedEarly(all)) return ENDED_EARLY;
   const { isMet, tooHigh, tooLow, value } = judged(expectation, samples, statistics.unit);
-  const detail = measured(value, statistics);
-  if (isMet) return { ...common, verdict: 'pass', detail, firstSeed: null };
+  const message = measured(value, statistics);
+  if (isMet) return { kind: 'holds', message };
+  const seed = evidence.firstOutside(index);
+  // If the bound applies to the worst sample, running more seeds cannot reverse the result.
+  const isOnWorst = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
   const observed = judged(expectation, evidence.samples.lowerLimitsOf(metric), statistics.unit);
   if (!tooLow && !observed.tooHigh) {
-    const verdict = seedsArePartial && (stat ?? 'max') !== 'max' ? 'not-judged' : 'inconclusive';
-    const firstSeed = evidence.firstOutside(index);
-    const why = `as in seed ${firstSeed}, but the observed part meets the bound. ${howToObserveLonger(all.scenario)}`;
-    return { ...common, verdict, detail: `${detail}, ${why}`, firstSeed };
+    return {
+      kind: isOnWorst ? 'sample-cut-off' : 'statistic-cut-off',
+      message: `${message}, as in seed ${seed}, but the observed part meets the bound`,
+      remedy: howToObserveLonger(scenario),
+      seed,
+    };
   }
-  // If the bound applies to the worst sample, running more seeds cannot reverse a failure.
-  const decides = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
-  const isOpen = seedsArePartial && !(decides && evidence.samples.hasSettledOn(metric));
-  return { ...common, verdict: isOpen ? 'not-judged' : 'fail', detail, firstSeed: evidence.firstOutside(index) };
+  const isFinal = isOnWorst && evidence.samples.hasSettledOn(metric);
+  return { kind: isFinal ? 'sample-out-of-bounds' : 'statistic-out-of-bounds', message, seed };
 }
 
 /** Clients that stop, or only read, in the settle phase cannot observe a recovery in it. */
@@ -237,10 +226,6 @@ function measured(value: number | null, { censored, count, unit }: Statistics): 
   return `${NOT_REACHED} (${censored} of ${count})`;
 }
 
-function lineOf(position: Position | null): number | null {
-  return position?.line ?? null;
-}
-
 /**
  * Describes an event that occurred in no seed. The event may still be possible, so the description includes the Wilson
  * upper bound on its probability, rounded up.
@@ -251,9 +236,10 @@ function inNoneOf(seeds: number): string {
 }
 
 /** A rare event may not occur unless all the scenario's seeds are run. */
-function inTooFew({ scenario, evidence, seedsArePartial }: Case): string {
+function inTooFew({ scenario, evidence, scope }: Case): string {
   const own = countSeeds(scenario.run.seeds);
-  const remedy = seedsArePartial || own <= evidence.runs ? '' : `; the scenario specifies ${own} seeds`;
+  const remedy =
+    isPart(scope) || scope === 'out-of-time' || own <= evidence.runs ? '' : `; the scenario specifies ${own} seeds`;
   return `${inNoneOf(evidence.runs)}${remedy}`;
 }
 

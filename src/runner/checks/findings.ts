@@ -4,7 +4,8 @@ import { withoutNumbers } from '../../hosts/shared/causes.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import type { Diagnostic, RunResult, RunViolation } from '../result.js';
 import { entryOf, SeedTally } from '../sweep/tally.js';
-import { seedCount } from '../sweep/wording.js';
+import { whichSeeds } from '../sweep/wording.js';
+import { diagnosticOf, type Fact } from '../verdict/facts.js';
 import { findingOf } from '../verdict.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined };
@@ -41,26 +42,25 @@ export class Findings {
     }
   }
 
-  /** @param isPartial true if other seeds may still meet a known finding, or run to their end */
-  diagnostics({ known = [] }: Expectations, isPartial: boolean): readonly Diagnostic[] {
-    const note = (message: string, line: number | null = null): Diagnostic => {
-      return { code: 'known-finding', severity: 'note', message, line };
-    };
-    const met = [...this.known].map(([name, { seeds, lowest }]) =>
-      note(
-        `known finding in ${seeds === 1 ? `seed ${lowest}` : `${seedCount(seeds)}, first in seed ${lowest}`}: ${name}`,
-      ),
-    );
+  /** @deprecated Read the `diagnostics` of the scenario's result. */
+  diagnostics(expect: Expectations, isPartial: boolean): readonly Diagnostic[] {
+    return this.facts(expect, isPartial).map((fact) => diagnosticOf(fact));
+  }
+
+  /**
+   * @internal
+   * @param isPartial true if other seeds may still meet a known finding, or run to their end
+   */
+  facts({ known = [] }: Expectations, isPartial: boolean): readonly Fact[] {
+    const note = (message: string, line?: number): Fact => ({ kind: 'known-finding', message, line });
+    const met = [...this.known].map(([name, tally]) => note(`known finding in ${whichSeeds(tally)}: ${name}`));
     if (isPartial || this.runs === 0) return met;
     const absent = known
       .filter(({ text }) => ![...this.known.values()].some((failure) => matches(text, failure)))
       .map(({ text, position }) => note(`no seed met the known finding '${text}'`, position?.line));
+    if (this.endedEarly < this.runs) return [...met, ...absent];
     const message = 'every seed ended at a known finding, so no property was checked to the end';
-    return [
-      ...met,
-      ...absent,
-      ...(this.endedEarly < this.runs ? [] : [{ ...note(message), severity: 'inconclusive' } as const]),
-    ];
+    return [...met, ...absent, { kind: 'only-known-findings', message, remedy: 'Remove the fault that causes it' }];
   }
 }
 

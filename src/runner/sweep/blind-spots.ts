@@ -5,9 +5,10 @@ import { SampleCounts, together } from '../../metrics/statistics/sample-counts.j
 import { NOT_REACHED } from '../../metrics/statistics/statistics.js';
 import type { MetricExpectation, Scenario } from '../../scenario/scenario.js';
 import { inUnit, judged } from '../checks/expectations.js';
-import type { Diagnostic } from '../result.js';
+import { isFixed, shiftedMetrics, startOf } from '../experiments/shift.js';
 import type { RunResult, ShiftedRun } from '../run-result.js';
-import { isFixed, shiftedMetrics, startOf } from '../shifted-faults.js';
+import type { Fact } from '../verdict/facts.js';
+import type { FactKind } from '../verdict/table.js';
 import type { Evidence } from './evidence.js';
 import { entryOf } from './tally.js';
 import { seedCount } from './wording.js';
@@ -51,40 +52,52 @@ export class BlindSpots {
   }
 }
 
-interface Facts {
+interface Totals {
   readonly scenario: Scenario;
   readonly evidence: Evidence;
 }
 
-export function blindSpotsOf(facts: Facts): readonly Diagnostic[] {
-  const omitted = omissionsFor(facts.scenario.expect.metrics).flatMap((omission) => leftOut(omission, facts));
-  const inStep = shiftedMetrics(facts.scenario).flatMap((name) => inStepWithTimer(name, facts));
-  const broken = inStep.filter(({ severity }) => severity !== 'note');
+export function blindSpotsOf(totals: Totals): readonly Fact[] {
+  const omitted = omissionsFor(totals.scenario.expect.metrics).flatMap((omission) => leftOut(omission, totals));
+  const inStep = shiftedMetrics(totals.scenario).flatMap((name) => inStepWithTimer(name, totals));
+  const broken = inStep.filter(({ kind }) => kind !== 'figure-misleads');
   // All metrics depend on the same fault times, so one note is enough.
   return [...omitted, ...(broken.length > 0 ? broken : inStep.slice(0, 1))];
 }
 
-function leftOut(omission: Omission, facts: Facts): readonly Diagnostic[] {
+function leftOut(omission: Omission, totals: Totals): readonly Fact[] {
   const { name, metrics, what, coveredBy, remedy, isAlwaysReported } = omission;
-  const { evidence } = facts;
+  const { evidence } = totals;
   const extra = evidence.blindSpots.omitted.get(name);
   if (extra === undefined) return [];
   const [bound] = metrics.flatMap((metric) =>
-    boundsBrokenBy(together([evidence.samples.of(metric), extra.counts]), metric, facts),
+    boundsBrokenBy(
+      omission.cause === 'settle-phase' ? extra.counts : together([evidence.samples.of(metric), extra.counts]),
+      metric,
+      totals,
+    ),
   );
   if (bound === undefined && !isAlwaysReported) return [];
   const metric = metricNamed(bound?.metric ?? metrics[0]!, evidence.metrics);
   const { value, seed } = extra.worst(metric);
   const message =
     `${bound === undefined ? metric.name : `${bound.name} meets its bound only because it`} ${what} ` +
-    `(in ${seedCount(extra.seeds)}). The worst value would be ${inWords(value, metric)}, in seed ${seed}. ` +
-    (remedy ?? `To measure this, add ${coveredBy} to expect.metrics`);
-  const severity = severityOf(bound, facts, omission.isUnobserved ? 'inconclusive' : 'warning');
-  return [{ code: 'scenario', severity, message, line: lineOf(bound) }];
+    `(in ${seedCount(extra.seeds)}). The worst value would be ${inWords(value, metric)}, in seed ${seed}`;
+  const kind = bound === undefined ? 'figure-misleads' : kindOf(omission, totals.scenario);
+  return [
+    { kind, message, remedy: remedy ?? `To measure this, add ${coveredBy} to expect.metrics`, line: lineOf(bound) },
+  ];
 }
 
-function inStepWithTimer(name: string, facts: Facts): readonly Diagnostic[] {
-  const { scenario, evidence } = facts;
+function kindOf({ cause }: Omission, { run, faults }: Scenario): FactKind {
+  // A nemesis leaves periods without faults anyway, so one more does not change what is measured.
+  const isUnintended = run.hasDefaultSettle && faults.length > 0;
+  if (cause === 'settle-phase') return isUnintended ? 'bound-in-doubt' : 'figure-misleads';
+  return cause === 'unobserved' ? 'bound-in-doubt' : 'bound-misleads';
+}
+
+function inStepWithTimer(name: string, totals: Totals): readonly Fact[] {
+  const { scenario, evidence } = totals;
   const extra = evidence.blindSpots.shifted.get(name);
   const { values } = evidence.samples.of(name).counted();
   if (extra === undefined || values.length === 0) return [];
@@ -92,29 +105,32 @@ function inStepWithTimer(name: string, facts: Facts): readonly Diagnostic[] {
   const [lowest, highest] = [values[0]!, values.at(-1)!];
   const { value, seed } = extra.worst(metric);
   const excessOf = (each: number) => (metric.moreIsBetter ? lowest - each : each - highest);
-  // A rerun that is no worse than some seed shows nothing that the sweep has missed, and one that is may be chance.
+  const { byUs, spanUs } = evidence.blindSpots.reruns.get(seed)!;
+  const fault = scenario.faults.find((entry) => isFixed(startOf(entry), spanUs));
+  if (fault === undefined) return [];
+  const start = startOf(fault)!;
+  // More seeds of the same range could move a time by as much as the range is wide. Only a larger excess shows a new phase.
+  const withinRange = metric.unit === 'ms' ? start.max - start.min : 0;
   const worse = [...evidence.blindSpots.reruns.values()].filter(({ samples }) =>
-    samples[name]?.some((each) => excessOf(each ?? Number.POSITIVE_INFINITY) > 0),
+    samples[name]?.some((each) => excessOf(each ?? Number.POSITIVE_INFINITY) > withinRange),
   ).length;
   // One rerun is enough to refute a bound on every sample.
-  const bound = boundsBrokenBy(extra.counts, name, facts).find(
+  const bound = boundsBrokenBy(extra.counts, name, totals).find(
     (each) => worse >= (isOnEverySample(each) ? 1 : Math.min(2, extra.seeds)),
   );
   // Without a bound, the excess must be large compared with both the value and its variation between seeds.
   const isLarge = worse >= MANY_RERUNS && excessOf(value) > Math.max(highest - lowest, highest / 10);
   if (bound === undefined && !isLarge) return [];
-  const { byUs, spanUs } = evidence.blindSpots.reruns.get(seed)!;
-  const fault = scenario.faults.find((entry) => isFixed(startOf(entry), spanUs));
-  if (fault === undefined) return [];
   const message =
     `${bound === undefined ? `${name} depends on` : `${bound.name} meets its bound only because of`} the fixed time of ` +
     `${fault.path}, which may be in step with a timer. The samples are ${rangeOf(lowest, highest, metric)}, but ` +
     `${rangeOf(extra.lowest.value, extra.highest.value, metric)} in ${seedCount(extra.seeds)} with the faults shifted. ` +
-    `The worst is seed ${seed}, ${byUs / 1000} ms later. Use a range such as 'at: ${timeRange(startOf(fault)!.min, spanUs)}'`;
+    `The worst is seed ${seed}, ${byUs / 1000} ms later`;
+  const remedy = `Use a range such as 'at: ${timeRange(start.min, spanUs)}'`;
   // The seeds themselves meet the bound, so no seed could reproduce a failure.
   const isRefuted = bound !== undefined && (isOnEverySample(bound) || worse >= MANY_RERUNS);
-  const severity = severityOf(bound, facts, isRefuted ? 'inconclusive' : 'warning');
-  return [{ code: 'scenario', severity, message, line: lineOf(bound) }];
+  const kind = bound === undefined ? 'figure-misleads' : isRefuted ? 'bound-in-doubt' : 'bound-misleads';
+  return [{ kind, message, remedy, line: lineOf(bound) }];
 }
 
 function isOnEverySample({ stat }: MetricExpectation): boolean {
@@ -125,24 +141,13 @@ function isOnEverySample({ stat }: MetricExpectation): boolean {
 const MANY_RERUNS = 3;
 
 /** Returns the bounds that the sweep meets, and that other samples miss because they are worse. */
-function boundsBrokenBy(other: SampleCounts, name: string, { scenario, evidence }: Facts) {
+function boundsBrokenBy(other: SampleCounts, name: string, { scenario, evidence }: Totals) {
   const { unit, moreIsBetter } = metricNamed(name, evidence.metrics);
   const own = evidence.samples.of(name);
   return scenario.expect.metrics.filter((bound) => {
     if (bound.metric !== name || own.count === 0 || !judged(bound, own, unit).isMet) return false;
     return judged(bound, other, unit)[moreIsBetter ? 'tooLow' : 'tooHigh'];
   });
-}
-
-/** A scenario that bounds a metric on both sides demonstrates a particular case on purpose. */
-function severityOf(
-  bound: MetricExpectation | undefined,
-  { scenario }: Facts,
-  usual: Diagnostic['severity'],
-): Diagnostic['severity'] {
-  const all = scenario.expect.metrics.filter(({ metric }) => metric === bound?.metric);
-  const hasBothSides = all.some(({ atMost }) => atMost !== null) && all.some(({ atLeast }) => atLeast !== null);
-  return bound === undefined || hasBothSides ? 'note' : usual;
 }
 
 function timeRange(fromUs: number, widthUs: number): string {

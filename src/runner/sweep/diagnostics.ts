@@ -1,97 +1,87 @@
 import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { misleadingMetrics } from '../../metrics/misleading.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { zeroField } from '../../scenario/warnings/faults.js';
+import { groupBy } from '../../workloads/history-recorder.js';
 import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
+import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
+import { isPart } from '../verdict/scope.js';
+import type { Scope } from '../verdict/table.js';
 import { blindSpotsOf } from './blind-spots.js';
+import { isControl, type Swept } from './control-variants.js';
 import { idleFaults } from './idle-faults.js';
 import { missingEvidence } from './missing-evidence.js';
-import { seedCount, withCommas } from './wording.js';
+import { seedCount, whichSeeds, withCommas } from './wording.js';
 
-type Facts = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
+type Totals = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
 
 /** How a scenario was run. */
 export interface RunConditions {
-  /** Only some of the scenario's seeds ran, as in a shard or a replay. */
-  readonly seedsArePartial: boolean;
-  /** The user selected a single seed, so no other seed can supply a successful operation. */
-  readonly isOneSeed?: boolean;
+  readonly scope: Scope;
   /** True if a time budget ended the sweep, in which case the seeds that ran are enough for a verdict. */
   readonly fewerWillDo: boolean;
   readonly denyWarnings: boolean;
   /** Problems that the caller reported because the runs do not show them, such as lost seeds. */
   readonly reported: readonly Diagnostic[];
+  /** Everything that the command has swept, including this scenario. */
+  readonly swept: readonly Swept[];
 }
 
 /** Lists what a scenario did not check, or checked in a way that its author probably did not intend. */
-export function diagnosticsOf(facts: Facts, circumstances: RunConditions): readonly Diagnostic[] {
-  const all = [
-    ...circumstances.reported,
-    ...missingSeeds(facts, circumstances),
-    ...realTime(facts),
-    ...idleFaults(
-      facts.scenario,
-      { fired: facts.evidence.fired, neverFired: facts.neverFired },
-      {
-        seeds: facts.seeds.run,
-        isPartial: circumstances.seedsArePartial,
-        hasFailed: facts.seeds.failed > 0,
-      },
-    ),
-    ...undecided(facts),
-    ...facts.evidence.findings.diagnostics(
-      facts.scenario.expect,
-      circumstances.seedsArePartial && !circumstances.isOneSeed,
-    ),
-    ...facts.evidence.examined.tests.diagnostics(facts.scenario),
-    ...withoutEvidence(facts, circumstances),
-    ...turnedOff(facts),
-    ...(circumstances.seedsArePartial ? [] : [...misleading(facts), ...blindSpotsOf(facts)]),
-    ...scenarioWarnings(facts),
-    ...protocolWarnings(facts),
+export function diagnosticsOf(totals: Totals, conditions: RunConditions): readonly Diagnostic[] {
+  const { scope, reported, denyWarnings } = conditions;
+  const all = [...reported, ...factsOf(totals, conditions).map((fact) => diagnosticOf(fact, scope))];
+  return denyWarnings ? deniedWarnings(all) : all;
+}
+
+function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): readonly Fact[] {
+  const { scenario, seeds, expectations, neverFired, evidence } = totals;
+  const hasVerdict = expectations.some(({ kind, name, verdict }) => {
+    const isLeftToOtherSeeds = isPart(scope) && kind !== 'always' && kind !== 'eventually';
+    const holdsAsWritten = evidence.seedFacts.has({ kind: 'violated-when-shifted', property: name });
+    return verdict !== 'not-judged' || isLeftToOtherSeeds || holdsAsWritten;
+  });
+  return [
+    ...missingSeeds(totals, fewerWillDo),
+    ...realTime(totals),
+    ...idleFaults(scenario, { fired: evidence.fired, neverFired, seeds, hasVerdict, swept }),
+    ...undecided(totals),
+    ...evidence.seedFacts.facts,
+    ...evidence.findings.facts(scenario.expect, scope === 'part'),
+    ...evidence.examined.tests.facts(scenario),
+    ...withoutEvidence(totals, hasVerdict),
+    ...turnedOff(totals),
+    // These facts compare the statistics of a whole sweep.
+    ...(isPart(scope) ? [] : [...misleading(totals), ...blindSpotsOf(totals)]),
+    ...scenarioWarnings(scenario, swept),
+    ...(evidence.warnings ?? []).map((message): Fact => ({ kind: 'probable-mistake', message })),
   ];
-  return circumstances.denyWarnings ? deniedWarnings(all) : all;
 }
 
-/** Turns warnings into failures, as `--deny-warnings` asks. */
-export function deniedWarnings(all: readonly Diagnostic[]): readonly Diagnostic[] {
-  return all.map((each) => (each.severity === 'warning' ? { ...each, severity: 'fail' } : each));
-}
-
-function missingSeeds({ seeds: { planned, run } }: Facts, { fewerWillDo }: RunConditions): readonly Diagnostic[] {
+function missingSeeds({ seeds: { planned, run } }: Totals, fewerWillDo: boolean): readonly Fact[] {
   if (run >= planned) return [];
   const message = `${withCommas(planned - run)} of ${seedCount(planned)} did not run`;
-  return [{ code: 'seeds-not-run', severity: fewerWillDo && run > 0 ? 'note' : 'inconclusive', message, line: null }];
+  if (fewerWillDo && run > 0) return [{ kind: 'budget-spent', message }];
+  return [{ kind: 'seeds-not-run', message, remedy: 'Let the sweep run to its end' }];
 }
 
-function realTime({ scenario: { protocol, options } }: Facts): readonly Diagnostic[] {
+function realTime({ scenario: { protocol, options } }: Totals): readonly Fact[] {
   if (protocol.keepsRealTime?.(options) !== true) return [];
   const message = 'the nodes run in real time, so running the same seed again may give a different result';
-  return [{ code: 'real-time', severity: 'note', message, line: null }];
+  return [{ kind: 'remark', code: 'real-time', message }];
 }
 
-function withoutEvidence(
-  { scenario, seeds, expectations, evidence }: Facts,
-  { seedsArePartial, isOneSeed }: RunConditions,
-): readonly Diagnostic[] {
+function withoutEvidence({ scenario, seeds, expectations, evidence }: Totals, hasVerdict: boolean): readonly Fact[] {
   if (seeds.run === 0 || seeds.passed < seeds.run) return [];
-  const hasVerdict = expectations.some(({ kind, verdict }) => {
-    return verdict !== 'not-judged' || (seedsArePartial && kind !== 'always' && kind !== 'eventually');
-  });
   const idleDefaults = expectations
     .filter(({ verdict, line }) => verdict === 'not-judged' && line === null)
+    .filter(({ name }) => !evidence.seedFacts.has({ kind: 'violated-when-shifted', property: name }))
     .map(({ name, detail }) => [name, detail] as const);
-  const gaps = missingEvidence(
-    { scenario, examined: evidence.examined, hasVerdict, idleDefaults },
-    seedsArePartial && !isOneSeed,
-  );
-  // If the user selected one seed, a warning becomes a note as long as some expectation has a verdict. A property that
-  // had nothing to check in this seed may have something to check in other seeds.
-  return gaps.map((gap) =>
-    isOneSeed && gap.severity === 'warning' && hasVerdict ? { ...gap, severity: 'note' } : gap,
-  );
+  return missingEvidence({ scenario, examined: evidence.examined, hasVerdict, idleDefaults });
 }
 
-function turnedOff({ scenario: { expect }, evidence }: Facts): readonly Diagnostic[] {
+function turnedOff({ scenario: { expect }, evidence }: Totals): readonly Fact[] {
   if (expect.turnedOff === undefined) return [];
   const lost = evidence.samples.of(LOST_WRITES).statistics('count').max ?? 0;
   const losses =
@@ -101,43 +91,43 @@ function turnedOff({ scenario: { expect }, evidence }: Facts): readonly Diagnost
   const message =
     'these properties were not checked, because the options do not guarantee them: ' +
     `${expect.turnedOff.join(', ')}${losses}`;
-  return [{ code: 'nothing-checked', severity: 'note', message, line: null }];
+  return [{ kind: 'not-covered', message }];
 }
 
 /**
- * Returns one diagnostic per reason rather than per property, because a single exception makes every property
+ * Returns one fact per reason rather than per property, because a single exception makes every property
  * inconclusive.
  */
-function undecided({ evidence }: Facts): readonly Diagnostic[] {
-  const byReason = new Map<string, string[]>();
-  for (const [property, { why, seeds, lowest }] of evidence.undecided) {
-    const where = seeds === 1 ? `seed ${lowest}` : `${seedCount(seeds)}, first in seed ${lowest}`;
-    const reason = `${property === TESTS ? 'did not finish' : 'not checked'} in ${where}: ${why}`;
-    byReason.set(reason, [...(byReason.get(reason) ?? []), property]);
-  }
-  return [...byReason].map(([reason, properties]) => {
-    return { code: 'undecided', severity: 'inconclusive', message: `${properties.join(', ')} ${reason}`, line: null };
+function undecided({ evidence }: Totals): readonly Fact[] {
+  const byReason = groupBy([...evidence.undecided], ([, tally]) => `${whichSeeds(tally)}: ${tally.why}`);
+  return [...byReason].map(([reason, entries]) => {
+    const names = entries.map(([property]) => property).join(', ');
+    return names === TESTS
+      ? { kind: 'test-unfinished', message: `${names} did not finish in ${reason}`, remedy: IN_REASON }
+      : { kind: 'undecided', message: `${names} not checked in ${reason}`, remedy: IN_REASON };
   });
 }
 
-function misleading({ scenario, evidence: { samples } }: Facts): readonly Diagnostic[] {
+function misleading({ scenario, evidence: { samples } }: Totals): readonly Fact[] {
   return misleadingMetrics({
     bounds: scenario.expect.metrics,
     statistics: (metric, unit) => samples.of(metric).statistics(unit),
-  }).map((remark) => ({ code: 'scenario', ...remark, line: null }));
+  }).map((message) => ({ kind: 'bound-misleads', message }));
 }
 
-function scenarioWarnings({ scenario }: Facts): readonly Diagnostic[] {
-  // A variant may set a fault to 0 on purpose, as the control for the other variants.
-  const isControl = scenario.variant !== null;
-  return (scenario.warnings ?? []).map(({ message, suggestion, flag, file, line, isNote, base, code }) => ({
-    code: 'scenario',
-    severity: isNote ? 'note' : code === 'zero-fault' && !isControl ? 'inconclusive' : 'warning',
-    message: `${flag === null ? '' : `${flag}: `}${base ? `${file}:${line}: ` : ''}${message}${suggestion === null ? '' : `. ${suggestion}`}`,
-    line: flag === null ? (base?.extendsLine ?? line) : null,
-  }));
-}
-
-function protocolWarnings({ evidence }: Facts): readonly Diagnostic[] {
-  return (evidence.warnings ?? []).map((message) => ({ code: 'protocol', severity: 'warning', message, line: null }));
+function scenarioWarnings(scenario: Scenario, swept: readonly Swept[]): readonly Fact[] {
+  const { warnings = [], faults } = scenario;
+  return warnings.map(({ message, suggestion, flag, file, line, isNote, base, code }): Fact => {
+    const place = `${flag === null ? '' : `${flag}: `}${base ? `${file}:${line}: ` : ''}`;
+    const common = {
+      code: 'scenario',
+      message: place + message,
+      line: flag === null ? (base?.extendsLine ?? line) : null,
+    } as const;
+    if (code !== 'zero-fault')
+      return { ...common, kind: isNote ? 'remark' : 'probable-mistake', remedy: suggestion ?? undefined };
+    const areControls = faults.every((entry) => zeroField(entry) === null || isControl(scenario, entry, swept));
+    if (areControls) return { ...common, kind: 'control-variant' };
+    return { ...common, kind: 'empty-fault', remedy: 'Increase the value, or remove the fault' };
+  });
 }

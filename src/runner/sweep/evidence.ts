@@ -8,6 +8,7 @@ import { BoundWatch } from './bounds.js';
 import { FaultFreeResponses } from './calm.js';
 import { ExaminedTotals } from './examined-totals.js';
 import { Samples } from './samples.js';
+import { SeedFacts } from './seed-facts.js';
 import { entryOf, SeedTally } from './tally.js';
 
 /** How often and when a fault entry fired. */
@@ -80,6 +81,8 @@ export class Evidence {
   readonly samples: Samples;
   /** @internal */
   readonly blindSpots = new BlindSpots();
+  /** @internal */
+  readonly seedFacts = new SeedFacts();
   readonly calm = new FaultFreeResponses();
   /** The number of completed operations in each equal time slice, summed over all runs. */
   readonly answers: number[] = [];
@@ -128,6 +131,7 @@ export class Evidence {
     for (const bound of this.bounds) bound.add(run);
     this.samples.add(run);
     this.blindSpots.add(run);
+    this.seedFacts.add(run);
     this.calm.add(run);
     for (const outage of run.outages ?? []) {
       const longest = this.outages.get(outage.client)?.outage.lengthUs ?? -1;

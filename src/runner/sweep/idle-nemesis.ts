@@ -8,6 +8,7 @@ import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { drawnFrom, type ServerPlan } from '../../scenario/sections/cast.js';
 import type { Diagnostic } from '../result.js';
+import type { Fact } from '../verdict/facts.js';
 import type { FiredEntry } from './evidence.js';
 
 /** How often each fault entry fired, by path. */
@@ -16,21 +17,14 @@ export type Fired = ReadonlyMap<string, Pick<FiredEntry, 'episodes' | 'withoutEf
 /** With fewer seeds, a random fault is too often idle by chance. */
 const ENOUGH_SEEDS = 10;
 
-/** `severity` applies to a complete sweep of several seeds. */
-export interface IdlePart extends Pick<Diagnostic, 'code' | 'message' | 'severity'> {
-  /** True if the seeds are too few to tell whether the part can have an effect. */
-  readonly mayBeChance?: boolean;
-}
-
 /** @param where the seeds that ran, in words */
-export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, where: string): readonly IdlePart[] {
+export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, where: string): readonly Fact[] {
   const { nemesis, protocol } = scenario;
   if (nemesis === null) return [];
   if (nemesis.mix !== undefined && nemesis.entries.length === 0) {
-    const message =
-      `the nemesis '${nemesis.mix}' injects nothing, because ${protocol.name} tolerates none of its faults. ` +
-      "Add faults such as crash or partition to 'survives', or remove the nemesis";
-    return [{ code: 'never-fired', message, severity: 'inconclusive' }];
+    const message = `the nemesis '${nemesis.mix}' injects nothing, because ${protocol.name} tolerates none of its faults`;
+    const remedy = "Add faults such as crash or partition to 'survives', or remove the nemesis";
+    return [{ kind: 'empty-nemesis', message, remedy }];
   }
   // If nothing fired, every entry is already reported as never fired.
   if (!nemesis.entries.some(({ path }) => fired.has(path))) return [];
@@ -40,39 +34,32 @@ export function idleNemesis(scenario: Scenario, fired: Fired, seeds: number, whe
       : [withoutStops, withoutLies, sparedServers].flatMap((find) => find(scenario, nemesis, fired, seeds));
   const parts = [...nemesis.entries, ...(nemesis.network === null ? [] : [nemesis.network])];
   if (!parts.some(({ path }) => hadEffect(fired, path))) {
-    const message =
-      `the nemesis had no effect in ${where}: none of its faults affected a message or a running node. ` +
-      "Keep the nodes active for longer, or list other faults under 'nemesis'";
-    return [{ code: 'no-effect', message, severity: 'inconclusive' }, ...leftOut];
+    const message = `the nemesis had no effect in ${where}: none of its faults affected a message or a running node`;
+    const remedy = "Keep the nodes active for longer, or list other faults under 'nemesis'";
+    return [{ kind: 'idle-fault', message, remedy }, ...leftOut];
   }
   if (nemesis.mix !== undefined) return leftOut;
-  return nemesis.entries.flatMap((entry): readonly IdlePart[] => {
+  return nemesis.entries.flatMap((entry): readonly Fact[] => {
     if (hadEffect(fired, entry.path)) return [];
     const fault = `${entry.path} (${describeFault(entry)})`;
     if (!fired.has(entry.path) && isForbidden(scenario, entry)) {
-      const message = `never fired: ${fault}, because ${whyForbidden(scenario)}. Remove 'keep', or add nodes`;
-      return [{ code: 'never-fired', message, severity: 'inconclusive' }];
+      const message = `never fired: ${fault}, because ${whyForbidden(scenario)}`;
+      return [{ kind: 'idle-fault', code: 'never-fired', message, remedy: "Remove 'keep', or add nodes" }];
     }
     const [code, what] = fired.has(entry.path)
       ? (['no-effect', 'had no effect'] as const)
       : (['never-fired', 'never fired'] as const);
     // Another entry with the same verb has tested this kind of fault.
     const isKindTested = nemesis.entries.some(({ verb, path }) => verb === entry.verb && hadEffect(fired, path));
-    if (seeds < ENOUGH_SEEDS) return isKindTested ? [] : [byChance(code, `${fault} ${what} in ${where}`)];
-    const message = `${fault} ${what} in ${where}. Check its target, make it more frequent, or remove it`;
-    return [
-      isKindTested ? { code, message, severity: 'warning' } : { code: 'no-effect', message, severity: 'inconclusive' },
-    ];
+    const message = `${fault} ${what} in ${where}`;
+    if (seeds < ENOUGH_SEEDS) return isKindTested ? [] : [byChance(code, message)];
+    const remedy = 'Check its target, make it more frequent, or remove it';
+    return [isKindTested ? { kind: 'weak-nemesis', code, message, remedy } : { kind: 'idle-fault', message, remedy }];
   });
 }
 
 /** Reports that a named nemesis stopped no node, unless the scenario schedules such a fault. */
-function withoutStops(
-  scenario: Scenario,
-  { mix, entries }: NemesisPlan,
-  fired: Fired,
-  seeds: number,
-): readonly IdlePart[] {
+function withoutStops(scenario: Scenario, { mix, entries }: NemesisPlan, fired: Fired, seeds: number): readonly Fact[] {
   const { faults, protocol, run } = scenario;
   const stopping = entries.filter(stopsNodes);
   if (stopping.length === 0 || stopping.some(({ path }) => fired.has(path)) || faults.some(stopsNodes)) return [];
@@ -82,7 +69,7 @@ function withoutStops(
   // A protocol that tolerates no failure at this size has promised nothing that the nemesis leaves untested.
   if (stopping.some((entry) => isForbidden(scenario, entry))) {
     const message = `the nemesis '${mix}' cannot ${what}, because ${whyForbidden(scenario)}. Add nodes, or add ${scheduled}`;
-    return [{ code: 'never-fired', message, severity: 'warning' }];
+    return [{ kind: 'weak-nemesis', message }];
   }
   const mayBeTests = hostOf(protocol).hasTests && run.tests === undefined && memberNames(scenario).length <= 2;
   const idle = `the nemesis '${mix}' did not ${what} in any seed`;
@@ -90,23 +77,18 @@ function withoutStops(
   const remedy = mayBeTests
     ? "It spares a program that has accepted no request, which may be a test. List the tests in 'run.tests'"
     : "Increase 'run.for'";
-  const message = `${idle}. ${remedy}, or add ${scheduled}`;
-  return [{ code: 'never-fired', message, severity: seeds < ENOUGH_SEEDS ? 'warning' : 'inconclusive' }];
+  const kind = seeds < ENOUGH_SEEDS ? 'weak-nemesis' : 'idle-fault';
+  return [{ kind, code: 'never-fired', message: idle, remedy: `${remedy}, or add ${scheduled}` }];
 }
 
 /** Reports that a named nemesis has no lies, or that they changed no message, unless the scenario schedules lies. */
-function withoutLies(
-  scenario: Scenario,
-  { mix, entries }: NemesisPlan,
-  fired: Fired,
-  seeds: number,
-): readonly IdlePart[] {
+function withoutLies(scenario: Scenario, { mix, entries }: NemesisPlan, fired: Fired, seeds: number): readonly Fact[] {
   const { faults, protocol } = scenario;
   const toleratesLies = (protocol.nemesisFaults ?? protocol.survives).includes(byzantine.verb);
   if (!toleratesLies || Object.keys(protocol.lies ?? {}).length === 0 || faults.some(tellsLies)) return [];
   if (!entries.some(tellsLies)) {
     const message = `the nemesis '${mix}' makes no node lie. Use 'nemesis: hostile' to inject Byzantine faults`;
-    return [{ code: 'never-fired', message, severity: 'warning' }];
+    return [{ kind: 'weak-nemesis', message }];
   }
   const lying = entries.filter((entry) => tellsLies(entry) && !isForbidden(scenario, entry));
   const [first] = lying;
@@ -114,14 +96,14 @@ function withoutLies(
   const idle = `the nemesis '${mix}' made no node lie in any seed`;
   if (seeds < ENOUGH_SEEDS) return [byChance('no-effect', idle)];
   const lie = Object.keys(first.modifiers).find((name) => first.modifiers[name] === true);
-  const message =
-    `${idle}. If the nodes send their messages early, start the lies ` +
+  const remedy =
+    'If the nodes send their messages early, start the lies ' +
     `earlier, as in 'faults: [{ at: 0s, ${first.verb}: ${memberNames(scenario)[0]}, ${lie}: true }]'`;
-  return [{ code: 'no-effect', message, severity: 'inconclusive' }];
+  return [{ kind: 'idle-fault', message: idle, remedy }];
 }
 
 /** Reports what a named nemesis did not do to the servers outside the counted role. */
-function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan, fired: Fired): readonly IdlePart[] {
+function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan, fired: Fired): readonly Fact[] {
   const { nodes, faults, protocol, run } = scenario;
   const members = memberNames(scenario);
   const others = nodes.filter(({ name, role }) => !members.includes(name) && !run.tests?.includes(role!));
@@ -144,20 +126,18 @@ function sparedServers(scenario: Scenario, { mix, entries }: NemesisPlan, fired:
   ];
   if (omitted.length === 0) return [];
   const message = `the nemesis '${mix}' ${omitted.join(', and ')}. To test the other nodes further, name them in 'faults'`;
-  return [{ code: 'never-fired', message, severity: 'note' }];
+  return [{ kind: 'not-covered', code: 'never-fired', message }];
 }
 
-/** A note, unlike a warning, leaves the exit code unchanged even with `--deny-warnings`. */
-function byChance(code: IdlePart['code'], idle: string): IdlePart {
-  const message = `${idle}. To test this kind of fault, run more seeds`;
-  return { code, message, severity: 'note', mayBeChance: true };
+function byChance(code: Diagnostic['code'], message: string): Fact {
+  return { kind: 'idle-by-chance', code, message, remedy: 'To test this kind of fault, run more seeds' };
 }
 
 function tellsLies(entry: Pick<NemesisEntry, 'verb'>): boolean {
   return faultOf(entry).lies !== undefined;
 }
 
-function hadEffect(fired: Fired, path: string): boolean {
+export function hadEffect(fired: Fired, path: string): boolean {
   const counts = fired.get(path);
   return counts !== undefined && counts.withoutEffect < counts.episodes;
 }

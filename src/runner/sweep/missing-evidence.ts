@@ -4,10 +4,8 @@ import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { total } from '../checks/examined.js';
-import type { Diagnostic } from '../result.js';
+import { type Fact, IN_REASON } from '../verdict/facts.js';
 import type { ExaminedTotals } from './examined-totals.js';
-
-type Gap = readonly [severity: Diagnostic['severity'], message: string];
 
 const WITHOUT_CHECKS = "To look only for exceptions, set 'expect: { always: [] }'";
 
@@ -21,17 +19,10 @@ export interface Checked {
   readonly idleDefaults: readonly (readonly [name: string, why: string])[];
 }
 
-/**
- * Reports the gaps in the evidence of a result in which no seed failed.
- *
- * @param isPartial true if other seeds may still supply the evidence
- */
-export function missingEvidence(checked: Checked, isPartial: boolean): readonly Diagnostic[] {
+/** Reports the gaps in the evidence of a result in which no seed failed. */
+export function missingEvidence(checked: Checked): readonly Fact[] {
   const history = historyGaps(checked);
-  const gaps = [...(history.length > 0 ? history : overallGaps(checked)), ...gapsOfChecks(checked)];
-  return gaps.map(([severity, message]) => {
-    return { code: 'nothing-checked', severity: isPartial ? 'note' : severity, message, line: null };
-  });
+  return [...(history.length > 0 ? history : overallGaps(checked)), ...gapsOfChecks(checked)];
 }
 
 /**
@@ -55,37 +46,45 @@ export function whyNothingIsChecked({ protocol }: Scenario): string {
   return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
 }
 
-function historyGaps({ scenario, examined }: Checked): readonly Gap[] {
+function historyGaps({ scenario, examined }: Checked): readonly Fact[] {
   const isNeeded = needsHistory(scenario);
   const isChecked = isNeeded && examined.names.some((name) => examined.isOfHistory(name));
   const why = examined.withoutSuccess() ?? (isChecked ? examined.unsuccessfulTypes() : null);
-  return why === null
-    ? []
-    : [[isNeeded ? 'inconclusive' : 'warning', `${why}, so the history provides no evidence of correctness`]];
+  if (why === null) return [];
+  const message = `${why}, so the history provides no evidence of correctness`;
+  const remedy = 'Replay a seed to see why, or give the clients more time without faults';
+  return [{ kind: isNeeded ? 'no-success' : 'idle-own-check', message, remedy }];
 }
 
-function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Gap[] {
+function overallGaps({ scenario, examined, hasVerdict }: Checked): readonly Fact[] {
   if (scenario.expect.isUnchecked) return [];
   const { hasFinishedTest, unknown, unfinished } = examined.tests;
   const hasEvidence = hasVerdict || hasFinishedTest || total(examined.mainFunctions) > 0;
   // Such a program may run for ever on purpose, so it decides the verdict only if no property was checked.
-  const gaps = unknown.map(({ node, role, where, isLoaded }): Gap => {
+  const gaps = unknown.map(({ node, role, where, isLoaded }): Fact => {
     const message =
       `${role} did not finish in any seed: ${node} was still waiting ${where}. splitbrain cannot tell whether it is ` +
-      "a test or is meant to run for ever. List the roles that must finish in 'run.tests'";
-    return [hasVerdict ? 'note' : isLoaded ? 'warning' : 'inconclusive', message];
+      'a test or is meant to run for ever';
+    const kind = hasVerdict ? 'not-covered' : isLoaded ? 'maybe-server' : 'maybe-test';
+    return { kind, message, remedy: "List the roles that must finish in 'run.tests'" };
   });
-  if (!hasEvidence) return [['inconclusive', `nothing is checked: ${whyNothingIsChecked(scenario)}`], ...gaps];
+  if (!hasEvidence)
+    return [
+      { kind: 'nothing-checked', message: `nothing is checked: ${whyNothingIsChecked(scenario)}`, remedy: IN_REASON },
+      ...gaps,
+    ];
   if (hasVerdict || hasFinishedTest || unfinished !== null) return gaps;
-  return [...gaps, ['note', 'no test was seen to finish, so only exceptions were checked']];
+  return [...gaps, { kind: 'not-covered', message: 'no test was seen to finish, so only exceptions were checked' }];
 }
 
-function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly Gap[] {
+function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly Fact[] {
   const own = idleDefaults.filter(([name]) => isWrittenByUser(name, scenario));
+  const idle = [...own.map(([name, why]) => [`the property ${name}`, why]), ...examined.unusedCallbacks];
+  const facts = idle.map(
+    ([name, why]): Fact => ({ kind: 'idle-own-check', message: `${name} examined nothing: ${why}` }),
+  );
   const late = examined.whyIdle(DECISION_TIME);
-  return [
-    ...own.map(([name, why]): Gap => ['warning', `the property ${name} examined nothing: ${why}`]),
-    ...examined.unusedCallbacks.map(([name, why]): Gap => ['warning', `${name} examined nothing: ${why}`]),
-    ...(late === null ? [] : [['warning', `${late}, so ${DECISION_TIME} does not depend on the faults`] as const]),
-  ];
+  if (late === null) return facts;
+  const message = `${late}, so ${DECISION_TIME} does not depend on the faults`;
+  return [...facts, { kind: 'late-fault', code: 'nothing-checked', message }];
 }

@@ -1,8 +1,10 @@
 import { withReconciledProtocol } from '../../protocols/kit/aliases.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { checkExpectations, checkOneSeed, checkOutOfTime } from '../checks/expectations.js';
+import { checkExpectations } from '../checks/expectations.js';
 import type { Diagnostic, RunResult, ScenarioResult, Statistics } from '../result.js';
+import { scopeOf } from '../verdict/scope.js';
 import { scenarioVerdict } from '../verdict.js';
+import type { Swept } from './control-variants.js';
 import { diagnosticsOf } from './diagnostics.js';
 import { Evidence } from './evidence.js';
 import { silentEntries } from './idle-faults.js';
@@ -32,6 +34,8 @@ export interface SeedPlan {
    * Expectations that need the remaining seeds then stay unchecked.
    */
   readonly limitedBy?: 'seed' | 'time-budget' | undefined;
+  /** @internal Everything that the command has swept, from which the controls among variants are identified. */
+  readonly swept?: readonly Swept[];
 }
 
 /** Collects the runs of one scenario in seed order and checks its expectations over all of them. */
@@ -74,9 +78,8 @@ export class Sweep {
     const metrics = statisticsByMetric(evidence);
     // If no seed ran, there is nothing to report about faults and expectations.
     const neverFired = runs === 0 ? [] : silentEntries(scenario, evidence.fired);
-    const isOutOfTime = plan?.limitedBy === 'time-budget';
-    const check = isOutOfTime ? checkOutOfTime : plan?.limitedBy === 'seed' ? checkOneSeed : checkExpectations;
-    const expectations = runs === 0 ? [] : check({ scenario, evidence, metrics, seedsArePartial });
+    const scope = scopeOf(scenario, { runs, isPartial: seedsArePartial, limitedBy: plan?.limitedBy });
+    const expectations = runs === 0 ? [] : checkExpectations({ scenario, evidence, metrics, scope });
     const planned = plan?.planned ?? runs;
     const { tests } = evidence.examined;
     const unfinished = tests.unfinished?.seeds ?? 0;
@@ -87,17 +90,17 @@ export class Sweep {
       failed: verdicts.fail.seeds,
       inconclusive: verdicts.inconclusive.seeds + unfinished,
     };
-    const facts = { scenario, seeds, expectations, neverFired, evidence };
-    const diagnostics = diagnosticsOf(facts, {
-      seedsArePartial: seedsArePartial && !isOutOfTime,
-      isOneSeed: plan?.limitedBy === 'seed',
+    const totals = { scenario, seeds, expectations, neverFired, evidence };
+    const diagnostics = diagnosticsOf(totals, {
+      scope,
+      swept: plan?.swept ?? [],
       fewerWillDo: plan?.fewerWillDo ?? false,
       denyWarnings: this.options.denyWarnings ?? false,
       reported: this.reported,
     });
     const verdict = scenarioVerdict({ seeds, expectations, diagnostics });
     const results = unfinished === 0 ? this.store : mapped(this.store, (run) => tests.revised(run, scenario));
-    return { ...facts, verdict, diagnostics, metrics, marks: countMarks(evidence), runs: results };
+    return { ...totals, verdict, diagnostics, metrics, marks: countMarks(evidence), runs: results };
   }
 }
 

@@ -2,7 +2,9 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { TESTS, whyUnfinished } from '../checks/tests.js';
 import type { Diagnostic } from '../result.js';
 import type { ProgramEnd, RunResult } from '../run-result.js';
+import { diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
 import { entryOf, SeedTally } from './tally.js';
+import { whichSeeds } from './wording.js';
 
 /** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */
 export interface WaitingSeeds {
@@ -40,14 +42,18 @@ export class TestTotals {
     return { seeds, lowest: first.tally.lowest!, test: this.testIn(first.waiting)! };
   }
 
-  /** Reports the seeds in `unfinished`. */
-  diagnostics(scenario: Scenario): readonly Diagnostic[] {
+  /** @internal Reports the seeds in `unfinished`. */
+  facts(scenario: Scenario): readonly Fact[] {
     const { unfinished } = this;
     if (unfinished === null) return [];
-    const { seeds, lowest, test } = unfinished;
-    const where = seeds === 1 ? `seed ${lowest}` : `${seeds} seeds, first in seed ${lowest}`;
-    const message = `${test.role} finished in other seeds, but not in ${where}: ${whyUnfinished(test, scenario)}`;
-    return [{ code: 'undecided', severity: 'inconclusive', message, line: null }];
+    const { test } = unfinished;
+    const message = `${test.role} finished in other seeds, but not in ${whichSeeds(unfinished)}: ${whyUnfinished(test, scenario)}`;
+    return [{ kind: 'test-unfinished', message, remedy: IN_REASON }];
+  }
+
+  /** @deprecated Read the `diagnostics` of the scenario's result. */
+  diagnostics(scenario: Scenario): readonly Diagnostic[] {
+    return this.facts(scenario).map((fact) => diagnosticOf(fact));
   }
 
   /** For each role that never finished and is not known to be a server, one of its programs. */

@@ -24,7 +24,8 @@ export function warnAboutFaults(scenario: Scenario, verbs: readonly VerbPart[], 
   }
 }
 
-function zeroField(entry: FaultEntry): string | null {
+/** Returns the field whose value of 0 keeps a fault from having an effect, if there is one. */
+export function zeroField(entry: FaultEntry): string | null {
   const { subject, modifiers, lasts } = entry;
   if (modifiers['drift'] === 0) return 'drift';
   if (subject.kind === 'message' && subject.action === 'delay' && subject.delay.max === 0) return 'delay';

@@ -1,13 +1,15 @@
 // A fault at a fixed time meets a periodic timer in the same phase in every seed, so a sweep may measure only the best
 // case. To find out, a few seeds are run again with their faults moved to a later time.
-import type { FaultEntry } from '../faults/fault.js';
-import { metricsOf, REACTION_TIMES } from '../metrics/registry.js';
-import type { Scenario } from '../scenario/scenario.js';
-import type { Microseconds } from '../sim/message.js';
-import type { Distribution } from '../sim/random/distribution.js';
-import { runSeedInterruptibly } from './run.js';
-import type { RunResult, ShiftedRun } from './run-result.js';
-import type { Interruptible } from './turns.js';
+import type { FaultEntry } from '../../faults/fault.js';
+import { streamOf } from '../../faults/injector.js';
+import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Distribution } from '../../sim/random/distribution.js';
+import { replayCommand } from '../../text/commands.js';
+import { runSeedInterruptibly } from '../run.js';
+import type { RunFact, RunResult, RunViolation } from '../run-result.js';
+import type { Interruptible } from '../turns.js';
 
 /**
  * The shift of each rerun, as a fraction of the time that the system takes to react. A timer's period is unknown, so the
@@ -29,29 +31,50 @@ export function startOf({ timing }: FaultEntry): Distribution | null {
 
 /** Whether a start time varies too little to cover the phases of a timer. */
 export function isFixed(at: Distribution | null, spanUs: Microseconds): at is Distribution {
-  return at !== null && at.max - at.min < spanUs / 10;
+  return at !== null && at.max - at.min < spanUs;
 }
 
-/** Reruns a seed with all scripted faults delayed by the same time. Returns null if there is nothing to find out. */
-export function* runShifted(scenario: Scenario, run: RunResult, fraction: number): Interruptible<ShiftedRun | null> {
+/** Reruns a seed with all scripted faults delayed by the same time. Returns its result with what the rerun has shown. */
+export function* runShifted(scenario: Scenario, run: RunResult, fraction: number): Interruptible<RunResult> {
   const names = shiftedMetrics(scenario).filter((name) => name in run.metrics);
-  if (names.length === 0 || run.verdict !== 'pass' || scenario.protocol.keepsRealTime?.(scenario.options)) return null;
+  if (names.length === 0 || run.verdict !== 'pass' || scenario.protocol.keepsRealTime?.(scenario.options)) return run;
   const starts = scenario.faults.map(startOf);
   const roomUs = scenario.run.forUs - Math.max(0, ...starts.map((at) => at?.max ?? 0));
   const reactionUs = reactionIn(run, names, scenario);
   const spanUs = roundedDown(Math.min(reactionUs, roomUs / 2));
   const byUs = roundedDown(spanUs * fraction);
-  if (!(byUs > 0) || !starts.some((at) => isFixed(at, spanUs))) return null;
+  if (!(byUs > 0) || !starts.some((at) => isFixed(at, spanUs))) return run;
   yield 'events';
   const faults = scenario.faults.map((entry) => delayed(entry, byUs));
   const { result } = yield* runSeedInterruptibly({ ...scenario, faults }, run.seed);
+  // The shift leaves less time to recover, so a missed deadline shows nothing.
+  const broken = result.violations.filter(({ kind, expected }) => kind !== 'liveness' && !expected);
+  const facts = broken.map((violation) => factOf(violation, scenario, run.seed, byUs));
+  const judged = facts.length === 0 ? run : { ...run, facts: [...(run.facts ?? []), ...facts] };
   // A run that ended early has no valid samples.
-  if (result.virtualTimeUs < run.virtualTimeUs) return null;
+  if (result.virtualTimeUs < run.virtualTimeUs) return judged;
   // A sample may be censored only because the shift left too little of the run.
   const hasTime = roomUs - byUs > 2 * reactionUs;
   const valuesOf = (name: string) => (result.metrics[name] ?? []).map(({ value }) => value);
   const samples = names.map((name) => [name, valuesOf(name).filter((value) => value !== null || hasTime)] as const);
-  return { byUs, spanUs, samples: Object.fromEntries(samples) };
+  return { ...judged, shifted: { byUs, spanUs, samples: Object.fromEntries(samples) } };
+}
+
+function factOf({ property, message }: RunViolation, scenario: Scenario, seed: number, byUs: Microseconds): RunFact {
+  const { file, variant, bug, faults } = scenario;
+  const flags = { ...scenario.flags };
+  for (const [index, entry] of faults.entries()) {
+    const at = startOf(entry);
+    if (at !== null) flags[`faults.${index}.at`] = `${(drawnStartOf(entry, at, seed) + byUs) / 1000}ms`;
+  }
+  const command = replayCommand({ file, variant, bug: bug?.name ?? null, flags, isStrict: false }, seed);
+  const what = `${property} is violated if the faults start ${byUs / 1000} ms later: ${message.split('\n')[0]}`;
+  return { kind: 'violated-when-shifted', property, message: `${what}\n${command}` };
+}
+
+/** The start is the first value that a fault draws from its random stream. */
+function drawnStartOf(entry: FaultEntry, at: Distribution, seed: number): Microseconds {
+  return Math.round(at.quantile(streamOf(entry, String(seed))()));
 }
 
 /** The longest time that the run measured after a fault, which is usually at least the period of the relevant timer. */

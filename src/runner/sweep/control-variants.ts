@@ -1,0 +1,41 @@
+// A variant may disarm a fault on purpose, as the control for its siblings.
+import type { FaultEntry } from '../../faults/fault.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { zeroField } from '../../scenario/warnings/faults.js';
+import { type Fired, hadEffect } from './idle-nemesis.js';
+
+/** A scenario whose seeds have all run. */
+export interface Swept {
+  readonly scenario: Scenario;
+  readonly fired: Fired;
+}
+
+export function areSiblings(one: Scenario, other: Scenario): boolean {
+  return one.file === other.file && one.variants !== undefined;
+}
+
+/** Whether the verdict on a scenario must wait for those of its siblings. */
+export function mayBeControl(swept: Swept): boolean {
+  return swept.scenario.faults.some((entry) => isVaried(swept.scenario, entry) && !isEffective(swept, entry));
+}
+
+/**
+ * Whether a fault that has no effect in this variant has one in a sibling, or may have one in a sibling that did not run.
+ *
+ * @param all everything that the command has swept
+ */
+export function isControl(scenario: Scenario, entry: FaultEntry, all: readonly Swept[]): boolean {
+  if (!isVaried(scenario, entry)) return false;
+  const siblings = all.filter((each) => areSiblings(scenario, each.scenario));
+  return siblings.length < scenario.variants!.count || siblings.some((each) => isEffective(each, entry));
+}
+
+function isVaried({ faults, variants }: Scenario, entry: FaultEntry): boolean {
+  const own = `faults.${faults.indexOf(entry)}.`;
+  return variants?.paths.some((path) => path.startsWith(own) || own.startsWith(`${path}.`)) === true;
+}
+
+function isEffective({ scenario, fired }: Swept, { path, verb }: FaultEntry): boolean {
+  const entry = scenario.faults.find((each) => each.path === path && each.verb === verb);
+  return entry !== undefined && zeroField(entry) === null && hadEffect(fired, path);
+}

@@ -1,0 +1,28 @@
+import type { RunFact, RunResult } from '../run-result.js';
+import type { Fact } from '../verdict/facts.js';
+import { entryOf, SeedTally } from './tally.js';
+import { whichSeeds } from './wording.js';
+
+/** Counts the seeds that have each fact, and keeps the first seed's account of it. */
+export class SeedFacts {
+  private readonly tallies = new Map<string, SeedTally & RunFact>();
+
+  add({ seed, facts = [] }: RunResult): void {
+    const tallies = facts.map((fact) => entryOf(this.tallies, keyOf(fact), () => Object.assign(new SeedTally(), fact)));
+    for (const tally of new Set(tallies)) tally.add(seed);
+  }
+
+  has(fact: Omit<RunFact, 'message'>): boolean {
+    return this.tallies.has(keyOf(fact));
+  }
+
+  get facts(): readonly Fact[] {
+    return [...this.tallies.values()].map(({ kind, message, seeds, first }) => {
+      return { kind, message: `in ${whichSeeds({ seeds, lowest: first })}: ${message}` };
+    });
+  }
+}
+
+function keyOf({ kind, property }: Omit<RunFact, 'message'>): string {
+  return `${kind} ${property}`;
+}

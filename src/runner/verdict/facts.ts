@@ -1,0 +1,51 @@
+import type { Diagnostic, ExpectationResult } from '../result.js';
+import { type FactKind, type Row, type Scope, severityOf, table } from './table.js';
+
+type InconclusiveKind = {
+  [Kind in FactKind]: (typeof table)[Kind]['severity'] extends 'inconclusive' ? Kind : never;
+}[FactKind];
+
+/** The kinds of fact that need no remedy. */
+export type RemarkKind = Exclude<FactKind, InconclusiveKind>;
+
+interface Observed {
+  /** What was observed, or what was missing. */
+  readonly message: string;
+  /** The line in the scenario file, if there is one. */
+  readonly line?: number | null | undefined;
+  /** Replaces the code in the fact's row. */
+  readonly code?: Diagnostic['code'];
+}
+
+/** Something that a run or a sweep has shown. A fact that makes a result inconclusive must have a remedy. */
+export type Fact =
+  | (Observed & { readonly kind: FactKind; readonly remedy: string })
+  | (Observed & { readonly kind: RemarkKind; readonly remedy?: string | undefined });
+
+/** The remedy of a fact that quotes why a seed is inconclusive. Each such reason includes its own remedy. */
+export const IN_REASON = '';
+
+export function textOf({ message, remedy }: Fact): string {
+  return remedy ? `${message}. ${remedy}` : message;
+}
+
+export function diagnosticOf(fact: Fact, scope: Scope = 'whole'): Diagnostic {
+  const row: Row = table[fact.kind];
+  return {
+    code: fact.code ?? row.code ?? 'scenario',
+    severity: severityOf(fact.kind, scope),
+    message: textOf(fact),
+    line: fact.line ?? null,
+  };
+}
+
+/** The verdict on an expectation that a fact keeps from passing. */
+export function unmetVerdict(kind: FactKind, scope: Scope): ExpectationResult['verdict'] {
+  const severity = severityOf(kind, scope);
+  return severity === 'fail' || severity === 'inconclusive' ? severity : 'not-judged';
+}
+
+/** Turns warnings into failures, as `--deny-warnings` asks. */
+export function deniedWarnings(all: readonly Diagnostic[]): readonly Diagnostic[] {
+  return all.map((each) => (each.severity === 'warning' ? { ...each, severity: 'fail' } : each));
+}

@@ -1,0 +1,263 @@
+// The only place that chooses a severity. It also generates the tables of docs/reference/verdicts.md.
+import type { Diagnostic } from '../result.js';
+
+export type Severity = Diagnostic['severity'];
+
+/** How much of a scenario a result covers. */
+export type Scope = 'whole' | 'only-seed' | 'selected-seed' | 'part' | 'regression' | 'out-of-time';
+
+export interface Row {
+  /** The fact, as a sentence for the manual. */
+  readonly when: string;
+  readonly severity: Severity;
+  /** The scopes in which the severity differs. */
+  readonly except?: Readonly<Partial<Record<Scope, Severity>>>;
+  /** The code of the diagnostic in reports. The default is `scenario`. */
+  readonly code?: Diagnostic['code'];
+}
+
+/** Other seeds may supply the evidence, and a regression needs none once its bug is fixed. */
+const NOTE_IN_PARTS = { 'selected-seed': 'note', part: 'note', regression: 'note' } as const;
+/** A pass of a selected seed must still mean that something was checked. */
+const NOTE_IN_SHARDS = { part: 'note', regression: 'note' } as const;
+
+const safety = {
+  violated: {
+    when: "A seed violates a property, reaches a mark in `never`, throws an exception, or fails a test's assertion.",
+    severity: 'fail',
+  },
+  'not-seen': {
+    when: 'No seed reaches a mark in `sometimes`, or violates a property in `violated`.',
+    severity: 'fail',
+    except: { 'selected-seed': 'note', part: 'note', 'out-of-time': 'inconclusive' },
+  },
+  'violated-when-shifted': {
+    when: 'The scenario holds as written, but a rerun with later faults violates a safety property or throws.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+  'known-finding': {
+    when: 'A failure is listed in `expect.known`, or a listed one does not occur.',
+    severity: 'note',
+    code: 'known-finding',
+  },
+  'gap-near-failure': {
+    when: 'A seed fails, but the failing node, or one that is connected to it, used something that is not simulated.',
+    severity: 'inconclusive',
+    code: 'undecided',
+  },
+  'gap-elsewhere': {
+    when: 'A seed fails, and only an unconnected node used something that is not simulated. The failure stands.',
+    severity: 'note',
+  },
+} as const;
+
+const liveness = {
+  late: { when: 'A liveness property misses its `within` deadline.', severity: 'fail' },
+  'stopped-working': {
+    when: 'Retries get no response, although they succeed in the control, or worked earlier and no permanent fault explains it.',
+    severity: 'fail',
+  },
+  'test-hangs': { when: 'A test does not finish in the continuation, but finishes in the control.', severity: 'fail' },
+  'test-unfinished': {
+    when: 'A test finishes in neither the continuation nor the control, or a fault keeps it down.',
+    severity: 'inconclusive',
+    code: 'undecided',
+  },
+  'always-rejected': {
+    when: 'Retries are explicitly rejected, although they succeed in the control or worked earlier.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+  'never-worked': {
+    when: 'Some operations never get a response, with or without faults.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+  'not-retried': {
+    when: 'An operation gets no response after the deadline, and the clients do not keep trying it.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+  'silent-server': {
+    when: 'Operations succeed, but one running server no longer responds to clients.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+  'slow-convergence': {
+    when: 'In a hunt without `run.settle`, replicas converge only in the continuation.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+  'same-in-control': {
+    when: 'Retries also fail with only the permanent faults, or some servers ignore clients in the control too.',
+    severity: 'note',
+  },
+  'needed-more-time': {
+    when: 'A test finishes, or an operation works again, only well into the continuation.',
+    severity: 'note',
+  },
+} as const;
+
+const evidence = {
+  undecided: {
+    when: 'A check cannot be completed in some seed, for example because its budget runs out or no final read succeeds.',
+    severity: 'inconclusive',
+    code: 'undecided',
+  },
+  'idle-check': {
+    when: 'A check that the scenario lists examines nothing, a bound has no samples, or `progress` sees no operation.',
+    severity: 'inconclusive',
+    except: NOTE_IN_PARTS,
+    code: 'nothing-checked',
+  },
+  'idle-own-check': {
+    when: 'A property that you wrote, but did not list, examines nothing. Or no operation succeeds, and no check needs one.',
+    severity: 'warning',
+    except: NOTE_IN_PARTS,
+    code: 'nothing-checked',
+  },
+  'not-covered': {
+    when: 'A check that splitbrain chose examines nothing or leaves something out, or a named nemesis spares a role.',
+    severity: 'note',
+    code: 'nothing-checked',
+  },
+  'nothing-checked': {
+    when: 'No check examines anything and no test finishes, and the scenario does not set `always: []`.',
+    severity: 'inconclusive',
+    except: NOTE_IN_SHARDS,
+    code: 'nothing-checked',
+  },
+  'no-success': {
+    when: 'Safety is checked, but no update succeeds, or a type other than `cas` is invoked ten times and never succeeds.',
+    severity: 'inconclusive',
+    except: NOTE_IN_SHARDS,
+    code: 'nothing-checked',
+  },
+  'only-known-findings': {
+    when: 'Every seed ends early at a known finding.',
+    severity: 'inconclusive',
+    except: { part: 'note' },
+    code: 'known-finding',
+  },
+  'maybe-test': {
+    when: 'No property is checked, and a program that may be a test never finishes loading.',
+    severity: 'inconclusive',
+    except: NOTE_IN_SHARDS,
+    code: 'nothing-checked',
+  },
+  'maybe-server': {
+    when: 'No property is checked, and a program that has loaded neither listens nor finishes.',
+    severity: 'warning',
+    except: NOTE_IN_SHARDS,
+    code: 'nothing-checked',
+  },
+  'idle-fault': {
+    when: 'A fault, or a kind of fault in the nemesis, never fires or has no effect in any seed.',
+    severity: 'inconclusive',
+    except: { ...NOTE_IN_PARTS, 'only-seed': 'warning' },
+    code: 'no-effect',
+  },
+  'empty-fault': { when: 'The size or the duration of a fault is 0.', severity: 'inconclusive' },
+  'empty-nemesis': {
+    when: 'The protocol tolerates none of the faults of a named nemesis.',
+    severity: 'inconclusive',
+    except: NOTE_IN_PARTS,
+    code: 'never-fired',
+  },
+  'control-variant': {
+    when: 'A fault is idle or 0 in one variant, the variants vary it, and it has an effect in another or not all were run.',
+    severity: 'warning',
+    except: NOTE_IN_PARTS,
+    code: 'no-effect',
+  },
+  'idle-by-chance': {
+    when: 'A part of the nemesis has no effect in a sweep of fewer than ten seeds.',
+    severity: 'note',
+    code: 'no-effect',
+  },
+  'weak-nemesis': {
+    when: 'A named nemesis cannot stop a node or makes none lie, or one of several entries of a kind has no effect.',
+    severity: 'warning',
+    except: NOTE_IN_PARTS,
+    code: 'never-fired',
+  },
+  'untested-faults': {
+    when: 'Every fault starts after the tests have finished, no property is checked, and no node restarts.',
+    severity: 'inconclusive',
+    except: { ...NOTE_IN_PARTS, 'only-seed': 'warning' },
+    code: 'no-effect',
+  },
+  'late-fault': {
+    when: 'In any other case, a fault starts after the tests have finished or after the decision that a bound measures.',
+    severity: 'warning',
+    except: NOTE_IN_PARTS,
+    code: 'no-effect',
+  },
+  'probable-mistake': {
+    when: 'The scenario or the code has a probable mistake, such as an unused setting or a test that leaves requests pending.',
+    severity: 'warning',
+    code: 'protocol',
+  },
+} as const;
+
+const scope = {
+  'seeds-not-run': {
+    when: 'Some seeds did not run, or their worker died.',
+    severity: 'inconclusive',
+    code: 'seeds-not-run',
+  },
+  'budget-spent': {
+    when: 'Some seeds ran, and `--time-budget` left no time for the others.',
+    severity: 'note',
+    code: 'seeds-not-run',
+  },
+  'not-reproducible': {
+    when: 'Two runs of one seed differ. That seed also fails.',
+    severity: 'inconclusive',
+    code: 'nondeterminism',
+  },
+  remark: { when: 'Something else is worth knowing, such as that the nodes run in real time.', severity: 'note' },
+} as const;
+
+const bounds = {
+  'sample-out-of-bounds': { when: 'A sample misses a bound on every sample, or on the worst one.', severity: 'fail' },
+  'statistic-out-of-bounds': {
+    when: 'A mean or a percentile misses its bound.',
+    severity: 'fail',
+    except: { 'selected-seed': 'inconclusive', part: 'note', 'out-of-time': 'inconclusive' },
+  },
+  'sample-cut-off': {
+    when: 'The run ends during a measurement, and the observed part meets a bound on every sample.',
+    severity: 'inconclusive',
+  },
+  'statistic-cut-off': {
+    when: 'The run ends during a measurement, and the observed part meets a bound on a mean or a percentile.',
+    severity: 'inconclusive',
+    except: { part: 'note' },
+  },
+  'bound-in-doubt': {
+    when: 'A bound holds only because of a fixed fault time, a settle phase that splitbrain added, or something unobserved.',
+    severity: 'inconclusive',
+  },
+  'bound-misleads': {
+    when: 'A bound holds only because of what its metric leaves out by definition, or two shifted reruns miss a statistic.',
+    severity: 'warning',
+  },
+  'figure-misleads': {
+    when: 'The same applies to a figure without a bound, or the bound relies on a settle phase that you set.',
+    severity: 'note',
+  },
+} as const;
+
+/** The rows, grouped by the rule that they apply. */
+export const rules = { safety, liveness, evidence, scope, bounds };
+
+export const table = { ...safety, ...liveness, ...evidence, ...scope, ...bounds } satisfies Record<string, Row>;
+
+export type FactKind = keyof typeof table;
+
+export function severityOf(kind: FactKind, covered: Scope = 'whole'): Severity {
+  const { severity, except }: Row = table[kind];
+  return except?.[covered] ?? severity;
+}
