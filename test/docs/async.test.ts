@@ -181,6 +181,26 @@ describe('a project with the tarball and the pinned packages of examples/', () =
     expect(output).not.toContain('[node,');
   });
 
+  it('does not let a slow commit of PostgreSQL hide a race between a check and an insert', () => {
+    const client = `import pg from 'pg';
+      const [first, retry] = [1, 2].map(() => new pg.Client({ host: 'db' }));
+      await Promise.all([first.connect(), retry.connect()]);
+      const insert = first.query("insert into charges values ('a')");
+      await new Promise((done) => setTimeout(done, 200));
+      await Promise.all([insert, retry.query('select from charges')]);`;
+    writeFileSync(join(folder.path, 'slow-commit.js'), client);
+    const scenario = {
+      scenario: 'slow-commit',
+      protocol: { main: { db: './shop/db.js', client: './slow-commit.js' } },
+      run: { seeds: '1..1' },
+      variants: { fast: {}, slow: { 'disk.sync': '1s' } },
+    };
+    writeFileSync(join(folder.path, 'slow-commit.yaml'), JSON.stringify(scenario));
+    const { output } = run('slow-commit.yaml');
+    expect(output).toMatch(/fast +✔ PASS.*\nslow +. INCONCLUSIVE/);
+    expect(output.replace(/\s+/g, ' ')).toContain('A real PostgreSQL answers at once');
+  });
+
   it('keeps committed data through a crash of PostgreSQL, and refuses to hide a race', () => {
     const client = `import assert from 'node:assert';
       import pg from 'pg';

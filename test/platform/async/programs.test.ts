@@ -305,3 +305,20 @@ it('copies JSON data and bytes without change', () => {
     { seed: 1, numRuns: 30 },
   );
 });
+
+it.each(['write(), read()', 'read(), write()'])(
+  'lets a read see each step of a concurrent writeFile: %s',
+  async (calls) => {
+    const { output } = await simulateBody(`
+    const { readFile, writeFile } = await import('node:fs/promises');
+    const seen = new Set();
+    const read = async () => seen.add(await readFile('file', 'utf8'));
+    const write = () => writeFile('file', 'new');
+    for (let round = 0; round < 100; round += 1) {
+      await writeFile('file', 'old');
+      await Promise.all([${calls}]);
+    }
+    console.log(JSON.stringify([...seen].sort()));`);
+    expect(output).toEqual(['["","new","old"]']);
+  },
+);

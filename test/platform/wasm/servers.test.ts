@@ -84,6 +84,13 @@ describe('a Go server', { timeout: 600_000 }, () => {
     expect((await resultOf(written({ 'a.yaml': textOf({ run: '.' }), ...files }))).verdict).toBe(verdict);
   });
 
+  it('points to the native host if it gives up because a dependency does not support WebAssembly', async () => {
+    const files = program('"errors"; "log"', 'log.Fatalf("lock data: %v", errors.ErrUnsupported)');
+    const result = await resultOf(written({ 'a.yaml': textOf({ run: '.' }), ...files }));
+    expect(result.verdict).toBe('inconclusive');
+    expect(JSON.stringify(result)).toContain('target: native');
+  });
+
   it.each([
     ['crash', ['file', 'directory'], 'posix', []],
     ['crash', ['file'], 'posix', ['nothing-lost']],

@@ -15,6 +15,11 @@ const MOST_ROUNDS = 100_000;
 const VARIABLES = { GOGC: '400', GOMEMLIMIT: '400MiB' };
 /** The packages that exit on behalf of their caller. */
 const EXITING = /^(os|syscall|\w*log\w*|zap\w*)\./;
+/**
+ * A package's stub for other platforms makes no system call, so only its error shows that it was used. That error is
+ * `errors.ErrUnsupported`, or it names the platform.
+ */
+const UNSUPPORTED = /unsupported operation("|$)|(unsupported|not supported|not implemented).*\b(wasip1|platform)\b/i;
 
 /** A Go server that has been compiled to WebAssembly. */
 export function goServer(pool: InstancePool): ServerProgram {
@@ -46,6 +51,8 @@ class GoProcess implements Guest {
         // A trap may leave the instance in any state, so it is not reused.
         if (!(error instanceof GuestExit)) this.instance = null;
         else if (error.code === 0) wasi.refused.clear();
+        else if (context.log.excerpt().some((line) => UNSUPPORTED.test(line)))
+          wasi.refused.add('a function that is unsupported on WebAssembly');
         throw error;
       }
       context.flush();

@@ -2,13 +2,16 @@
 import { invalidType } from '../errors.js';
 import { bufferOf, popCallback, system } from '../support.js';
 import { calls, syncs } from './calls.js';
-import { type Options, optionsOf, textOf } from './system-call.js';
+import { absolutePath, type Options, optionsOf, textOf } from './system-call.js';
 
 type Operation = (...args: never[]) => unknown;
 type Done = (error: unknown, ...results: unknown[]) => void;
 
 /** A job of the thread pool waits for up to this many turns of the event loop before it makes its system call. */
 const MOST_TURNS = 4;
+
+/** The path of each file that `writeInSteps` is writing, once per call. */
+const beingWritten: string[] = [];
 
 export function synchronous(operation: Operation): (...args: unknown[]) => unknown {
   return (...args) => {
@@ -17,13 +20,16 @@ export function synchronous(operation: Operation): (...args: unknown[]) => unkno
   };
 }
 
-/** Reports the result in a later event, and only when any sync that the operation has started is complete. */
 function start(operation: Operation, args: readonly unknown[], done: Done): void {
-  const isWholeFile = operation === calls.writeFile || operation === calls.appendFile;
-  if (isWholeFile && typeof args[0] !== 'number' && !('fd' in Object(args[0]))) {
-    writeInSteps(args, operation === calls.writeFile ? 'w' : 'a', done);
-    return;
-  }
+  const hasPath = typeof args[0] !== 'number' && !('fd' in Object(args[0]));
+  if (hasPath && operation === calls.writeFile) writeInSteps(args, 'w', done);
+  else if (hasPath && operation === calls.appendFile) writeInSteps(args, 'a', done);
+  else if (hasPath && operation === calls.readFile) readBesideWrites(args, done);
+  else perform(operation, args, done);
+}
+
+/** Reports the result in a later event, and only when any sync that the operation has started is complete. */
+function perform(operation: Operation, args: readonly unknown[], done: Done): void {
   const before = syncs.last;
   syncs.areBlocking = false;
   try {
@@ -42,6 +48,27 @@ function start(operation: Operation, args: readonly unknown[], done: Done): void
   }
 }
 
+/** Performs an operation as a job of the thread pool. */
+function step(operation: Operation, args: readonly unknown[], next: Done, mostTurns = MOST_TURNS): void {
+  const wait = (turns: number): unknown => {
+    if (turns > 0) return setImmediate(wait, turns - 1);
+    try {
+      return perform(operation, args, next);
+    } catch (invalid) {
+      return next(invalid);
+    }
+  };
+  wait(1 + Math.floor(system.port.random() * mostTurns));
+}
+
+/** If a write of the same file overlaps the read, the read may come before, between or after the steps of that write. */
+function readBesideWrites(args: readonly unknown[], done: Done): void {
+  perform(calls.readFile, args, (...outcome) => {
+    if (beingWritten.includes(absolutePath(args[0]))) step(calls.readFile, args, done, 2 * MOST_TURNS);
+    else done(...outcome);
+  });
+}
+
 /** Opens, writes and closes a file in separate jobs, as Node does, so that a kill or another write can come between. */
 function writeInSteps([path, data, given]: readonly unknown[], usualFlag: string, done: Done): void {
   const file = textOf(path);
@@ -54,22 +81,17 @@ function writeInSteps([path, data, given]: readonly unknown[], usualFlag: string
   }
   const { encoding, flag = usualFlag, flush, mode } = options;
   const bytes = bufferOf(data, encoding);
-  const step = (operation: Operation, args: readonly unknown[], next: Done) => {
-    const wait = (turns: number): unknown => {
-      if (turns > 0) return setImmediate(wait, turns - 1);
-      try {
-        return start(operation, args, next);
-      } catch (invalid) {
-        return next(invalid);
-      }
-    };
-    wait(1 + Math.floor(system.port.random() * MOST_TURNS));
+  const absolute = absolutePath(path);
+  beingWritten.push(absolute);
+  const finish = (error: unknown) => {
+    beingWritten.splice(beingWritten.indexOf(absolute), 1);
+    done(error);
   };
   step(calls.open, [file, flag, mode], (error, fd) => {
-    if (error) done(error);
+    if (error) finish(error);
     else
       step(calls.writeFile, [fd, bytes, { flush, signal: options.signal }], (failure) =>
-        start(calls.close, [fd], () => done(failure)),
+        perform(calls.close, [fd], () => finish(failure)),
       );
   });
 }

@@ -36,6 +36,10 @@ export function textOf(path: unknown): string {
   throw invalidType('path', 'of type string or an instance of Buffer or URL');
 }
 
+export function absolutePath(path: unknown): string {
+  return posix.resolve('/app', textOf(path));
+}
+
 /** Makes a system call, and converts its errors to Node's. The action receives absolute paths with one character per byte. */
 export function call<Result>(
   syscall: string,
@@ -43,7 +47,7 @@ export function call<Result>(
   action: (files: NodeFiles, ...paths: string[]) => Result,
 ): Result {
   const [path, dest] = given.map(textOf);
-  const paths = given.map((each) => Buffer.from(posix.resolve('/app', textOf(each))).toString('latin1'));
+  const paths = given.map((each) => Buffer.from(absolutePath(each)).toString('latin1'));
   const device = paths.find((each) => each.startsWith('/dev/'));
   if (device !== undefined) system.unsupported(`The device ${device}`);
   try {

@@ -27,6 +27,10 @@ const SERIAL =
   'A statement ran at the same time as a transaction of another connection. The simulated PostgreSQL runs one ' +
   'transaction at a time, which hides the races that READ COMMITTED allows. To accept that, add `transactions: serial` ' +
   `to \`protocol\`. ${NATIVE_POSTGRES}`;
+const SLOW_COMMIT =
+  'A query waited while the commit of another connection reached the disk, and could then see its changes. A real ' +
+  'PostgreSQL answers at once, without those changes. To accept that, add `transactions: serial` ' +
+  `to \`protocol\`. ${NATIVE_POSTGRES}`;
 const STALL =
   'the run failed after postgres() had made a statement wait for the whole transaction of another connection, which a ' +
   `real PostgreSQL may not do. ${NATIVE_POSTGRES}`;
@@ -201,8 +205,9 @@ class Session {
       if (isHidingRace && !system.port.acceptsSerialTransactions) system.giveUp(SERIAL);
       if (at < 0) return;
       this.#hasStalled ||= this.#waiting.some((each) => this.#isStalled(each));
-      const [{ client, messages, overlapsWrite = false }] = this.#waiting.splice(at, 1) as [Batch];
-      if (messages !== null) await this.#execute(client, messages, overlapsWrite);
+      const [batch] = this.#waiting.splice(at, 1) as [Batch];
+      const { client, messages } = batch;
+      if (messages !== null) await this.#execute(batch, messages);
       else if (client === this.#owner) {
         this.#engine.rollBack();
         this.#races?.stop();
@@ -213,7 +218,7 @@ class Session {
     }
   }
 
-  async #execute(client: Client, messages: readonly WireMessage[], overlapsWrite: boolean): Promise<void> {
+  async #execute({ client, arrivedMs, overlapsWrite = false }: Batch, messages: readonly WireMessage[]): Promise<void> {
     const sql = client.statementsIn(messages);
     if (this.#owner === client && Date.now() - client.idleSinceMs >= client.idleLimitMs)
       refuse('Ending an idle transaction after its timeout');
@@ -224,6 +229,9 @@ class Session {
     const responses = this.#send(client, messages);
     const output = responses.map(({ type, body }) => frame(type, body)).join('');
     const outcomes = outcomesIn(responses);
+    // A write may wait for a commit in a real PostgreSQL too, and the race watch examines it.
+    const hasWaitedLong = isWatched && Date.now() - arrivedMs > USUAL_WAIT_MS;
+    if (hasWaitedLong && !outcomes.some((tag) => WRITE.test(tag))) system.giveUp(SLOW_COMMIT);
     if (outcomes.includes('SET') || outcomes.includes('RESET')) {
       client.hasSetInTransaction = true;
       for (const name of sql.match(/\b[a-z_]\w*(\.[a-z_]\w*)+/gi) ?? []) client.parameters.add(name);
