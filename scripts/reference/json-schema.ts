@@ -12,6 +12,7 @@ import { expectSchemas, knownMetricsSchema, metricDefinitions } from './expect-s
 import { faultDefinitions, faultSchemas } from './fault-schema.js';
 import { type JsonSchema, quantityDefinitions, spreadSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
+import { programDefinitions, programSchemas } from './program-schema.js';
 
 /** Returns the JSON Schema for scenario files, which editors use for completion and documentation. */
 export function scenarioSchema(registry: Registry): JsonSchema {
@@ -38,7 +39,12 @@ export function scenarioSchema(registry: Registry): JsonSchema {
         then: { properties: { expect: knownMetricsSchema(registry) } },
       },
     ],
-    definitions: { ...quantityDefinitions(), ...faultDefinitions(registry), ...metricDefinitions(registry) },
+    definitions: {
+      ...quantityDefinitions(),
+      ...faultDefinitions(registry),
+      ...metricDefinitions(registry),
+      ...programDefinitions(),
+    },
   };
 }
 
@@ -63,9 +69,9 @@ function plainSchemas({ protocols, workloads }: Registry): SpecialSchemas {
           protocols.filter(({ name }) => name === preset.protocol).map((protocol) => presetSchema(preset, protocol)),
         ),
         { type: 'object', properties: { use: FILE }, required: ['use'] },
-        ASYNC_PROGRAMS,
+        ...programSchemas(),
         // Options for an inherited protocol.
-        { type: 'object', propertyNames: { not: { enum: ['use', 'preset'] } } },
+        { type: 'object', propertyNames: { not: { enum: [...KIND_FIELDS, 'speaks'] } } },
       ],
     },
     nodes: {
@@ -113,32 +119,16 @@ function having(field: string): JsonSchema {
   return { type: 'object', properties: { [field]: {} }, required: [field] };
 }
 
-const NAMED_PROTOCOL = { anyOf: [{ type: 'string' }, ...['use', 'preset', 'system', 'main', 'run'].map(having)] };
+/** The fields of `protocol` that select a kind of node. */
+const KIND_FIELDS = ['use', 'preset', 'system', 'main', 'run'];
+
+const NAMED_PROTOCOL = { anyOf: [{ type: 'string' }, ...KIND_FIELDS.map(having)] };
 
 const TAG = { anyOf: [{ type: 'string', pattern: TAG_PATTERN }, { type: 'number' }] };
 
 const FIRINGS = { type: 'integer', minimum: 0, maximum: MOST };
 
 const FILE = { type: 'string', pattern: '^\\.{0,2}/|\\.[cm]?[jt]s$' };
-
-const ASYNC_PROGRAMS = {
-  type: 'object',
-  description: 'Nodes are Node.js programs, in TypeScript or JavaScript.',
-  properties: {
-    main: { anyOf: [{ type: 'string' }, { type: 'object', additionalProperties: { type: 'string' } }] },
-    replace: { type: 'object', additionalProperties: { anyOf: [{ type: ['string', 'null'] }, { const: false }] } },
-    options: { type: 'object' },
-    env: {
-      type: 'object',
-      description: "Environment variables. `{name}` in a value stands for the node's name.",
-      additionalProperties: { type: ['string', 'number', 'boolean', 'null'] },
-    },
-    fileSystem: { enum: ['posix', 'ext4'], description: 'The rules for what a crash leaves of unsynced files.' },
-    transactions: { const: 'serial', description: 'Accepts that PostgreSQL runs one transaction at a time.' },
-  },
-  required: ['main'],
-  additionalProperties: false,
-};
 
 function weightSchema([name, { about }]: [string, { readonly about: string }]): [string, JsonSchema] {
   return [name, { description: sentence(about), type: 'number', minimum: 0 }];

@@ -4,7 +4,7 @@ import { groupShapes } from '../../src/faults/groups.js';
 import { worldMarks } from '../../src/faults/world-marks.js';
 import { DISTRIBUTION_MAPS } from '../../src/scenario/fields/distribution-map.js';
 import { expectation } from '../../src/scenario/fields/leaf.js';
-import type { Shape, Shapes, SpecialName } from '../../src/scenario/fields/shape.js';
+import type { ProgramValue, Shape, Shapes, SpecialName } from '../../src/scenario/fields/shape.js';
 import { SCENARIO_FIELDS } from '../../src/scenario/fields/table.js';
 import type { Registry } from '../../src/scenario/registry.js';
 import {
@@ -19,6 +19,7 @@ import { OBSERVATION_KINDS } from '../../src/scenario/sections/faults/trigger.js
 import { STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
 import { isLeaf } from '../../src/scenario/text/section.js';
 import { sentence } from '../../src/text/display.js';
+import { PROGRAM_VALUES } from './program-schema.js';
 import {
   EXPECTATION_NOTES,
   NEMESIS_NOTES,
@@ -43,6 +44,7 @@ export function scenarioReference(registry: Registry): string {
     ),
     '## Top-level fields',
     fieldTable(SCENARIO_FIELDS),
+    '[Program fields](programs.md) lists the fields of `protocol` for programs, systems and presets, such as `run`, `speaks` and `main`.',
     ...sections(SCENARIO_FIELDS),
     '## Faults',
     'Each entry of `faults` has one timing (`at` or `when`) and one fault verb. Modifiers go at the same level as the verb.',
@@ -129,7 +131,7 @@ function sections(fields: Shapes, parent = ''): readonly string[] {
 }
 
 /** Formats a table of fields. If `inherits` is set, omitted fields take their value from the enclosing section. */
-function fieldTable(fields: Shapes, inherits = false): string {
+export function fieldTable(fields: Shapes, inherits = false): string {
   const rows = Object.entries(fields).map(([name, shape]) => [
     `\`${name}\``,
     meaning(shape),
@@ -143,15 +145,20 @@ function meaning({ about }: Shape): string {
   return about;
 }
 
+function isProgramValue(name: SpecialName): name is ProgramValue {
+  return name in PROGRAM_VALUES;
+}
+
 function takes(shape: Shape): string {
-  if (shape.kind === 'special') return SPECIAL_EXAMPLES[shape.special];
+  if (shape.kind === 'special')
+    return isProgramValue(shape.special) ? PROGRAM_VALUES[shape.special].takes : SPECIAL_EXAMPLES[shape.special];
   if (!isLeaf(shape)) return shape.kind === 'list' ? 'a list of maps' : 'a map';
   const spread = shape.kind === 'durations' || shape.kind === 'drifts' ? ', a range or a distribution' : '';
   return `${expectation(shape)}${spread}`;
 }
 
 /** Describes the accepted values of fields that have a dedicated parser. */
-const SPECIAL_EXAMPLES: Readonly<Record<SpecialName, string>> = {
+const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, string>> = {
   name: 'a name such as `raft-leader-crash`',
   extends: 'a path relative to this file, or a bundled scenario',
   tags: '`[smoke, slow]`',
@@ -167,7 +174,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<SpecialName, string>> = {
   addresses: '`{ n2: n4 }`',
   servers: '`sticky`, `any`, `nearest`, or `[n1, n2]`',
   seeds: '`1..200`',
-  roles: 'a list of roles',
+  roles: 'a role, or a list of roles',
   'number-or-any': '`2`, or `any`',
   changes: '`[{ remove: n3 }, { add: n4 }]`',
   firings: '`2`, or `{ Election: 2, Heartbeat: 0 }`',

@@ -38,9 +38,15 @@ class NothingLost implements Listener {
   private readonly redirecting = new Set<NodeId>();
   /** The sender of the message that is being delivered. */
   private server: NodeId | null = null;
+  /** Programs that report their own operations do not say which server answered, so only their last read counts. */
+  private readonly isReported: boolean;
+  /** The processes that have begun a read since a write was last invoked or acknowledged. */
+  private readonly finalReaders = new Set<number>();
 
   constructor(context: PropertyContext) {
+    const { clients, servers } = context.world;
     this.context = context;
+    this.isReported = clients.some((client) => servers.includes(client));
   }
 
   onDeliver(from: NodeId, _to: NodeId, message: Message): void {
@@ -54,19 +60,26 @@ class NothingLost implements Listener {
   onInvoke(client: NodeId, { process, f, value }: Observations['invoke']): void {
     if (this.context.model?.operations[f]?.readOnly) {
       this.open.set(process, null);
+      if (this.isReported) this.finalReaders.add(process);
       return;
     }
     const write = { value: value as Json, client, answeredUs: null };
     this.open.set(process, write);
     this.writes.push(write);
     this.last.clear();
+    this.finalReaders.clear();
   }
 
   onOk(client: NodeId, { process, value }: Observations['ok']): void {
     const write = this.open.get(process);
     const atUs = this.context.world.now();
-    if (write) write.answeredUs = atUs;
-    else if (this.server !== null)
+    if (write) {
+      write.answeredUs = atUs;
+      this.finalReaders.clear();
+    } else if (this.finalReaders.has(process)) {
+      this.last.clear();
+      this.last.set(client, { node: client, client, atUs, value: value as Json });
+    } else if (this.server !== null && !this.isReported)
       this.last.set(this.server, { node: this.server, client, atUs, value: value as Json });
   }
 
@@ -76,7 +89,8 @@ class NothingLost implements Listener {
   }
 
   onEnd(): void {
-    const { world, inconclusive, entryServers } = this.context;
+    const { world, inconclusive } = this.context;
+    const entryServers = this.isReported ? [] : this.context.entryServers;
     if (this.writes.length === 0) return;
     // A real server that is down, or that redirects clients, no longer speaks for the system. One of them must.
     const serving = entryServers?.filter((server) => !world.isDown(server) && !this.redirecting.has(server));

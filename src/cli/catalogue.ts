@@ -13,6 +13,7 @@ import { bundledFolder, bundledSystems, readSystemFolder } from '../platform/hos
 import type { BugDefinition, ProtocolDefinition } from '../protocols/kit/definition.js';
 import { protocols as ours } from '../protocols/registry.js';
 import { reporters } from '../report/index.js';
+import { PROGRAM_FIELDS, ROLE_FIELDS } from '../scenario/fields/programs.js';
 import type { Shapes } from '../scenario/fields/shape.js';
 import { SCENARIO_FIELDS } from '../scenario/fields/table.js';
 import { settingsOf } from '../scenario/systems/definition.js';
@@ -242,14 +243,24 @@ export function markEntries(protocols: Protocols): readonly Omit<Entry, 'kind'>[
 }
 
 /** Returns the scenario fields by dotted path, such as `clients.retry.budget`. */
-export function fieldEntries(fields: Shapes = SCENARIO_FIELDS, parent = ''): readonly Omit<Entry, 'kind'>[] {
+export function fieldEntries(): readonly Omit<Entry, 'kind'>[] {
+  return [
+    ...entriesOfFields(SCENARIO_FIELDS, ''),
+    ...entriesOfFields(PROGRAM_FIELDS, 'protocol.'),
+    ...entriesOfFields({ after: ROLE_FIELDS.after }, 'protocol.run.ROLE.'),
+  ];
+}
+
+function entriesOfFields(fields: Shapes, parent: string): readonly Omit<Entry, 'kind'>[] {
   return Object.entries(fields).flatMap(([field, shape]) => {
     const name = `${parent}${field}`;
     const within = 'fields' in shape ? shape.fields : {};
     const given = shape.default === null || shape.default === false ? '' : String(shape.default);
     const lines = Object.entries(within).map(([inner, { about }]) => `${inner}: ${about}`);
     const entry = { name, about: sentence(shape.about), protocols: [], source: null };
-    return [{ ...entry, details: sections({ Default: [given], Fields: lines }) }, ...fieldEntries(within, `${name}.`)];
+    const values = shape.kind === 'choice' ? shape.of.join(', ') : '';
+    const details = sections({ Default: [given], Values: [values], Fields: lines });
+    return [{ ...entry, details }, ...entriesOfFields(within, `${name}.`)];
   });
 }
 

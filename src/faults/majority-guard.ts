@@ -38,7 +38,7 @@ export function mayStopOneOf(members: number, entry: NemesisEntry, hasOwnLimit: 
 }
 
 /** A node with any disk fault counts as down, because it may fail at its next read or write. */
-function mayDisable(entry: FaultEntry): boolean {
+export function mayDisable(entry: FaultEntry): boolean {
   const { disables, disablesLater } = faultOf(entry);
   return disables === true || disablesLater !== undefined;
 }

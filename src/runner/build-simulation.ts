@@ -18,7 +18,7 @@ import { Client } from '../workloads/client.js';
 import { CommandClient } from '../workloads/command-client.js';
 import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
 import { OpenClient } from '../workloads/open-client.js';
-import { startsFirst } from './start-up.js';
+import { startPlanOf } from './start-up.js';
 
 /** Builds the simulation of one run: its servers, clients and links. */
 export function simulationOf(
@@ -95,7 +95,8 @@ function serverPlan(scenario: Scenario, server: ServerPlan, index: number, copie
   const capacity = (protocol.capacity?.({ ...options, ...scenario.nodeOptions?.[name] }) ?? {}) as Capacity;
   return {
     ...{ name, role: start, plays, node: own, options: optionsFor(scenario, server), capacity, lies, joins, copies },
-    startsFirst: startsFirst(scenario, role),
+    isClient: scenario.clients.from?.includes(name) ?? false,
+    ...startPlanOf(scenario, server),
   };
 }
 
@@ -138,7 +139,8 @@ function regionsOf({ regions = {} }: Scenario, name: string): readonly string[] 
 }
 
 function clientNames({ clients }: Scenario): readonly string[] {
-  return clients.workload === null ? [] : Array.from({ length: clients.count }, (_, index) => `c${index + 1}`);
+  if (clients.workload === null || clients.from !== undefined) return [];
+  return Array.from({ length: clients.count }, (_, index) => `c${index + 1}`);
 }
 
 /** Returns the servers that a client may contact, sorted by distance for `ask: nearest`. */

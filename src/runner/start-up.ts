@@ -1,17 +1,39 @@
 // The start-up precedes time 0. It lasts until every node that starts first has reached the mark `ready`.
+
 import { READY } from '../hosts/servers/options.js';
+import { hostOf } from '../protocols/kit/host.js';
 import type { Scenario } from '../scenario/scenario.js';
+import type { ServerPlan } from '../scenario/sections/cast.js';
+import { awaitedBy, SETTLE } from '../scenario/sections/roles.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { NodeId } from '../sim/message.js';
 import type { Simulation } from '../sim/simulation.js';
+import type { NodePlan } from '../sim/simulation-plan.js';
 import { distortionIn } from './checks/tests.js';
 
 /** The property name under which a seed whose start-up does not end is inconclusive. */
 export const START_UP = 'start-up';
 export const LONGEST_START_UP_US = 120_000_000;
 
-export function startsFirst({ startsFirst = {} }: Scenario, role: string | null): boolean {
+function hasReady({ startsFirst = {} }: Scenario, role: string | null): boolean {
   return Object.hasOwn(startsFirst, role ?? 'node');
+}
+
+/** Returns when a server starts. A role with `ready` starts first, and so does every role that it waits for. */
+export function startPlanOf(scenario: Scenario, { role }: ServerPlan): Pick<NodePlan, 'startsFirst' | 'service'> {
+  const { protocol, nodes, run, startsFirst = {}, startsAfter = {} } = scenario;
+  if (!hostOf(protocol).hasTests) return {};
+  const own = role ?? 'node';
+  const awaited = startsAfter[own] ?? [];
+  const withoutReady = run.tests?.includes(own) ? 'finish' : 'listening';
+  return {
+    startsFirst: Object.keys(startsFirst).some((early) => early === own || awaitedBy(early, startsAfter).has(own)),
+    service: {
+      after: nodes.flatMap((node, id) => (awaited.includes(node.role ?? 'node') ? (id as NodeId) : [])),
+      isFinalCheck: awaited.includes(SETTLE),
+      readyAt: hasReady(scenario, role) ? 'mark' : withoutReady,
+    },
+  };
 }
 
 export class StartUp implements Listener {
@@ -21,7 +43,7 @@ export class StartUp implements Listener {
   constructor(scenario: Scenario) {
     const { nodes } = scenario;
     this.scenario = scenario;
-    this.waiting = new Set(nodes.flatMap(({ role }, id) => (startsFirst(scenario, role) ? (id as NodeId) : [])));
+    this.waiting = new Set(nodes.flatMap(({ role }, id) => (hasReady(scenario, role) ? (id as NodeId) : [])));
   }
 
   onMark(node: NodeId, { name }: { readonly name: string }): void {
@@ -44,6 +66,7 @@ export class StartUp implements Listener {
         : `No line in the log of ${names[0]} matched /${ready}/.`;
     return [
       `${names.join(', ')} did not become ready within ${LONGEST_START_UP_US / 1e6} virtual seconds, so the run did not begin. ${cause} 'splitbrain replay' shows the whole start-up.`,
+      simulation.serviceManager.describeStuck(),
       distortionIn(simulation) ??
         (logged.length === 0 ? [] : [`From the log of ${names[0]}:`, ...logged.map((line) => `  ${line}`)]),
     ]

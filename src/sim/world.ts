@@ -12,6 +12,7 @@ interface WorldBase {
   readonly servers: readonly NodeId[];
   /** The current cluster members, in order. All servers are members unless a fault changes the membership. */
   readonly members: readonly NodeId[];
+  /** With `clients.from`, these are the servers whose programs report operations. */
   readonly clients: readonly NodeId[];
   nameOf(node: NodeId): string;
   /** Returns true if the node is neither crashed nor paused. */

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
+import { programReference } from '../../scripts/reference/program-reference.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
@@ -22,6 +23,10 @@ test("the schema's patterns use no lookaround, which some languages do not suppo
 
 test('docs/reference/scenario.md matches the field tables', async () => {
   await expect(scenarioReference(defaultRegistry())).toMatchFileSnapshot('../../docs/reference/scenario.md');
+});
+
+test('docs/reference/programs.md matches the field tables', async () => {
+  await expect(programReference()).toMatchFileSnapshot('../../docs/reference/programs.md');
 });
 
 test('the examples in docs/reference/scenario.md are valid', () => {

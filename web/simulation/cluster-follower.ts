@@ -40,7 +40,7 @@ export class ClusterFollower {
     const logName = picture.log === null ? null : (picture.log?.name ?? replicatedLog);
     const anyName = picture.log?.anyName === true;
     const names = new NodeNames(simulation, nodeFields);
-    const ids = [...simulation.servers, ...simulation.clients];
+    const ids = [...new Set([...simulation.servers, ...simulation.clients])];
     this.scenario = scenario;
     this.painter = new Painter(picture, context, !isBundled);
     this.isReplicated = anyName || (logName !== null && logName === replicatedLog);

@@ -227,7 +227,7 @@ function outcomeOf({ tool, hash, violation }: Artifact, result: RunResult): stri
 function refuseUnknownNode(name: string, { nodes, clients }: Scenario): void {
   const names = [
     ...nodes.map((node) => node.name),
-    ...Array.from({ length: clients.count }, (_, index) => `c${index + 1}`),
+    ...Array.from({ length: clients.from === undefined ? clients.count : 0 }, (_, index) => `c${index + 1}`),
   ];
   if (names.includes(name)) return;
   throw new UsageError(`Unknown node '${name}'.`, `Nodes and clients: ${names.join(', ')}.`);

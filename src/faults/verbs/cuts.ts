@@ -4,7 +4,7 @@ import { defineFault } from '../definition.js';
 import type { FaultEntry, Target } from '../fault.js';
 import { basicShapes, type Pair } from '../groups.js';
 import { type Hit, hitBy } from '../hit.js';
-import { resolveTarget } from '../targets.js';
+import { allNodes, resolveTarget } from '../targets.js';
 
 /**
  * The definition shared by faults that cut links. Messages in flight are also dropped, because the link is checked
@@ -70,11 +70,11 @@ export const isolate = defineFault({
   hit(cast, { subject, modifiers }) {
     const { servers, clients } = cast.world;
     const target = hitBy(cast, subject);
-    const others = modifiers.clients === true ? [...servers, ...clients] : servers;
+    const others = modifiers.clients === true ? allNodes({ servers, clients }) : servers;
     if (target === null) return null;
     const regions = regionsIn(subject.target).map((region) => resolveTarget(cast, region) ?? []);
     const alone = target.nodes.filter((node) => !regions.some((region) => region.includes(node)));
-    const borders = regions.flatMap((region) => cutAround(region, [...servers, ...clients]));
+    const borders = regions.flatMap((region) => cutAround(region, allNodes({ servers, clients })));
     return { ...target, cut: withoutCopies([...cutOff(alone, others), ...borders]) };
   },
 });

@@ -1,7 +1,6 @@
+import { DEFAULT_GRACE_US } from '../../sim/process/termination.js';
 import { defineFault } from '../definition.js';
 import { crash } from './crash.js';
-
-const DEFAULT_GRACE_US = 30_000_000;
 
 export const kill = defineFault({
   verb: 'kill',

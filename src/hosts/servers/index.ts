@@ -3,6 +3,7 @@ import { FILES } from '../../os/fs/storage.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { assertions } from './events/assertions.js';
 import { isAsyncProgram, type ServerOptions } from './options.js';
 import type { Resources } from './resources.js';
 import { ServerNode } from './server-node.js';
@@ -52,7 +53,8 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
     disk: [FILES, 'store'],
     survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
     nemesisFaults: NEMESIS_FAULTS,
-    properties: ['election-safety'],
+    properties: ['election-safety', assertions],
+    checkedIfReported: [assertions.name],
     liveness: [progress],
   });
 }

@@ -25,8 +25,13 @@ function withoutByteOrderMark(bytes: string): string {
 }
 
 /** Returns the lines of /etc/hosts that let the name of a role stand for its first node. */
-function roleLines(names: readonly string[]): string {
-  return names.map((name, node) => (/\D1$/.test(name) ? `${addressOf(node)} ${name.slice(0, -1)}\n` : '')).join('');
+function roleLines(host: Host, names: readonly string[], { run }: ServerOptions): string {
+  const stems = names.flatMap((name, node) =>
+    /\D1$/.test(name) ? `${addressOf(node)} ${name.replace(/-?1$/, '')}\n` : [],
+  );
+  // The nodes of some roles, such as `order-service`, have a shorter name than their role.
+  const roles = Array.isArray(run) ? [] : Object.keys(run);
+  return [...new Set([...stems, ...roles.map((role) => `${addressOf(host.nodesOf(role)[0]!)} ${role}\n`)])].join('');
 }
 
 /** Returns the files that a node has before the run. */
@@ -42,7 +47,7 @@ export function rootImage(
     fileImage(installedBytes(content, host, resources));
   const files: Record<string, Image> = {
     ...(program.image && { '/': program.image }),
-    '/etc/hosts': fileImage(hostsFile(names) + (program.resolvesRoles ? roleLines(names) : '')),
+    '/etc/hosts': fileImage(hostsFile(names) + (program.resolvesRoles ? roleLines(host, names, options) : '')),
     '/etc/nsswitch.conf': fileImage('hosts: files\n'),
     ...Object.fromEntries(Object.entries(options.files).map(([path, content]) => [bytesOf(path), imageOf(content)])),
   };

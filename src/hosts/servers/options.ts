@@ -1,25 +1,24 @@
+import type { Model } from '../../models/model.js';
 import type { Durability } from '../../os/fs/durability.js';
 import { addressOf } from '../../os/net/names.js';
 import type { Host } from '../../sim/node.js';
+import { READY } from '../../sim/process/service-manager.js';
 import type { LogPattern } from './log-patterns.js';
 
-export { addressOf };
+export { addressOf, READY };
 
 export type Command = readonly string[];
 
 /** The platform for which a Go package is built. */
 export type GoTarget = 'wasm' | 'native';
 
-/** The mark with which a node that starts first reports that the run can begin. */
-export const READY = 'ready';
-
-/** The fields of `protocol` in a scenario with `speaks: sockets`, after those of a node's role have been applied. */
 /**
  * Text, or a file next to the scenario. The input of a system, such as an SQL file, was not written for splitbrain, so
  * `{name}` in it is no placeholder.
  */
 export type FileContent = string | { readonly from: string; readonly isInput?: true };
 
+/** The fields of `protocol` in a scenario with `speaks: sockets`, after those of a node's role have been applied. */
 export interface ServerOptions {
   readonly run: Command | Readonly<Record<string, Command>>;
   /** The command that creates a node's initial files, for all servers or by role. */
@@ -31,6 +30,16 @@ export interface ServerOptions {
   readonly logs: readonly LogPattern[];
   readonly exitCodes: readonly number[];
   readonly fileSystem: Durability;
+  /** Whether the node has the events file. */
+  readonly events: boolean;
+  /** The model of the scenario's workload. */
+  readonly model?: Model | null;
+  /** Set if an SDK's `setup_complete` makes the node ready. */
+  readonly isReadyAtSetup?: true;
+  /** Set if the program starts in the settle phase, and must finish. */
+  readonly isFinalCheck?: true;
+  readonly restart: 'no' | 'on-failure' | 'always';
+  readonly restartDelayUs: number;
   /** By default, a package is built for Linux only if it does not compile to WebAssembly. */
   readonly target?: GoTarget;
   /** The number of processors that a native program sees. */

@@ -51,7 +51,7 @@ export function prepare({ program, image, options, ...command }: Preparation, on
       now: () => clock.nowUs,
       wallClock: () => clock.nowUs,
     },
-    ...{ sendUnforced: ignore, becomes: ignore, mark: ignore, quit: ignore },
+    ...{ sendUnforced: ignore, becomes: ignore, mark: ignore, observe: ignore, quit: ignore },
     setTimer(timer, delayUs, id) {
       if (timer === 'Wake') clock.wakesAtUs = clock.nowUs + delayUs;
       else socketTimers.set(id as number, clock.nowUs + delayUs);
@@ -73,7 +73,7 @@ export function prepare({ program, image, options, ...command }: Preparation, on
     host,
     machine,
     random,
-    options: { ...options, stalls: false, exitCodes: [] },
+    options: { ...options, stalls: false, exitCodes: [], events: false, restart: 'no' },
   });
   try {
     for (process.run(); !process.hasEnded; ) {

@@ -6,6 +6,7 @@ import type { Status } from '../../sim/world.js';
 import { ProgramError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { createDriver, type Driver } from './driver.js';
+import { EVENTS_VARIABLES, withEventsFile } from './events/events-file.js';
 import type { ServerProgram } from './guest.js';
 import { installedBytes, rootImage } from './installed-files.js';
 import { type Command, commandFor, expand, type ServerOptions } from './options.js';
@@ -37,9 +38,14 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     const { host, resources, options, machine } = this;
     const { run, driver } = options;
     const name = host.nodeName!(this.id);
-    const { program, ...command } = this.resolve(commandFor(run, this.fixedRole)!, name);
+    const { program, ...command } = this.resolve(
+      commandFor(run, this.fixedRole)!,
+      name,
+      options.events ? EVENTS_VARIABLES : {},
+    );
     const random = randomStream(`${this.random()} ${this.random()}`, 'process');
-    machine.mount({ durability: options.fileSystem, image: () => this.initialFiles(program) }, random);
+    const image = () => (options.events ? withEventsFile(this.initialFiles(program)) : this.initialFiles(program));
+    machine.mount({ durability: options.fileSystem, image }, random);
     this.#process = new ServerProcess(program, { ...command, name, host, machine, options, random });
     this.#process.run();
     if (driver === null || this.#process.hasEnded) return;
@@ -47,11 +53,22 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     this.#driver.onStart();
   }
 
-  private resolve([path, ...args]: Command, name: string): Pick<Preparation, 'program' | 'args' | 'variables'> {
+  private resolve(
+    [path, ...args]: Command,
+    name: string,
+    further: ServerOptions['env'] = {},
+  ): Pick<Preparation, 'program' | 'args' | 'variables'> {
     const { host, resources, options } = this;
     const program = resources.program(path!, options.target);
     if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
-    const variables = Object.entries({ PWD: HOME, HOME, ...program.variables, HOSTNAME: name, ...options.env });
+    const variables = Object.entries({
+      PWD: HOME,
+      HOME,
+      ...program.variables,
+      HOSTNAME: name,
+      ...options.env,
+      ...further,
+    });
     return {
       program,
       args: [path!, ...args.map((word) => expand(word, host))],

@@ -2,14 +2,18 @@ import { LimitExceeded } from '../../os/errno.js';
 import { processIdOf } from '../../os/machine.js';
 import { Sockets } from '../../os/net/sockets.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
+import type { Progress } from '../../sim/process/programs.js';
 import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
 import { describeGaps } from '../shared/gaps.js';
 import { LogCapture } from '../shared/log-capture.js';
+import { EventsReader } from './events/events-file.js';
 import type { Guest, GuestContext, ServerProgram } from './guest.js';
 import { LogReader, readableLine } from './log-patterns.js';
 
 const SIGKILL = 9;
 const SIGTERM = 15;
+/** The mark that a node reaches when its restart policy excuses a failure. */
+const FAILED_AND_RESTARTED = 'restarted-after-failure';
 const FRAMES_SHOWN = 6;
 /** A program that continues within this time is probably computing, and may be in the middle of a line of its log. */
 const BUSY_US = 2_000;
@@ -23,6 +27,7 @@ export class ServerProcess {
   private readonly context: GuestContext;
   private readonly guest: Guest;
   private readonly reader: LogReader;
+  private readonly events: EventsReader;
   private wakesAt: Microseconds | null = null;
   /** With clock drift, the clock may read one microsecond less than the time for which a timer was set. */
   private reachedUs = 0;
@@ -34,6 +39,7 @@ export class ServerProcess {
   constructor(program: ServerProgram, plan: ProcessPlan) {
     const { host, machine, options, random } = plan;
     const reader = new LogReader(options.logs);
+    const events = new EventsReader(host, options, machine.storage.root);
     const net = machine.net.attach({
       timerName: 'Socket',
       // Segments are larger than Ethernet's, as with jumbo frames, because each one costs several events.
@@ -50,12 +56,17 @@ export class ServerProcess {
     });
     const sockets = new Sockets(net);
     this.reader = reader;
+    this.events = events;
     this.context = {
       ...plan,
       sockets,
       processId: processIdOf(host),
-      log: new LogCapture((bytes) => reader.add(bytes)),
+      log: new LogCapture((bytes) => {
+        reader.add(bytes);
+        events.onLog(bytes);
+      }),
       flush() {
+        events.report();
         reader.report(host);
         sockets.flush();
       },
@@ -65,7 +76,7 @@ export class ServerProcess {
     host.runsProgram?.({
       isPreemptible: this.guest.isPreemptible === true,
       progress: () => ({
-        kind: this.hasSucceeded ? 'test' : this.hasServed || this.hasEnded ? 'server' : 'unknown',
+        kind: this.kind,
         isFinished: this.hasSucceeded,
         isLoaded: false,
       }),
@@ -74,6 +85,13 @@ export class ServerProcess {
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
       cores: () => (this.hasEnded ? [] : (this.guest.cores?.() ?? [])),
     });
+  }
+
+  /** A client and a program that is always restarted may run for ever, as a server does. */
+  private get kind(): Progress['kind'] {
+    const { isFinalCheck, restart } = this.context.options;
+    if (this.hasSucceeded || isFinalCheck) return 'test';
+    return this.hasServed || this.hasEnded || this.events.isClient || restart === 'always' ? 'server' : 'unknown';
   }
 
   /** Explains why the simulator may have caused a failure, or returns null. */
@@ -97,7 +115,7 @@ export class ServerProcess {
     if (this.hasEnded) return;
     this.isStopping = true;
     if (this.guest.signal(SIGTERM)) this.run();
-    else this.end();
+    else this.onExit(new GuestExit(0, SIGTERM));
   }
 
   queueKill(name: string): boolean {
@@ -153,23 +171,42 @@ export class ServerProcess {
   }
 
   private onFailure(error: unknown): void {
-    const { name, log } = this.context;
-    if (error instanceof GuestExit && this.isExpected(error)) {
-      this.context.flush();
-      this.hasSucceeded = error.code === 0 && !this.isStopping;
-      if (this.hasSucceeded) this.context.host.finishesProgram?.();
-      this.end();
+    const { name } = this.context;
+    if (error instanceof GuestExit) {
+      this.onExit(error);
       return;
     }
     if (error instanceof NotSimulatedError) throw new NotSimulatedError(`${name} ${error.message}`);
     if (error instanceof LimitExceeded || (error instanceof GuestFailure && error.cause instanceof LimitExceeded))
       throw new NotSimulatedError(`${name} exceeded a limit of the simulator: it ${error.message}`);
-    if (!(error instanceof GuestFailure)) throw error;
+    throw error instanceof GuestFailure ? this.errorFor(error) : error;
+  }
+
+  private onExit(exit: GuestExit): void {
+    const { host, machine, options } = this.context;
+    if (exit.code === 0) this.events.onExit();
+    this.events.report();
+    const restarts =
+      !this.isStopping && (options.restart === 'always' || (options.restart === 'on-failure' && exit.code !== 0));
+    const failure = this.isExpected(exit) ? null : this.errorFor(exit);
+    if (failure !== null && !restarts) throw failure;
+    this.context.flush();
+    this.hasSucceeded = exit.code === 0 && !this.isStopping;
+    if (this.hasSucceeded) host.finishesProgram?.();
+    if (failure !== null) host.mark(FAILED_AND_RESTARTED);
+    this.hasEnded = true;
+    machine.net.orphans();
+    if (restarts) host.quitAndRestart!(options.restartDelayUs, failure && (this.describeGaps() ?? failure.message));
+    else host.quit!();
+  }
+
+  private errorFor(error: GuestFailure): ProgramError {
+    const { name, log } = this.context;
     const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
     const frames = error instanceof GuestExit && !log.hasStack ? (this.guest.framesAtExit?.() ?? []) : [];
     const stack = frames.slice(0, FRAMES_SHOWN).map((frame) => `  at ${frame}`);
     const lines = [`${name} ${error.message}.`, ...stack, ...(logged.length === 0 ? [] : ['From its log:', ...logged])];
-    throw new ProgramError(
+    return new ProgramError(
       [...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'),
       log.causeOf(error, readableLine, frames[0]),
     );
@@ -183,12 +220,6 @@ export class ServerProcess {
   private isExpected({ code }: GuestExit): boolean {
     const isByFault = (this.isStopping && code === 128 + SIGTERM) || (this.hasKilled && code === 128 + SIGKILL);
     return code === 0 || this.context.options.exitCodes.includes(code) || isByFault;
-  }
-
-  private end(): void {
-    this.hasEnded = true;
-    this.context.machine.net.orphans();
-    this.context.host.quit!();
   }
 
   release(): void {

@@ -177,7 +177,7 @@ function withExplicitFields(
   return {
     ...document,
     ...(fixed ? { nodes: nodes.length } : {}),
-    clients: { ...plain, count: clients.count },
+    clients: clients.from === undefined ? { ...plain, count: clients.count } : plain,
     run: {
       for: asDuration(run.forUs),
       settle: asDuration(run.settleUs),

@@ -60,6 +60,8 @@ export class RegularFile extends BaseInode {
   reservedBytes = 0;
   /** Whether the file was created without a name, and may still be given its first one. */
   awaitsName = false;
+  /** If set, this function receives everything that programs write, and the file stores nothing. */
+  sink: ((bytes: Uint8Array) => void) | null = null;
   #image: Pick<FileImage, 'size' | 'pages'>;
   #pages: Map<number, Uint8Array> | null = null;
   #size: number | null = null;

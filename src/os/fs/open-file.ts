@@ -60,6 +60,10 @@ export class OpenFile implements Description {
     if (!this.mode.write) fail('EBADF');
     if ((offset ?? 0) < 0) fail('EINVAL');
     if (bytes.length === 0) return 0;
+    if (this.file.sink !== null) {
+      this.file.sink(bytes);
+      return bytes.length;
+    }
     const at = this.mode.append ? this.inode.size : (offset ?? this.position);
     if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
     const count = this.storage.isFullFor(this.file) ? this.file.roomAt(at, bytes.length) : bytes.length;

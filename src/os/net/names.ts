@@ -47,7 +47,7 @@ export function resolveHost(host: string, self: number, names: readonly string[]
   if (isLoopback(wanted)) return self;
   const address = wanted.replace(/^::ffff:/, '');
   const id = names.findIndex((name, node) => name.toLowerCase() === wanted || addressOf(node) === address);
-  const first = names.indexOf(`${wanted}1`);
+  const first = names.findIndex((name) => name === `${wanted}1` || name === `${wanted}-1`);
   return id >= 0 ? id : first >= 0 ? first : null;
 }
 

@@ -13,7 +13,7 @@ import { formatProblem } from '../../scenario/text/frame.js';
 import type { Problem } from '../../scenario/text/problem.js';
 import { locateScenario } from '../files/bundled-paths.js';
 import { readText } from '../files/text-file.js';
-import type { Servers } from '../hosts/wasm/servers.js';
+import type { Servers } from '../hosts/servers.js';
 import { PROJECT_FILES } from '../project/names.js';
 import { baseFilesOf, withBases } from './bases.js';
 import { withConfigOfFlag } from './config-files.js';

@@ -2,8 +2,29 @@ import type { Field, ValuesOf } from '../../options/fields.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import type { Tree } from '../text/tree.js';
 
+/** The values of `protocol` that describe programs and need a dedicated parser. */
+export type ProgramValue =
+  | 'wire-protocol'
+  | 'command'
+  | 'command-by-role'
+  | 'command-or-roles'
+  | 'path'
+  | 'paths'
+  | 'path-by-role'
+  | 'pattern'
+  | 'variables'
+  | 'files'
+  | 'exit-codes'
+  | 'verbs'
+  | 'data'
+  | 'replacements'
+  | 'serial'
+  | 'product'
+  | 'config';
+
 /** The parts of a scenario that need a dedicated parser. */
 export type SpecialName =
+  | ProgramValue
   | 'name'
   | 'extends'
   | 'tags'

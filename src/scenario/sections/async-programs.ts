@@ -2,14 +2,16 @@ import { progress } from '../../checkers/liveness/progress.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../../hosts/shared/process-options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
 import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { ASYNC_FIELDS } from '../fields/programs.js';
+import type { ValuesOfShapes } from '../fields/shape.js';
 import { findWorkload } from '../registry.js';
 import type { Problems } from '../text/problem.js';
-import { asMap, unknownName } from '../text/section.js';
+import { asMap, readGiven } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
-import { readFileSystem } from './commands.js';
+import { readVariables } from './commands.js';
 
-const FIELDS = ['main', 'replace', 'options', 'env', 'fileSystem', 'transactions'];
+const ROLE_NAME = /^[a-z][a-z\d]*([-_][a-z\d]+)*$/;
 const FILE = 'a file such as ./server.ts';
 
 /** Whether nodes are async programs without a definition file: `{ main: ./server.ts }`. */
@@ -49,17 +51,17 @@ export function readProgramFiles(protocol: MapTree, problems: Problems): AsyncPr
 }
 
 export function checkRoleNames(roles: MapTree['entries'], problems: Problems): void {
-  for (const { key, keySpan } of roles.filter((role) => !/^[a-z]+(-[a-z]+)*$/.test(role.key))) {
-    problems.error(keySpan, `invalid role name '${key}'`, { expected: 'lowercase words, such as api-server' });
+  for (const { key, keySpan } of roles.filter((role) => !ROLE_NAME.test(role.key))) {
+    problems.error(keySpan, `invalid role name '${key}'`, {
+      expected: 'lowercase words, such as api-server, order_db or s3',
+    });
   }
 }
 
 /** Reads the field `protocol` of a scenario whose programs the caller has bundled as `registry.custom`. */
 export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading): ProtocolChoice | null {
   const { problems, registry } = reading;
-  for (const { key, keySpan } of tree.entries) {
-    if (!FIELDS.includes(key)) unknownName('field', key, keySpan, FIELDS, problems);
-  }
+  const given = readGiven(tree, ASYNC_FIELDS, 'protocol', problems);
   const files = readProgramFiles(tree, problems);
   if (files === null) return null;
   const loaded = registry.custom?.asyncPrograms;
@@ -85,29 +87,25 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
       survivesToo: () => registry.faults.map(({ verb }) => verb),
       ...clientsOf(root, registry.custom!, reading),
     }),
-    options: { ...(options && (dataOf(options) as ProtocolChoice['options'])), ...processOptionsOf(tree, problems) },
+    options: { ...(options && (dataOf(options) as ProtocolChoice['options'])), ...processOptionsOf(given, problems) },
   };
 }
 
 /** Reads `env`, `fileSystem` and `transactions`. */
-function processOptionsOf(protocol: MapTree, problems: Problems): Readonly<Record<string, ProcessOptions>> {
-  const variables = asMap(valueAt(protocol, 'env'), 'env', problems)?.entries ?? [];
-  const env: Record<string, string> = {};
-  for (const { key, value } of variables) {
-    if (value.kind === 'scalar') env[key] = value.value === null ? '' : value.text;
-    else
-      problems.error(value.span, `${described(value)} is not the value of a variable`, {
-        expected: 'text or a number',
-      });
-  }
-  const transactions = valueAt(protocol, 'transactions');
+function processOptionsOf(
+  given: Partial<ValuesOfShapes<typeof ASYNC_FIELDS>>,
+  problems: Problems,
+): Readonly<Record<string, ProcessOptions>> {
+  const { fileSystem, transactions = null } = given;
+  const env = readVariables(given.env ?? null, problems);
   if (transactions !== null && textOf(transactions) !== 'serial')
     problems.error(transactions.span, `${described(transactions)} is not a value of 'transactions'`, {
       expected: 'serial',
     });
-  const files = readFileSystem(protocol, problems);
-  if (variables.length === 0 && transactions === null && files.fileSystem === undefined) return {};
-  return { [PROCESS_OPTION]: { env, ...files, ...(transactions && { transactions: 'serial' }) } };
+  if (Object.keys(env).length === 0 && transactions === null && fileSystem === undefined) return {};
+  return {
+    [PROCESS_OPTION]: { env, ...(fileSystem && { fileSystem }), ...(transactions && { transactions: 'serial' }) },
+  };
 }
 
 /**
@@ -123,7 +121,8 @@ export function clientsOf(
   const clients = valueAt(root, 'clients');
   if (clients?.kind !== 'map') return { workloads: [], liveness: [], unsupportedOperations: [] };
   const all = registry.workloads.map(({ name }) => name);
-  const workload = findWorkload(registry, textOf(valueAt(clients, 'workload')) ?? all[0]!);
+  const usual = valueAt(clients, 'from') === null ? all[0]! : '';
+  const workload = findWorkload(registry, textOf(valueAt(clients, 'workload')) ?? usual);
   const own = protocol.properties.map(({ name }) => name);
   const mix = valueAt(clients, 'mix');
   const operations = mix?.kind === 'map' ? Object.keys(workload?.model.operations ?? {}) : [];

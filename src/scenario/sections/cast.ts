@@ -16,7 +16,15 @@ export interface Reading {
 /** The fields of a scenario that its section `protocol` determines. */
 export type ProtocolChoice = Pick<
   Scenario,
-  'protocol' | 'options' | 'preset' | 'roleOptions' | 'startsFirst' | 'systems' | 'software' | 'recoveryUs'
+  | 'protocol'
+  | 'options'
+  | 'preset'
+  | 'roleOptions'
+  | 'startsFirst'
+  | 'startsAfter'
+  | 'systems'
+  | 'software'
+  | 'recoveryUs'
 >;
 
 export interface ServerPlan {
@@ -34,6 +42,8 @@ export interface Cast {
   readonly options: Readonly<Record<string, unknown>>;
   readonly servers: readonly ServerPlan[];
   readonly clients: readonly string[];
+  /** Whether the run has a client history, from generated clients or from `clients.from`. */
+  readonly hasHistory: boolean;
   readonly workload: WorkloadDefinition | null;
   readonly regions: Regions;
 }

@@ -1,10 +1,10 @@
 /** The fields that all scenarios with external programs share. */
-import type { ProcessOptions } from '../../hosts/shared/process-options.js';
+import { EVENTS_VARIABLES } from '../../hosts/servers/events/events-file.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { readLeaf } from '../fields/leaf.js';
+import { parseCommandLine } from '../text/command-line.js';
 import type { Problems } from '../text/problem.js';
-import { asList, unknownName } from '../text/section.js';
-import { described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
+import { asList, asMap, unknownName } from '../text/section.js';
+import { described, type Tree, textOf } from '../text/tree.js';
 import type { Reading } from './cast.js';
 
 const COMMAND = 'a program and its arguments, such as [./my-raft] or [python3, raft.py]';
@@ -23,23 +23,46 @@ export function readFaultModel(tree: Tree | null, { problems, registry }: Readin
   return { survives, nemesisFaults: survives };
 }
 
-const FILE_SYSTEM = { kind: 'choice', about: '', of: ['posix', 'ext4'], default: 'posix' } as const;
-
-/** Reads `fileSystem`. Returns nothing if the scenario does not set it. */
-export function readFileSystem(protocol: MapTree, problems: Problems): Pick<ProcessOptions, 'fileSystem'> {
-  const tree = valueAt(protocol, 'fileSystem');
-  return tree === null ? {} : { fileSystem: readLeaf(tree, FILE_SYSTEM, problems) === 'ext4' ? 'ext4' : 'posix' };
+export function readVariables(tree: Tree | null, problems: Problems): Readonly<Record<string, string>> {
+  const entries = asMap(tree, 'env', problems, 'variables, as in { LOG_LEVEL: debug }')?.entries ?? [];
+  return Object.fromEntries(
+    entries.flatMap(({ key, value }) => {
+      if (value.kind === 'scalar') return [[key, value.value === null ? '' : value.text]];
+      problems.error(value.span, `${described(value)} is not the value of a variable`, {
+        expected: 'text or a number',
+      });
+      return [];
+    }),
+  );
 }
 
-/** Reads a command, which is either a list of arguments or a space-separated string. */
-export function readCommand(tree: Tree | null, protocol: MapTree, problems: Problems): readonly string[] {
+/** What a command can expect from a shell. */
+export interface Shell {
+  /** The variables that the scenario defines. */
+  readonly variables: readonly string[];
+  canStart(program: string): boolean;
+}
+
+const NO_SHELL: Shell = { variables: [], canStart: () => false };
+const USUAL_VARIABLES = ['HOME', 'PWD', 'HOSTNAME', 'PATH', 'USER', ...Object.keys(EVENTS_VARIABLES)];
+
+/** Reads a command, which is either a list of arguments or a command line. */
+export function readCommand(tree: Tree | null, parent: Tree, problems: Problems, shell = NO_SHELL): readonly string[] {
   const items = tree === null ? [] : tree.kind === 'list' ? tree.items : [tree];
   const isCommand = items.every((item) => item.kind === 'scalar' && item.value !== null);
   const words = isCommand ? items.map((item) => (item.kind === 'scalar' ? item.text : '')) : [];
-  const command = tree?.kind === 'list' ? words : words.flatMap((text) => text.trim().split(/\s+/));
-  if (command[0] !== undefined && command[0] !== '') return command;
-  const message = tree === null ? "'run' is missing" : `${described(tree)} is not a command`;
-  problems.error((tree ?? protocol).span, message, { expected: COMMAND });
+  if (tree === null || !words[0]?.trim()) {
+    const message = tree === null ? "'run' is missing" : `${described(tree)} is not a command`;
+    problems.error((tree ?? parent).span, message, { expected: COMMAND });
+    return [];
+  }
+  if (tree.kind === 'list') return words;
+  const line = parseCommandLine(words[0], [...USUAL_VARIABLES, ...shell.variables]);
+  if (line.shell === null) return line.words;
+  if (shell.canStart(line.words[0]!)) return line.shell.command;
+  problems.error(tree.span, `${line.shell.syntax} is shell syntax, but ${line.words[0]} does not run in a shell`, {
+    expected: "a list of literal arguments, or [sh, -c, '…'] with executables only",
+  });
   return [];
 }
 

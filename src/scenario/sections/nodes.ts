@@ -27,11 +27,11 @@ export function readNodes(
   const usual =
     protocol.countedRole === undefined || protocol.roles === undefined
       ? numbered(preset === undefined ? protocol.nodes : PRESET_NODES, first)
-      : named(protocol.roles);
+      : named(protocol.roles, protocol);
   if (tree === null) return usual;
   if (tree.kind === 'map') {
     const counts = readCounts(tree, protocol, problems);
-    return counts === null ? usual : named(counts);
+    return counts === null ? usual : named(counts, protocol);
   }
   if (tree.kind === 'list') {
     problems.error(tree.span, `${described(tree)} is not a number of nodes`, { expected: 'a count such as 5' });
@@ -42,7 +42,7 @@ export function readNodes(
   const { roles, countedRole } = protocol;
   return roles === undefined || countedRole === undefined
     ? numbered(count, first)
-    : named({ ...roles, [countedRole]: count });
+    : named({ ...roles, [countedRole]: count }, protocol);
 }
 
 function readCount(tree: Tree, { atLeast, atMost }: Bounds, problems: Problems): number | null {
@@ -83,13 +83,29 @@ function numbered(count: number, first: number): readonly ServerPlan[] {
   return Array.from({ length: count }, (_, index) => ({ name: `n${index + first}`, role: null }));
 }
 
-function named(counts: Counts): readonly ServerPlan[] {
+function named(counts: Counts, protocol: ProtocolDefinition): readonly ServerPlan[] {
   return Object.entries(counts).flatMap(([role, count]) =>
-    Array.from({ length: count }, (_, index) => ({ name: `${nodeName(role)}${index + 1}`, role })),
+    Array.from({ length: count }, (_, index) => ({ name: `${nodeName(role, protocol)}${index + 1}`, role })),
   );
 }
 
 /** Replicas are named `n1`, a view service is `view1`, and other nodes are named after their role. */
-function nodeName(role: string): string {
+function nodeName(role: string, protocol: ProtocolDefinition): string {
+  // The first node of the program s3 is s3-1. Stored seeds depend on the names that node classes have.
+  if (!hostOf(protocol).isDeclared && /\d$/.test(role)) return `${role}-`;
   return role === 'replica' ? 'n' : role.replace(/-service$/, '');
+}
+
+/** Programs use the names of both roles and nodes as host names, so the roles `db` and `db1` would be ambiguous. */
+export function checkNodeNames(
+  tree: Tree,
+  { protocol }: ProtocolChoice,
+  servers: readonly ServerPlan[],
+  problems: Problems,
+): void {
+  if (hostOf(protocol).isDeclared) return;
+  for (const { name, role } of servers.filter(({ name }) => Object.hasOwn(protocol.roles ?? {}, name)))
+    problems.error(tree.span, `'${name}' is both a role and a node of the role ${role}`, {
+      suggestion: 'Rename one of the roles.',
+    });
 }

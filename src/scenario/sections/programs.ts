@@ -1,31 +1,12 @@
 import { boundedStorage } from '../../checkers/bounded-storage.js';
 import type { GoBuild, ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { readLeaf } from '../fields/leaf.js';
+import { MAELSTROM_PROGRAM_FIELDS, WIRE_PROTOCOLS } from '../fields/programs.js';
 import { offering, removing } from '../fixes/fix.js';
 import { listed, readSection } from '../text/section.js';
 import { described, entryOf, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
-import { nameOf, readCommand, readFaultModel, readFileSystem } from './commands.js';
+import { nameOf, readCommand, readFaultModel } from './commands.js';
 import { readServers } from './servers.js';
-
-/** The wire protocols that external programs can use. */
-const LANGUAGES = ['maelstrom', 'sockets'];
-/** The fields of `protocol` that are read here and are not options of the nodes. */
-const OWN_FIELDS = ['run', 'speaks', 'survives', 'goRuntime', 'fileSystem'];
-const LIMITS = {
-  maxStoredBytes: {
-    kind: 'count',
-    about: 'maximum size of the JSON that a node stores at the end of a run, checked by bounded-storage',
-    default: null,
-    atLeast: 1,
-  },
-} as const;
-const GO_RUNTIME = {
-  kind: 'choice',
-  about: 'whether a Go package is built with a runtime that varies the order of goroutines and the process ID',
-  of: ['patched', 'unmodified'],
-  default: 'patched',
-} as const;
 
 /** Returns true if the nodes are external programs: `{ run: [./my-raft], speaks: maelstrom }`. */
 export function namesProgram(protocol: MapTree): boolean {
@@ -37,9 +18,9 @@ export function readPrograms(tree: MapTree, root: MapTree, reading: Reading): Pr
   const { problems } = reading;
   const { programs } = reading.registry;
   const [run, speaks] = ['run', 'speaks'].map((field) => valueAt(tree, field));
-  if (speaks === null || !LANGUAGES.includes(textOf(speaks!) ?? '')) {
+  if (speaks === null || !WIRE_PROTOCOLS.includes(textOf(speaks!) ?? '')) {
     const message = speaks == null ? "'speaks' is missing" : `${described(speaks)} is not a supported wire protocol`;
-    problems.error((speaks ?? tree).span, message, { expected: listed(LANGUAGES) });
+    problems.error((speaks ?? tree).span, message, { expected: listed(WIRE_PROTOCOLS) });
   }
   const speaksSockets = textOf(speaks!) === 'sockets';
   if (speaksSockets && programs?.servers !== undefined) return readServers(tree, root, programs.servers, reading);
@@ -47,9 +28,7 @@ export function readPrograms(tree: MapTree, root: MapTree, reading: Reading): Pr
     if (speaks !== null) problems.error(tree.span, 'only the splitbrain command can start external programs');
     return null;
   }
-  const runtime = valueAt(tree, 'goRuntime');
-  const build =
-    runtime !== null && readLeaf(runtime, GO_RUNTIME, problems) === 'unmodified' ? 'unmodified' : 'maelstrom';
+  const build = textOf(valueAt(tree, 'goRuntime')) === 'unmodified' ? 'unmodified' : 'maelstrom';
   const command = readProgram(run ?? null, tree, build, reading);
   return choiceOf(tree, command, programs.protocolFor?.(command, build) ?? programs.protocol, reading);
 }
@@ -73,16 +52,13 @@ function choiceOf(
   protocol: ProtocolDefinition,
   reading: Reading,
 ): ProtocolChoice {
-  const given = { ...tree, entries: tree.entries.filter(({ key }) => !OWN_FIELDS.includes(key)) };
-  const { maxStoredBytes, ...options } = readSection(
-    given,
-    { ...protocol.options, ...LIMITS },
-    'protocol',
-    reading.problems,
-  );
+  const fields = { ...protocol.options, ...MAELSTROM_PROGRAM_FIELDS };
+  const given = readSection(tree, fields, 'protocol', reading.problems);
+  const { maxStoredBytes, survives, fileSystem } = given;
+  const options = Object.fromEntries(Object.entries(given).filter(([key]) => !(key in MAELSTROM_PROGRAM_FIELDS)));
   const properties = [...protocol.properties, ...(maxStoredBytes === null ? [] : [boundedStorage(maxStoredBytes)])];
-  const faultModel = readFaultModel(valueAt(tree, 'survives'), reading);
-  const files = readFileSystem(tree, reading.problems);
+  const faultModel = readFaultModel(survives, reading);
+  const files = valueAt(tree, 'fileSystem') === null ? {} : { fileSystem };
   if (files.fileSystem !== undefined && protocol.blocksInSyncs !== true)
     reading.problems.error(valueAt(tree, 'fileSystem')!.span, `the files of ${command[0]} are not simulated`, {
       fixes: [offering("Remove 'fileSystem', or name a Go package in 'run'.", removing(entryOf(tree, 'fileSystem')!))],

@@ -2,32 +2,19 @@
 
 import type { LogPattern } from '../../hosts/servers/log-patterns.js';
 import { isAsyncProgram, READY, type ServerOptions } from '../../hosts/servers/options.js';
-import { readLeaf } from '../fields/leaf.js';
+import { defaultOf, readLeaf } from '../fields/leaf.js';
+import { LOG_PATTERN_FIELDS, NODE_FIELDS } from '../fields/programs.js';
+import type { ValuesOfShapes } from '../fields/shape.js';
 import type { ServerSupport } from '../registry.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, checkKeys } from '../text/section.js';
-import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
-import { readFileSystem } from './commands.js';
+import { dataOf, described, type Tree, textOf, valueAt } from '../text/tree.js';
+import { readVariables } from './commands.js';
 
-export const NODE_FIELDS = [
-  'run',
-  'prepare',
-  'ready',
-  'driver',
-  'env',
-  'files',
-  'logs',
-  'exitCodes',
-  'fileSystem',
-  'options',
-];
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
 const PATTERN = "a pattern such as { match: 'became (?<role>leader|follower) at term (?<epoch>\\d+)' }";
 
-export type NodeSettings = Pick<
-  ServerOptions,
-  'driver' | 'env' | 'files' | 'logs' | 'exitCodes' | 'fileSystem' | 'options'
->;
+export type NodeSettings = Omit<ServerOptions, 'run'>;
 
 const NOTHING: NodeSettings = {
   driver: null,
@@ -35,26 +22,38 @@ const NOTHING: NodeSettings = {
   files: {},
   logs: [],
   exitCodes: [],
-  fileSystem: 'posix',
+  fileSystem: NODE_FIELDS.fileSystem.default,
   options: {},
+  events: NODE_FIELDS.events.default,
+  restart: NODE_FIELDS.restart.default,
+  restartDelayUs: defaultOf(NODE_FIELDS.restartDelay) as number,
 };
 
+export function readExitCodes(tree: Tree | null, problems: Problems): readonly number[] {
+  return asList(tree, 'exitCodes', problems).map((code) => readLeaf(code, EXIT_CODE, problems) as number);
+}
+
 /** Maps and lists are added to those of `base`, and other values replace its values. */
-export function readSettings(tree: MapTree, support: ServerSupport, problems: Problems, base = NOTHING): NodeSettings {
-  const field = (name: string) => valueAt(tree, name);
-  const given = asMap(field('options'), 'options', problems);
-  const logs = asList(field('logs'), 'logs', problems).flatMap((item) => readPattern(item, problems) ?? []);
-  const exitCodes = asList(field('exitCodes'), 'exitCodes', problems).map(
-    (code) => readLeaf(code, EXIT_CODE, problems) as number,
-  );
+export function readSettings(
+  given: Partial<ValuesOfShapes<typeof NODE_FIELDS>>,
+  support: ServerSupport,
+  problems: Problems,
+  base = NOTHING,
+): NodeSettings {
+  const { driver = null, env = null, files = null, logs = null, exitCodes = null } = given;
+  const options = asMap(given.options ?? null, 'options', problems);
+  const patterns = asList(logs, 'logs', problems).flatMap((item) => readPattern(item, problems) ?? []);
   return {
-    driver: readDriver(field('driver'), support, problems) ?? base.driver,
-    env: { ...base.env, ...readVariables(field('env'), problems) },
-    files: { ...base.files, ...readFiles(field('files'), support, problems) },
-    logs: [...base.logs, ...logs],
-    exitCodes: [...base.exitCodes, ...exitCodes],
-    fileSystem: readFileSystem(tree, problems).fileSystem ?? base.fileSystem,
-    options: { ...base.options, ...(given && (dataOf(given) as NodeSettings['options'])) },
+    driver: readDriver(driver, support, problems) ?? base.driver,
+    env: { ...base.env, ...readVariables(env, problems) },
+    files: { ...base.files, ...readFiles(files, support, problems) },
+    logs: [...base.logs, ...patterns],
+    exitCodes: [...base.exitCodes, ...readExitCodes(exitCodes, problems)],
+    fileSystem: given.fileSystem ?? base.fileSystem,
+    options: { ...base.options, ...(options && (dataOf(options) as NodeSettings['options'])) },
+    events: given.events ?? base.events,
+    restart: given.restart ?? base.restart,
+    restartDelayUs: given.restartDelay ?? base.restartDelayUs,
   };
 }
 
@@ -100,19 +99,6 @@ function readDriver(tree: Tree | null, support: ServerSupport, problems: Problem
   return file;
 }
 
-function readVariables(tree: Tree | null, problems: Problems): ServerOptions['env'] {
-  const entries = asMap(tree, 'env', problems, 'variables, as in { LOG_LEVEL: debug }')?.entries ?? [];
-  return Object.fromEntries(
-    entries.flatMap(({ key, value }) => {
-      if (value.kind === 'scalar' && value.value !== null) return [[key, value.text]];
-      problems.error(value.span, `${described(value)} is not the value of a variable`, {
-        expected: 'text or a number',
-      });
-      return [];
-    }),
-  );
-}
-
 /** The key with which a system names one of its inputs in `files`, in place of `from`. */
 export const INPUT_KEY = 'input of a system';
 
@@ -146,7 +132,7 @@ function readFiles(tree: Tree | null, support: ServerSupport, problems: Problems
 function readPattern(tree: Tree, problems: Problems): LogPattern | null {
   const map = asMap(tree, 'logs', problems, PATTERN);
   if (map === null) return null;
-  checkKeys(map, ['match', 'role', 'mark'], 'a log pattern', problems);
+  checkKeys(map, Object.keys(LOG_PATTERN_FIELDS), 'a log pattern', problems);
   const [match, role, mark] = ['match', 'role', 'mark'].map((name) => textOf(valueAt(map, name)) ?? undefined);
   if (match === undefined) {
     problems.error(map.span, "'match' must be a regular expression in quotes", { expected: PATTERN });

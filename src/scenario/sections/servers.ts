@@ -1,30 +1,38 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
-import {
-  type Command,
-  commandFor,
-  type GoTarget,
-  isAsyncProgram,
-  type ServerOptions,
-} from '../../hosts/servers/options.js';
+import { assertions, SETUP_COMPLETE } from '../../hosts/servers/events/assertions.js';
+import { logsAssertions } from '../../hosts/servers/events/events-file.js';
+import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../../hosts/servers/options.js';
 import { withAliases } from '../../protocols/kit/aliases.js';
-import { readLeaf } from '../fields/leaf.js';
+import { EXECUTABLE_FIELDS, ROLE_FIELDS, SERVER_FIELDS } from '../fields/programs.js';
 import { offering, removing } from '../fixes/fix.js';
 import type { ServerSupport } from '../registry.js';
 import type { Problems } from '../text/problem.js';
-import { asList, checkKeys } from '../text/section.js';
+import { asList, readGiven } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import { checkRoleNames, clientsOf } from './async-programs.js';
 import type { ProtocolChoice, Reading } from './cast.js';
-import { nameOf, readCommand, readFaultModel } from './commands.js';
-import { groupsOf, NODE_FIELDS, readReady, readSettings } from './server-fields.js';
+import { nameOf, readCommand, readFaultModel, type Shell } from './commands.js';
+import { namesIn, readStartOrder, SETTLE } from './roles.js';
+import { groupsOf, readReady, readSettings } from './server-fields.js';
 
-export const SERVER_FIELDS = [...NODE_FIELDS, 'speaks', 'survives', 'target', 'mounts', 'cpus', 'stalls'];
-const CPUS = { kind: 'count', about: '', default: null, atLeast: 1, atMost: 64 } as const;
-const STALLS = { kind: 'flag', about: '', default: true } as const;
-const TARGET = { kind: 'choice', about: '', of: ['wasm', 'native'], default: 'wasm' } as const;
+/** Checks the programs that commands name. */
+interface Loader extends Shell {
+  /** Loads a program, and returns the reason why it cannot run, if there is one. */
+  load(program: string): string | null;
+}
 
-/** Loads a program, and returns the reason why it cannot run, if there is one. */
-type Load = (program: string) => string | null;
+const FORM_ONLY: Loader = { variables: [], canStart: () => true, load: () => null };
+
+export function loaderFor(support: ServerSupport, { target, env }: Pick<ServerOptions, 'target' | 'env'>): Loader {
+  const load = (program: string) => support.problemWithProgram(program, target);
+  // A word that cannot be loaded may be a command of the shell itself, such as `cd`.
+  const isGoPackage = (program: string) => load(program) === null && support.isGoPackage?.(program) === true;
+  return {
+    load,
+    variables: Object.keys(env),
+    canStart: (program) => !isAsyncProgram(program) && !isGoPackage(program),
+  };
+}
 
 export function readServers(
   tree: MapTree,
@@ -34,24 +42,27 @@ export function readServers(
 ): ProtocolChoice | null {
   const { problems } = reading;
   const before = problems.errors.length;
-  checkKeys(tree, SERVER_FIELDS, 'protocol', problems);
+  const { target, cpus, stalls, ...given } = readGiven(tree, SERVER_FIELDS, 'protocol', problems);
   const field = (name: string) => valueAt(tree, name);
-  const [cpus, stalls] = [field('cpus'), field('stalls')];
   for (const mount of asList(field('mounts'), 'mounts', problems)) {
     const path = textOf(mount);
     const problem = path === null ? `${described(mount)} is not a path` : support.problemWithMount?.(path);
     if (problem != null) problems.error(mount.span, problem);
   }
-  const target = field('target') === null ? undefined : (readLeaf(field('target')!, TARGET, problems) as GoTarget);
-  const load: Load = (program) => support.problemWithProgram(program, target);
-  const options: ServerOptions = {
-    ...readSettings(tree, support, problems),
+  const clients = valueAt(root, 'clients');
+  const hasOwnClients = clients?.kind === 'map' && valueAt(clients, 'from') !== null;
+  const settings = {
+    ...readSettings({ events: hasOwnClients, ...given }, support, problems),
     ...(target !== undefined && { target }),
-    ...(cpus !== null && { cpus: readLeaf(cpus, CPUS, problems) as number }),
-    ...(stalls !== null && { stalls: readLeaf(stalls, STALLS, problems) as boolean }),
+    ...(cpus !== undefined && { cpus }),
+    ...(stalls !== undefined && { stalls }),
+  };
+  const loader = loaderFor(support, settings);
+  const options: ServerOptions = {
+    ...settings,
     // A build may take minutes, so the program is built only if the other fields have no errors.
-    run: readCommands('run', tree, problems.errors.length > before ? null : load, problems),
-    ...(field('prepare') !== null && { prepare: readCommands('prepare', tree, load, problems) }),
+    run: readCommands('run', tree, problems.errors.length > before ? FORM_ONLY : loader, problems),
+    ...(field('prepare') !== null && { prepare: readCommands('prepare', tree, loader, problems) }),
   };
   if (problems.errors.length === before) checkPreparation(options, tree, problems);
   const roles = problems.errors.length === before ? readRoles(tree, options, support, problems) : [];
@@ -64,11 +75,10 @@ export function readServers(
     problems.error(field('run')!.span, "'run' names no server", { expected: "'main' for async programs alone" });
     return null;
   }
-  const clients = valueAt(root, 'clients');
-  const servesClients = first.options.driver !== null || isAsyncProgram(first.program);
+  const servesClients = hasOwnClients || first.options.driver !== null || isAsyncProgram(first.program);
   if (!servesClients && clients?.kind === 'map' && !hasNoClients(clients)) {
     problems.error(clients.span, "clients need a 'driver' in 'protocol' that sends their operations to the server", {
-      expected: 'driver: ./driver.ts',
+      expected: "'driver: ./driver.ts', or 'clients: { from: ROLE }' if a program reports its own operations",
     });
   }
   const base = support.define(options.run);
@@ -76,16 +86,18 @@ export function readServers(
   // The protocol's properties are kept only if a log pattern captures an epoch, because they must determine whether two
   // leaders share a term.
   const hasEpochs = logs.some(({ match }) => groupsOf(match).includes('epoch'));
+  const hasAssertions = roles.some(({ options }) => options.events || logsAssertions(options));
   const protocol = {
     ...base,
     ...faultModel,
     // The name omits a major version suffix of the import path, such as `/v2`, as Go does when it names a binary.
     name: nameOf([first.program.replace(/(?<=\w)\/v\d+$/, '')]),
     heldRoles: [...new Set([...base.heldRoles, ...logs.flatMap(({ role }) => role ?? [])])],
-    properties: hasEpochs ? base.properties : [],
+    properties: base.properties.filter(({ name }) => (name === assertions.name ? hasAssertions : hasEpochs)),
     lacksEpochs: !hasEpochs && logs.some(({ role, match }) => role !== undefined || groupsOf(match).includes('role')),
   };
   const startsFirst = roles.flatMap(({ name, ready }) => (ready === null ? [] : [[name, ready] as const]));
+  const startsAfter = readStartOrder(roles, problems);
   return {
     protocol: withAliases({ ...protocol, ...clientsOf(root, protocol, reading) }),
     options: { ...(Array.isArray(options.run) ? first.options : options) },
@@ -93,6 +105,7 @@ export function readServers(
       roleOptions: Object.fromEntries(roles.map(({ name, options }) => [name, { ...options }])),
     }),
     ...(startsFirst.length > 0 && { startsFirst: Object.fromEntries(startsFirst) }),
+    ...(Object.keys(startsAfter).length > 0 && { startsAfter }),
   };
 }
 
@@ -101,12 +114,12 @@ interface Role {
   readonly program: string;
   readonly options: ServerOptions;
   readonly ready: string | null;
+  readonly after: Tree | null;
 }
 
 /** Applies the fields of each role to the common ones. The common `driver` and `ready` belong to the first role. */
 function readRoles(protocol: MapTree, common: ServerOptions, support: ServerSupport, problems: Problems): Role[] {
   const run = valueAt(protocol, 'run')!;
-  const load: Load = (program) => support.problemWithProgram(program, common.target);
   const entries = run.kind === 'map' ? run.entries : [{ key: 'node', value: run }];
   return entries.map(({ key: name, value }, index): Role => {
     const own = value.kind === 'map' ? value : null;
@@ -114,7 +127,8 @@ function readRoles(protocol: MapTree, common: ServerOptions, support: ServerSupp
     const program = commandFor(common.run, name)![0]!;
     let options = index === 0 ? common : { ...common, driver: null };
     if (own !== null) {
-      checkKeys(own, NODE_FIELDS, `the role ${name}`, problems);
+      const given = readGiven(own, ROLE_FIELDS, `the role ${name}`, problems);
+      if (isAsyncProgram(program)) refuseServerFields(own, program, problems);
       for (const key of index === 0 ? ['driver', 'ready'] : []) {
         const unused = valueAt(own, key) && valueAt(protocol, key);
         if (unused !== null)
@@ -122,9 +136,12 @@ function readRoles(protocol: MapTree, common: ServerOptions, support: ServerSupp
             suggestion: 'Move it to the role that needs it.',
           });
       }
-      options = { ...options, ...readSettings(own, support, problems, options) };
+      options = { ...options, ...readSettings(given, support, problems, options) };
       if (valueAt(own, 'prepare') !== null) {
-        options = { ...options, prepare: readProgram(valueAt(own, 'prepare'), own, load, problems) };
+        options = {
+          ...options,
+          prepare: readProgram(valueAt(own, 'prepare'), own, loaderFor(support, options), problems),
+        };
         checkPreparation(
           { ...options, run: { [name]: [program] }, prepare: { [name]: options.prepare as Command } },
           own,
@@ -137,8 +154,18 @@ function readRoles(protocol: MapTree, common: ServerOptions, support: ServerSupp
     const ready = field('ready');
     if (ready !== null)
       options = { ...options, logs: [...options.logs, ...readReady(ready, program, options, problems)] };
-    return { name, program, options, ready: ready && textOf(ready) };
+    const after = own && valueAt(own, 'after');
+    if (textOf(ready) === SETUP_COMPLETE) options = { ...options, isReadyAtSetup: true };
+    if (namesIn(after).includes(SETTLE)) options = { ...options, isFinalCheck: true, restart: 'no' };
+    return { name, program, options, ready: textOf(ready), after };
   });
+}
+
+function refuseServerFields(role: MapTree, program: string, problems: Problems): void {
+  for (const { key, keySpan } of role.entries.filter(({ key }) => Object.hasOwn(EXECUTABLE_FIELDS, key)))
+    problems.error(keySpan, `'${key}' does not apply to ${program}, which is an async program`, {
+      suggestion: `Write 'run: [node, ${program}]' to run it natively.`,
+    });
 }
 
 function checkPreparation({ prepare, run }: ServerOptions, protocol: MapTree, problems: Problems): void {
@@ -198,26 +225,27 @@ function hasNoClients(clients: MapTree): boolean {
   return count !== null && dataOf(count) === 0;
 }
 
-/** @param load null to check only the form of the commands */
-function readCommands(name: string, protocol: MapTree, load: Load | null, problems: Problems): ServerOptions['run'] {
+function readCommands(name: string, protocol: MapTree, loader: Loader, problems: Problems): ServerOptions['run'] {
   const given = valueAt(protocol, name);
-  if (given?.kind !== 'map' || given.entries.length === 0) return readProgram(given, protocol, load, problems);
+  if (given?.kind !== 'map' || given.entries.length === 0) return readProgram(given, protocol, loader, problems);
   checkRoleNames(given.entries, problems);
-  const commandOf = (role: Tree) =>
-    name === 'run' && role.kind === 'map'
-      ? readProgram(valueAt(role, 'run'), role, load, problems)
-      : readProgram(role, protocol, load, problems);
+  const commandOf = (role: Tree) => {
+    if (name !== 'run' || role.kind !== 'map') return readProgram(role, protocol, loader, problems);
+    const env = valueAt(role, 'env');
+    const own = env?.kind === 'map' ? env.entries.map(({ key }) => key) : [];
+    return readProgram(valueAt(role, 'run'), role, { ...loader, variables: [...loader.variables, ...own] }, problems);
+  };
   return Object.fromEntries(given.entries.map(({ key, value }) => [key, commandOf(value)]));
 }
 
-function readProgram(tree: Tree | null, parent: MapTree, load: Load | null, problems: Problems): Command {
-  const command = readCommand(tree, parent, problems);
+export function readProgram(tree: Tree | null, parent: MapTree, loader: Loader, problems: Problems): Command {
+  const command = readCommand(tree, parent, problems, loader);
   const [program] = command;
   if (program === undefined) return command;
   const problem =
     isAsyncProgram(program) && command.length > 1
       ? `${program} takes no arguments; it reads 'protocol.options' as node.options`
-      : load?.(program);
+      : loader.load(program);
   if (problem != null) problems.errorInLines(tree!.span, problem);
   return command;
 }

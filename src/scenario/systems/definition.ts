@@ -1,7 +1,7 @@
 /** The contents of a system.yaml, which describes how to run a real product. */
 import { readLeaf } from '../fields/leaf.js';
+import { NODE_FIELDS } from '../fields/programs.js';
 import { checkRoleNames } from '../sections/async-programs.js';
-import { NODE_FIELDS } from '../sections/server-fields.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, checkKeys } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, valueAt } from '../text/tree.js';
@@ -166,7 +166,7 @@ const SYSTEM = fields({
   'inputs?': mapOf(fields({ path: text, about: text })),
   roles: mapOf(
     fields({
-      ...anyOf(NODE_FIELDS.filter((name) => name !== 'run' && name !== 'ready')),
+      ...anyOf(Object.keys(NODE_FIELDS).filter((name) => name !== 'run' && name !== 'ready')),
       ...{ run: anything, ready: text, nodes: leaf({ kind: 'count', about: '', default: 1, atLeast: 1, atMost: 100 }) },
     }),
   ),

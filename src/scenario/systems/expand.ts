@@ -1,12 +1,15 @@
 /** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
+
 import { nothingLost } from '../../checkers/nothing-lost.js';
+import { assertions } from '../../hosts/servers/events/assertions.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../fields/programs.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
 import { findWorkload, isProtocolFile } from '../registry.js';
 import type { ProtocolChoice, Reading } from '../sections/cast.js';
 import { readNodes } from '../sections/nodes.js';
-import { INPUT_KEY, NODE_FIELDS } from '../sections/server-fields.js';
-import { SERVER_FIELDS } from '../sections/servers.js';
+import { awaitedBy } from '../sections/roles.js';
+import { INPUT_KEY } from '../sections/server-fields.js';
 import { flattened } from '../text/config-files.js';
 import { merged } from '../text/extends.js';
 import { Problems } from '../text/problem.js';
@@ -43,6 +46,8 @@ interface Use {
   readonly roles: Readonly<Record<string, string>>;
 }
 
+const SERVER_KEYS = Object.keys(SERVER_FIELDS);
+const ROLE_KEYS = Object.keys(ROLE_FIELDS);
 /** The fields that a system supplies, and that a scenario therefore cannot set beside it. */
 const SUPPLIED = ['run', 'prepare', 'ready', 'driver'];
 
@@ -70,7 +75,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const uses = entries.map(({ key, value }) => (namesSystem(value) ? useOf(key, value, support, problems) : null));
   if (problems.errors.length > before) return null;
   const counts = Object.fromEntries(entries.flatMap(({ key }, index) => countsOf(uses[index]!) ?? [[key, 1]]));
-  const cast = { roles: counts, countedRole: Object.keys(counts)[0] } as ProtocolDefinition;
+  const cast = { roles: counts, countedRole: Object.keys(counts)[0], runsPrograms: true } as ProtocolDefinition;
   // The errors in `nodes` are reported when the scenario itself is read.
   const servers = readNodes(valueAt(root, 'nodes'), { protocol: cast, options: {} }, new Problems());
   const used = uses.filter((use) => use !== null);
@@ -94,7 +99,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
     ({ key }, index) => roles.findIndex((other) => other.key === key) < index,
   ))
     problems.error(keySpan, `two roles are called '${key}'`, { suggestion: 'Rename one.' });
-  const kept = protocol.entries.filter(({ key }) => !isAlone || SERVER_FIELDS.includes(key));
+  const kept = protocol.entries.filter(({ key }) => !isAlone || SERVER_KEYS.includes(key));
   let fields = withEntry({ ...protocol, entries: kept }, { key: 'run', keySpan: span, value: mapOf(roles, span) });
   if (valueAt(fields, 'speaks') === null) fields = withEntry(fields, entryFrom('speaks', 'sockets', span));
   const own = withEntry(root, { ...entryOf(root, 'protocol')!, value: fields });
@@ -108,6 +113,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
     root: whole,
     refine: (choice) => ({
       ...choice,
+      ...waitingForSystems(choice, used),
       systems,
       software: softwareOf(systems),
       recoveryUs: Math.max(...[...built.values()].map(({ recoveryUs }) => recoveryUs)),
@@ -115,14 +121,27 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
         ...choice.protocol,
         roles: counts,
         nodes: Object.values(counts)[0]!,
+        name: uses[0]?.system.name ?? choice.protocol.name,
         ...(isAlone && {
-          name: system.name,
           about: system.definition.about,
-          promises: () => guarantee?.checks ?? [],
+          promises: () => [...(guarantee?.checks ?? []), assertions.name],
         }),
       },
     }),
   };
+}
+
+/** A role with `ready` starts before time 0. Unless `after` gives another order, it still waits for the systems. */
+function waitingForSystems(
+  { startsFirst = {}, startsAfter = {} }: ProtocolChoice,
+  uses: readonly Use[],
+): Pick<ProtocolChoice, 'startsAfter'> {
+  const systems = uses.flatMap(({ roles }) => Object.values(roles));
+  const isAwaited = (role: string) => systems.some((system) => awaitedBy(system, startsAfter).has(role));
+  const early = Object.keys(startsFirst).flatMap((role) => [role, ...awaitedBy(role, startsAfter)]);
+  const waiting = early.filter((role) => !systems.includes(role) && !isAwaited(role));
+  if (waiting.length === 0) return {};
+  return { startsAfter: { ...Object.fromEntries(waiting.map((role) => [role, systems])), ...startsAfter } };
 }
 
 /** Says so if the product promises nothing that the scenario's workload can check. */
@@ -200,13 +219,13 @@ interface Surroundings {
 function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, support, problems }: Surroundings) {
   const { map, span, system } = use;
   const { inputs } = system.definition;
-  const fields = isAlone ? SERVER_FIELDS : NODE_FIELDS;
+  const fields = isAlone ? SERVER_KEYS : ROLE_KEYS;
   for (const { key, keySpan } of map.entries.filter(({ key }) => SUPPLIED.includes(key)))
     problems.error(keySpan, `the system ${system.name} supplies '${key}'`, {
       suggestion: 'Remove it, or copy the folder of the system and change its system.yaml.',
     });
   for (const { key, keySpan } of map.entries.filter(
-    ({ key }) => !fields.includes(key) && ['nodes', ...SERVER_FIELDS].includes(key),
+    ({ key }) => !fields.includes(key) && ['nodes', ...SERVER_KEYS].includes(key),
   ))
     problems.error(keySpan, `'${key}' is not a setting of ${system.name}`, {
       suggestion:
@@ -215,7 +234,7 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
           : "Move it to 'protocol'.",
     });
   const isSetting = ({ key }: MapEntry) =>
-    !['system', 'config', 'nodes', ...SERVER_FIELDS, ...Object.keys(inputs)].includes(key);
+    ![...Object.keys(SYSTEM_FIELDS), 'nodes', ...SERVER_KEYS, ...ROLE_KEYS, ...Object.keys(inputs)].includes(key);
   const settings = flattened({ ...map, entries: map.entries.filter(isSetting) });
   const configured = configure({ system, config: valueAt(map, 'config'), settings, templates, support, problems });
   const roles = Object.entries(use.roles).map(([own, role]): MapEntry => {
@@ -232,7 +251,7 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
     tree = withAdded(tree, { key: 'files', keySpan: span, value: mapOf(supplied, span) });
     // The user's fields win. Beside a system that is alone, they are the common fields, which a role would override.
     const overriding = map.entries.filter(
-      ({ key }) => NODE_FIELDS.includes(key) && !(isAlone && ['logs', 'exitCodes'].includes(key)),
+      ({ key }) => ROLE_KEYS.includes(key) && !(isAlone && ['logs', 'exitCodes'].includes(key)),
     );
     const fileSystem = entryOf(protocol, 'fileSystem');
     return {

@@ -9,7 +9,7 @@ import type { Distribution } from '../random/distribution.js';
 import { drawIndex } from '../random/random.js';
 import type { Simulation } from '../simulation.js';
 import type { Machine } from './machine.js';
-import { hostOf } from './misconfigured-host.js';
+import { createHost } from './misconfigured-host.js';
 import { programOf } from './release.js';
 
 /**
@@ -34,7 +34,7 @@ export class Executor {
     machine.disk.health.damage = null;
     machine.incarnation += 1;
     machine.refusesConnections = false;
-    const host = hostOf(machine, this.simulation, this.core);
+    const host = createHost(machine, this.simulation, this.core);
     const NodeClass = programOf(machine.plan, machine.releases);
     this.core.identify(machine.id, host.id);
     machine.host = host;
@@ -95,6 +95,7 @@ export class Executor {
    * too, unless an operating system outlives the process and keeps them.
    */
   kill(machine: Machine, exited = false): void {
+    const interrupted = machine.host?.operationsInFlight ?? [];
     machine.disk.fileStore?.endProcess();
     machine.process?.onStop?.();
     machine.previousEnd = machine.ending;
@@ -125,6 +126,7 @@ export class Executor {
     const isKilled = machine.previousEnd === 'killed';
     machine.torn = false;
     if (machine.exchange !== null) this.exchangeDisk(machine, machine.exchange);
+    for (const [process, sequence] of interrupted) this.core.report(machine.id, { kind: 'info', process, sequence });
     const ended = { kind: 'crash', ...losses, ...(exited && { exited }) } as const;
     // Stored payload hashes do not include `killed`.
     this.core.report(machine.id, isKilled ? { ...ended, killed: true } : ended, ended);

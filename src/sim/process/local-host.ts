@@ -14,6 +14,7 @@ import type { Machine } from './machine.js';
 import type { OperatingSystem, ProcessEnd } from './operating-system.js';
 import type { Program } from './programs.js';
 import { optionsOf } from './release.js';
+import type { OperationReporter } from './reported-operations.js';
 
 /**
  * The interface between one incarnation of a node and the kernel. The host can be used only while one of the node's
@@ -33,6 +34,8 @@ export class LocalHost implements Host, CopyWatcher {
   private readonly core: Core;
   private byRole: Map<string, readonly NodeId[]> | null = null;
   readonly programs: Program[] = [];
+  /** The sequence number of each operation that the node's program has in flight, by process. */
+  operationsInFlight: ReadonlyMap<number, number> | null = null;
   private readonly heldObservations: { readonly observation: Observation; readonly barrier: number }[] = [];
 
   /** @param identity the node ID that the process believes it has */
@@ -143,6 +146,34 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.termination.quit(this.machine);
   }
 
+  quitAndRestart(delayUs: Microseconds, failure: string | null): void {
+    if (!this.isOpen && this.isMuted()) return;
+    const { machine, simulation } = this;
+    // The start-up is not measured, so a growing delay costs nothing, and limits the attempts of a broken program.
+    const backoff = simulation.isStartingUp ? machine.incarnation * machine.incarnation : 1;
+    machine.downHolds += 1;
+    simulation.termination.quit(machine);
+    simulation.serviceManager.restartAfterEnd(machine, backoff * delayUs, failure);
+  }
+
+  operationReporter(): OperationReporter | null {
+    const { clients, programs } = this.simulation;
+    const index = clients.indexOf(this.machine.id);
+    if (index < 0) return null;
+    const inFlight = new Map<number, number>();
+    this.operationsInFlight = inFlight;
+    return {
+      // Checkers find the client of a process by the remainder.
+      newProcess: () => index + clients.length * programs.clientProcesses++,
+      report: (observation) => {
+        if (!this.isOpen && this.isMuted()) return;
+        if (observation.kind === 'invoke') inFlight.set(observation.process, observation.sequence);
+        else inFlight.delete(observation.process);
+        this.observe(observation);
+      },
+    };
+  }
+
   get incarnation(): number {
     return this.machine.incarnation;
   }
@@ -214,6 +245,7 @@ export class LocalHost implements Host, CopyWatcher {
 
   serves(): void {
     this.simulation.programs.servers.add(this.machine.id);
+    this.simulation.serviceManager.reach(this.machine.id, 'listening');
   }
 
   loadsCode(path: string): void {
@@ -227,6 +259,7 @@ export class LocalHost implements Host, CopyWatcher {
 
   finishesMain(): void {
     this.simulation.programs.finishedMains.add(this.machine.id);
+    this.simulation.serviceManager.reach(this.machine.id, 'finish');
   }
 
   stderr(read: () => readonly string[], format?: (line: string) => string): void {

@@ -5,7 +5,7 @@ import { LocalHost } from './local-host.js';
 import type { Machine } from './machine.js';
 
 /** Creates the host for a node's next process. */
-export function hostOf(machine: Machine, simulation: Simulation, core: Core): LocalHost {
+export function createHost(machine: Machine, simulation: Simulation, core: Core): LocalHost {
   const isWrong = machine.releases.some(({ identity, addresses }) => identity !== null || addresses.size > 0);
   return new (isWrong ? MisconfiguredHost : LocalHost)(machine, simulation, core);
 }

@@ -62,4 +62,6 @@ export class ProgramLog {
   readonly servers = new Set<NodeId>();
   /** The real executables and libraries that native programs have loaded. */
   readonly loadedCode = new Set<string>();
+  /** How many processes programs have added to the client history. */
+  clientProcesses = 0;
 }

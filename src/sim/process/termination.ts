@@ -8,6 +8,9 @@ import type { Executor } from './executor.js';
 import type { Lifecycle } from './lifecycle.js';
 import type { Machine } from './machine.js';
 
+/** How long a process may take to stop gracefully. */
+export const DEFAULT_GRACE_US: Microseconds = 30_000_000;
+
 /** How often an exiting process checks whether its last writes are durable. */
 const FLUSH_POLL: Microseconds = 1000;
 

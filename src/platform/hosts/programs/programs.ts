@@ -7,9 +7,9 @@ import { wasmPrograms } from '../../../hosts/wasm/index.js';
 import type { GoBuild, ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Programs } from '../../../scenario/registry.js';
 import { headerOf, problemWithInterpreterLine } from '../../files/script-header.js';
+import { Servers } from '../servers.js';
 import { registerBinaries } from '../wasm/binaries.js';
 import { type LoadedModule, loadModule, runsAsWebAssembly } from '../wasm/modules.js';
-import { Servers } from '../wasm/servers.js';
 import { launcher } from './launcher.js';
 
 type MaelstromBuild = Exclude<GoBuild, 'sockets'>;

@@ -1,28 +1,28 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { defineAsync, sourceWithoutFile } from '../../../hosts/async/define.js';
-import { type AsyncClass, withOwnOptions } from '../../../hosts/servers/driver.js';
-import type { ServerProgram } from '../../../hosts/servers/guest.js';
-import { defineServers } from '../../../hosts/servers/index.js';
-import type { GoTarget } from '../../../hosts/servers/options.js';
-import { isAsyncProgram } from '../../../hosts/servers/options.js';
-import type { Prepared } from '../../../hosts/servers/preparation.js';
-import type { PreparationInputs, Resources } from '../../../hosts/servers/resources.js';
-import { goServer } from '../../../hosts/wasm/servers/go-server.js';
-import type { DirectoryImage } from '../../../os/fs/image.js';
-import type { AsyncPrograms, ProtocolDefinition } from '../../../protocols/kit/definition.js';
-import type { ServerSupport } from '../../../scenario/registry.js';
-import { headerOf, problemWithInterpreterLine } from '../../files/script-header.js';
-import { readDirectoryImage } from '../native/directory-image.js';
-import { processorModel } from '../native/installed-software.js';
-import { isExecutable, NativePrograms, problemWithPlatform } from '../native/native-programs.js';
-import { cachedPreparation } from '../native/preparations.js';
-import { Systems } from '../systems/systems.js';
-import { type NativeRecord, registerBinaries } from './binaries.js';
-import { digestOf } from './go-build.js';
-import { isGoPackage } from './go-sources.js';
-import type { GoPackage } from './go-tool.js';
-import { type LoadedModule, loadServer } from './modules.js';
+import { defineAsync, sourceWithoutFile } from '../../hosts/async/define.js';
+import { type AsyncClass, withOwnOptions } from '../../hosts/servers/driver.js';
+import type { ServerProgram } from '../../hosts/servers/guest.js';
+import { defineServers } from '../../hosts/servers/index.js';
+import type { GoTarget } from '../../hosts/servers/options.js';
+import { isAsyncProgram } from '../../hosts/servers/options.js';
+import type { Prepared } from '../../hosts/servers/preparation.js';
+import type { PreparationInputs, Resources } from '../../hosts/servers/resources.js';
+import { goServer } from '../../hosts/wasm/servers/go-server.js';
+import type { DirectoryImage } from '../../os/fs/image.js';
+import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import type { ServerSupport } from '../../scenario/registry.js';
+import { headerOf, problemWithInterpreterLine } from '../files/script-header.js';
+import { readDirectoryImage } from './native/directory-image.js';
+import { processorModel } from './native/installed-software.js';
+import { isExecutable, NativePrograms, problemWithPlatform } from './native/native-programs.js';
+import { cachedPreparation } from './native/preparations.js';
+import { Systems } from './systems/systems.js';
+import { type NativeRecord, registerBinaries } from './wasm/binaries.js';
+import { digestOf } from './wasm/go-build.js';
+import { isGoPackage } from './wasm/go-sources.js';
+import type { GoPackage } from './wasm/go-tool.js';
+import { type LoadedModule, loadServer } from './wasm/modules.js';
 
 /** A package in the scenario's module or its dependencies, such as github.com/nats-io/nats-server/v2. */
 const IMPORT_PATH = /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[\w./~-]*\w$/;
@@ -198,8 +198,8 @@ export class Servers implements ServerSupport {
   async link(scenario: string): Promise<void> {
     if (this.firstNative !== null) await this.linkNative(this.firstNative);
     for (const [program, { files }] of this.programs) {
-      const { linkPrograms } = await import('../async/load.js');
-      const { localModules } = await import('../../load/imports.js');
+      const { linkPrograms } = await import('./async/load.js');
+      const { localModules } = await import('../load/imports.js');
       await linkPrograms(files, scenario);
       // The hash covers only the user's sources, so that it stays the same when splitbrain's own modules change.
       const modules = await localModules(resolve(this.directory, program));
@@ -211,10 +211,10 @@ export class Servers implements ServerSupport {
   }
 
   private async linkNative(program: string): Promise<void> {
-    const { problemWithMachine, serverAt } = await import('../native/host.js');
+    const { problemWithMachine, serverAt } = await import('./native/host.js');
     const problem = problemWithMachine();
     if (problem !== null) {
-      const { CustomProtocolError } = await import('../../load/custom-protocol.js');
+      const { CustomProtocolError } = await import('../load/custom-protocol.js');
       throw new CustomProtocolError(program, `${program} cannot run, because ${problem}`);
     }
     for (const server of this.servers.values())

@@ -1,0 +1,104 @@
+/** The file to which a program appends JSON lines: its client operations, and the records of Antithesis's SDKs. */
+import type { Fields } from '../../../checkers/histories/fields.js';
+import { parseExact } from '../../../models/exact-json.js';
+import { isRecord } from '../../../models/json.js';
+import type { Json } from '../../../models/model.js';
+import { type DirectoryImage, directoryImage, fileImage, withImage } from '../../../os/fs/image.js';
+import type { Directory, RegularFile } from '../../../os/fs/inodes.js';
+import type { Host } from '../../../sim/node.js';
+import { ProgramError } from '../../shared/errors.js';
+import type { ServerOptions } from '../options.js';
+import { isSdkRecord, reportSdkRecord } from './assertions.js';
+import { type Line, LineSplitter, LONGEST_LINE_BYTES, MalformedLine } from './lines.js';
+import { Operations } from './operations.js';
+
+const DIRECTORY = 'splitbrain';
+const NAME = 'events.jsonl';
+const PATH = `/${DIRECTORY}/${NAME}`;
+export const SDK_VARIABLE = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
+export const EVENTS_VARIABLES = { SPLITBRAIN_EVENTS: PATH, [SDK_VARIABLE]: PATH };
+
+const CHARACTERS_SHOWN = 200;
+
+/** Adds the events file to a node's files. It is in memory, where no fault reaches it, and programs cannot remove it. */
+export function withEventsFile(root: DirectoryImage): DirectoryImage {
+  const directory = directoryImage({ [NAME]: fileImage('') }, { isVolatile: true, uid: 0, gid: 0 });
+  return withImage(root, DIRECTORY, directory);
+}
+
+/** Whether the scenario sends the SDK's records to the program's log, from which they are then read. */
+export function logsAssertions({ env, events }: ServerOptions): boolean {
+  return !events && /^\/dev\/std(out|err)$/.test(env[SDK_VARIABLE] ?? '');
+}
+
+/** Reads what the programs of one node write between a start and the next end. */
+export class EventsReader {
+  /** Whether the node is one of the scenario's clients. */
+  readonly isClient: boolean;
+  private readonly host: Host;
+  private readonly options: ServerOptions;
+  private readonly operations: Operations;
+  private readonly lines = new LineSplitter();
+  private readonly readsLog: boolean;
+
+  constructor(host: Host, options: ServerOptions, root: Directory) {
+    this.host = host;
+    this.options = options;
+    const reporter = host.operationReporter?.() ?? null;
+    this.isClient = reporter !== null;
+    this.operations = new Operations(reporter, options.model ?? null);
+    this.readsLog = logsAssertions(options);
+    if (!options.events) return;
+    const file = (root.get(DIRECTORY) as Directory).get(NAME) as RegularFile;
+    file.sink = (bytes) => this.lines.add(bytes);
+  }
+
+  onLog(bytes: Uint8Array): void {
+    if (this.readsLog) this.lines.add(bytes);
+  }
+
+  /** Accepts a last line that has no line break. */
+  onExit(): void {
+    this.lines.endLine();
+  }
+
+  /**
+   * Reports the lines that have been completed since the last call.
+   *
+   * @throws ProgramError if a line is malformed
+   */
+  report(): void {
+    for (const line of this.lines.take()) {
+      if (this.readsLog && !line.text.startsWith('{"antithesis_')) continue;
+      try {
+        this.read(line);
+      } catch (error) {
+        throw error instanceof MalformedLine ? this.errorAt(line, error.message) : error;
+      }
+    }
+  }
+
+  private read({ text, isTooLong, write }: Line): void {
+    if (isTooLong) throw new MalformedLine(`it is longer than ${LONGEST_LINE_BYTES / 2 ** 20} MB`);
+    if (text === '') return;
+    const record = recordIn(text);
+    if (isSdkRecord(record)) reportSdkRecord(record, this.host, this.options);
+    else this.operations.add(record, write);
+  }
+
+  private errorAt({ number, text }: Line, problem: string): ProgramError {
+    const place = `line ${number} of the ${this.readsLog ? 'log' : 'events file'} of ${this.host.nodeName!(this.host.id)}`;
+    const shown = text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN)}…` : text;
+    return new ProgramError(`Cannot read ${place}: ${problem}.\n  ${shown}`, 'a malformed line in the events file');
+  }
+}
+
+function recordIn(text: string): Fields {
+  try {
+    const value = parseExact(text) as Json;
+    if (isRecord(value)) return value;
+  } catch {
+    // The parser's own message differs between versions of Node.
+  }
+  throw new MalformedLine('expected one JSON object per line');
+}

@@ -1,0 +1,122 @@
+import type { Core } from '../core.js';
+import { SimulationEvent, START } from '../events/event.js';
+import type { Listener } from '../listening/listener.js';
+import type { Microseconds, NodeId } from '../message.js';
+import type { Machine } from './machine.js';
+
+/** The mark with which a node reports that it is ready. */
+export const READY = 'ready';
+
+/** How a node that runs a user's program is started. */
+export interface ServicePlan {
+  /** The nodes that must be ready before this node starts for the first time. */
+  readonly after: readonly NodeId[];
+  /** Whether the node also waits for the settle phase, and for the servers that are then starting. */
+  readonly isFinalCheck: boolean;
+  /** What shows that the node is ready. `listening` is also met by a program that finishes. */
+  readonly readyAt: 'mark' | 'listening' | 'finish';
+}
+
+/** Starts programs in the order of their dependencies, and restarts them after an exit, as systemd does. */
+export class ServiceManager {
+  private readonly core: Core;
+  private readonly waiting = new Set<Machine>();
+  private readonly ready = new Set<NodeId>();
+  private readonly finished = new Set<NodeId>();
+  /** The last failure of each node that has not become ready since. */
+  private readonly failures = new Map<Machine, string>();
+  /** The restarts that follow the end of the running process. Each of them releases one hold on its node. */
+  private restarts: { readonly machine: Machine; readonly delayUs: Microseconds }[] = [];
+  private isSettling = false;
+
+  constructor(core: Core) {
+    this.core = core;
+  }
+
+  listener(): Listener {
+    return {
+      onMark: (node, { name }) => {
+        if (name === READY) this.reach(node, 'mark');
+      },
+      onCrash: (node) => this.onEnded(this.core.machines[node]!),
+    };
+  }
+
+  /** Keeps a node that is about to start down until its dependencies are ready. */
+  admit(machine: Machine): void {
+    if (this.mayStart(machine)) return;
+    machine.downHolds += 1;
+    this.waiting.add(machine);
+  }
+
+  /** Notes how far a node's program has got. */
+  reach(node: NodeId, stage: ServicePlan['readyAt']): void {
+    const machine = this.core.machines[node]!;
+    const readyAt = machine.plan.service?.readyAt;
+    if (stage === 'finish' && (readyAt !== 'mark' || this.ready.has(node))) this.finished.add(node);
+    else if (stage === readyAt) this.ready.add(node);
+    else return;
+    this.failures.delete(machine);
+    this.startWaiting();
+  }
+
+  onSettle(): void {
+    this.isSettling = true;
+    this.startWaiting();
+  }
+
+  /**
+   * Starts a node again after its process has ended. The caller has placed a hold on the node.
+   *
+   * @param failure describes the exit, if the program has failed
+   */
+  restartAfterEnd(machine: Machine, delayUs: Microseconds, failure: string | null = null): void {
+    if (failure !== null) this.failures.set(machine, failure);
+    if (machine.process === null) this.release(machine, delayUs);
+    else this.restarts.push({ machine, delayUs });
+  }
+
+  /** Describes each node that has not recovered from a failure of its program, or has never started. */
+  describeStuck(): readonly string[] {
+    const failing = [...this.failures]
+      .filter(([{ process, plan }]) => process === null || plan.service!.readyAt === 'mark')
+      .map(([{ name }, failure]) => `${name} was still restarting after a failure: ${failure}`);
+    const waiting = [...this.waiting].map((machine) => {
+      const names = this.awaitedBy(machine).map(({ name }) => name);
+      return `${machine.name} never started, because it was waiting for ${names.join(', ') || 'the settle phase'}. Check the 'ready' and 'after' of these roles, or increase 'run.settle'.`;
+    });
+    return [...failing, ...waiting];
+  }
+
+  private onEnded(machine: Machine): void {
+    this.ready.delete(machine.id);
+    for (const { delayUs } of this.restarts.filter((each) => each.machine === machine)) this.release(machine, delayUs);
+    this.restarts = this.restarts.filter((each) => each.machine !== machine);
+  }
+
+  private awaitedBy({ plan: { service } }: Machine): readonly Machine[] {
+    const isStarting = (other: Machine) =>
+      other.plan.service?.readyAt === 'mark' && (other.isUp || this.failures.has(other));
+    return this.core.machines
+      .filter((other) => service!.after.includes(other.id) || (service!.isFinalCheck && isStarting(other)))
+      .filter(({ id }) => !this.ready.has(id) && !this.finished.has(id));
+  }
+
+  private mayStart(machine: Machine): boolean {
+    const { service } = machine.plan;
+    if (service === undefined) return true;
+    return (this.isSettling || !service.isFinalCheck) && this.awaitedBy(machine).length === 0;
+  }
+
+  private startWaiting(): void {
+    for (const machine of this.waiting) {
+      if (!this.mayStart(machine)) continue;
+      this.waiting.delete(machine);
+      this.release(machine, 0);
+    }
+  }
+
+  private release({ id }: Machine, delayUs: Microseconds): void {
+    this.core.push(new SimulationEvent(this.core.time + delayUs, 0, START, id, -1, 0, false, null, null, null));
+  }
+}

@@ -1,0 +1,93 @@
+import { afterAll, describe, expect, it } from 'vitest';
+import { library } from '../built.js';
+import { isSupported, replayIn, scenario, shell } from './scenarios.js';
+
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+const replay = replayIn(pool);
+
+const append = (line: string) => `echo '${line}' >> $SPLITBRAIN_EVENTS`;
+const record = (type: string, fields = {}) => append(JSON.stringify({ process: 0, type, ...fields }));
+const call = (f: string, value: unknown, type = 'ok', fields = {}) =>
+  [record('invoke', { f, value: f === 'read' ? null : value }), record(type, { value, ...fields })].join('\n');
+
+function client(lines: readonly string[], workload = 'lin-kv', fields = {}) {
+  return scenario({ load: shell(lines.join('\n')) }, { clients: { from: 'load', workload }, ...fields });
+}
+
+describe.runIf(isSupported)('operations in the events file', () => {
+  it.each([
+    ['a read of the last write', 'pass', [call('put', 1), call('read', 1)]],
+    ['a stale read', 'fail', [call('write', 1), call('write', 2), call('read', 1)]],
+    [
+      'an unknown write that takes effect late',
+      'pass',
+      [call('write', 1, 'info'), call('read', null), call('read', 1)],
+    ],
+    ['a failed write that takes effect', 'fail', [call('write', 1, 'fail'), call('read', 1)]],
+    ['a cas that did not reach the store', 'pass', [call('write', 1), call('cas', [1, 2], 'fail'), call('read', 1)]],
+    [
+      'a cas that the store wrongly refused',
+      'fail',
+      [call('write', 1), call('cas', [1, 2], 'fail', { refused: true })],
+    ],
+  ])('with %s give the verdict %s', async (_, verdict, lines) => {
+    const { violations } = await replay(client(lines));
+    expect(violations.map(({ property }) => property)).toEqual(verdict === 'fail' ? ['linearizable'] : []);
+  });
+
+  it.each([
+    ['pass', [call('add', 1), call('read', [1])]],
+    ['fail', [call('add', 1), call('read', [])]],
+    ['inconclusive', [call('read', []), call('add', 1)]],
+  ])('on a set give the verdict %s, according to the final read', async (verdict, lines) => {
+    expect((await replay(client(lines, 'g-set'))).verdict).toBe(verdict);
+  });
+
+  it('have an unknown outcome if a crash interrupts them, and no disk fault affects them', async () => {
+    const faults = [
+      { at: '0s', disk: 'load', error: 'ENOSPC' },
+      { at: '1s', crash: 'load', for: '1s' },
+    ];
+    const lines = [record('invoke', { f: 'write', value: 1 }), 'sleep 2', record('ok')];
+    const { trace } = await library.replay(client(lines, 'lin-kv', { faults, expect: { always: 'all' } }), {
+      pool,
+      seed: 1,
+    });
+    const rows = trace.filter((row) => 'process' in row).map(({ kind, process }) => `${kind} ${process}`);
+    expect(rows).toEqual(['invoke 0', 'info 0', 'invoke 1', 'ok 1']);
+  });
+
+  it.each([
+    ['expected one JSON object', append('{"process":0,')],
+    ['expected one JSON object', 'printf { >> $SPLITBRAIN_EVENTS'],
+    ["expected 'type'", record('done')],
+    ["'process' is missing", append('{"type":"invoke","f":"read"}')],
+    ['has no operation in flight', record('ok', { process: 1 })],
+    ["still has a 'read' in flight", record('invoke', { f: 'read' })],
+    ['differs from', record('ok', { f: 'write' })],
+    ['one of read, write, cas', record('invoke', { process: 1, f: 'delete' })],
+    ['cas takes a pair', record('invoke', { process: 1, f: 'cas', value: 1 })],
+    ['longer than 1 MB', 'head -c 2000000 /dev/zero >> $SPLITBRAIN_EVENTS'],
+  ])('are refused with the node and the line: %s', async (problem, line) => {
+    const { violations } = await replay(client([record('invoke', { f: 'read' }), line]));
+    expect(violations[0]?.message).toContain('line 2 of the events file of load1');
+    expect(violations[0]?.message).toContain(problem);
+  });
+
+  it('are refused if the program has buffered them', async () => {
+    const { violations } = await replay(
+      client([append('{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok"}')]),
+    );
+    expect(violations[0]?.message).toContain('Flush the file');
+  });
+
+  it('are refused from a role that is not a client', async () => {
+    const { violations } = await replay(scenario(shell(call('read', 1)), { protocol: { events: true } }));
+    expect(violations[0]?.message).toContain("'clients.from'");
+  });
+
+  it('leave the environment of other scenarios alone', async () => {
+    expect((await replay(scenario(['env']))).log.join()).not.toMatch(/SPLITBRAIN_EVENTS|ANTITHESIS/);
+  });
+});

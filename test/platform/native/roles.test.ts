@@ -1,0 +1,89 @@
+import { afterAll, describe, expect, it } from 'vitest';
+import { library } from '../built.js';
+import { isSupported, replayIn, scenario, shell } from './scenarios.js';
+
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+const replay = replayIn(pool);
+
+const FOR_EVER = 'exec sleep 999';
+
+describe.runIf(isSupported)('a command', () => {
+  it.each(['true && false', 'true; false', 'true\nfalse\ntrue', 'sh -c "exit $CODE"'])(
+    'fails as in a shell: %j',
+    async (run) => {
+      const { violations } = await replay(scenario({ test: { run, env: { CODE: 1, EMPTY: null } } }));
+      expect(violations[0]?.message).toContain('exited with code 1');
+    },
+  );
+
+  it('is refused if it needs a shell that cannot start it', async () => {
+    await expect(replay(scenario({ test: './a.ts && true' }))).rejects.toThrow("'&&' is shell syntax");
+  });
+});
+
+describe.runIf(isSupported)('a role', () => {
+  it('is reached by its name, which may contain digits and underscores', async () => {
+    const test = 'getent hosts s3 s3-1 order_db mail-service';
+    const { log } = await replay(scenario({ s3: 'true', order_db: 'true', 'mail-service': 'true', test }));
+    expect(log.map((line) => line.split(' ')[0])).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.2', '10.0.0.3']);
+  });
+
+  it('starts when the roles in `after` are ready or have finished', async () => {
+    const roles = {
+      check: { run: 'echo check', after: 'settle' },
+      load: { run: 'sleep 1; echo load', after: 'api' },
+      api: { run: `echo api; ${FOR_EVER}`, ready: 'api', after: 'migrate' },
+      migrate: { run: 'sleep 0.1; echo migrate', after: 'db' },
+      db: { run: `sleep 0.5; echo db; ${FOR_EVER}`, ready: 'db' },
+    };
+    const { log, verdict } = await replay(scenario(roles, { faults: [{ at: '4s', crash: 'db' }] }));
+    expect(log).toEqual(['db', 'migrate', 'api', 'load', 'db', 'check']);
+    expect(verdict).toBe('pass');
+  });
+
+  it.each([
+    ['never starts', { worker: FOR_EVER, test: { run: 'false', after: 'worker' } }],
+    ['is a final check that does not finish', { check: { run: FOR_EVER, after: 'settle' } }],
+    ['keeps failing', { api: { run: 'false', restart: 'always', restartDelay: '700ms' } }],
+  ])('that %s does not pass', async (_, roles) => {
+    expect((await replay(scenario(roles))).verdict).toBe('inconclusive');
+  });
+
+  it.each([
+    ['always', 0, 2, 'pass'],
+    ['on-failure', 0, 1, 'pass'],
+    ['on-failure', 3, 2, 'pass'],
+    ['no', 3, 1, 'fail'],
+  ])('with restart: %s and the exit code %i starts %i times', async (restart, code, starts, verdict) => {
+    const run = `echo start; [ -e seen ] && ${FOR_EVER}; : > seen; exit ${code}`;
+    const result = await replay(scenario({ api: { run, restart } }));
+    expect([result.log.length, result.verdict]).toEqual([starts, verdict]);
+  });
+
+  it.each([
+    ['wait for itself', { a: { run: 'true', after: 'b' }, b: { run: 'true', after: 'a' } }, {}],
+    ["unknown role 'c'", { a: { run: 'true', after: 'c' } }, {}],
+    ['both a role and a node', { db: 'true', db1: 'true' }, {}],
+    ['would hide its failure', { a: { run: 'true', restart: 'always' } }, { run: { tests: ['a'] } }],
+  ])('is refused: %s', async (message, roles, fields) => {
+    await expect(replay(scenario(roles, fields))).rejects.toThrow(message);
+  });
+
+  it('in `run.tests` is spared by a named nemesis', async () => {
+    const fields = { nemesis: { faults: 'hostile', swarm: false }, run: { for: '30s', tests: ['test'] } };
+    const { log, faults } = await replay(scenario({ store: FOR_EVER, test: 'echo start; sleep 29' }, fields));
+    expect(faults.some(({ verb }) => verb === 'crash')).toBe(true);
+    expect(log).toEqual(['start']);
+  });
+});
+
+describe.runIf(isSupported)('deploy', () => {
+  it('lets a program shut down, and counts the downtime from its exit', async () => {
+    const server = shell("date +%S; trap 'sleep 1; echo saved; kill -9 $!; wait; exit 0' TERM; sleep 999 & wait");
+    const { log } = await replay(
+      scenario(server, { faults: [{ at: '1s', deploy: 'all', down: '2s', for: 'forever' }] }),
+    );
+    expect(log).toEqual(['00', 'saved', '04']);
+  });
+});
