@@ -28,6 +28,9 @@ export const options = {
     'with --shard: exit with 0 once the JSON report is written; `merge` gives the verdict',
   ],
   runId: ['--run-id <text>', 'record this id in the JSON report; `merge` refuses shards with different ids'],
+  grep: ['--grep <pattern>', 'run only scenarios whose name[variant] contains this string or regular expression'],
+  tag: ['--tag <tag>', "run only scenarios with one of these tags; '!TAG' excludes a tag (repeatable)", collect],
+  hunt: ['--hunt', 'also hunt each distinct configuration with fixed seeds, and include the result in the reports'],
   baseline: [
     '--baseline <report>',
     'also compare the results with this JSON report, as `compare` does; the exit code reflects the worse of the two verdicts',

@@ -32,7 +32,14 @@ export async function scenariosOf(args: readonly string[], flags: ProjectFlags):
 export async function withProject<
   Flags extends ProjectFlags & Partial<Record<'seed' | 'reporter' | 'grep' | 'tag' | 'variant', unknown>>,
 >(flags: Flags, args: readonly string[]): Promise<Flags> {
-  const { scenarios: _, seeds, baseline: _baseline, tolerance: _tolerance, ...settings } = await projectOf(flags);
+  const {
+    scenarios: _,
+    seeds,
+    baseline: _baseline,
+    tolerance: _tolerance,
+    hunt: _hunt,
+    ...settings
+  } = await projectOf(flags);
   // Create the report directories, because a fresh checkout does not contain them.
   for (const each of flags.reporter === undefined ? (settings.reporter ?? []) : []) {
     if (each.includes('=')) makeDirectory(dirname(each.slice(each.indexOf('=') + 1)));

@@ -36,6 +36,8 @@ export interface ReportingPlan {
   readonly provenance?: Provenance | undefined;
   /** Compares the sweep's JSON report with `--baseline`. */
   readonly compare?: ((document: JsonObject) => Promise<CommandReport>) | null;
+  /** Runs the hunt of `--hunt`. */
+  readonly hunt?: ((signal: AbortSignal) => Promise<CommandReport>) | undefined;
   readonly skipped?: readonly Scenario[];
   /** Arguments that matched no scenario file. */
   readonly unmatched?: readonly string[];
@@ -56,6 +58,8 @@ interface Output extends ReporterChoice {
 export class Reporting {
   /** Set by `finish` if there is a baseline. */
   comparison: CommandReport | undefined;
+  /** Set by `finish` if the sweep is followed by a hunt. */
+  hunt: CommandReport | undefined;
   private readonly plan: ReportingPlan;
   private readonly outputs: readonly Output[];
   private explanations: Explanations = new Map();
@@ -110,6 +114,7 @@ export class Reporting {
     }
     await this.streamed;
     this.comparison = await compare?.(reportDocument(results, { version, provenance }));
+    this.hunt = await this.plan.hunt?.(stop.signal);
     const summaries = this.outputs.flatMap(({ reporter: { summary } }) =>
       summary !== undefined && process.env[summary.variable] ? [summary] : [],
     );
@@ -170,6 +175,7 @@ export class Reporting {
       unmatched,
       provenance,
       comparison: this.comparison,
+      hunt: this.hunt,
       player: this.player,
       pathOf: inRepository,
       failureOf: (result) => this.explanations.get(result) ?? null,

@@ -1,24 +1,104 @@
 import type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
 import { findingOf, seedsVerdict } from '../runner/verdict.js';
-import type { Painter } from './painter.js';
+import { type Painter, plainPainter } from './painter.js';
 import { duration } from './quantities.js';
-import type { CommandReport, ReportCase, ReportSuite } from './reporters/command-report.js';
+import type { CommandReport, GateRow, ReportCase, ReportSuite } from './reporters/command-report.js';
+import { byVerdict, gateLines } from './reporters/gate.js';
+import { codeColumns, escaped, fenced, folded } from './reporters/markdown.js';
 import { quoted } from './reproduce.js';
 import { hang, left, plural, printable, stack, widest, withCommas, wrap } from './terminal/text.js';
 import { diagnosticText, glyphOf } from './terminal/verdict.js';
+
+const REGRESSION_OUTCOMES = {
+  pass: 'no longer fails',
+  fail: 'still fails',
+  inconclusive: 'could not be checked',
+} as const;
 
 /** Converts the result of `hunt` to the format that reporters accept. */
 export function huntReport(result: HuntResult): CommandReport {
   return {
     command: 'hunt',
     verdict: result.verdict,
-    suites: [searchSuite(result), ...result.regressions.map(regressionSuite)],
-    text: ({ painter, columns }) => `${huntText(result, painter, columns)}\n`,
+    isUnreliable: result.isUnreliable,
+    suites: [...searchSuites(result), ...result.regressions.map(regressionSuite)],
+    text: ({ painter, columns, isPart }) =>
+      `${isPart ? stack(detailBlocks(result, painter, columns)) : huntText(result, painter, columns)}\n`,
+    ...(result.configurations && { rows: rowsOf(result), hasFindings: true, details: () => detailsMarkdown(result) }),
     document: () => result,
   };
 }
 
 export function huntText(result: HuntResult, painter: Painter, columns: number): string {
+  if (result.configurations === undefined) return searchText(result, painter, columns);
+  const name = plural(result.configurations.length, 'configuration');
+  return stack([
+    ...detailBlocks(result, painter, columns),
+    gateLines(rowsOf(result).toSorted(byVerdict), painter, columns),
+    [headline({ ...result, name }, painter)],
+    result.verdict === 'pass' ? evidenceLines(result, columns) : [],
+  ]);
+}
+
+/** The verdicts of a hunt of several scenarios. */
+function rowsOf({ configurations = [], regressions, diagnostics, target }: HuntResult): readonly GateRow[] {
+  return [
+    ...configurations.map((each) => {
+      return { label: `hunt of ${each.name}`, file: each.target, verdict: each.verdict, reason: reasonOf(each) };
+    }),
+    ...regressions.map(({ file, verdict }) => ({ label: file, file, verdict, reason: REGRESSION_OUTCOMES[verdict] })),
+    ...diagnostics.map(
+      ({ message }): GateRow => ({ label: 'hunt', file: target, verdict: 'inconclusive', reason: message }),
+    ),
+  ];
+}
+
+function reasonOf(result: HuntResult): string {
+  const { verdict, failures, diagnostics, seeds } = result;
+  if (verdict === 'pass') return `nothing found in ${plural(seeds.run, 'seed')}`;
+  if (seeds.failed > 0) return `violates ${Object.keys(failures).join(', ')}`;
+  return diagnostics.find(({ severity }) => severity === verdict)?.message ?? scopeOf(result);
+}
+
+/** The configurations that need more than a row. */
+function notableIn({ configurations = [] }: HuntResult): readonly HuntResult[] {
+  return configurations.filter(({ verdict, diagnostics }) => verdict !== 'pass' || diagnostics.length > 0);
+}
+
+function detailBlocks(result: HuntResult, painter: Painter, columns: number): readonly (readonly string[])[] {
+  return [
+    ...notableIn(result).map((each) => [searchText(each, painter, columns)]),
+    ...result.regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => [text]),
+    skippedTexts(result).flatMap((text) => hang('– ', wrap(printable(`not hunted: ${text}`), columns - 2))),
+  ];
+}
+
+function skippedTexts({ skipped = [] }: HuntResult): readonly string[] {
+  return skipped.map(({ name, reason }) => `${name} ${reason}`);
+}
+
+/** Includes each scenario that was found, because its file may exist only on the CI machine. */
+function detailsMarkdown(result: HuntResult): string {
+  const searches = notableIn(result).flatMap((each) => {
+    const [first] = each.findings;
+    const report = fenced(searchText(each, plainPainter, codeColumns));
+    if (first === undefined) return [folded(`Notes on the hunt of ${each.name}`, [report])];
+    return [
+      `**hunt of ${escaped(each.name)}**: ${escaped(first.message.split('\n')[0]!)}`,
+      folded('Counterexample', [report]),
+      ...each.findings.map(({ file, text }) => folded(`Scenario ${file ?? '(not saved)'}`, [fenced(text.trimEnd())])),
+    ];
+  });
+  const failing = result.regressions.filter(({ verdict }) => verdict !== 'pass');
+  const skipped = skippedTexts(result).map((text) => `- ${escaped(text)}`);
+  return [
+    ...searches,
+    ...failing.map(({ file, text }) => folded(file, [fenced(text)])),
+    ...(skipped.length === 0 ? [] : [folded(`${plural(skipped.length, 'scenario')} not hunted`, [skipped.join('\n')])]),
+  ].join('\n\n');
+}
+
+function searchText(result: HuntResult, painter: Painter, columns: number): string {
   const { diagnostics, regressions, findings, seeds } = result;
   // Do not list unreached marks if a seed failed. A failure ends both its run and the search early, so coverage is
   // incomplete anyway.
@@ -122,6 +202,15 @@ function commandFor(file: string): string {
   return `splitbrain ${isArtifact(file) ? 'replay' : 'run'} ${quoted(file)}`;
 }
 
+function searchSuites(result: HuntResult): readonly ReportSuite[] {
+  const { configurations, diagnostics } = result;
+  if (configurations === undefined) return [searchSuite(result)];
+  return [
+    ...configurations.map((each) => searchSuite({ ...each, name: `hunt of ${each.name}` })),
+    ...(diagnostics.length === 0 ? [] : [searchSuite({ ...result, findings: [] })]),
+  ];
+}
+
 function searchSuite(result: HuntResult): ReportSuite {
   const { name, target, seeds, findings, diagnostics } = result;
   const verdict = seedsVerdict(seeds);
@@ -144,6 +233,6 @@ function searchSuite(result: HuntResult): ReportSuite {
 }
 
 function regressionSuite({ file, verdict, text }: Regression): ReportSuite {
-  const message = { pass: 'no longer fails', fail: 'still fails', inconclusive: 'could not be checked' }[verdict];
+  const message = REGRESSION_OUTCOMES[verdict];
   return { name: file, file, cases: [{ name: 'kept regression', verdict, message, text }] };
 }

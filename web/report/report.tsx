@@ -12,6 +12,12 @@ export function Report({ sweep }: { readonly sweep: SweepPage }) {
   return (
     <main class="report" aria-busy="false">
       <h1 class={`headline ${sweep.verdict}`}>{headline(sweep)}</h1>
+      {sweep.hunt !== undefined && (
+        <details open={sweep.verdict !== 'pass'}>
+          <summary>Hunt</summary>
+          <pre>{sweep.hunt}</pre>
+        </details>
+      )}
       {comparison !== null && (
         <>
           <h2>{comparison.summary}</h2>

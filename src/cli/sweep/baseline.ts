@@ -1,6 +1,8 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
 import type { CompareOptions } from '../../platform/operations/compare.js';
+import type { SweepOptions } from '../../platform/operations/sweep.js';
+import { quoted } from '../../report/reproduce.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { refuseOverwriting } from '../outputs.js';
 import { type ProjectFlags, projectOf } from '../project.js';
@@ -22,11 +24,29 @@ export async function tolerancesOf(flags: BaselineFlags): Promise<readonly strin
   return [...((await projectOf(flags)).tolerance ?? []), flags.tolerance ?? []].flat();
 }
 
-/** Reads the baseline report before any seed runs. Returns null if no baseline was given. */
+/** The arguments that repeat a sweep with the same scenarios and seeds. */
+export function sweepCommand(args: readonly string[], flags: BaselineFlags & SweepOptions): readonly string[] {
+  // The project's baseline covers all of its scenarios, so the report of a selection must not replace it.
+  if (flags.baseline === undefined) return ['run', ...flagsNamed(['project', 'seeds', 'set'], flags)];
+  return ['run', ...args, ...flagsNamed(['project', 'seeds', 'set', 'grep', 'tag', 'variant', 'bug'], flags)];
+}
+
+function flagsNamed<Flags>(names: readonly (keyof Flags & string)[], flags: Flags): readonly string[] {
+  return names.flatMap((name) =>
+    [flags[name] ?? []].flat().flatMap((value) => (value === false ? [`--no-${name}`] : [`--${name}`, String(value)])),
+  );
+}
+
+/**
+ * Reads the baseline report before any seed runs. Returns null if no baseline was given.
+ *
+ * @param command the arguments with which splitbrain produces the new report
+ */
 export async function baselineOf(
   flags: BaselineFlags & { readonly shard?: string | undefined; readonly seed?: unknown },
   scenarios: readonly Scenario[],
   reporters: readonly ReporterChoice[],
+  command: readonly string[],
 ): Promise<NonNullable<ReportingPlan['compare']> | null> {
   const { shard, seed } = flags;
   const usual = shard === undefined && seed === undefined ? (await projectOf(flags)).baseline : undefined;
@@ -43,9 +63,10 @@ export async function baselineOf(
       'Pass --baseline to splitbrain merge instead, because that command reads the results of all seeds.',
     );
   refuseOverwriting([baseline], reporters);
-  const { prepareComparison } = await import('../../platform/operations/compare.js');
+  const { prepareComparison, withAccept } = await import('../../platform/operations/compare.js');
   const isSelection = flags.baseline === undefined && flags.isSelection === true;
   const compare = await prepareComparison(baseline, scenarios, { tolerance: await tolerancesOf(flags), isSelection });
   const { comparisonReport } = await import('../../report/comparison/report.js');
-  return async (document) => comparisonReport(await compare(document));
+  const accept = `npx splitbrain ${[...command, '--reporter', `json=${baseline}`].map(quoted).join(' ')}`;
+  return async (document) => comparisonReport(withAccept(await compare(document), accept));
 }

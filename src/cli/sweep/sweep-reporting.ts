@@ -6,9 +6,10 @@ import type { Origin } from '../../platform/formats/identity.js';
 import type { Selection } from '../../platform/load/select.js';
 import type { WorkerPool } from '../../platform/pool/pool.js';
 import { Stop } from '../../platform/pool/stop.js';
+import { gateVerdict } from '../../report/reporters/gate.js';
 import type { Provenance } from '../../report/reporters/json-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { commandVerdict, gatedVerdict } from '../../runner/verdict.js';
+import { commandVerdict } from '../../runner/verdict.js';
 import type { Outcome } from '../exit-code.js';
 import { Reporting, type ReportingPlan } from '../reporting.js';
 import { columnsOf, warn } from '../terminal/terminal.js';
@@ -30,7 +31,9 @@ export function sweepReporting(
   {
     origin,
     ...plan
-  }: Pick<ReportingPlan, 'reporters' | 'painter' | 'quiet' | 'shard' | 'compare'> & { readonly origin: Origin | null },
+  }: Pick<ReportingPlan, 'reporters' | 'painter' | 'quiet' | 'shard' | 'compare' | 'hunt'> & {
+    readonly origin: Origin | null;
+  },
 ): Reporting {
   const subjects = [...selection.subjects, ...kept.subjects];
   return new Reporting({
@@ -101,9 +104,9 @@ export async function keepNew(
 /** Returns the outcome of a sweep and of its comparison with a baseline. */
 export function sweepOutcome(
   results: readonly ScenarioResult[],
-  { comparison }: Reporting,
+  reporting: Reporting,
   { emptyPaths }: Selection,
 ): Outcome {
-  const { isUnreliable } = commandVerdict(results);
-  return { verdict: gatedVerdict(results, comparison), isUnreliable, hasUnmatched: emptyPaths.length > 0 };
+  const isUnreliable = commandVerdict(results).isUnreliable || reporting.hunt?.isUnreliable === true;
+  return { verdict: gateVerdict(results, reporting), isUnreliable, hasUnmatched: emptyPaths.length > 0 };
 }

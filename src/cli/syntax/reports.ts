@@ -11,6 +11,7 @@ export function addMerge(program: Command, answer: Answer): void {
       'files or patterns: the JSON reports of `run --shard` or `hunt --shard`, or one unsharded report to convert',
     )
     .option('--run-id <text>', 'reject shard reports that do not have this id, such as reports from an earlier run')
+    .option(...options.hunt)
     .option(...options.baseline)
     .option(...options.tolerance)
     .option(...options.reporter)

@@ -43,10 +43,18 @@ export function addHunt(program: Command, answer: Answer): void {
   const command = program
     .command('hunt')
     .description('Fuzz a protocol with generated scenarios, and shrink each failure to a minimal scenario.')
-    .argument('<protocol>', 'a protocol name, a protocol file, or a scenario whose fields stay fixed');
+    .argument(
+      '[targets...]',
+      'a protocol name or file, one scenario whose fields stay fixed, or several scenarios (default: those in splitbrain.yaml)',
+    )
+    .option(...options.grep)
+    .option(...options.tag);
   addScenarioOptions(command)
-    .option('--time-budget <duration>', 'wall-clock limit (default: 1m unless --seeds is given)')
-    .option('--seeds <n>', 'total number of seeds to run across all shards')
+    .option(
+      '--time-budget <duration>',
+      'wall-clock limit (default: 1m for one protocol or scenario, unless --seeds is given)',
+    )
+    .option('--seeds <n>', 'number of seeds for each configuration, across all shards')
     .option(...options.shard)
     .option(...options.deferVerdict)
     .option(...options.runId)
@@ -68,11 +76,12 @@ export function addHunt(program: Command, answer: Answer): void {
         ['splitbrain hunt raft', 'fuzz Raft for one minute'],
         ['splitbrain hunt ./lock.js --time-budget 10m', 'fuzz your own protocol'],
         ['splitbrain hunt lock.yaml --corpus hunts', "keep the scenario's fields fixed, and resume next time"],
+        ['splitbrain hunt scenarios --seeds 500', 'fuzz each distinct configuration in a directory'],
         ['splitbrain hunt raft --bug grants-any-log', 'check that a planted bug is found'],
       ),
     )
-    .action(async (subject: string, _options, self: Command) => {
+    .action(async (targets: readonly string[], _options, self: Command) => {
       const { huntCommand } = await import('../commands/hunt.js');
-      answer(await huntCommand(subject, self.optsWithGlobals()));
+      answer(await huntCommand(targets, self.optsWithGlobals()));
     });
 }

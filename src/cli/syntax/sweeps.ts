@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Answer } from '../exit-code.js';
-import { addScenarioOptions, collect, examples, options } from '../help.js';
+import { addScenarioOptions, examples, options } from '../help.js';
 
 export function addRun(program: Command, answer: Answer): void {
   const command = program
@@ -10,8 +10,8 @@ export function addRun(program: Command, answer: Answer): void {
     .option('--watch', 'keep running, and rerun a scenario when it or a file that it depends on changes')
     .option('--seed <n>', 'run only this seed')
     .option(...options.seeds)
-    .option('--grep <pattern>', 'run only scenarios whose name[variant] contains this string or regular expression')
-    .option('--tag <tag>', "run only scenarios with one of these tags; '!TAG' excludes a tag (repeatable)", collect)
+    .option(...options.grep)
+    .option(...options.tag)
     .option(...options.shard)
     .option(...options.deferVerdict)
     .option(...options.runId);
@@ -22,6 +22,7 @@ export function addRun(program: Command, answer: Answer): void {
     .option(...options.jobs)
     .option(...options.reporter)
     .option(...options.outputDir)
+    .option(...options.hunt)
     .option(...options.baseline)
     .option(...options.tolerance)
     .option('--history <file>', 'write the client history, one JSON object per line (one seed)')

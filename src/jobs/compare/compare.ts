@@ -6,7 +6,8 @@ import { displayLabel } from '../../text/names.js';
 import { seedsInWords } from '../seeds/seeds.js';
 import { ALPHA, compareMetric, isTestable } from './compare-metric.js';
 import type { Comparison, ScenarioComparison } from './result.js';
-import { LEAST_SEEDS, type ReportedScenario, type Skipped, seriesOf } from './series.js';
+import { LEAST_SEEDS, type ReportedScenario, type Skipped, SLOW_SEEDS, seriesOf } from './series.js';
+import { slowSeeds } from './slow-seeds.js';
 import type { Tolerance } from './tolerance.js';
 import { type WorseSeed, worseSeeds } from './worse-seeds.js';
 
@@ -32,11 +33,16 @@ export function compareScenarios(
     return { before, after, ...(isComparable ? seriesOf(before, after) : { series: [], unmeasured: [], skipped: [] }) };
   });
   const tests = pairs.flatMap(({ series }) => series).filter(isTestable).length;
+  const changed = pairs.filter(({ series }) => series.some(isTestable)).length;
   const scenarios = pairs.map(({ before, after, series, unmeasured, skipped }): ScenarioComparison => {
     const scenario = (after ?? before)!;
     const replayOf = (seed: number) => replayCommand(scenario, seed);
-    const metrics = series.map((each) => compareMetric(each, { tests, tolerance: tolerance(each.name), replayOf }));
-    const worse = before && after ? worseSeeds(before, after, metrics) : [];
+    const means = series.map((each) => compareMetric(each, { tests, tolerance: tolerance(each.name), replayOf }));
+    const worse = before && after ? worseSeeds(before, after, means) : [];
+    const tails = series.flatMap((each) => {
+      return slowSeeds(each, worse, { tests: changed, tolerance: tolerance(each.name + SLOW_SEEDS), replayOf }) ?? [];
+    });
+    const metrics = [...means, ...tails];
     const remarks = [
       ...remarksOn({ before, after }),
       ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),

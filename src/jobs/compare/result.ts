@@ -14,6 +14,8 @@ export interface Comparison {
    */
   readonly tests: number;
   readonly scenarios: readonly ScenarioComparison[];
+  /** The command that makes the new report the baseline. It is omitted if that would change no verdict. */
+  readonly accept?: string;
 }
 
 /** One scenario or variant in both reports. */
@@ -42,8 +44,9 @@ export interface ScenarioComparison {
 /** The comparison of one metric between the two reports. Each seed contributes one value, the mean of its samples. */
 export interface MetricComparison {
   /**
-   * The name of a metric, `METRIC.not-reached` for the fraction of a metric's samples that are censored, or
-   * `failing-seeds`.
+   * The name of a metric, `METRIC.not-reached` for the fraction of a metric's samples that are censored,
+   * `METRIC.slow-seeds` for the fraction of seeds that are much slower than the baseline's slowest, `failing-seeds`, or
+   * `known-seeds.FINDING` for the fraction of seeds with a known finding.
    */
   readonly name: string;
   readonly unit: Unit;

@@ -14,6 +14,8 @@ export interface ReportedScenario extends ReplayTarget {
   readonly kept: boolean;
   /** The hash of the scenario; null in reports of earlier versions. */
   readonly hash: string | null;
+  /** The release that wrote the report. */
+  readonly version?: string | undefined;
   readonly plannedSeeds: number;
   readonly expectations: readonly ExpectationResult[];
   /** For each role of an async program, how often its main function finished. */
@@ -31,6 +33,9 @@ export interface ReportedRun {
   readonly hash?: string | undefined;
   /** The properties that the run violated unexpectedly. */
   readonly violated: readonly string[];
+  /** The run's findings, and those of them that the scenario lists as known. */
+  readonly findings?: readonly string[];
+  readonly known?: readonly string[];
   /** Times are in milliseconds. A censored sample is null. */
   readonly samples: Readonly<Record<string, readonly (number | null)[]>>;
 }
@@ -47,6 +52,8 @@ export interface Series {
 /** The minimum number of seeds needed for a comparison. */
 export const LEAST_SEEDS = 10;
 export const FAILING_SEEDS = 'failing-seeds';
+export const KNOWN_SEEDS = 'known-seeds';
+export const SLOW_SEEDS = '.slow-seeds';
 export const NOT_REACHED = '.not-reached';
 
 /** A reason why metrics were not compared. */
@@ -81,12 +88,18 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   });
   const failing = bySeed(({ violated }) => Number(violated.length > 0));
   if (isEverPositive(failing)) series.push({ name: FAILING_SEEDS, unit: 'share', moreIsBetter: false, ...failing });
+  for (const finding of new Set([...before.runs, ...after.runs].flatMap(({ known = [] }) => known))) {
+    const affected = bySeed(({ findings = [] }) => Number(findings.includes(finding)));
+    series.push({ name: `${KNOWN_SEEDS}.${finding}`, unit: 'share', moreIsBetter: false, ...affected });
+  }
   for (const [name, unit] of Object.entries({ ...before.units, ...after.units })) {
     if (BREAKDOWNS.has(name)) continue;
     const moreIsBetter = after.moreIsBetter[name] ?? before.moreIsBetter[name];
     const isRevised = (before.metricRevisions[name] ?? 1) !== (after.metricRevisions[name] ?? 1);
     const sampled = bySeed(({ samples }) => samples[name]?.length || null);
-    if (!isRevised && hasVanished(sampled, after)) unmeasured.push(name);
+    if (isUnknownToBaseline(name, before, after))
+      skip(name, `the baseline is from splitbrain ${before.version}, which did not report them`, null);
+    else if (!isRevised && hasVanished(sampled, after)) unmeasured.push(name);
     else if (isRevised || (before.units[name] ?? unit) !== unit) skip(name, 'the definitions differ', NEW_BASELINE);
     else if (moreIsBetter === undefined)
       skip(name, 'neither report says whether higher or lower values are better', NEW_BASELINE);
@@ -109,6 +122,11 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
     }
   }
   return { series, unmeasured, skipped };
+}
+
+/** Whether the baseline comes from another release, and has neither samples nor a definition of a metric. */
+function isUnknownToBaseline(metric: string, before: ReportedScenario, after: ReportedScenario): boolean {
+  return before.version !== after.version && !(metric in before.units) && !(metric in before.metricRevisions);
 }
 
 /** Whether the reports have enough seeds in common, and each of these seeds has the same key in both. */

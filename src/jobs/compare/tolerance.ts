@@ -1,7 +1,7 @@
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import { displayName, keyFor } from '../../text/names.js';
-import { FAILING_SEEDS, NOT_REACHED } from './series.js';
+import { FAILING_SEEDS, KNOWN_SEEDS, NOT_REACHED, SLOW_SEEDS } from './series.js';
 
 /** Returns the allowed regression of a metric, as a fraction of its baseline value. */
 export type Tolerance = (metric: string) => number;
@@ -18,7 +18,12 @@ export const TOLERANCE = /^(?:([^=]+)=)?(\d+(?:\.\d+)?(?= ?%$)|0$)(?: ?%)?$/;
  * @param metrics the names that may be used
  */
 export function parseTolerance(texts: readonly string[], metrics: readonly string[]): Tolerance {
-  const known = [...metrics, ...metrics.map((name) => name + NOT_REACHED), FAILING_SEEDS];
+  const known = [
+    ...metrics,
+    ...metrics.flatMap((name) => [name + NOT_REACHED, name + SLOW_SEEDS]),
+    FAILING_SEEDS,
+    KNOWN_SEEDS,
+  ];
   const byName = new Map<string | undefined, number>();
   for (const text of texts) {
     const match = TOLERANCE.exec(text);

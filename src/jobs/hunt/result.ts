@@ -100,4 +100,15 @@ export interface HuntResult {
   readonly diagnostics: readonly Diagnostic[];
   /** The coverage marks that no seed has reached, either in this hunt or in earlier hunts with the same corpus. */
   readonly unreachedMarks: readonly string[];
+  /** In a hunt of several scenarios, the result of each configuration. The other fields then hold the totals. */
+  readonly configurations?: readonly HuntResult[] | undefined;
+  /** In a hunt of several scenarios, those that did not get a hunt of their own. */
+  readonly skipped?: readonly SkippedHunt[] | undefined;
+}
+
+/** A scenario that was not hunted. */
+export interface SkippedHunt {
+  readonly name: string;
+  readonly file: string;
+  readonly reason: string;
 }

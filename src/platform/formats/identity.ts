@@ -52,6 +52,15 @@ export async function identityOf(subject: Subject): Promise<Identity> {
   return { scenario, protocol: hashOf([...contents, ...binaries]) };
 }
 
+/** One identity for several scenarios. */
+export async function identityOfAll(subjects: readonly Subject[]): Promise<Identity> {
+  const all = await Promise.all(subjects.map(identityOf));
+  return {
+    scenario: hashOf(all.map(({ scenario }) => scenario)),
+    protocol: hashOf(all.map(({ protocol }) => protocol ?? '')),
+  };
+}
+
 /** A hash of splitbrain's own code, including the built-in protocols. Two builds can share a version number. */
 export function buildIdentity(): string | null {
   const chunks = join(packageRoot(), 'dist', 'chunks');

@@ -3,6 +3,7 @@ import type { ReportedRun, ReportedScenario } from '../../jobs/compare/series.js
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
+import { findingOf } from '../../runner/verdict.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
 import { comparedReport, huntShardReport, shardReport } from './report-schema.js';
@@ -66,7 +67,7 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
   }
   if (typeof document.command === 'string')
     throw new UsageError(`${file} is a report of ${document.command}, not of a sweep.`, HINTS.sweep);
-  const { scenarios } = parseDocument(comparedReport, document, file, HINTS.sweep);
+  const { scenarios, tool } = parseDocument(comparedReport, document, file, HINTS.sweep);
   // Reports from earlier versions do not record whether higher values are better. For the metrics of built-in
   // protocols, that information can be looked up instead.
   const unlisted = scenarios.filter(({ moreIsBetter }) => moreIsBetter === undefined);
@@ -79,6 +80,7 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
         : Object.keys(metrics).map((name) => ({ name, moreIsBetter: listed.includes(name) }));
     return {
       ...rest,
+      version: tool?.version,
       flags: flags ?? overrides,
       isStrict: runs.some(({ payloadHash }) => payloadHash !== null),
       hash: identity?.scenario ?? null,
@@ -98,6 +100,8 @@ function reportedRun({ seed, hash, violations, metrics, latency }: ComparedRun):
     seed,
     hash,
     violated: violations.filter(({ expected }) => !expected).map(({ property }) => property),
+    findings: violations.filter(({ expected, known }) => known || !expected).map(findingOf),
+    known: violations.filter(({ known }) => known).map(findingOf),
     samples: { ...Object.fromEntries(samples), [LATENCY]: latency?.meanMs === undefined ? [] : [latency.meanMs] },
   };
 }

@@ -209,6 +209,44 @@ const comparison = v.pipe(
   v.transform((fields) => fields as unknown as Comparison),
 );
 
+const finding = v.object({
+  property: text,
+  cause: v.exactOptional(text),
+  message: text,
+  seed: count,
+  needs: text,
+  bug: v.nullable(text),
+  text,
+  isShrunk: v.boolean(),
+  file: v.nullable(text),
+  isKnown: v.boolean(),
+  counterexample: v.nullable(text),
+});
+
+const search = v.object({
+  name: text,
+  target: text,
+  verdict,
+  isUnreliable: v.boolean(),
+  seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),
+  generatedScenarios: count,
+  evidence: v.optional(
+    v.object({ virtualTimeMs: count, operations: v.object({ invoked: count, succeeded: count }), faults: counts }),
+  ),
+  failures: v.record(text, count),
+  causes: v.exactOptional(counts),
+  findings: v.array(finding),
+  regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),
+  diagnostics: v.array(diagnostic),
+  unreachedMarks: v.array(text),
+});
+
+const hunt = v.object({
+  ...search.entries,
+  configurations: v.optional(v.array(search)),
+  skipped: v.optional(v.array(v.object({ name: text, file: text, reason: text }))),
+});
+
 /** The report of a whole sweep. */
 export const sweepReport = v.object({
   ...origin,
@@ -216,6 +254,7 @@ export const sweepReport = v.object({
   skipped: v.optional(v.array(v.object({ ...place, reason: v.nullable(text) })), []),
   unmatched: v.optional(texts, []),
   comparison: v.optional(comparison),
+  hunt: v.optional(hunt),
 });
 
 /** The report of one shard of a sweep. */
@@ -235,6 +274,7 @@ export const shardReport = v.object({
 
 /** The part of a sweep's report that a comparison needs. Times stay in milliseconds. */
 export const comparedReport = v.object({
+  tool: v.optional(v.object({ version: v.optional(text) })),
   scenarios: v.array(
     v.object({
       ...summary,
@@ -242,7 +282,7 @@ export const comparedReport = v.object({
         v.object({
           ...v.pick(runFields, ['seed', 'payloadHash']).entries,
           hash: v.optional(text),
-          violations: v.array(v.object({ property: text, expected: flag })),
+          violations: v.array(v.object({ property: text, expected: flag, known: flag, cause: v.optional(text) })),
           metrics: v.record(text, v.array(v.object({ value: v.nullish(finite), valueMs: v.nullish(finite) }))),
           latency: v.nullish(v.object({ meanMs: v.optional(finite) })),
         }),
@@ -251,39 +291,11 @@ export const comparedReport = v.object({
   ),
 });
 
-const finding = v.object({
-  property: text,
-  cause: v.exactOptional(text),
-  message: text,
-  seed: count,
-  needs: text,
-  bug: v.nullable(text),
-  text,
-  isShrunk: v.boolean(),
-  file: v.nullable(text),
-  isKnown: v.boolean(),
-  counterexample: v.nullable(text),
-});
-
 /** The report of one shard of a hunt. */
 export const huntShardReport = v.object({
   ...origin,
   shard: v.object({ index: count, of: count, flags: text }),
   identity,
-  name: text,
-  target: text,
-  verdict,
-  isUnreliable: v.boolean(),
   stopped: v.nullable(text),
-  seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),
-  generatedScenarios: count,
-  evidence: v.optional(
-    v.object({ virtualTimeMs: count, operations: v.object({ invoked: count, succeeded: count }), faults: counts }),
-  ),
-  failures: v.record(text, count),
-  causes: v.exactOptional(counts),
-  findings: v.array(finding),
-  regressions: v.array(v.object({ file: text, verdict, bug: v.nullable(text), text })),
-  diagnostics: v.array(diagnostic),
-  unreachedMarks: v.array(text),
+  ...hunt.entries,
 });

@@ -1,9 +1,11 @@
 import { compareScenarios } from '../../jobs/compare/compare.js';
 import type { Comparison } from '../../jobs/compare/result.js';
+import { LEAST_SEEDS } from '../../jobs/compare/series.js';
 import { parseTolerance } from '../../jobs/compare/tolerance.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { comparisonText } from '../../report/comparison/text.js';
 import { plainPainter } from '../../report/painter.js';
+import { quoted } from '../../report/reproduce.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { readSweep, scenariosIn } from '../formats/read-report.js';
 import type { Stored } from '../formats/stored-format.js';
@@ -39,8 +41,10 @@ export async function compare(
     typeof report === 'string' ? readSweep(report) : scenariosIn(report as Stored, name);
   const [before, after] = [await read(baseline, 'The baseline'), await read(current, 'The new report')];
   const names = [...before, ...after].flatMap(({ units }) => Object.keys(units));
-  const comparison = compareScenarios(before, after, toleranceOf(options, names));
-  return { ...comparison, text: comparisonText(comparison, options.painter ?? plainPainter, 80) };
+  const compared = compareScenarios(before, after, toleranceOf(options, names));
+  const areFiles = typeof baseline === 'string' && typeof current === 'string';
+  const comparison = areFiles ? withAccept(compared, `cp ${quoted(current)} ${quoted(baseline)}`) : compared;
+  return { ...comparison, text: comparisonText(comparison, { painter: options.painter ?? plainPainter, columns: 80 }) };
 }
 
 /**
@@ -62,6 +66,14 @@ export async function prepareComparison(
     ...scenarios.flatMap(({ protocol }) => metricsOf(protocol).map(({ name }) => name)),
   ]);
   return async (report) => compareScenarios(before, await scenariosIn(report, 'The new report'), tolerance);
+}
+
+/** Adds the command that replaces the baseline, if that would turn a scenario's verdict into a pass. */
+export function withAccept(comparison: Comparison, accept: string): Comparison {
+  const helps = comparison.scenarios.some(({ verdict, after }) => {
+    return verdict !== 'pass' && (after === null || (after.verdict === 'pass' && after.seeds >= LEAST_SEEDS));
+  });
+  return helps ? { ...comparison, accept } : comparison;
 }
 
 function toleranceOf({ tolerance = [] }: CompareOptions, measured: readonly string[]) {

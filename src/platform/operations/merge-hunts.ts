@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Finding, HuntEvidence, HuntResult } from '../../jobs/hunt/result.js';
+import type { Finding, HuntResult } from '../../jobs/hunt/result.js';
 import { huntText } from '../../report/hunt.js';
 import { plainPainter } from '../../report/painter.js';
 import type { Diagnostic } from '../../runner/result.js';
@@ -9,6 +9,7 @@ import { isSameKind, signatureOf } from '../corpus/signature.js';
 import { findReports } from '../files/files.js';
 import { requireAllShards } from '../formats/match-shards.js';
 import { readHuntShard } from '../formats/read-report.js';
+import { totalsOf } from '../hunts/totals.js';
 import type { MergeOptions } from './merge.js';
 
 type HuntShard = ReturnType<typeof readHuntShard>;
@@ -25,53 +26,31 @@ export async function mergeHunts(
 ): Promise<HuntResult & { readonly text: string }> {
   const reports = findReports([files].flat()).map(readHuntShard);
   const shards = requireAllShards(reports, { kind: 'hunt', runId, differenceOf });
-  const sum = (of: (shard: HuntShard) => number) => shards.reduce((total, shard) => total + of(shard), 0);
-  const seeds = (key: keyof HuntResult['seeds']) => sum((shard) => shard.seeds[key]);
-  const properties = new Set(shards.flatMap(({ failures }) => Object.keys(failures)));
-  const causes = new Set(shards.flatMap((shard) => Object.keys(shard.causes ?? {})));
   const interrupted = shards.filter(({ stopped }) => stopped === 'interrupt').map(interruptionOf);
-  const diagnostics = [...shards.flatMap((shard) => shard.diagnostics), ...interrupted];
-  const regressions = shards.flatMap((shard) => shard.regressions);
-  const { name, target, unreachedMarks } = shards[0]!;
-  const result: HuntResult = {
-    name,
-    target,
-    verdict: worstVerdict([...shards.map(({ verdict }) => verdict), ...interrupted.map(() => 'inconclusive' as const)]),
-    isUnreliable: shards.some(({ isUnreliable }) => isUnreliable),
-    seeds: {
-      run: seeds('run'),
-      passed: seeds('passed'),
-      failed: seeds('failed'),
-      inconclusive: seeds('inconclusive'),
-      lost: seeds('lost'),
-      earlier: seeds('earlier'),
-    },
-    generatedScenarios: sum(({ generatedScenarios }) => generatedScenarios),
-    evidence: totalEvidence(shards.map(({ evidence }) => evidence)),
-    failures: Object.fromEntries([...properties].map((each) => [each, sum(({ failures }) => failures[each] ?? 0)])),
-    ...(causes.size > 0 && {
-      causes: Object.fromEntries([...causes].map((each) => [each, sum((shard) => shard.causes?.[each] ?? 0)])),
-    }),
-    findings: distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
-    regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
-    diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
-    unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
-  };
+  const result = merged(shards, interrupted);
   return { ...result, text: `${huntText(result, painter, 80)}\n` };
 }
 
-/** The total is unknown if a shard of an earlier version has no evidence. */
-function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEvidence | undefined {
-  if (!parts.every((part) => part !== undefined)) return undefined;
-  const sum = (of: (part: HuntEvidence) => number) => parts.reduce((total, part) => total + of(part), 0);
-  const verbs = new Set(parts.flatMap(({ faults }) => Object.keys(faults)));
+function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[] = []): HuntResult {
+  const { name, target, unreachedMarks, skipped } = shards[0]!;
+  const configurations = shards[0]!.configurations?.map((_, index) =>
+    merged(shards.flatMap((shard) => shard.configurations?.[index] ?? [])),
+  );
+  const totals = totalsOf(shards);
+  const diagnostics = [...shards.flatMap((shard) => shard.diagnostics), ...interrupted];
+  const regressions = shards.flatMap((shard) => shard.regressions);
   return {
-    virtualTimeMs: sum(({ virtualTimeMs }) => virtualTimeMs),
-    operations: {
-      invoked: sum(({ operations }) => operations.invoked),
-      succeeded: sum(({ operations }) => operations.succeeded),
-    },
-    faults: Object.fromEntries([...verbs].map((verb) => [verb, sum(({ faults }) => faults[verb] ?? 0)])),
+    name,
+    target,
+    ...totals,
+    verdict: worstVerdict([totals.verdict, ...interrupted.map(() => 'inconclusive' as const)]),
+    findings:
+      configurations?.flatMap(({ findings }) => findings) ??
+      distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
+    regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
+    diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
+    unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
+    ...(configurations && { configurations, skipped }),
   };
 }
 

@@ -40,13 +40,17 @@ export async function merge(
   files: string | readonly string[],
   options: MergeOptions = {},
 ): Promise<Omit<RunReport, 'lost'>> {
-  const { selection, strict, results, comparison } = await mergeShards([files].flat(), options);
+  const { selection, strict, results, comparison, hunt } = await mergeShards([files].flat(), options);
   const stop = new Stop(options.signal);
   try {
     const report = await withPool(options.pool, {}, (pool) =>
       reportOf(results, { ...options, selection, strict, pool, stop }),
     );
-    return { ...report, verdict: worstVerdict([report.verdict, comparison?.verdict ?? 'pass']), stopped: stop.reason };
+    return {
+      ...report,
+      verdict: worstVerdict([report.verdict, comparison?.verdict ?? 'pass', hunt?.verdict ?? 'pass']),
+      stopped: stop.reason,
+    };
   } finally {
     stop.release();
   }
@@ -95,7 +99,15 @@ export async function mergeShards(files: readonly string[], options: MergeOption
   await warnOfOtherCode(selection.subjects, origin, options);
   const emptyPaths = [...new Set(shards.flatMap(({ unmatched }) => unmatched))];
   const { changes, strict } = shard;
-  return { selection: { ...selection, emptyPaths }, changes, strict, results, origin, comparison: undefined };
+  return {
+    selection: { ...selection, emptyPaths },
+    changes,
+    strict,
+    results,
+    origin,
+    comparison: undefined,
+    hunt: undefined,
+  };
 }
 
 /**

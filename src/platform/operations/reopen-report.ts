@@ -58,7 +58,7 @@ export async function reopenReport(
   const origin: Origin = { build, runId, identities };
   const changes: Changes = subjects[0]?.changes ?? { overrides: [], bug: null, variant: null };
   const strict = parts.some(({ runs }) => runs.some(({ payloadHash }) => payloadHash !== null));
-  return { selection, changes, strict, results, origin, comparison: stored.comparison };
+  return { selection, changes, strict, results, origin, comparison: stored.comparison, hunt: stored.hunt };
 }
 
 async function subjectOf(

@@ -7,7 +7,7 @@ import { reporters } from '../../report/reporters/registry.js';
 import { readLeaf } from '../../scenario/fields/leaf.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import { Problems } from '../../scenario/text/problem.js';
-import { checkKeys, unknownName } from '../../scenario/text/section.js';
+import { asMap, checkKeys, unknownName } from '../../scenario/text/section.js';
 import {
   described,
   isNothing,
@@ -38,6 +38,7 @@ export interface Project {
   readonly denyWarnings?: boolean;
   readonly baseline?: string;
   readonly tolerance?: readonly string[];
+  readonly hunt?: Pick<Project, 'scenarios' | 'seeds'> & { readonly corpus?: string };
 }
 
 const FIELDS = [
@@ -50,7 +51,9 @@ const FIELDS = [
   'denyWarnings',
   'baseline',
   'tolerance',
+  'hunt',
 ];
+const HUNT_FIELDS = ['scenarios', 'seeds', 'corpus'];
 
 /**
  * @param isRequired if false, a file that has this name but is not a project file, such as a scenario, is ignored
@@ -80,8 +83,8 @@ export function readProject(file: string, isRequired: boolean): Project {
 
 function readFields(map: MapTree, directory: string, problems: Problems): Project {
   checkKeys(map, FIELDS, '', problems);
-  const given = (field: string) => {
-    const tree = valueAt(map, field);
+  const given = (field: string, section = map) => {
+    const tree = valueAt(section, field);
     return tree === null || isNothing(tree) ? null : tree;
   };
   const path = (text: string) =>
@@ -108,7 +111,24 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
   const [scenarios, outputs, deny] = [given('scenarios'), given('reporters'), given('denyWarnings')];
   const outputDir = flag('outputDir', String);
   const [baseline, tolerance] = [flag('baseline', String), given('tolerance')];
+  const readHunt = (section: MapTree) => {
+    checkKeys(section, HUNT_FIELDS, 'hunt', problems);
+    const hunted = given('scenarios', section);
+    const corpus = flag('hunt.corpus', String, given('corpus', section));
+    return withoutEmpty({
+      scenarios: hunted && scalars(itemsOf(hunted), problems).map(scenario),
+      seeds: flag('hunt.seeds', (text) => atLeastOne(text, '--seeds'), given('seeds', section)),
+      corpus: corpus && path(corpus),
+    });
+  };
+  const hunt = asMap(
+    given('hunt'),
+    'hunt',
+    problems,
+    'settings such as { seeds: 1000, corpus: splitbrain-regressions }',
+  );
   const project = {
+    hunt: hunt && readHunt(hunt),
     baseline: baseline && path(baseline),
     tolerance: tolerance && itemsOf(tolerance).flatMap((item) => readTolerances(item, problems)),
     scenarios: scenarios && scalars(itemsOf(scenarios), problems).map(scenario),
@@ -119,7 +139,11 @@ function readFields(map: MapTree, directory: string, problems: Problems): Projec
     timeBudget: flag('timeBudget', budgetMsOf),
     denyWarnings: deny && readLeaf(deny, { kind: 'flag', about: '', default: false }, problems),
   };
-  return Object.fromEntries(Object.entries(project).filter(([, value]) => value != null));
+  return withoutEmpty(project);
+}
+
+function withoutEmpty(settings: object): object {
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value != null));
 }
 
 /** Accepts `5%`, `failover-time=5%` and `{ failover-time: 5% }`. Metric names are checked with the reports. */

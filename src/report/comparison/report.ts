@@ -1,10 +1,12 @@
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../jobs/compare/result.js';
 import type { CommandReport, ReportCase, ReportSuite } from '../reporters/command-report.js';
-import { escaped, fenced, glyphs } from '../reporters/markdown.js';
-import { plural } from '../terminal/text.js';
+import { byVerdict } from '../reporters/gate.js';
+import { escaped, fenced, folded } from '../reporters/markdown.js';
+import { plural, printable } from '../terminal/text.js';
 import { comparisonPage } from './page.js';
 import { comparisonText } from './text.js';
 import {
+  ACCEPT,
   COLUMNS,
   cellsOf,
   changedOf,
@@ -12,8 +14,9 @@ import {
   labelOfCompared,
   legendOf,
   nameOf,
+  reasonOf,
+  relatedLines,
   scopeOf,
-  summaryOf,
   worstSeedLines,
   worstSeedOf,
 } from './words.js';
@@ -25,15 +28,18 @@ export function comparisonReport(comparison: Comparison): CommandReport {
     verdict: comparison.verdict,
     suites: comparison.scenarios.map(suiteOf),
     hasFindings: comparison.scenarios.some(({ worseSeeds = [] }) => worseSeeds.length > 0),
-    text: ({ painter, columns }) => comparisonText(comparison, painter, columns),
+    text: (layout) => comparisonText(comparison, layout),
     document: () => comparison,
-    markdown: () => comparisonMarkdown(comparison),
+    rows: comparison.scenarios.map((each) => {
+      return { label: labelOfCompared(each), file: each.file, verdict: each.verdict, reason: reasonOf(each) };
+    }),
+    details: () => detailsMarkdown(comparison),
     page: () => comparisonPage(comparison),
   };
 }
 
 function suiteOf(scenario: ScenarioComparison): ReportSuite {
-  const { file, remarks, metrics } = scenario;
+  const { file, remarks } = scenario;
   const cases: readonly ReportCase[] = remarks.map(({ severity, message, replay }) => ({
     name: severity === 'note' ? 'note' : 'verdict',
     verdict: severity === 'note' ? 'not-judged' : severity,
@@ -46,8 +52,16 @@ function suiteOf(scenario: ScenarioComparison): ReportSuite {
   return {
     name: `${labelOfCompared(scenario)} vs baseline`,
     file,
-    cases: [...passed, ...cases, ...metrics.map(caseOf)],
+    cases: [...passed, ...cases, ...metricCases(scenario)],
   };
+}
+
+/** One change usually moves many metrics, so only the main regression is a failed case, which lists the others. */
+function metricCases(scenario: ScenarioComparison): readonly ReportCase[] {
+  const passed = scenario.metrics.filter(({ outcome }) => outcome !== 'regression').map(caseOf);
+  const [main] = changedOf(scenario);
+  if (main?.outcome !== 'regression') return passed;
+  return [{ ...caseOf(main), text: [...worstSeedLines(main), ...relatedLines(scenario)].join('\n') }, ...passed];
 }
 
 function caseOf(metric: MetricComparison): ReportCase {
@@ -61,25 +75,18 @@ function caseOf(metric: MetricComparison): ReportCase {
   };
 }
 
-/**
- * Formats a comparison as Markdown. Scenarios that did not pass come first, because a long comment may be truncated.
- */
-function comparisonMarkdown(comparison: Comparison): string {
-  const ranks = { fail: 0, inconclusive: 1, pass: 2 };
-  const shown = comparison.scenarios
-    .filter((each) => hasTable(each) || each.remarks.length > 0)
-    .sort((a, b) => ranks[a.verdict] - ranks[b.verdict]);
-  const quiet = comparison.scenarios.length - shown.length;
+/** Scenarios that did not pass come first, because a long comment may be truncated. */
+function detailsMarkdown(comparison: Comparison): string {
+  const { scenarios, accept } = comparison;
+  const shown = scenarios.filter((each) => hasTable(each) || each.remarks.length > 0).sort(byVerdict);
   return [
-    `${summaryOf(comparison)}.`,
-    ...shown.flatMap((scenario) => scenarioMarkdown(scenario)),
-    ...(quiet === 0 ? [] : [`No significant change in ${plural(quiet, 'scenario')}.`]),
-    ...(shown.some((each) => hasTable(each)) ? [escaped(legendOf(comparison))] : []),
+    ...(accept === undefined ? [] : [ACCEPT, fenced(printable(accept))]),
+    ...shown.map((scenario) => scenarioMarkdown(scenario, legendOf(comparison))),
   ].join('\n\n');
 }
 
-function scenarioMarkdown(scenario: ScenarioComparison): readonly string[] {
-  const { verdict, remarks } = scenario;
+function scenarioMarkdown(scenario: ScenarioComparison, legend: string): string {
+  const { remarks } = scenario;
   const row = (cells: readonly string[]) => `| ${cells.map(escaped).join(' | ')} |`;
   const table = [
     row(['metric', ...COLUMNS, '']),
@@ -90,10 +97,13 @@ function scenarioMarkdown(scenario: ScenarioComparison): readonly string[] {
     ...remarks.flatMap(({ replay }) => (replay ? `Reproduce: ${replay}` : [])),
     ...worstSeedOf(scenario),
   ];
-  return [
-    `${glyphs[verdict]}: **${escaped(labelOfCompared(scenario))}** (${scopeOf(scenario)})`,
+  const blocks = [
     remarks.map(({ message }) => `- ${escaped(message)}`).join('\n'),
-    hasTable(scenario) ? table.join('\n') : '',
+    ...(hasTable(scenario) ? [table.join('\n'), escaped(legend)] : []),
     commands.length === 0 ? '' : fenced(commands.join('\n')),
   ].filter((block) => block !== '');
+  const contents = hasTable(scenario)
+    ? plural(changedOf(scenario).length, 'changed metric')
+    : plural(remarks.length, 'note');
+  return folded(`${labelOfCompared(scenario)} against the baseline: ${contents} (${scopeOf(scenario)})`, blocks);
 }

@@ -1,9 +1,10 @@
 import type { Comparison, ScenarioComparison } from '../../jobs/compare/result.js';
-import type { Painter } from '../painter.js';
+import type { TextLayout } from '../reporters/command-report.js';
 import { tableLines } from '../terminal/table.js';
 import { hang, plural, printable, stack, wrap } from '../terminal/text.js';
 import { glyphOf, verdictLine } from '../terminal/verdict.js';
 import {
+  ACCEPT,
   COLUMNS,
   cellsOf,
   changedOf,
@@ -11,28 +12,33 @@ import {
   labelOfCompared,
   legendOf,
   nameOf,
+  relatedLines,
   scopeOf,
   summaryOf,
   worstSeedOf,
 } from './words.js';
 
 /** Formats a comparison for the terminal. The text ends with a newline. */
-export function comparisonText(comparison: Comparison, painter: Painter, columns: number): string {
-  const { scenarios, verdict } = comparison;
+export function comparisonText(comparison: Comparison, layout: TextLayout): string {
+  const { painter, columns, isPart } = layout;
+  const { scenarios, verdict, accept } = comparison;
   const isQuiet = (each: ScenarioComparison) => !hasTable(each) && each.remarks.length === 0;
   const quiet = scenarios.filter(isQuiet).length;
   const text = stack([
-    ...scenarios.flatMap((each) => (isQuiet(each) ? [] : [scenarioLines(each, painter, columns)])),
-    quiet === 0 ? [] : [`~ no significant change in ${plural(quiet, 'scenario')}`],
+    ...scenarios.flatMap((each) => (isQuiet(each) ? [] : [scenarioLines(each, layout)])),
+    quiet === 0 || isPart ? [] : [`~ no significant change in ${plural(quiet, 'scenario')}`],
     scenarios.some((each) => hasTable(each)) ? wrap(legendOf(comparison), columns).map(painter.dim) : [],
-    verdictLine(verdict, summaryOf(comparison), painter, columns),
+    accept === undefined ? [] : [...wrap(ACCEPT, columns), `  ${printable(accept)}`],
+    isPart ? [] : verdictLine(verdict, summaryOf(comparison), painter, columns),
   ]);
   return `${text}\n`;
 }
 
-function scenarioLines(scenario: ScenarioComparison, painter: Painter, columns: number) {
+function scenarioLines(scenario: ScenarioComparison, { painter, columns, verbose }: TextLayout) {
   const paints = { unchanged: String, better: painter.good, worse: painter.warn, regression: painter.bad };
-  const rows = changedOf(scenario).map((metric) => {
+  const related = verbose ? [] : relatedLines(scenario).flatMap((line) => wrap(line, columns - 4));
+  const shown = verbose ? changedOf(scenario) : changedOf(scenario).slice(0, 1);
+  const rows = shown.map((metric) => {
     const [before, after, change, interval, outcome] = cellsOf(metric);
     const paint = (cell: string) => cell && paints[metric.outcome](cell);
     return [nameOf(metric), before, after, paint(change), interval, paint(outcome)];
@@ -49,6 +55,8 @@ function scenarioLines(scenario: ScenarioComparison, painter: Painter, columns: 
   ]);
   return [
     `${glyphOf(scenario.verdict, painter)} ${painter.bold(labelOfCompared(scenario))}  ${scopeOf(scenario)}`,
-    ...[...table, ...remarks, ...worstSeedOf(scenario)].map((line) => `  ${line}`),
+    ...[...table, ...related.map((line) => `  ${painter.dim(line)}`), ...remarks, ...worstSeedOf(scenario)].map(
+      (line) => `  ${line}`,
+    ),
   ];
 }

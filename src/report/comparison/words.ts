@@ -1,4 +1,5 @@
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../jobs/compare/result.js';
+import { metricsOf } from '../../metrics/registry.js';
 import { displayLabel } from '../../text/names.js';
 import { figure } from '../quantities.js';
 import { plural, printable } from '../terminal/text.js';
@@ -9,11 +10,17 @@ export const COLUMNS = ['before', 'after', 'change', 'interval'] as const;
 
 const outcomes = { unchanged: '', better: 'better', worse: 'tolerated', regression: 'REGRESSION' } as const;
 
-/** Formats a summary, such as `2 regressions in 1 scenario; 1 scenario not compared`. */
+const WORST_FIRST: readonly MetricComparison['outcome'][] = ['regression', 'worse', 'better'];
+const RELATED = { regression: 'also regressed', worse: 'worse, but tolerated', better: 'better' } as const;
+const CORRECTNESS = ['failing-seeds', 'known-seeds', 'lost-writes'];
+
+export const ACCEPT = 'If the change is intended, or a scenario was renamed or removed, record a new baseline:';
+
+/** Formats a summary, such as `3 scenarios against the baseline: 1 regression`. It counts scenarios, not metrics. */
 export function summaryOf({ scenarios }: Comparison): string {
   const withRemark = (wanted: string) =>
     scenarios.filter(({ remarks }) => remarks.some(({ severity }) => severity === wanted)).length;
-  const regressions = scenarios.flatMap(regressionsOf).length;
+  const regressions = scenarios.filter((each) => regressionsOf(each).length > 0).length;
   const [failures, open] = [withRemark('fail'), withRemark('inconclusive')];
   const parts = [
     ...(failures === 0 ? [] : [plural(failures, 'new failure')]),
@@ -39,15 +46,51 @@ export function labelOfCompared({ name, variant }: ScenarioComparison): string {
 
 /** Formats the scope of a comparison, such as `pass → fail, 100 seeds, paired`. */
 export function scopeOf({ before, after, metrics }: ScenarioComparison): string {
-  const verdicts = `${before?.verdict ?? 'absent'} → ${after?.verdict ?? 'absent'}`;
+  // Beside a regression, `pass → pass` would read as a second verdict.
+  const passesBoth = before?.verdict === 'pass' && after?.verdict === 'pass';
+  const verdicts = passesBoth ? '' : `${before?.verdict ?? 'absent'} → ${after?.verdict ?? 'absent'}, `;
   const { seeds } = (after ?? before)!;
   const earlier = before !== null && before.seeds !== seeds ? `${before.seeds} → ` : '';
-  return `${verdicts}, ${earlier}${plural(seeds, 'seed')}${metrics.some(({ isPaired }) => isPaired) ? ', paired' : ''}`;
+  return `${verdicts}${earlier}${plural(seeds, 'seed')}${metrics.some(({ isPaired }) => isPaired) ? ', paired' : ''}`;
 }
 
-/** Returns the metrics with a significant change, which are the rows of a scenario's table. */
+/** Returns the metrics with a significant change, starting with the one that matters most. */
 export function changedOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
-  return metrics.filter(({ outcome }) => outcome !== 'unchanged');
+  const severity = ({ outcome }: MetricComparison) => WORST_FIRST.indexOf(outcome);
+  return metrics
+    .filter(({ outcome }) => outcome !== 'unchanged')
+    .sort(
+      (a, b) =>
+        severity(a) - severity(b) || rankOf(a) - rankOf(b) || a.name.split('.').length - b.name.split('.').length,
+    );
+}
+
+/** Wrong results come first, and then the figures in the order that other reports use. A part ranks as its metric does. */
+function rankOf({ name }: MetricComparison): number {
+  const whole = name.split('.')[0]!;
+  if (CORRECTNESS.includes(whole)) return CORRECTNESS.indexOf(whole) - CORRECTNESS.length;
+  return metricsOf({}).find((each) => each.name === whole)?.mainFigure?.rank ?? Number.MAX_SAFE_INTEGER;
+}
+
+/** Lists the changes other than the main one, in lines such as `also regressed: failover-time +25.6%, …`. */
+export function relatedLines(scenario: ScenarioComparison): readonly string[] {
+  const related = changedOf(scenario).slice(1);
+  return Object.entries(RELATED).flatMap(([outcome, label]) => {
+    const changes = related
+      .filter((each) => each.outcome === outcome)
+      .map((each) => `${nameOf(each)} ${cellsOf(each)[2]}`);
+    return changes.length === 0 ? [] : [`${label}: ${changes.join(', ')}`];
+  });
+}
+
+/** The main reason for a scenario's verdict, such as `recovery-time regressed: 301 ms → 412 ms (+36.9%)`. */
+export function reasonOf(scenario: ScenarioComparison): string {
+  const deciding = scenario.remarks.find(({ severity }) => severity === scenario.verdict);
+  if (deciding !== undefined) return deciding.message;
+  const [main] = regressionsOf(scenario);
+  if (main === undefined) return 'no regression';
+  const [before, after, change] = cellsOf(main);
+  return `${nameOf(main)} regressed: ${before} → ${after}${main.before === 0 ? '' : ` (${change})`}`;
 }
 
 export function hasTable(scenario: ScenarioComparison): boolean {
@@ -84,14 +127,12 @@ export function worstSeedLines(metric: MetricComparison): readonly string[] {
   return [`Worst seed ${seed}: ${nameOf(metric)} ${earlier}${figure(after, metric.unit)}`, `Reproduce: ${replay}`];
 }
 
-/** Describes the worst seed of the scenario's largest regression. */
+/** Describes the worst seed of the scenario's main regression. */
 export function worstSeedOf(scenario: ScenarioComparison): readonly string[] {
-  const [largest] = regressionsOf(scenario).toSorted(
-    (a, b) => Math.abs(b.change.estimate) - Math.abs(a.change.estimate),
-  );
-  return largest === undefined ? [] : worstSeedLines(largest);
+  const [main] = regressionsOf(scenario);
+  return main === undefined ? [] : worstSeedLines(main);
 }
 
-function regressionsOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
-  return metrics.filter(({ outcome }) => outcome === 'regression');
+function regressionsOf(scenario: ScenarioComparison): readonly MetricComparison[] {
+  return changedOf(scenario).filter(({ outcome }) => outcome === 'regression');
 }

@@ -1,6 +1,5 @@
 import { type Bin, histogramOf } from '../../metrics/statistics/histogram.js';
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import { gatedVerdict } from '../../runner/verdict.js';
 import type { Axis } from '../../scenario/scenario.js';
 import { displayLabel, displayName } from '../../text/names.js';
 import type { ComparisonPage } from '../comparison/page.js';
@@ -8,6 +7,7 @@ import { failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { figure } from '../quantities.js';
+import { gateVerdict } from '../reporters/gate.js';
 import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
@@ -30,6 +30,8 @@ export interface SweepPage {
   readonly sources: readonly Source[];
   /** The result of comparing the sweep with the report given by `--baseline`. */
   readonly comparison: ComparisonPage | null;
+  /** The terminal report of `--hunt`. */
+  readonly hunt?: string;
 }
 
 export interface ScenarioPage {
@@ -73,7 +75,7 @@ const COLUMNS = 100;
 
 export function sweepPage(
   results: readonly ScenarioResult[],
-  { version, failureOf, player, comparison, skipped = [], unmatched }: ReportContext,
+  { version, failureOf, player, comparison, hunt, skipped = [], unmatched }: ReportContext,
 ): SweepPage {
   const sources: Source[] = [];
   const scenarios = results.map((result) => {
@@ -97,12 +99,13 @@ export function sweepPage(
   });
   return {
     version,
-    verdict: gatedVerdict(results, comparison, unmatched),
+    verdict: gateVerdict(results, { comparison, hunt, unmatched }),
     totals: totalsWithUnmatched(results, skipped.length, unmatched),
     scenarios,
     skipped: skipped.map((scenario) => `${labelOf(scenario)} ${skipText(scenario)}`),
     sources,
     comparison: comparison?.page?.() ?? null,
+    ...(hunt && { hunt: hunt.text({ painter: plainPainter, columns: COLUMNS }) }),
   };
 }
 

@@ -9,14 +9,35 @@ export interface CommandReport {
   readonly suites: readonly ReportSuite[];
   /** True if `--quiet` prints the report even when it passes. */
   readonly hasFindings?: boolean;
+  /** True if seeds were lost or a seed was nondeterministic. */
+  readonly isUnreliable?: boolean;
+  /** The rows that the report adds to the summary of a sweep. */
+  readonly rows?: readonly GateRow[];
   /** The terminal report, ending with a line break unless it is empty. */
-  text(layout: { readonly painter: Painter; readonly columns: number }): string;
+  text(layout: TextLayout): string;
   /** The fields of the JSON report that are specific to the command. */
   document(): object;
-  /** Markdown to use instead of the table of all cases, without a headline. */
-  markdown?(): string;
+  /** The Markdown that follows the table of rows. */
+  details?(): string;
   /** Returns the content of the HTML report. Only comparisons implement this method. */
   page?(): ComparisonPage;
+}
+
+export interface TextLayout {
+  readonly painter: Painter;
+  readonly columns: number;
+  readonly verbose?: boolean;
+  /** True if a summary with the verdicts follows. */
+  readonly isPart?: boolean;
+}
+
+/** One verdict in the summary of a sweep that has a baseline or a hunt. */
+export interface GateRow {
+  readonly label: string;
+  readonly file: string;
+  readonly verdict: Verdict;
+  /** The main reason for the verdict. It may be empty for a pass. */
+  readonly reason: string;
 }
 
 /** The checks that concern one file. */

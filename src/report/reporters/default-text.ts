@@ -1,6 +1,12 @@
 import type { ScenarioResult } from '../../runner/result.js';
 import { historiesReport } from '../histories/combined-report.js';
+import { labelOf } from '../label.js';
+import { skippedLines } from '../skipped.js';
 import { defaultReport } from '../terminal/default-report.js';
+import { warningLines } from '../terminal/remarks.js';
+import { stack } from '../terminal/text.js';
+import { verdictLine } from '../terminal/verdict.js';
+import { gateLines, gateRows, gateTotals, gateVerdict, partsOf } from './gate.js';
 import type { ReportContext, Reporter } from './reporter.js';
 
 export const usual: Reporter = {
@@ -16,9 +22,35 @@ export const usual: Reporter = {
 
 /** Returns the terminal report with a trailing newline, or an empty string if there is nothing to report. */
 export function textFor(results: readonly ScenarioResult[], context: ReportContext, verbose: boolean): string {
-  const { painter, columns, quiet, failureOf, skipped, unmatched, shard, comparison } = context;
+  const { painter, columns, quiet, failureOf, skipped, unmatched, shard } = context;
+  const parts = partsOf(context);
+  if (parts.length > 0 && gateVerdict(results, context) !== 'pass') return failedGateText(results, context, verbose);
   const isShard = shard !== null;
   const report = defaultReport(results, { painter, columns, quiet, verbose, failureOf, skipped, unmatched, isShard });
-  const isShown = comparison !== undefined && (!quiet || comparison.verdict !== 'pass' || comparison.hasFindings);
-  return [...(report === '' ? [] : [`${report}\n`]), ...(isShown ? [comparison.text(context)] : [])].join('\n');
+  const shown = parts.filter(({ hasFindings }) => !quiet || hasFindings);
+  return [
+    ...(report === '' ? [] : [`${report}\n`]),
+    ...shown.map((part) => part.text({ painter, columns, verbose })),
+  ].join('\n');
+}
+
+/** Prints the details first, so that the end of a CI log shows one verdict for each scenario. */
+function failedGateText(results: readonly ScenarioResult[], context: ReportContext, verbose: boolean): string {
+  const { painter, columns, quiet, failureOf, skipped = [] } = context;
+  const ownLines = (result: ScenarioResult) => {
+    if (verbose || result.verdict !== 'pass')
+      return [defaultReport([result], { painter, columns, quiet, verbose, failureOf })];
+    const warnings = warningLines(result, painter, columns);
+    return warnings.length === 0 ? [] : [painter.bold(labelOf(result.scenario)), ...warnings];
+  };
+  const details = partsOf(context).map((part) => part.text({ painter, columns, verbose, isPart: true }).trimEnd());
+  const rows = gateRows(results, context);
+  const text = stack([
+    ...results.map(ownLines),
+    ...details.map((each) => (each === '' ? [] : [each])),
+    skippedLines(skipped, painter, columns),
+    gateLines(rows, painter, columns),
+    verdictLine(gateVerdict(results, context), gateTotals(rows, context), painter, columns),
+  ]);
+  return `${text}\n`;
 }

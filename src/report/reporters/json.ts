@@ -1,7 +1,7 @@
 import type { ScenarioResult } from '../../runner/result.js';
-import { gatedVerdict } from '../../runner/verdict.js';
 import { jsonText } from '../../text/display.js';
 import { worstOf } from '../histories/combined-report.js';
+import { gateVerdict } from './gate.js';
 import {
   commandDocument,
   headDocument,
@@ -47,13 +47,14 @@ export function jsonReport(results: readonly ScenarioResult[], options: JsonRepo
  */
 export function* jsonReportChunks(
   results: readonly ScenarioResult[],
-  { version, shard = null, skipped, unmatched, provenance, comparison }: JsonReportOptions,
+  { version, shard = null, skipped, unmatched, provenance, comparison, hunt }: JsonReportOptions,
 ): Generator<string, void, undefined> {
   const head = { ...headDocument(version), ...provenance?.ofReport, ...(shard && { shard }) };
   yield '{\n';
-  const verdict = gatedVerdict(results, comparison, unmatched);
+  const verdict = gateVerdict(results, { comparison, hunt, unmatched });
   yield* fields({ ...head, verdict, ...skippedField(skipped), ...unmatchedField(unmatched) }, '  ');
   if (comparison !== undefined) yield `  "comparison": ${jsonText(comparison.document())},\n`;
+  if (hunt !== undefined) yield `  "hunt": ${jsonText(hunt.document())},\n`;
   yield '  "scenarios": [';
   let separator = '\n';
   for (const result of results) {

@@ -7,6 +7,7 @@ import { skipText, unmatchedSuite } from '../skipped.js';
 import { printable } from '../terminal/text.js';
 import { diagnosticText, reasonOf, seedsOf } from '../terminal/verdict.js';
 import type { ReportCase, ReportSuite } from './command-report.js';
+import { partsOf } from './gate.js';
 import type { CheckReport, Reporter } from './reporter.js';
 
 export const junit: Reporter = {
@@ -14,8 +15,8 @@ export const junit: Reporter = {
   about:
     'JUnit XML for CI services, with one suite per scenario. Each suite has test cases for the runs and for each expectation.',
   extension: 'xml',
-  report: (results, { skipped, unmatched = [], comparison }) => [
-    junitReport(results, skipped, [...(comparison?.suites ?? []), ...unmatched.map(unmatchedSuite)]),
+  report: (results, { skipped, unmatched = [], ...gate }) => [
+    junitReport(results, skipped, [...partsOf(gate).flatMap(({ suites }) => suites), ...unmatched.map(unmatchedSuite)]),
   ],
   histories: (reports) => junitDocument(reports.map(historySuite)),
   command: ({ suites }) => junitDocument(suites),

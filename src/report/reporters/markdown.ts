@@ -1,5 +1,4 @@
-import type { ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
-import { gatedVerdict } from '../../runner/verdict.js';
+import type { ExpectationResult, ScenarioResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
 import { type FailureDetail, failureBlocks } from '../failure.js';
@@ -10,8 +9,9 @@ import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { plural, printable, stack } from '../terminal/text.js';
 import { causeCell, diagnosticText, seedsCell, seedsOf } from '../terminal/verdict.js';
-import type { CommandReport } from './command-report.js';
-import type { CheckReport, ReportContext, Reporter } from './reporter.js';
+import type { CommandReport, GateRow } from './command-report.js';
+import { byVerdict, type Gate, gateRows, gateTotals, gateVerdict, partsOf } from './gate.js';
+import type { CheckReport, Reporter } from './reporter.js';
 
 export const markdown: Reporter = {
   name: 'markdown',
@@ -19,14 +19,12 @@ export const markdown: Reporter = {
   extension: 'md',
   isForPeople: true,
   needsCounterexamples: true,
-  report: (results, { failureOf, skipped, unmatched, comparison }) => [
-    markdownReport(results, { failureOf, skipped, unmatched, comparison }),
-  ],
+  report: (results, context) => [markdownReport(results, context)],
   histories: (reports) => reports.map(historyMarkdown).join('\n'),
   command: commandMarkdown,
 };
 
-export interface MarkdownOptions extends Pick<ReportContext, 'comparison' | 'unmatched'> {
+export interface MarkdownOptions extends Gate {
   /** Returns the details of a scenario's first failing seed, or null if none were recorded. */
   readonly failureOf?: (result: ScenarioResult) => FailureDetail | null;
   /** The size limit in UTF-8 bytes. The least useful parts are omitted first, and a note reports the omission. */
@@ -42,20 +40,21 @@ export const glyphs: Readonly<Record<ExpectationResult['verdict'], string>> = {
   'not-judged': '– not checked',
 };
 /** The line width in code blocks. */
-const codeColumns = 100;
+export const codeColumns = 100;
 
 /**
  * Returns the report as CommonMark with tables: one row per scenario, followed by failure details and a trailing
  * newline.
  */
 export function markdownReport(results: readonly ScenarioResult[], options: MarkdownOptions = {}): string {
-  const { failureOf, comparison, skipped = [], mostBytes = Number.POSITIVE_INFINITY } = options;
+  const { mostBytes = Number.POSITIVE_INFINITY } = options;
   const troubled = results.filter(needsDetails);
+  const { head, rows, skipped } = tableOf(results, options);
   const report = [
     headline(results, options),
-    [table(results), ...skipped.map(skippedRow)].join('\n'),
-    ...(comparison?.markdown ? [comparison.markdown()] : []),
-    ...troubled.map((result) => details(result, failureOf)),
+    [...head, ...rows.map(({ text }) => text), ...skipped].join('\n'),
+    ...partDetails(options),
+    ...troubled.map((result) => details(result, options)),
   ];
   const whole = `${report.join('\n\n')}\n`;
   return bytesOf(whole) <= mostBytes ? whole : shortened(results, options, mostBytes);
@@ -76,7 +75,10 @@ function historyMarkdown(report: CheckReport): string {
 /** Formats a table of all checks. If the command did not pass, the terminal report follows the table. */
 function commandMarkdown(report: CommandReport): string {
   const title = `## splitbrain ${report.command}: ${glyphs[report.verdict]}`;
-  if (report.markdown !== undefined) return `${title}\n\n${report.markdown()}\n`;
+  if (report.rows !== undefined) {
+    const table = [...GATE_HEAD, ...report.rows.toSorted(byVerdict).map(gateRow)].join('\n');
+    return `${[title, table, report.details?.() || []].flat().join('\n\n')}\n`;
+  }
   const rows = report.suites.flatMap((suite) =>
     suite.cases.map(({ name, verdict, message }) => {
       return `| ${[glyphs[verdict], ...[suite.name, name, message].map(escaped)].join(' | ')} |`;
@@ -93,16 +95,14 @@ function commandMarkdown(report: CommandReport): string {
  * priority over details.
  */
 function shortened(results: readonly ScenarioResult[], options: MarkdownOptions, mostBytes: number): string {
-  const order: readonly Verdict[] = ['fail', 'inconclusive', 'pass'];
-  const ranked = order.flatMap((verdict) => results.filter((result) => result.verdict === verdict));
-  const troubled = ranked.filter(needsDetails);
+  const table = tableOf(results, options);
+  const troubled = results.toSorted(byVerdict).filter(needsDetails);
+  const allDetails = [...partDetails(options), ...troubled.map((result) => details(result, options))];
   const leftOut = (rows: number, detailed: number) =>
     `_Omitted to fit the size limit: ${plural(rows, 'row')} of the table, details of ${plural(detailed, 'scenario')}._`;
-  const { comparison } = options;
-  const compared =
-    comparison === undefined ? '' : `\n\nAgainst the baseline: ${glyphs[comparison.verdict]} (see the log).`;
-  const head = headline(results, options) + compared;
-  let room = mostBytes - bytesOf([head, table([]), leftOut(results.length, results.length)].join('\n\n')) - 3;
+  const head = headline(results, options);
+  let room =
+    mostBytes - bytesOf([head, table.head.join('\n'), leftOut(table.rows.length, table.rows.length)].join('\n\n')) - 3;
   if (room < 0) return '';
   const thatFit = <Part>(parts: readonly Part[], textOf: (part: Part) => string, most: number): readonly Part[] => {
     const start = room;
@@ -114,14 +114,10 @@ function shortened(results: readonly ScenarioResult[], options: MarkdownOptions,
     });
   };
   // The summary table may use at most half of the space, so that there is room to show some failures in full.
-  const rows = thatFit(ranked, tableRow, room / 2);
-  const detailed = thatFit(
-    troubled.map((result) => details(result, options.failureOf)),
-    (text) => text,
-    room,
-  );
-  const note = leftOut(results.length - rows.length, troubled.length - detailed.length);
-  return `${[head, note, table(rows), ...detailed].join('\n\n')}\n`;
+  const rows = thatFit(table.rows.toSorted(byVerdict), ({ text }) => text, room / 2);
+  const detailed = thatFit(allDetails, (text) => text, room);
+  const note = leftOut(table.rows.length - rows.length, allDetails.length - detailed.length);
+  return `${[head, note, [...table.head, ...rows.map(({ text }) => text)].join('\n'), ...detailed].join('\n\n')}\n`;
 }
 
 /** Returns the length of a string in UTF-8 bytes. */
@@ -139,21 +135,44 @@ function needsDetails({ verdict, diagnostics }: ScenarioResult): boolean {
   return verdict !== 'pass' || diagnostics.length > 0;
 }
 
-function skippedRow(scenario: Scenario): string {
-  return `| – ${escaped(skipText(scenario))} | ${escaped(labelOf(scenario))} | | | |`;
+function headline(results: readonly ScenarioResult[], options: MarkdownOptions): string {
+  const { skipped = [], unmatched } = options;
+  const totals =
+    partsOf(options).length > 0
+      ? escaped(gateTotals(gateRows(results, options), options))
+      : totalsWithUnmatched(results, skipped.length, unmatched?.map(escaped));
+  return `## splitbrain: ${glyphs[gateVerdict(results, options)]}\n\n${totals}`;
 }
 
-function headline(
-  results: readonly ScenarioResult[],
-  { skipped = [], unmatched, comparison }: MarkdownOptions,
-): string {
-  const totals = totalsWithUnmatched(results, skipped.length, unmatched?.map(escaped));
-  return `## splitbrain: ${glyphs[gatedVerdict(results, comparison, unmatched)]}\n\n${totals}`;
+/** With a baseline or a hunt, the table gives the reason for each verdict instead of figures. */
+function tableOf(results: readonly ScenarioResult[], options: MarkdownOptions) {
+  const skipped = (options.skipped ?? []).map((each) => `| – ${escaped(skipText(each))} | ${escaped(labelOf(each))} |`);
+  if (partsOf(options).length > 0) {
+    const rows = gateRows(results, options).map((row) => ({ verdict: row.verdict, text: gateRow(row) }));
+    return { head: GATE_HEAD, rows, skipped: skipped.map((start) => `${start} |`) };
+  }
+  return {
+    head: ['| | scenario | seeds passed | recovery p99 | availability |', '|---|---|--:|--:|--:|'],
+    rows: results.map((result) => ({ verdict: result.verdict, text: tableRow(result) })),
+    skipped: skipped.map((start) => `${start} | | |`),
+  };
 }
 
-function table(results: readonly ScenarioResult[]): string {
-  const head = ['| | scenario | seeds passed | recovery p99 | availability |', '|---|---|--:|--:|--:|'];
-  return [...head, ...results.map(tableRow)].join('\n');
+const GATE_HEAD = ['| | scenario | result |', '|---|---|---|'];
+
+function gateRow({ verdict, label, reason }: GateRow): string {
+  return `| ${glyphs[verdict]} | ${escaped(label)} | ${escaped(reason)} |`;
+}
+
+function partDetails(gate: Gate): readonly string[] {
+  return partsOf(gate).flatMap((part) => part.details?.() || []);
+}
+
+/** Hides Markdown behind a line that the reader can expand. */
+export function folded(summary: string, blocks: readonly string[]): string {
+  // Markdown's escapes do not apply inside an HTML element.
+  const text = printable(summary).replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return [`<details><summary>${text}</summary>`, ...blocks, '</details>'].join('\n\n');
 }
 
 function tableRow(result: ScenarioResult): string {
@@ -171,7 +190,9 @@ function tableRow(result: ScenarioResult): string {
   return `| ${cells.join(' | ')} |`;
 }
 
-function details(result: ScenarioResult, failureOf: MarkdownOptions['failureOf']): string {
+function details(result: ScenarioResult, options: MarkdownOptions): string {
+  const { failureOf } = options;
+  const isGated = partsOf(options).length > 0;
   const { scenario, expectations, verdict, diagnostics } = result;
   const unmet = expectations.filter((expectation) => !['pass', 'not-judged'].includes(expectation.verdict));
   const lines = [
@@ -186,7 +207,7 @@ function details(result: ScenarioResult, failureOf: MarkdownOptions['failureOf']
   const blocks =
     verdict === 'fail' ? failureBlocks(result, failureOf?.(result) ?? null, plainPainter, codeColumns) : [];
   return [
-    `### ${glyphs[verdict]}: ${escaped(labelOf(scenario))}`,
+    `### ${verdict === 'pass' && isGated ? 'Notes' : glyphs[verdict]}: ${escaped(labelOf(scenario))}`,
     `${escaped(seedsOf(result))} · ${code(scenario.file)}`,
     ...(lines.length === 0 ? [] : [lines.join('\n')]),
     ...(blocks.length === 0 ? [] : [fenced(stack(blocks))]),

@@ -2,6 +2,7 @@ import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { jsonText } from '../../text/display.js';
 import type { CommandReport } from './command-report.js';
+import { partsOf } from './gate.js';
 import { commandDocument, headDocument, runDocument, scenarioDocument, skippedDocument } from './json-report.js';
 import type { Reporter, ReportLines } from './reporter.js';
 
@@ -27,10 +28,10 @@ export const ndjson = {
     'JSON Lines, streamed during the sweep: a header, one line per run in seed order, and one line per finished scenario.',
   extension: 'ndjson',
   lines,
-  report: (_, { skipped = [], unmatched = [], comparison, version }) => [
+  report: (_, { skipped = [], unmatched = [], version, ...gate }) => [
     ...skipped.map((scenario) => line({ type: 'skipped', ...skippedDocument(scenario) })),
     ...unmatched.map((argument) => line({ type: 'unmatched', argument })),
-    ...(comparison === undefined ? [] : [commandLine(comparison, version)]),
+    ...partsOf(gate).map((part) => commandLine(part, version)),
   ],
   histories: (reports) => reports.map((report) => line({ type: 'history', ...report.document() })).join(''),
   command: (report, { version }) => commandLine(report, version),

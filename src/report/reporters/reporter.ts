@@ -11,6 +11,8 @@ import type { JsonObject, JsonReportOptions } from './json-report.js';
 export interface ReportContext extends Pick<JsonReportOptions, 'provenance'> {
   /** The result of comparing the sweep with the report given by `--baseline`. */
   readonly comparison?: CommandReport | undefined;
+  /** The result of `--hunt`. */
+  readonly hunt?: CommandReport | undefined;
   readonly version: string;
   /** The shard's metadata, or null for an unsharded sweep. */
   readonly shard: JsonObject | null;

@@ -9,7 +9,6 @@ export const verbose: Reporter = {
   needsCounterexamples: true,
   needsRuns: true,
   report: (results, context) => [textFor(results, context, true)],
-  // The verbose report of a command is the same as its default report, which is already complete.
-  command: (report, layout) => report.text(layout),
+  command: (report, layout) => report.text({ ...layout, verbose: true }),
   histories: usual.histories,
 };

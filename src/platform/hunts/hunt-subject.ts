@@ -1,0 +1,222 @@
+import { DEFAULT_PROFILE } from '../../jobs/hunt/profile.js';
+import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../../jobs/hunt/result.js';
+import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
+import { type Failure, HuntTally } from '../../jobs/hunt/tally.js';
+import { lostSeedsDiagnostic } from '../../jobs/seeds/collector.js';
+import type { Subject } from '../../jobs/subject.js';
+import { UsageError } from '../../options/usage-error.js';
+import { hostOf } from '../../protocols/kit/host.js';
+import { quoted } from '../../report/reproduce.js';
+import { commandVerdict, scenarioVerdict } from '../../runner/verdict.js';
+import { Corpus } from '../corpus/corpus.js';
+import { type FindingsPlan, findingsOf, saveArtifact, worthShrinking } from '../corpus/findings.js';
+import { readPosition, START, savePosition } from '../corpus/hunt-state.js';
+import type { RerunPlan } from '../corpus/rerun.js';
+import { OutputError } from '../files/write-all.js';
+import { outputDirOf } from '../formats/artifact.js';
+import { Stop, type StopReason } from '../pool/stop.js';
+import { runScenarios } from '../sweeps/run-scenarios.js';
+import { discardingStore } from '../sweeps/run-spool.js';
+import {
+  generatorFlagsOf,
+  generatorVersionOf,
+  type HuntLimits,
+  type HuntOptions,
+  LATEST_GENERATOR,
+  positionKeyOf,
+} from './options.js';
+
+/**
+ * The fraction of the time budget that is reserved for shrinking once a seed has failed, and the minimum reserved time.
+ */
+const SHRINKING = { fraction: 0.3, leastMs: 3000 } as const;
+
+/** What the hunts of one command share. */
+export interface HuntPlan extends RerunPlan {
+  readonly corpus: Corpus | null;
+  /** The arguments of the command. */
+  readonly targets: readonly string[];
+}
+
+/** The result of a hunt, and how it ended. */
+export interface HuntOutcome {
+  readonly result: HuntResult;
+  readonly stopped: StopReason | null;
+  readonly isSaved: boolean;
+}
+
+/** Runs generated scenarios in which the subject's fields stay fixed, and shrinks and saves the failures. */
+export async function huntSubject(
+  subject: Subject,
+  target: string,
+  limits: HuntLimits,
+  plan: HuntPlan,
+  options: HuntOptions,
+): Promise<HuntOutcome> {
+  const { name = '1', resume = true, signal, onWarning } = options;
+  const { corpus } = plan;
+  const outputDir = options.writeArtifacts ? outputDirOf(options) : null;
+  const key = positionKeyOf(subject.scenario.name, options);
+  const resumed = resume ? corpus : null;
+  const before = resumed === null ? START : readPosition(resumed, key);
+  const { tally, lost, reported, stopped, endMs, settings } = await search(
+    subject,
+    limits.offset + before.next,
+    limits,
+    plan,
+    options,
+  );
+  const failures = [...tally.failures, ...lost];
+  const chosen = worthShrinking(failures);
+  const causes = failures.flatMap(({ cause }) => cause ?? []);
+  const soonMs = performance.now() + SHRINKING.leastMs;
+  const untilMs = signal?.aborted ? soonMs : Math.max(soonMs, endMs);
+  const { seeds } = tally;
+  const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length };
+  if (chosen.length > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
+  const saving: FindingsPlan = {
+    ...plan,
+    subject,
+    settings,
+    command: [
+      'splitbrain hunt',
+      ...plan.targets.map(quoted),
+      ...(name === '1' ? [] : ['--name', quoted(name)]),
+      ...generatorFlagsOf(options),
+    ].join(' '),
+    corpus: corpus ?? (outputDir === null ? null : new Corpus(outputDir, null)),
+    outputDir,
+    untilMs,
+    signal: signal?.aborted ? undefined : signal,
+    onWarning,
+  };
+  const findings = await findingsOf(chosen, saving);
+  const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
+  const tried = seeds.run + lost.length;
+  const marks = [...before.marks, ...tally.marks];
+  const position = { next: before.next + tried - (tried % SEEDS_PER_SCENARIO), marks };
+  const isSaved = resumed === null || (await attempt(savePosition(resumed, key, position), options));
+  const diagnostics = [...reported, ...tally.diagnostics].map((each) =>
+    each.code === 'undecided' && undecided !== null
+      ? { ...each, message: `${each.message}. To see that seed: splitbrain replay ${quoted(undecided)}` }
+      : each,
+  );
+  const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
+  const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }]);
+  const result: HuntResult = {
+    name: subject.scenario.name,
+    target,
+    verdict,
+    isUnreliable,
+    seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
+    generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
+    evidence: tally.evidence,
+    failures: counted(failures.map(({ property }) => property)),
+    ...(causes.length > 0 && { causes: counted(causes) }),
+    findings,
+    regressions: [],
+    diagnostics,
+    unreachedMarks: Object.keys(subject.scenario.protocol.marks).filter((mark) => tried > 0 && !marks.includes(mark)),
+  };
+  return { result, stopped, isSaved };
+}
+
+/** Runs generated scenarios until a limit is reached. */
+async function search(
+  subject: Subject,
+  first: number,
+  { count, maxFailures, budgetMs }: HuntLimits,
+  { pool, strict }: RerunPlan,
+  options: HuntOptions,
+) {
+  const { name = '1', signal, onProgress, onWarning } = options;
+  const tally = new HuntTally(subject.scenario, subject.document);
+  const untilMs = performance.now() + budgetMs;
+  const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
+  const isTimed = Number.isFinite(budgetMs);
+  const stop = new Stop(signal, isTimed ? budgetMs : null);
+  const searching = new Stop(undefined, isTimed ? budgetMs - reserveMs : null);
+  const skipsRepeats = hostOf(subject.scenario.protocol).isSlow && !options.bail && options.maxFailures === undefined;
+  const isFull = () => (skipsRepeats ? tally.distinctFailures : tally.failures.length) >= maxFailures;
+  const stopIfDue = () => {
+    if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
+  };
+  void searching.when.then(stopIfDue);
+  try {
+    // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
+    // the same way and report the cause.
+    const probed =
+      generatorVersionOf(options) === 1 ? null : await pool.run('probe', subject, null, { signal: stop.signal });
+    const settings: GeneratorSettings = {
+      name,
+      variesWorkload: generatorVersionOf(options) === LATEST_GENERATOR,
+      profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
+    };
+    const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
+    const outcome = await runScenarios([sweep], {
+      stop,
+      pool,
+      strict,
+      maxFailures: skipsRepeats ? Number.POSITIVE_INFINITY : maxFailures,
+      jobs: pool.size,
+      hunt: settings,
+      record: false,
+      checkDeterminism: false,
+      createStore: () => discardingStore,
+      onRun: ({ name: scenario }, run) => {
+        // Ignore runs that were in flight when the limit was reached. Counting those runs would make the result depend
+        // on the number of workers.
+        if (isFull()) return;
+        tally.add(run);
+        onProgress?.({
+          phase: 'search',
+          scenario,
+          done: tally.seeds.run,
+          failed: tally.seeds.failed,
+          leftMs: timeUntil(untilMs),
+        });
+        stopIfDue();
+      },
+    });
+    // If the hunt was stopped while the probe hung, report the hang here, because no seed has run.
+    const lostInProbe =
+      probed?.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
+        ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]
+        : [];
+    const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
+      each.map((seed): Failure => ({ property: 'lost-seed', message: reason, seed, run: null })),
+    );
+    // Only the diagnostics are used. The rest of this result is meaningless, because it checks runs of generated
+    // scenarios against the expectations of the fixed scenario.
+    const reported = [...(outcome.results[0]?.diagnostics ?? []), ...lostInProbe.map(lostSeedsDiagnostic)].filter(
+      ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
+    );
+    for (const text of [outcome.divergence, outcome.doubt]) if (text !== null) onWarning?.(text);
+    return { tally, lost, reported, settings, endMs: untilMs, stopped: isFull() ? null : stop.reason };
+  } finally {
+    stop.release();
+    searching.release();
+  }
+}
+
+function counted(names: readonly string[]): Readonly<Record<string, number>> {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return Object.fromEntries(counts);
+}
+
+function timeUntil(momentMs: number): number | null {
+  return Number.isFinite(momentMs) ? Math.max(0, momentMs - performance.now()) : null;
+}
+
+/** The findings are reported even if the corpus cannot be updated. */
+async function attempt(saving: Promise<void>, { onWarning }: HuntOptions): Promise<boolean> {
+  try {
+    await saving;
+    return true;
+  } catch (error) {
+    if (!(error instanceof OutputError || error instanceof UsageError)) throw error;
+    onWarning?.(error.text);
+    return false;
+  }
+}

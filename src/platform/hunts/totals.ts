@@ -1,0 +1,46 @@
+import type { HuntEvidence, HuntResult } from '../../jobs/hunt/result.js';
+import { worstVerdict } from '../../runner/verdict.js';
+
+/** Adds up the counts of several hunts, which may be shards or configurations. */
+export function totalsOf(parts: readonly HuntResult[]) {
+  const seeds = (key: keyof HuntResult['seeds']) => sum(parts.map((part) => part.seeds[key]));
+  const causes = sumByName(parts.map((part) => part.causes ?? {}));
+  return {
+    verdict: worstVerdict(parts.map(({ verdict }) => verdict)),
+    isUnreliable: parts.some(({ isUnreliable }) => isUnreliable),
+    seeds: {
+      run: seeds('run'),
+      passed: seeds('passed'),
+      failed: seeds('failed'),
+      inconclusive: seeds('inconclusive'),
+      lost: seeds('lost'),
+      earlier: seeds('earlier'),
+    },
+    generatedScenarios: sum(parts.map(({ generatedScenarios }) => generatedScenarios)),
+    evidence: totalEvidence(parts.map(({ evidence }) => evidence)),
+    failures: sumByName(parts.map(({ failures }) => failures)),
+    ...(Object.keys(causes).length > 0 && { causes }),
+  };
+}
+
+/** The total is unknown if a shard of an earlier version has no evidence. */
+function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEvidence | undefined {
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  return {
+    virtualTimeMs: sum(parts.map(({ virtualTimeMs }) => virtualTimeMs)),
+    operations: {
+      invoked: sum(parts.map(({ operations }) => operations.invoked)),
+      succeeded: sum(parts.map(({ operations }) => operations.succeeded)),
+    },
+    faults: sumByName(parts.map(({ faults }) => faults)),
+  };
+}
+
+function sumByName(counts: readonly Readonly<Record<string, number>>[]): Readonly<Record<string, number>> {
+  const names = new Set(counts.flatMap(Object.keys));
+  return Object.fromEntries([...names].map((name) => [name, sum(counts.map((each) => each[name] ?? 0))]));
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,73 @@
+// A sweep, its comparison with a baseline and its hunt form one gate, in which each scenario has one verdict.
+import type { ScenarioResult, Verdict } from '../../runner/result.js';
+import { gatedVerdict, worstVerdict } from '../../runner/verdict.js';
+import { displayLabel } from '../../text/names.js';
+import { labelOf } from '../label.js';
+import type { Painter } from '../painter.js';
+import { hang, left, printable, widest, widthOf, wrap } from '../terminal/text.js';
+import { badge, causeCell, seedsOf } from '../terminal/verdict.js';
+import type { CommandReport, GateRow } from './command-report.js';
+import type { ReportContext } from './reporter.js';
+
+export type Gate = Pick<ReportContext, 'comparison' | 'hunt' | 'unmatched'>;
+
+const WORST_FIRST: readonly Verdict[] = ['fail', 'inconclusive', 'pass'];
+const PAST_TENSE = { fail: 'failed', inconclusive: 'inconclusive', pass: 'passed' } as const;
+/** With less room beside the labels, a reason starts on its own line. */
+const NARROWEST_REASON = 30;
+
+/** The reports that follow the sweep's own. */
+export function partsOf({ hunt, comparison }: Gate): readonly CommandReport[] {
+  return [hunt, comparison].filter((part) => part !== undefined);
+}
+
+export function gateVerdict(results: readonly ScenarioResult[], gate: Gate): Verdict {
+  return worstVerdict([gatedVerdict(results, gate.comparison, gate.unmatched), gate.hunt?.verdict ?? 'pass']);
+}
+
+/** Returns a row for each hunt and each scenario, with the worst verdicts first. */
+export function gateRows(results: readonly ScenarioResult[], { comparison, hunt }: Gate): readonly GateRow[] {
+  const compared = new Set(comparison?.rows);
+  const scenarios = results.map(rowOf).map((own) => {
+    const other = [...compared].find(({ label, file }) => label === own.label && file === own.file);
+    if (other === undefined) return own;
+    compared.delete(other);
+    return byVerdict(other, own) < 0 ? other : own;
+  });
+  return [...(hunt?.rows ?? []), ...scenarios, ...compared].sort(byVerdict);
+}
+
+export function byVerdict(a: { readonly verdict: Verdict }, b: { readonly verdict: Verdict }): number {
+  return WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict);
+}
+
+function rowOf(result: ScenarioResult): GateRow {
+  const { scenario, verdict, evidence } = result;
+  const violated = evidence.firstFailure?.violation.property;
+  const reason =
+    violated === undefined
+      ? causeCell(result) || seedsOf(result)
+      : `violates ${displayLabel(violated)} in ${seedsOf(result)}`;
+  return { label: labelOf(scenario), file: scenario.file, verdict, reason };
+}
+
+/** Formats the totals, such as `1 failed, 4 passed`. */
+export function gateTotals(rows: readonly GateRow[], { unmatched = [] }: Gate = {}): string {
+  const counts = WORST_FIRST.flatMap((verdict) => {
+    const count = rows.filter((row) => row.verdict === verdict).length;
+    return count === 0 ? [] : [`${count} ${PAST_TENSE[verdict]}`];
+  });
+  return [counts.join(', '), ...unmatched.map((argument) => `no scenario file in ${printable(argument)}`)].join('; ');
+}
+
+/** Formats rows for the terminal. */
+export function gateLines(rows: readonly GateRow[], painter: Painter, columns: number): readonly string[] {
+  const badgeWidth = widest(rows.map(({ verdict }) => badge(verdict, painter))) + 2;
+  const labelWidth = widest(rows.map(({ label }) => printable(label))) + 2;
+  return rows.flatMap(({ verdict, label, reason }) => {
+    const start = left(badge(verdict, painter), badgeWidth) + left(printable(label), labelWidth);
+    const room = columns - widthOf(start);
+    if (room >= NARROWEST_REASON) return hang(start, wrap(printable(reason), room));
+    return [start.trimEnd(), ...hang(' '.repeat(badgeWidth), wrap(printable(reason), columns - badgeWidth))];
+  });
+}
