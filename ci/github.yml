@@ -1,9 +1,11 @@
-# A sharded sweep for a project that has splitbrain as a dependency. Copy it to .github/workflows/splitbrain.yml, and make
-# `report` the required check.
+# A sharded sweep and a hunt for a project that has splitbrain as a dependency. Copy it to
+# .github/workflows/splitbrain.yml, and make `report` the required check.
 name: splitbrain
 on:
   push:
   pull_request:
+  schedule:
+    - cron: '17 3 * * *'
 permissions:
   contents: read
 jobs:
@@ -45,7 +47,7 @@ jobs:
           pattern: shard-*
           merge-multiple: true
       - run: >-
-          npx --no splitbrain merge 'shard-*.json' --run-id ${{ github.run_id }}
+          npx --no splitbrain merge 'shard-*.json' --hunt --run-id ${{ github.run_id }}
           --reporter junit=junit.xml --reporter json=report.json
       - uses: actions/upload-artifact@v7
         if: ${{ always() }}
@@ -55,5 +57,23 @@ jobs:
             junit.xml
             report.json
             splitbrain-failures/
+            splitbrain-regressions/
           if-no-files-found: ignore
+          overwrite: true
+  nightly:
+    if: ${{ github.event_name == 'schedule' }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - run: npm ci
+      - run: npx --no splitbrain hunt scenarios --time-budget 30m --name ${{ github.run_id }}
+      - uses: actions/upload-artifact@v7
+        if: ${{ failure() }}
+        with:
+          name: findings
+          path: splitbrain-failures/
           overwrite: true

@@ -5,6 +5,7 @@ import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { binary, passing, root, temporaryDirectory } from '../cli/binary.js';
+import { calmScenario, store } from '../cli/gate/store.js';
 
 const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
 const blocks = [...text.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, yaml]) => parse(yaml!));
@@ -25,6 +26,7 @@ function project(scenario: string): string {
   const directory = temporaryDirectory();
   mkdirSync(join(directory, 'scenarios'));
   writeFileSync(join(directory, 'scenarios', 'a.yaml'), scenario);
+  writeFileSync(join(directory, 'splitbrain.yaml'), 'hunt: { seeds: 12, corpus: splitbrain-regressions }\n');
   mkdirSync(join(directory, 'bin'));
   writeFileSync(join(directory, 'bin', 'npx'), `#!/bin/sh\nshift 2\nexec "${process.execPath}" "${binary}" "$@"\n`);
   chmodSync(join(directory, 'bin', 'npx'), 0o755);
@@ -84,7 +86,7 @@ describe.skipIf(process.platform === 'win32')('ci/github.yml', () => {
     const environment = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: summary, GITHUB_WORKSPACE: directory };
     const { code, stderr } = shell(directory, stepOf('report', 1), environment);
     expect([code, stderr]).toEqual([3, expect.stringContaining('::warning file=scenarios/a.yaml,line=')]);
-    expect(readFileSync(summary, 'utf8')).toContain('| scenario |');
+    expect(readFileSync(summary, 'utf8')).toContain('| ✔ pass | hunt of never-fires |');
     expect(existsSync(join(directory, 'junit.xml'))).toBe(true);
     expect(shell(directory, stepOf('report', 2))).toMatchObject({
       code: 2,
@@ -146,7 +148,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     });
     const github = { GITHUB_ACTIONS: 'true', GITHUB_ACTION_PATH: root, GITHUB_REPOSITORY: 'a/b' };
     return shell(directory, run, {
-      ...{ ...github, GITHUB_OUTPUT: join(directory, 'output') },
+      ...{ ...github, GITHUB_OUTPUT: join(directory, 'output'), GITHUB_STEP_SUMMARY: join(directory, 'summary.md') },
       ...Object.fromEntries(answered),
     });
   }
@@ -170,6 +172,27 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(step(directory, 'Run scenarios', inputs).code).toBe(1);
     expect(readFileSync(join(directory, 'output'), 'utf8')).toBe('name=splitbrain-report\nname=slow-report\n');
     expect(readFileSync(join(directory, 'splitbrain-report', 'report.md'), 'utf8')).toContain('REGRESSION');
+  });
+
+  it('stops a bug that the scenarios miss only with `hunt`, in one summary and one JUnit file', () => {
+    const directory = project(calmScenario('../store.js'));
+    writeFileSync(join(directory, 'store.js'), store({ isDurable: false }));
+    const read = (file: string) => readFileSync(join(directory, file), 'utf8');
+    expect(step(directory, 'Run scenarios', {}).code).toBe(0);
+    writeFileSync(join(directory, 'summary.md'), '');
+    const { code, stderr } = step(directory, 'Run scenarios', { 'inputs.hunt': 'true' });
+    expect([code, stderr]).toEqual([1, expect.stringContaining('::error file=scenarios/a.yaml')]);
+    expect(read('summary.md').match(/^## .*/gm)).toEqual(['## splitbrain: ✖ fail']);
+    expect(read('summary.md')).toContain('| ✖ fail | hunt of calm | violates linearizable |\n| ✔ pass | calm |');
+    expect(read('splitbrain-report/junit.xml')).toMatch(/<testsuite name="calm"[\s\S]*<testsuite name="hunt of calm"/);
+    expect(existsSync(join(directory, 'splitbrain-regressions/calm-linearizable.yaml'))).toBe(true);
+  });
+
+  it('only hunts if `hunt` is a duration', () => {
+    const directory = project(passing);
+    expect(step(directory, 'Run scenarios', { 'inputs.hunt': '30m', 'inputs.options': '--seeds 4' }).code).toBe(0);
+    expect(readFileSync(join(directory, 'summary.md'), 'utf8')).toContain('## splitbrain hunt: ✔ pass');
+    expect(step(directory, 'Run scenarios', { 'inputs.hunt': 'yes' }).code).toBe(2);
   });
 
   it('leaves the verdict of shards to the job that merges them', () => {

@@ -1,11 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { chanceOfOnlyNew } from '../../src/jobs/compare/slow-seeds.js';
 import { compare } from '../../src/platform/operations/compare.js';
 import { comparisonReport } from '../../src/report/comparison/report.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { textFor } from '../../src/report/reporters/default-text.js';
 import type { ReportContext } from '../../src/report/reporters/reporter.js';
+import { randomStream } from '../../src/sim/random/random.js';
 import { passing, root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 
 type Values = (seed: number) => number | null;
@@ -144,6 +146,62 @@ describe('a metric', () => {
   });
 });
 
+describe('a minority of seeds', () => {
+  const stalling = (isSlow: (seed: number) => boolean, first = 1) =>
+    scenario({ 'recovery-time': (seed) => noisy(seed) * (isSlow(seed) ? 7 : 1) }, { seeds: 30, first });
+
+  it('that is seven times slower is a regression, unless the tolerance allows it', async () => {
+    const reports = [stalling(() => false), stalling((seed) => seed % 5 === 0)] as const;
+    expect(await outcomes(...reports)).toEqual({
+      'recovery-time': 'unchanged',
+      'recovery-time.slow-seeds': 'regression',
+    });
+    expect((await compared(...reports, 'recovery-time=700%')).verdict).toBe('pass');
+  });
+
+  it.each([0.03, 0.1, 0.2])('that stalls at the unchanged rate %d raises at most 1%% false alarms', async (rate) => {
+    const random = randomStream('stalls', String(rate));
+    const isSlow = () => random() < rate;
+    let alarms = 0;
+    for (let trial = 0; trial < 1000; trial += 1) {
+      if ((await compared(stalling(isSlow), stalling(isSlow, 101))).verdict !== 'pass') alarms += 1;
+    }
+    expect(alarms).toBeLessThanOrEqual(10);
+  });
+
+  it('has the probability that the closed form gives for one seed and for all seeds', () => {
+    // q(1 - q) and (p(1 - p))^n both have their maximum at one half.
+    expect(chanceOfOnlyNew(1, 5000, 5000)).toBeCloseTo(0.25, 3);
+    expect(chanceOfOnlyNew(4, 4, 4)).toBeCloseTo(0.25 ** 4, 5);
+  });
+});
+
+describe('a known finding', () => {
+  const known = (count: number, flags: object = { known: true, expected: true }) => {
+    const { runs, ...rest } = recovery();
+    const violations = [{ property: 'linearizable', ...flags }];
+    return { ...rest, runs: runs.map((run) => (run.seed <= count ? { ...run, violations } : run)) };
+  };
+
+  it.each([
+    ['spreads', known(1), known(20), 'regression'],
+    ['reaches one more seed', known(1), known(2), 'unchanged'],
+    ['is fixed', known(20), known(0), 'better'],
+    ['was a failure in the baseline', known(20, {}), known(20), 'unchanged'],
+  ])('that %s', async (_, before, after, outcome) => {
+    expect(await outcomes(before, after)).toMatchObject({ 'known-seeds.linearizable': outcome });
+  });
+});
+
+it.each([
+  ['0.4.0', 'pass'],
+  ['0.5.0', 'inconclusive'],
+])('a metric of 0.5.0 that a baseline of %s lacks gives the verdict %s', async (version, verdict) => {
+  const after = scenario({ 'recovery-time': noisy, 'leader-changes': () => 1 }, { moreIsBetter: [] } as object);
+  const baseline = { tool: { version }, scenarios: [recovery()] };
+  expect((await compare(baseline, { tool: { version: '0.5.0' }, scenarios: [after] })).verdict).toBe(verdict);
+});
+
 describe('the verdict', () => {
   const added = (fields: object) => [recovery(), { ...recovery(), name: 'b', ...fields }];
   it.each<[string, object | object[], object | object[], string]>([
@@ -198,16 +256,27 @@ it('run --baseline and compare agree in every report', () => {
   const ran = cli('run', 'a.yaml', ...slow, '--baseline', 'base.json', ...reporters('run'));
   const checked = cli('compare', 'base.json', 'run.json', ...reporters('compare'));
   expect([ran.code, checked.code]).toEqual([1, 1]);
-  expect(checked.stdout).toMatch(/first-leader-time .* REGRESSION[\s\S]*operation-latency/);
-  expect(ran.stdout).toContain(checked.stdout);
+  expect(checked.stdout).toMatch(/recovery-time .* REGRESSION\s+also regressed:[\s\S]*operation-latency/);
+  expect(checked.stdout).toContain('cp run.json base.json');
+  expect(ran.stdout).toContain(checked.stdout.split('\n\n')[0]);
+  expect(ran.stdout).toContain('✖ FAIL  small  recovery-time regressed');
+  expect(ran.stdout + read('run.markdown')).not.toContain('✔');
   for (const stem of ['run', 'compare']) {
     expect(JSON.parse(read(`${stem}.json`)).verdict).toBe('fail');
     expect(JSON.parse(read(`${stem}.ndjson`).trim().split('\n').at(-1)!)).toMatchObject({ type: 'compare' });
-    expect(read(`${stem}.junit`)).toMatch(/name="small vs baseline: first-leader-time">\s+<failure/);
+    expect(read(`${stem}.junit`)).toMatch(/name="small vs baseline: recovery-time">\s+<failure/);
     expect(read(`${stem}.markdown`)).toMatch(/^## splitbrain.*✖ fail[\s\S]*\| REGRESSION \|/);
+    expect(read(`${stem}.junit`).match(/<failure/g)).toHaveLength(1);
     expect(read(`${stem}.github`)).toContain('::error file=a.yaml');
     expect(read(`${stem}.html`)).toContain('"outcome":"regression"');
   }
   expect(cli('compare', 'run.json', 'base.json', '--tolerance', '1000%').code).toBe(0);
   expect(cli('run', 'a.yaml', '--baseline', 'base.json', '--reporter', 'json=./base.json').code).toBe(2);
+
+  writeFileSync(join(directory, 'a.yaml'), read('a.yaml').replace('scenario: small', 'scenario: renamed'));
+  const renamed = cli('run', 'a.yaml', '--baseline', 'base.json');
+  expect(renamed.code).toBe(3);
+  const accept = /npx splitbrain (run .*)/.exec(renamed.stdout)![1]!;
+  expect(cli(...accept.split(' ')).code).toBe(0);
+  expect(cli('run', 'a.yaml', '--baseline', 'base.json').code).toBe(0);
 });

@@ -1,4 +1,5 @@
 import type { ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
+import { Preformatted } from '../preformatted.js';
 import { Comparison } from './comparison.js';
 import { HeatMap } from './heat-map.js';
 import { Scenario } from './scenario.js';
@@ -15,7 +16,7 @@ export function Report({ sweep }: { readonly sweep: SweepPage }) {
       {sweep.hunt !== undefined && (
         <details open={sweep.verdict !== 'pass'}>
           <summary>Hunt</summary>
-          <pre>{sweep.hunt}</pre>
+          <Preformatted>{sweep.hunt}</Preformatted>
         </details>
       )}
       {comparison !== null && (

@@ -48,7 +48,8 @@ export function compareScenarios(
       ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
       ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
       ...skipped.map(skippedRemark),
-      ...worseRemarks(worse, replayOf),
+      // A regression of a mean already names its worst seed.
+      ...(means.some(({ outcome }) => outcome === 'regression') ? [] : worseRemarks(worse, replayOf)),
     ];
     const verdict = worstVerdict([
       metrics.some(({ outcome }) => outcome === 'regression') ? 'fail' : 'pass',

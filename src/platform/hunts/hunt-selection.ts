@@ -15,7 +15,7 @@ import { type HuntOptions, limitsOf } from './options.js';
 import { totalsOf } from './totals.js';
 
 /** The default number of seeds for each configuration. A seed of a real server takes seconds. */
-const DEFAULT_SEEDS = { fast: 1000, slow: 40 } as const;
+const DEFAULT_SEEDS = { usual: 1000, executables: 40 } as const;
 
 /** Reruns the scenarios in the corpus, then runs a hunt, and combines the two results. */
 export async function afterRegressions(
@@ -51,7 +51,7 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
   const untilMs = performance.now() + (budgetMsOf(options.timeBudget) ?? Number.POSITIVE_INFINITY);
   const outcomes: HuntOutcome[] = [];
   for (const [index, subject] of subjects.entries()) {
-    const usualSeeds = DEFAULT_SEEDS[hostOf(subject.scenario.protocol).isSlow ? 'slow' : 'fast'];
+    const usualSeeds = DEFAULT_SEEDS[hostOf(subject.scenario.protocol).isSlow ? 'executables' : 'usual'];
     const seeds = options.seeds ?? (options.timeBudget === undefined ? usualSeeds : undefined);
     const budgetMs = Math.max(0, untilMs - performance.now()) / (subjects.length - index);
     const limits = { ...limitsOf({ ...options, seeds }), budgetMs };

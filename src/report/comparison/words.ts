@@ -1,4 +1,5 @@
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../jobs/compare/result.js';
+import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { displayLabel } from '../../text/names.js';
 import { figure } from '../quantities.js';
@@ -12,7 +13,7 @@ const outcomes = { unchanged: '', better: 'better', worse: 'tolerated', regressi
 
 const WORST_FIRST: readonly MetricComparison['outcome'][] = ['regression', 'worse', 'better'];
 const RELATED = { regression: 'also regressed', worse: 'worse, but tolerated', better: 'better' } as const;
-const CORRECTNESS = ['failing-seeds', 'known-seeds', 'lost-writes'];
+const CORRECTNESS = ['failing-seeds', 'known-seeds', LOST_WRITES];
 
 export const ACCEPT = 'If the change is intended, or a scenario was renamed or removed, record a new baseline:';
 

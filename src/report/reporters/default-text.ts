@@ -24,7 +24,8 @@ export const usual: Reporter = {
 export function textFor(results: readonly ScenarioResult[], context: ReportContext, verbose: boolean): string {
   const { painter, columns, quiet, failureOf, skipped, unmatched, shard } = context;
   const parts = partsOf(context);
-  if (parts.length > 0 && gateVerdict(results, context) !== 'pass') return failedGateText(results, context, verbose);
+  if (parts.length > 0 && [...results, ...parts].some(({ verdict }) => verdict !== 'pass'))
+    return failedGateText(results, context, verbose);
   const isShard = shard !== null;
   const report = defaultReport(results, { painter, columns, quiet, verbose, failureOf, skipped, unmatched, isShard });
   const shown = parts.filter(({ hasFindings }) => !quiet || hasFindings);

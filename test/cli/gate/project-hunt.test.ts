@@ -1,0 +1,77 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { HuntResult } from '../../../src/jobs/hunt/result.js';
+import { splitbrain, temporaryDirectory } from '../binary.js';
+import { calmScenario, store } from './store.js';
+
+function project(files: Readonly<Record<string, string>> = {}) {
+  const directory = temporaryDirectory();
+  const write = (file: string, text: string) => {
+    mkdirSync(dirname(join(directory, file)), { recursive: true });
+    writeFileSync(join(directory, file), text);
+  };
+  const usual = {
+    'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nhunt: { seeds: 12, corpus: corpus }\n',
+    'store.js': store({ isDurable: true }),
+    'tests/a.yaml': calmScenario('../store.js'),
+  };
+  for (const [file, text] of Object.entries({ ...usual, ...files })) write(file, text);
+  const cli = (command: string) => splitbrain(command.split(' '), { directory });
+  const json = (command: string): HuntResult => JSON.parse(cli(`${command} --reporter json`).stdout);
+  return { directory, write, cli, json };
+}
+
+it('hunts each configuration once, says what it skipped, and gives the same result in shards', () => {
+  const { cli, json } = project({
+    'tests/b/crash.yaml': `${calmScenario('../../store.js', 'crash')}clients: { rate: 9/s }\nfaults: [{ at: 100ms, crash: n1 }]\n`,
+    'tests/c.yaml': `${calmScenario('../store.js', 'one-key')}clients: { keys: 1 }\n`,
+    'tests/d.yaml': `${calmScenario('../store.js', 'broken')}expect: { violated: [linearizable] }\n`,
+    'tests/e.yaml': `${calmScenario('../store.js', 'later')}skip: true\n`,
+  });
+  const { verdict, configurations, skipped } = json('hunt');
+  expect(verdict).toBe('pass');
+  expect(configurations!.map(({ name, seeds }) => `${name} ${seeds.run}`)).toEqual(['calm 12', 'one-key 12']);
+  expect(skipped!.map(({ name, reason }) => `${name} ${reason}`)).toEqual([
+    'later sets skip',
+    'crash has the same configuration as calm',
+    'broken expects a violation',
+  ]);
+  for (const index of [1, 2]) cli(`hunt --shard ${index}/2 --reporter json=${index}.json`);
+  const merged = json('merge 1.json 2.json');
+  const work = ({ seeds, evidence }: HuntResult) => [seeds, evidence!.operations, evidence!.faults];
+  expect(merged.configurations!.map(work)).toEqual(configurations!.map(work));
+  expect(cli('hunt --grep broken')).toMatchObject({ code: 3, stdout: expect.stringContaining('nothing was hunted') });
+});
+
+it('fails a sweep until the finding is fixed, and stores no position', () => {
+  const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
+  const failed = cli('run --hunt --reporter json=report.json');
+  expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('hunt of calm  violates linearizable') });
+  expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).verdict).toBe('fail');
+  expect(cli('merge report.json').code).toBe(1);
+  write('store.js', store({ isDurable: true }));
+  expect(cli('run --hunt')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
+  expect(readdirSync(join(directory, 'corpus'))).toEqual(['calm-linearizable.yaml']);
+});
+
+it('is inconclusive if the time budget ends before the seeds do', () => {
+  expect(project().cli('hunt --seeds 100000000 --time-budget 500ms').code).toBe(3);
+});
+
+it('injects the same faults with a named nemesis as without one', () => {
+  const plain = 'scenario: a\nprotocol: ./store.js\n';
+  const { json } = project({ 'plain.yaml': plain, 'named.yaml': `${plain}nemesis: default\n` });
+  expect(json('hunt named.yaml --seeds 8 --jobs 1').evidence).toEqual(
+    json('hunt plain.yaml --seeds 8 --jobs 1').evidence,
+  );
+});
+
+it.each([
+  ['hunt: { seeds: many }', "'hunt.seeds'"],
+  ['hunt: { seed: 5 }', "'seeds'"],
+  ['hunt: true', '{ seeds: 1000'],
+])('refuses `%s` in the project file', (setting, message) => {
+  const { cli } = project({ 'splitbrain.yaml': `scenarios: [tests]\n${setting}\n` });
+  expect(cli('hunt')).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+});
