@@ -30,6 +30,10 @@ export const options = {
   runId: ['--run-id <text>', 'record this id in the JSON report; `merge` refuses shards with different ids'],
   grep: ['--grep <pattern>', 'run only scenarios whose name[variant] contains this string or regular expression'],
   tag: ['--tag <tag>', "run only scenarios with one of these tags; '!TAG' excludes a tag (repeatable)", collect],
+  coverage: [
+    '--coverage',
+    'list the code of your protocol or async program that no seed executed, and write an lcov file',
+  ],
   hunt: ['--hunt', 'also hunt each distinct configuration with fixed seeds, and include the result in the reports'],
   baseline: [
     '--baseline <report>',

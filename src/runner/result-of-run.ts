@@ -84,6 +84,7 @@ export function resultOfRun(run: ObservedRun): RunResult {
     violations,
     inconclusive,
     ...evidence,
+    ...(verdict !== 'pass' && { digest: observers.digest.of(history.events) }),
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
     ...measured,
     latencies,

@@ -31,6 +31,8 @@ export interface RunResult {
   readonly verdict: Verdict;
   /** The trace hash: 16 hexadecimal digits. */
   readonly hash: string;
+  /** A hash of the client history and of the writes that crashes kept. It is omitted if the run passed. */
+  readonly digest?: string | undefined;
   /** A hash that also covers all fields of messages, writes, timers and observations; null unless requested. */
   readonly payloadHash: string | null;
   readonly events: number;

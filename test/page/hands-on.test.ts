@@ -35,7 +35,9 @@ async function replayed(page: Page) {
   const file = join(temporaryDirectory(), download.suggestedFilename());
   await download.saveAs(file);
   const { code, stdout } = splitbrain(['replay', file]);
-  expect(stdout).toContain(`This run matches the artifact: hash ${JSON.parse(readFileSync(file, 'utf8')).hash}.`);
+  expect(stdout).toMatch(
+    new RegExp(`This run matches the artifact.*: hash ${JSON.parse(readFileSync(file, 'utf8')).hash}`),
+  );
   return { code, stdout };
 }
 

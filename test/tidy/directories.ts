@@ -94,6 +94,8 @@ export const table: Readonly<Record<string, Permissions>> = {
     types: [],
     packages: [
       'yaml',
+      '@jridgewell',
+      'ast-v8-to-istanbul',
       'es-module-lexer',
       'picomatch',
       'valibot',

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { hasStacks, type Inspection } from '../../jobs/inspect/inspect.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseDuration, parseMoment } from '../../platform/duration.js';
-import type { Artifact } from '../../platform/formats/artifact.js';
+import { compareWithArtifact } from '../../platform/formats/artifact-match.js';
 import { isTraceFile, readTrace, settingOfTrace } from '../../platform/formats/trace-file.js';
 import { traceFormat } from '../../platform/formats/trace-formats.js';
 import { inspectChosen, type ReplayOptions, recordRun } from '../../platform/operations/replay.js';
@@ -14,11 +14,9 @@ import { formatCores, formatExport, formatStacks } from '../../report/inspection
 import { formatSummary } from '../../report/narration/summary.js';
 import type { TracePart } from '../../report/traces/trace-format.js';
 import type { TraceSetting } from '../../report/traces/trace-setting.js';
-import type { RunResult, RunViolation, TraceRow } from '../../runner/result.js';
+import type { RunViolation, TraceRow } from '../../runner/result.js';
 import { resultOfSeed } from '../../runner/sweep/sweep.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { printable } from '../../text/display.js';
-import { version } from '../../version.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
 import { type ExitCode, exitCode, exitCodeOf } from '../exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
@@ -95,7 +93,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const schedule = artifact?.schedule;
   if (schedule !== undefined) {
     print(`\n${playedReport({ scenario, schedule, result }, painter, columns)}`);
-    print(`\n${compareWith(artifact!, result)}`);
+    print(`\n${compareWithArtifact(artifact!, result)}`);
     return exitCodeOf(result);
   }
   const checked = resultOfSeed(scenario, result);
@@ -108,7 +106,7 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const failureOf = () =>
     diagnosis && { ...diagnosis, ...(stacks && { stacks }), timeline: [], decisive: null, artifact: null };
   print(`\n${defaultReport([checked], { painter, columns, quiet: true, failureOf })}`);
-  if (artifact !== null) print(`\n${compareWith(artifact, result)}`);
+  if (artifact !== null) print(`\n${compareWithArtifact(artifact, result)}`);
   return exitCodeOf(checked);
 }
 
@@ -191,37 +189,6 @@ function spanAround(
   }
   const moment = around === 'violation' ? first!.atUs : around;
   return { fromUs: Math.max(0, moment - BEFORE_US), untilUs: Math.min(untilUs, moment + AFTER_US) };
-}
-
-/** Reports whether this build reproduces the artifact's run, and if not, whether the seed still fails. */
-function compareWith(artifact: Artifact, result: RunResult): string {
-  const { tool, hash, violation } = artifact;
-  const lines = [outcomeOf(artifact, result)];
-  if (result.hash === hash) return lines[0]!;
-  if (violation?.message !== undefined)
-    lines.push(printable(`The artifact recorded a violation of ${violation.property}: ${violation.message}`));
-  if (tool.version !== version) {
-    lines.push(
-      'Unless your code has changed, the simulation was corrected between these versions. ' +
-        `splitbrain ${printable(tool.version)} reproduces the recorded run.`,
-    );
-  }
-  return lines.join('\n');
-}
-
-function outcomeOf({ tool, hash, violation }: Artifact, result: RunResult): string {
-  const found = result.violations.filter(({ expected }) => !expected).map(({ property }) => property);
-  if (result.hash === hash) {
-    const same = `This run matches the artifact: hash ${hash}.`;
-    const isGone = violation !== null && !found.includes(violation.property);
-    return isGone ? `${same} However, it no longer violates ${violation.property}.` : same;
-  }
-  const builds = tool.version === version ? `this build of ${version}` : `${version} instead of ${tool.version}`;
-  const differs = `This run differs from the artifact: with ${builds} the hash is ${result.hash}, not ${hash}.`;
-  if (violation !== null && found.includes(violation.property))
-    return `${differs} It still violates ${violation.property}.`;
-  if (found.length > 0) return `${differs} It now violates ${found.join(', ')} instead of ${violation?.property}.`;
-  return `${differs} This seed no longer fails, but other seeds might.`;
 }
 
 function refuseUnknownNode(name: string, { nodes, clients }: Scenario): void {

@@ -68,6 +68,7 @@ export function addHunt(program: Command, answer: Answer): void {
     .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')
     .option('--bail', 'stop at the first failing seed')
     .option('--max-failures <n>', 'stop after this many failing seeds (default: 20)')
+    .option(...options.coverage)
     .option(...options.jobs)
     .option(...options.reporter)
     .addHelpText(
@@ -82,6 +83,9 @@ export function addHunt(program: Command, answer: Answer): void {
     )
     .action(async (targets: readonly string[], _options, self: Command) => {
       const { huntCommand } = await import('../commands/hunt.js');
-      answer(await huntCommand(targets, self.optsWithGlobals()));
+      const flags = self.optsWithGlobals();
+      if (!flags.coverage) return answer(await huntCommand(targets, flags));
+      const { withCoverage } = await import('../sweep/coverage.js');
+      answer(await withCoverage(flags, (pool) => huntCommand(targets, { ...flags, pool })));
     });
 }

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { Answer } from '../exit-code.js';
 import { addScenarioOptions, examples, options } from '../help.js';
 
@@ -25,6 +25,7 @@ export function addRun(program: Command, answer: Answer): void {
     .option(...options.hunt)
     .option(...options.baseline)
     .option(...options.tolerance)
+    .addOption(new Option(...options.coverage).conflicts('watch'))
     .option('--history <file>', 'write the client history, one JSON object per line (one seed)')
     .option('--trace <file>', 'write every event, one JSON object per line (one seed)')
     .option('--trace-format <name>', 'ndjson, shiviz, perfetto, svg or mermaid (default: inferred from the file name)')
@@ -51,7 +52,10 @@ export function addRun(program: Command, answer: Answer): void {
       if (flags.watch) return answer(await (await import('../commands/watch.js')).watchCommand(scenarios, flags));
       const { runCommand } = await import('../commands/run.js');
       const { scenariosOf, withProject } = await import('../project.js');
-      answer(await runCommand(await scenariosOf(scenarios, flags), await withProject(flags, scenarios)));
+      const [selected, settings] = [await scenariosOf(scenarios, flags), await withProject(flags, scenarios)];
+      if (!flags.coverage) return answer(await runCommand(selected, settings));
+      const { withCoverage } = await import('../sweep/coverage.js');
+      answer(await withCoverage(settings, (pool) => runCommand(selected, { ...settings, pool })));
     });
 }
 

@@ -22,6 +22,8 @@ export interface Artifact {
   readonly strict: boolean;
   /** The trace hash of the run. */
   readonly hash: string;
+  /** See `RunResult.digest`. Releases before 0.6.0 did not store it. */
+  readonly digest?: string | undefined;
   /** The programs and files that the scenario names, if its nodes are servers or WebAssembly programs. */
   readonly binaries?: Binaries | undefined;
   readonly native?: NativeRecord | undefined;
@@ -54,6 +56,7 @@ export function artifactOf(scenario: Scenario, source: ScenarioSource, run: RunR
     scenario: scenario.name,
     seed: run.seed,
     hash: run.hash,
+    digest: run.digest,
     binaries: binariesOf(scenario.protocol),
     native: nativeRecordOf(scenario.protocol, run.loadedCode),
     ...(scenario.protocol.goBuild && { patchesGo: true }),

@@ -11,6 +11,7 @@ const failure = {
   source: sourceSchema,
   seed: count,
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, '16 hexadecimal digits')),
+  digest: v.optional(v.string()),
   tool: v.object({ version: v.string() }),
   violation: v.nullable(v.object({ property: v.string() })),
   changes: changesSchema,

@@ -103,6 +103,7 @@ const runFields = v.object({
   seed: count,
   verdict: verdict,
   hash: text,
+  digest: v.optional(text),
   payloadHash: v.nullish(text, null),
   events: count,
   virtualTimeMs: time,

@@ -1,6 +1,6 @@
 import type { HuntResult } from '../../jobs/hunt/result.js';
 import { hostOf } from '../../protocols/kit/host.js';
-import type { Diagnostic } from '../../runner/result.js';
+import { diagnosticOf } from '../../runner/verdict/facts.js';
 import { commandVerdict, worstVerdict } from '../../runner/verdict.js';
 import { Corpus } from '../corpus/corpus.js';
 import { regressionLine } from '../corpus/keep.js';
@@ -58,7 +58,12 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     const outcome = await huntSubject(subject, subject.source.file, limits, plan, options);
     const isCutShort = seeds !== undefined && outcome.stopped !== null && outcome.result.seeds.run < limits.count;
     const gaps = isCutShort
-      ? [`the hunt was stopped after ${outcome.result.seeds.run} of its ${limits.count} seeds`]
+      ? [
+          {
+            message: `the hunt was stopped after ${outcome.result.seeds.run} of its ${limits.count} seeds`,
+            remedy: 'Allow more time, or ask for fewer seeds',
+          },
+        ]
       : [];
     outcomes.push({ ...outcome, result: withGaps(outcome.result, gaps) });
   }
@@ -75,8 +80,18 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
     skipped,
   };
   const gaps = [
-    ...(subjects.length === 0 ? ['every scenario was skipped, so nothing was hunted'] : []),
-    ...selection.emptyPaths.map((path) => `there is no scenario file in ${path}`),
+    ...(subjects.length === 0
+      ? [
+          {
+            message: 'nothing was hunted, because every scenario was skipped',
+            remedy: 'Name one scenario to hunt it anyway',
+          },
+        ]
+      : []),
+    ...selection.emptyPaths.map((path) => ({
+      message: `there is no scenario file in ${path}`,
+      remedy: 'Correct the path',
+    })),
   ];
   return {
     result: withGaps(result, gaps),
@@ -86,11 +101,12 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
 }
 
 /** A hunt that did less than it was asked to do cannot pass. */
-function withGaps(result: HuntResult, gaps: readonly string[]): HuntResult {
+function withGaps(
+  result: HuntResult,
+  gaps: readonly { readonly message: string; readonly remedy: string }[],
+): HuntResult {
   if (gaps.length === 0) return result;
-  const added = gaps.map(
-    (message): Diagnostic => ({ code: 'seeds-not-run', severity: 'inconclusive', message, line: null }),
-  );
+  const added = gaps.map((gap) => diagnosticOf({ kind: 'seeds-not-run', ...gap }));
   const verdict = worstVerdict([result.verdict, 'inconclusive']);
   return { ...result, verdict, diagnostics: [...result.diagnostics, ...added] };
 }

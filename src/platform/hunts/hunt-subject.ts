@@ -14,6 +14,7 @@ import { readPosition, START, savePosition } from '../corpus/hunt-state.js';
 import type { RerunPlan } from '../corpus/rerun.js';
 import { OutputError } from '../files/write-all.js';
 import { outputDirOf } from '../formats/artifact.js';
+import { type WorkerPool, withPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { runScenarios } from '../sweeps/run-scenarios.js';
 import { discardingStore } from '../sweeps/run-spool.js';
@@ -145,8 +146,7 @@ async function search(
   try {
     // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
     // the same way and report the cause.
-    const probed =
-      generatorVersionOf(options) === 1 ? null : await pool.run('probe', subject, null, { signal: stop.signal });
+    const probed = generatorVersionOf(options) === 1 ? null : await probe(subject, pool, stop.signal);
     const settings: GeneratorSettings = {
       name,
       variesWorkload: generatorVersionOf(options) === LATEST_GENERATOR,
@@ -197,6 +197,13 @@ async function search(
     stop.release();
     searching.release();
   }
+}
+
+/** The probe checks no property, so the code that it executes must not count as covered. */
+function probe(subject: Subject, pool: WorkerPool, signal: AbortSignal) {
+  return withPool(pool.measuresCoverage ? undefined : pool, { size: 1 }, (each) =>
+    each.run('probe', subject, null, { signal }),
+  );
 }
 
 function counted(names: readonly string[]): Readonly<Record<string, number>> {

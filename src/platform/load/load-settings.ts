@@ -1,3 +1,5 @@
+import type { Bundle } from '../hosts/async/bundle.js';
+
 /** Process-wide settings for loading users' protocol files. */
 export const userCode: {
   /**
@@ -11,6 +13,8 @@ export const userCode: {
   onProgress: (() => void) | null;
   /** Shows a line about long work, such as a preparation. It is null when splitbrain is used as a library. */
   onNotice: ((text: string) => void) | null;
+  /** Set by workers that measure coverage. Receives each async program, and the directory of its source map. */
+  onCoveredBundle: ((bundle: Bundle, directory: string) => void) | null;
   /** The binary of each Go package that has been built in this revision. Workers receive these from their parent. */
   goBuilds: Record<string, string>;
   /**
@@ -25,6 +29,7 @@ export const userCode: {
   beforeLoad: null,
   onProgress: null,
   onNotice: null,
+  onCoveredBundle: null,
   goBuilds: {},
   showsBuilds: false,
 };

@@ -22,6 +22,8 @@ export type Request =
       readonly maxBytes: number | undefined;
     }
   | { readonly kind: 'preload'; readonly subject: LoadRequest }
+  | { readonly kind: 'start-coverage' }
+  | { readonly kind: 'take-coverage' }
   | { readonly kind: 'stop' };
 
 /** A message from a worker to the pool. If a job ends as `lost`, the pool discards the worker. */

@@ -2,6 +2,7 @@ import type { JobEnd } from '../../jobs/job.js';
 import type { InputOf, JobName, ResultOf, SubjectOf, UpdateOf } from '../../jobs/registry.js';
 import type { Subject, SubjectOrigin } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { Counted } from '../coverage/counts.js';
 import { userCode } from '../load/load-settings.js';
 import { cpuLimit } from './cpu-limit.js';
 import type { JobOptions } from './drive.js';
@@ -30,6 +31,10 @@ export class WorkerPool {
   readonly size: number;
   /** @internal Applies to workers that start from now on. */
   isLongRunning: boolean;
+  /** @internal Makes the workers that start from now on measure the coverage of user code. */
+  measuresCoverage = false;
+  private started = 0;
+  private readonly unfinished = new Set<Promise<unknown>>();
   private readonly options: PoolOptions;
   /** Each worker with its current task. */
   private readonly workers = new Map<WorkerProcess, Task | null>();
@@ -53,7 +58,7 @@ export class WorkerPool {
   ): Promise<JobEnd<ResultOf<Name>>> {
     if (this.isClosed || signal?.aborted) return Promise.resolve(stopped(false));
     const target: Subject | null = subject;
-    return new Promise((resolve, reject) => {
+    const ending = new Promise<JobEnd<ResultOf<Name>>>((resolve, reject) => {
       const abort = () => this.stop(task, graceMs, target?.isUserCode ?? false);
       const task: Task = {
         request: { kind: 'run', job, subject: target && loadRequest(target), input, maxBytes },
@@ -68,6 +73,8 @@ export class WorkerPool {
       this.queue.push(task);
       this.assign();
     });
+    this.unfinished.add(ending);
+    return ending.finally(() => this.unfinished.delete(ending));
   }
 
   /**
@@ -76,6 +83,24 @@ export class WorkerPool {
    */
   preload(origin: SubjectOrigin): void {
     if (!this.isClosed) this.freeWorker()?.send({ kind: 'preload', subject: loadRequest(origin) });
+  }
+
+  /** @internal Collects the coverage of the workers, after the last job. A worker that has died has lost its counts. */
+  async takeCoverage(): Promise<{ readonly counts: readonly Counted[]; readonly problems: readonly string[] }> {
+    // A job that was cancelled may still be ending.
+    await Promise.allSettled(this.unfinished);
+    const request = { kind: 'take-coverage' } as const;
+    const problems = this.started > this.workers.size ? ['a worker ended early'] : [];
+    const countsOf = async (worker: WorkerProcess) => {
+      const end = await new Promise<JobEnd<unknown> | Error>((settle) => {
+        this.workers.set(worker, { request, settle, onUpdate: () => {} });
+        worker.send(request);
+      });
+      if ('result' in end) return end.result as readonly Counted[];
+      problems.push('reason' in end ? end.reason : 'a worker was stopped');
+      return [];
+    };
+    return { counts: (await Promise.all([...this.workers.keys()].map(countsOf))).flat(), problems };
   }
 
   /** Kills all workers. Running and queued jobs end as `stopped`. */
@@ -110,6 +135,8 @@ export class WorkerPool {
     if (this.workers.size >= this.size) return null;
     const options = { ...this.options, isLongRunning: this.isLongRunning };
     const worker: WorkerProcess = new WorkerProcess(options, (response) => this.receive(worker, response));
+    this.started += 1;
+    if (this.measuresCoverage) worker.send({ kind: 'start-coverage' });
     this.workers.set(worker, null);
     return worker;
   }

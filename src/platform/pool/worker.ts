@@ -1,7 +1,9 @@
 /** The entry point of a worker process. A worker runs one job at a time in its main thread. */
+
 import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { presentable } from '../../sim/plain-data.js';
+import type { recordCoverage } from '../coverage/recorder.js';
 import { type Loaded, loadSource } from '../load/load.js';
 import { userCode } from '../load/load-settings.js';
 import { drive } from './drive.js';
@@ -22,11 +24,15 @@ userCode.onNotice = (text) => void send({ kind: 'notice', text });
 let isAborted = false;
 /** Consecutive jobs nearly always use the same scenario source, so only the most recently loaded source is cached. */
 let cached: { readonly key: string; readonly loaded: Promise<Loaded> } | null = null;
+let coverage: ReturnType<typeof recordCoverage> | null = null;
 
 process.on('message', (request: Request) => {
   if (request.kind === 'stop') isAborted = true;
   // Any load error is reported later by the job that needs the scenario.
   else if (request.kind === 'preload') load(request.subject).catch(() => {});
+  else if (request.kind === 'start-coverage')
+    coverage = import('../coverage/recorder.js').then((recorder) => recorder.recordCoverage());
+  else if (request.kind === 'take-coverage') void takeCoverage().catch(failure).then(send);
   else {
     isAborted = false;
     void run(request).catch(failure).then(send);
@@ -34,6 +40,7 @@ process.on('message', (request: Request) => {
 });
 
 async function load({ origin: { source, changes, index }, revision, goBuilds }: LoadRequest): Promise<Subject> {
+  if (coverage !== null) await coverage;
   const key = JSON.stringify([source, changes, revision]);
   userCode.revision = revision;
   userCode.goBuilds = { ...goBuilds };
@@ -69,6 +76,11 @@ async function run({ job, subject: wanted, input, maxBytes }: Extract<Request, {
   } finally {
     beat('idle');
   }
+}
+
+async function takeCoverage(): Promise<Response> {
+  const take = await coverage!;
+  return { kind: 'end', end: { kind: 'done', result: await take() } };
 }
 
 function failure(error: unknown): Response {

@@ -18,7 +18,8 @@ export interface Divergence {
 
 /**
  * Runs a seed twice in lockstep and compares the hashes, including payloads, after each event. Returns null if the runs
- * are identical. Lockstep execution also detects state that the runs share by mistake.
+ * are identical. Lockstep execution also detects state that the runs share by mistake. The payloads include every
+ * observation, and therefore everything that `ValueDigest` covers.
  */
 export function findDivergence(scenario: Scenario, seed: number): Divergence | null {
   return withoutPause(findDivergenceInTurns(scenario, seed));

@@ -24,6 +24,7 @@ import { RemainingWorld } from '../liveness/surviving-cluster.js';
 import { EpisodeLog } from '../recording/episode-log.js';
 import { Measurement } from '../recording/measure.js';
 import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
+import { ValueDigest } from '../recording/value-digest.js';
 import { replicasOf } from '../replicas.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
@@ -33,6 +34,7 @@ import { PropertyChecker } from './violations.js';
 export interface Observers {
   readonly judge: PropertyChecker;
   readonly history: HistoryRecorder;
+  readonly digest: ValueDigest;
   readonly liveness: LivenessWatch;
   readonly measurement: Measurement;
   /** This field is null if the protocol has no leader role. */
@@ -109,6 +111,7 @@ export function observersOf(
         );
   const suspicions = isDetector || protocol.retractsSuspicions === true ? new SuspicionWatch(world) : null;
   const episodes = new EpisodeLog(world, permanentFailures, leadership, watch, redundancy, suspicions, isDetector);
+  const digest = new ValueDigest();
   const marks = new MarkSet();
   const definition = new DefinitionWatch(world, protocol);
   const worldMarks = new WorldMarks();
@@ -120,6 +123,7 @@ export function observersOf(
   const honest = (listener: Listener) => (mayLie(scenario) ? ignoringByzantine(listener, world) : listener);
   const listeners: Listener[] = [
     history,
+    digest,
     marks,
     definition,
     worldMarks,
@@ -148,6 +152,7 @@ export function observersOf(
   return {
     judge,
     history,
+    digest,
     liveness,
     measurement,
     watch,

@@ -1,26 +1,9 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { HuntResult } from '../../../src/jobs/hunt/result.js';
-import { splitbrain, temporaryDirectory } from '../binary.js';
+import { project } from './project.js';
 import { calmScenario, store } from './store.js';
-
-function project(files: Readonly<Record<string, string>> = {}) {
-  const directory = temporaryDirectory();
-  const write = (file: string, text: string) => {
-    mkdirSync(dirname(join(directory, file)), { recursive: true });
-    writeFileSync(join(directory, file), text);
-  };
-  const usual = {
-    'splitbrain.yaml': 'scenarios: [tests]\njobs: 1\nhunt: { seeds: 12, corpus: corpus }\n',
-    'store.js': store({ isDurable: true }),
-    'tests/a.yaml': calmScenario('../store.js'),
-  };
-  for (const [file, text] of Object.entries({ ...usual, ...files })) write(file, text);
-  const cli = (command: string) => splitbrain(command.split(' '), { directory });
-  const json = (command: string): HuntResult => JSON.parse(cli(`${command} --reporter json`).stdout);
-  return { directory, write, cli, json };
-}
 
 it('hunts each configuration once, says what it skipped, and gives the same result in shards', () => {
   const { cli, json } = project({
@@ -29,7 +12,7 @@ it('hunts each configuration once, says what it skipped, and gives the same resu
     'tests/d.yaml': `${calmScenario('../store.js', 'broken')}expect: { violated: [linearizable] }\n`,
     'tests/e.yaml': `${calmScenario('../store.js', 'later')}skip: true\n`,
   });
-  const { verdict, configurations, skipped } = json('hunt');
+  const { verdict, configurations, skipped }: HuntResult = json('hunt');
   expect(verdict).toBe('pass');
   expect(configurations!.map(({ name, seeds }) => `${name} ${seeds.run}`)).toEqual(['calm 12', 'one-key 12']);
   expect(skipped!.map(({ name, reason }) => `${name} ${reason}`)).toEqual([

@@ -34,6 +34,7 @@ async function bundlesOf({ main, replace }: AsyncPrograms, directory: string): P
   const bundles: Record<string, Bundle> = {};
   for (const file of typeof main === 'string' ? [main] : Object.values(main)) {
     bundles[file] ??= await bundleProgram(file, replace, directory);
+    userCode.onCoveredBundle?.(bundles[file], directory);
   }
   cache.bundles.set(key, bundles);
   return bundles;

@@ -7,6 +7,7 @@ import type { ProgramCode } from '../../../hosts/async/guest/system.js';
 import { type Launch, PROGRAM_SCRIPT } from '../../../hosts/async/port.js';
 import { NotSimulatedError } from '../../../hosts/shared/errors.js';
 import { readCached, writeCached } from '../../files/cache.js';
+import { userCode } from '../../load/load-settings.js';
 import { limitHeapGrowth } from '../../pool/engine.js';
 import { type Bundle, isLarge } from './bundle.js';
 import { runtimeDirectory } from './modules.js';
@@ -42,7 +43,9 @@ interface Pool {
 
 function createPool(bundle: Bundle): Pool {
   const options = { filename: PROGRAM_SCRIPT };
-  if (!isLarge(bundle)) return { script: new vm.Script(bundle.code, options), idle: [], missingKey: null };
+  // Cached bytecode has no coverage counters.
+  if (!isLarge(bundle) || userCode.onCoveredBundle !== null)
+    return { script: new vm.Script(bundle.code, options), idle: [], missingKey: null };
   limitHeapGrowth();
   // The key includes the code, because V8 itself checks only the length of the source. The version tag covers V8's
   // version and flags.

@@ -1,0 +1,41 @@
+import { byFile } from '../../platform/coverage/counts.js';
+import { coverageLines, lcovRecord } from '../../platform/coverage/formats.js';
+import { makeDirectory } from '../../platform/files/sink.js';
+import { jobsOf } from '../../platform/operations/options.js';
+import { type WorkerPool, withPool } from '../../platform/pool/pool.js';
+import { shardOf } from '../../platform/sweeps/shard.js';
+import type { RunFlags } from '../commands/run.js';
+import { type ExitCode, exitCode } from '../exit-code.js';
+import { attempt, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
+import { parseReporters } from '../reporters.js';
+import { columnsOf, print, warn } from '../terminal/terminal.js';
+
+const DIRECTORY = 'splitbrain-coverage';
+
+/** Runs a command on workers that measure coverage. Then lists the code that did not run, and writes an lcov file. */
+export function withCoverage(flags: RunFlags, command: (pool: WorkerPool) => Promise<ExitCode>): Promise<ExitCode> {
+  return withPool(undefined, { size: jobsOf(flags.jobs, undefined) }, async (pool) => {
+    pool.measuresCoverage = true;
+    const code = await command(pool);
+    const { counts, problems } = await pool.takeCoverage();
+    for (const problem of new Set(problems)) warn(`warning: the coverage is incomplete: ${problem}`);
+    const files = byFile(counts);
+    const show = isOutputForPeople(flags) ? print : warn;
+    if (files.length === 0)
+      warn('warning: --coverage measured nothing. It applies to protocol files and async programs.');
+    else show(['', 'Coverage', ...files.flatMap((each) => coverageLines(each, columnsOf(process.stdout)))].join('\n'));
+    const shard = shardOf(flags.shard);
+    const path = `${DIRECTORY}/lcov${shard === null ? '' : `-${shard.index}`}.info`;
+    const isWritten = await attempt(async () => {
+      makeDirectory(DIRECTORY);
+      await writeOutput(path, files.map(lcovRecord));
+      warn(`Wrote ${path}.`);
+    });
+    return isWritten ? code : exitCode.internal;
+  });
+}
+
+function isOutputForPeople({ reporter = [], history, trace }: RunFlags): boolean {
+  if ([history, trace].includes(STANDARD_OUTPUT)) return false;
+  return parseReporters(reporter).every((choice) => choice.file !== null || choice.reporter.extension === 'txt');
+}

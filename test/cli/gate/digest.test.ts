@@ -1,0 +1,44 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { ValueDigest } from '../../../src/runner/recording/value-digest.js';
+import type { NodeId } from '../../../src/sim/message.js';
+import { project } from './project.js';
+import { calmScenario, store } from './store.js';
+
+/** A store whose reads return the value of an expression. Its events are those of the correct store. */
+const reading = (expression: string) =>
+  store({ isDurable: true }).replace("'ok', value }", `'ok', value: ${expression} }`);
+const scenario = `${calmScenario('../store.js')}clients: { mix: { read: 1 } }\n`;
+
+it('never calls a run with other values the same', () => {
+  const { directory, cli, read, write } = project({ 'store.js': reading('-1'), 'tests/a.yaml': scenario });
+  expect(cli('run --seed 1').code).toBe(1);
+  const file = `splitbrain-failures/${readdirSync(join(directory, 'splitbrain-failures')).find((name) => name.endsWith('.json'))}`;
+  write('older.json', JSON.stringify({ ...JSON.parse(read(file)), digest: undefined }));
+  expect(cli(`replay ${file}`).stdout).toContain('This run matches the artifact: hash');
+
+  write('store.js', reading('-2'));
+  expect(cli(`replay ${file}`).stdout).toMatch(/differs from the artifact.*other values.*still violates/);
+  expect(cli('replay older.json').stdout).toContain('values were not compared');
+
+  write('store.js', reading('value'));
+  expect(cli('replay older.json').stdout).toMatch(
+    /differs from the artifact.*another outcome.*\nThe artifact recorded/,
+  );
+});
+
+it('detects nondeterminism that affects only values', () => {
+  const { cli } = project({ 'store.js': `let reads = 0;\n${reading('reads++')}`, 'tests/a.yaml': scenario });
+  expect(cli('run --seed 1 --check-determinism').stderr).toContain('NONDETERMINISM');
+});
+
+it('depends on which write a crash undid', () => {
+  const digestOf = (at: number) => {
+    const digest = new ValueDigest();
+    const undone = [{ op: 'write', path: '/log', at, length: 8, inode: 2, missingSync: '/log' }] as const;
+    digest.onCrash(0 as NodeId, { lostWrites: 1, undone });
+    return digest.of([]);
+  };
+  expect(digestOf(0)).not.toBe(digestOf(8));
+});
