@@ -96,9 +96,15 @@ class NothingLost implements Listener {
     const serving = entryServers?.filter((server) => !world.isDown(server) && !this.redirecting.has(server));
     for (const server of this.redirecting) this.last.delete(server);
     const unread = (serving ?? world.servers).filter((server) => !this.last.has(server));
-    if (unread.length === 0 && this.last.size === 0) inconclusive('no final read succeeded');
-    if (unread.length > 0)
-      inconclusive(`no final read succeeded on ${unread.map((node) => world.nameOf(node)).join(', ')}`);
+    const namesOf = (nodes: readonly NodeId[]) => nodes.map((node) => world.nameOf(node)).join(', ');
+    const skipped = entryServers?.filter((server) => !serving!.includes(server)) ?? [];
+    if (skipped.length > 0)
+      this.context.leavesOut?.(
+        `${nothingLost.name} did not read ${namesOf(skipped)}, which redirected clients or did not run`,
+      );
+    const remedy = 'Replay the seed to see why, and make sure that the run ends with reads';
+    if (unread.length === 0 && this.last.size === 0) inconclusive(`no final read succeeded. ${remedy}`);
+    if (unread.length > 0) inconclusive(`no final read succeeded on ${namesOf(unread)}. ${remedy}`);
     for (const read of this.last.values()) this.checkRead(read);
   }
 

@@ -68,7 +68,6 @@ class NothingSkipped implements Listener {
     const moment = { node, atUs: this.context.world.now() };
     if (hasLongInteger(answer) && !this.hasLongOffsets) {
       this.hasLongOffsets = true;
-      this.context.inconclusive('an offset is beyond 2^53, the largest that splitbrain can check');
     }
     if (this.hasLongOffsets) return;
     if (asked?.f === 'send') this.sent(asked.value as readonly [string, Json], answer, moment);
@@ -129,12 +128,13 @@ class NothingSkipped implements Listener {
   }
 
   onEnd(): void {
-    if (this.hasLongOffsets) return;
-    if (this.hasFailed) return;
+    if (this.hasLongOffsets)
+      this.context.inconclusive('an offset is beyond 2^53, the largest that splitbrain can check. Use smaller offsets');
+    if (this.hasLongOffsets || this.hasFailed) return;
     const [missed] = this.missed();
     if (missed !== undefined) this.reportMissed(missed);
     else if (this.logs.size > 0 && !this.polls.some(({ beganUs }) => beganUs > this.lastSendUs))
-      this.context.inconclusive('no client polled after the last send');
+      this.context.inconclusive("no client polled after the last send. Increase 'run.settle'");
   }
 
   private *missed(): Generator<Missed> {

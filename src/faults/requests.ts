@@ -29,6 +29,10 @@ export function requestedEntry({ verb, groups: names }: FaultRequest): FaultEntr
   return { path: PATH, verb, subject, modifiers: {}, timing: { kind: 'drawn' }, lasts: 'forever' };
 }
 
+export function isRequested({ entry }: Episode): boolean {
+  return entry.path === PATH;
+}
+
 export function isRecovered(
   { entry, nodes }: Episode,
   recovery: FaultRecovery,

@@ -14,7 +14,7 @@ import { Simulation } from '../sim/simulation.js';
 import type { NodePlan, SimulationPlan } from '../sim/simulation-plan.js';
 import type { World } from '../sim/world.js';
 import { Choices } from '../workloads/choices.js';
-import { Client } from '../workloads/client.js';
+import { Client, type Contacts } from '../workloads/client.js';
 import { CommandClient } from '../workloads/command-client.js';
 import { MaelstromClient, scheduleOf } from '../workloads/maelstrom/client.js';
 import { OpenClient } from '../workloads/open-client.js';
@@ -31,6 +31,7 @@ export function simulationOf(
     readonly strict: boolean;
     readonly freezes?: boolean;
     readonly hashPayloads: boolean;
+    readonly contacts?: Contacts;
     readonly direct?: SimulationPlan['direct'];
   },
 ): Simulation {
@@ -39,7 +40,7 @@ export function simulationOf(
   const services = servicePlans(scenario, copies);
   const names = [...servers.map(({ name }) => name), ...clientNames(scenario), ...services.map(({ name }) => name)];
   const link = linkOptions(scenario, names, names.length - services.length);
-  const clients = clientPlans(scenario, serving(servers, scenario), link);
+  const clients = clientPlans(scenario, serving(servers, scenario), link, plan.contacts);
   return new Simulation({
     seed: String(seed),
     servers,
@@ -160,6 +161,7 @@ function clientPlans(
   scenario: Scenario,
   servers: readonly NodeId[],
   link: (from: number, to: number) => LinkOptions,
+  contacts: Contacts | undefined,
 ): NodePlan[] {
   const { clients, protocol } = scenario;
   const { workload } = clients;
@@ -179,7 +181,7 @@ function clientPlans(
     isNeverDuplicated: hostOf(protocol).usesDrivers,
     node: clients.commands !== undefined ? CommandClient : generated,
     options: {
-      ...{ plan: clients, workload, choices, answers, isDated, index, gap, schedule },
+      ...{ plan: clients, workload, choices, answers, isDated, index, gap, schedule, contacts },
       servers: serversOf(scenario.nodes.length + index, scenario, servers, link),
     },
   }));

@@ -12,8 +12,9 @@ import { recoveryAllowanceUs } from '../scenario/recovery-allowance.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
+import type { ClientOperation } from '../workloads/history-recorder.js';
 import { examinedIn } from './checks/examined.js';
-import { endsAtKnownFinding, isKnown } from './checks/findings.js';
+import { endsAtKnownFinding, isExpected, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
 import type { PropertyChecker } from './checks/violations.js';
 import { NodeNames } from './recording/node-names.js';
@@ -35,26 +36,69 @@ export interface ObservedRun {
   readonly hashPayloads: boolean;
 }
 
-/** Converts what the observers of a run have collected to plain data. */
-export function resultOfRun(run: ObservedRun): RunResult {
+type Judged = 'verdict' | 'violations' | 'inconclusive' | 'eventually';
+type Examined = Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle' | 'marks'>;
+
+/** The part of a result that is fixed when the run ends, whatever the experiments show. */
+export type SealedResult = Omit<RunResult, Judged>;
+
+/** Converts what the observers of a run have measured to plain data. */
+export function sealedResultOf(run: ObservedRun): SealedResult {
   const { scenario, simulation, seed, observers } = run;
-  const { judge, history, liveness } = observers;
+  const { history } = observers;
   const operations = history.operations;
   const service = new Service(operations, Math.max(1, simulation.now()), outageRuleOf(scenario));
   const outages = run.withoutMetrics ? null : new Outages({ service, episodes: observers.episodes.episodes });
   const latencies = latenciesOf(service);
   const measured = outages === null ? { metrics: {} } : measure(run, service, outages);
-  const violations = judge.violations.map((each) => violationResult(run, each)).sort((a, b) => a.atUs - b.atUs);
   // Only successful operations have a latency.
   const ok = latencies.length;
   const fail = service.answered.length - ok;
+  return {
+    seed,
+    hash: simulation.hash.toString(),
+    payloadHash: run.hashPayloads ? simulation.payloads.toString() : null,
+    events: simulation.events,
+    virtualTimeUs: simulation.now(),
+    operations: { ok, fail, info: operations.length - ok - fail },
+    faults: run.episodes.map((episode) => episodeResult(run, episode)),
+    ...examinedOf(run, operations),
+    ...measured,
+    latencies,
+    latencyRange: rangeOf(latencies),
+    answers: service.slices(SLICES),
+    outages: (outages?.listed ?? []).map(({ client, ...outage }) => {
+      return { client: client === null ? null : simulation.nameOf(client), ...outage };
+    }),
+  };
+}
+
+function examinedOf(
+  { scenario, simulation, observers }: ObservedRun,
+  operations: readonly ClientOperation[],
+): Examined {
+  // Marks that faults reach are listed only if the scenario asks for them.
+  const worldMarks = [...observers.worldMarks.names].filter((name) => asksFor(scenario, name));
+  const marks = [...observers.marks.names, ...worldMarks].sort();
+  return { ...examinedIn(scenario, simulation, observers, operations), marks };
+}
+
+/** Counts again what the checks have examined, after they have been repeated. */
+export function withNewEvidence(run: ObservedRun, { idle: _, ...sealed }: SealedResult): SealedResult {
+  return { ...sealed, ...examinedOf(run, run.observers.history.operations) };
+}
+
+/** Adds what the checks and the experiments have found. */
+export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
+  const { scenario, simulation, observers } = run;
+  const { judge, liveness } = observers;
+  const violations = judge.violations.map((each) => violationResult(run, each)).sort((a, b) => a.atUs - b.atUs);
   const problems = judge.ignoredVerdicts;
-  const evidence = examinedIn(scenario, simulation, observers, operations);
   // Async programs are checked against built-in properties by default, but most programs never report the events that
   // those properties need. If the run ended early, such unused properties are not listed as inconclusive.
   const isUnused = (name: string) =>
     hostOf(scenario.protocol).kind === 'async' &&
-    evidence.idle?.some(({ property }) => property === name) === true &&
+    sealed.idle?.some(({ property }) => property === name) === true &&
     judge.properties.some((each) => each.name === name && each.user === null);
   // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.
   const undecided = endsAtKnownFinding({ violations }) ? [] : judge.inconclusive;
@@ -68,35 +112,30 @@ export function resultOfRun(run: ObservedRun): RunResult {
     ...problems.flatMap(({ property, why, isDecisive }) => (isDecisive ? [] : `the property ${property}: ${why}`)),
     ...(simulation.warning === null ? [] : [simulation.warning]),
   ];
-  // Marks that faults reach are listed only if the scenario asks for them.
-  const worldMarks = [...observers.worldMarks.names].filter((name) => asksFor(scenario, name));
   const verdict = seedVerdict({ violations, inconclusive });
   const { loadedCode } = simulation.programs;
   return {
-    seed,
+    ...sealed,
     verdict,
-    hash: simulation.hash.toString(),
-    payloadHash: run.hashPayloads ? simulation.payloads.toString() : null,
-    events: simulation.events,
-    virtualTimeUs: simulation.now(),
-    operations: { ok, fail, info: operations.length - ok - fail },
-    faults: run.episodes.map((episode) => episodeResult(run, episode)),
     violations,
     inconclusive,
-    ...evidence,
-    ...(verdict !== 'pass' && { digest: observers.digest.of(history.events) }),
+    ...(verdict !== 'pass' && { digest: observers.digest.of(observers.history.events) }),
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
-    ...measured,
-    latencies,
-    latencyRange: rangeOf(latencies),
-    marks: [...observers.marks.names, ...worldMarks].sort(),
-    eventually: liveness.outcomes,
+    eventually: windowsOf(run),
     ...(warnings.length === 0 ? {} : { warnings }),
-    answers: service.slices(SLICES),
-    outages: (outages?.listed ?? []).map(({ client, ...outage }) => {
-      return { client: client === null ? null : simulation.nameOf(client), ...outage };
-    }),
+    ...(judge.facts.length > 0 && { facts: [...judge.facts] }),
   };
+}
+
+/** Makes the outcomes of the windows agree with the violations, which an experiment may have added or withdrawn. */
+function windowsOf({ scenario, observers: { judge, liveness } }: ObservedRun): RunResult['eventually'] {
+  const names = scenario.expect.eventually.map(({ property }) => property);
+  const late = names.filter((_, index) => liveness.outcomes[index]!.includes(null));
+  return names.map((name, index) => {
+    const outcomes = liveness.outcomes[index]!;
+    if (!judge.violations.some(({ property }) => property === name)) return outcomes.filter((each) => each !== null);
+    return late.includes(name) ? outcomes : [...outcomes, null];
+  });
 }
 
 function measure(
@@ -136,7 +175,7 @@ function violationResult(
   return {
     property,
     kind,
-    expected: known || scenario.expect.violated.some((expectation) => expectation.property === property),
+    expected: isExpected(violation, scenario.expect),
     ...(known && { known }),
     ...(cause !== undefined && { cause }),
     atUs,

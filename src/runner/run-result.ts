@@ -84,7 +84,7 @@ export interface RunResult {
   readonly warnings?: readonly string[];
   /** The warnings and notes about this seed. Absent if there are none. */
   readonly facts?: readonly RunFact[];
-  /** In a hunt: a property that failed with a settle phase of `missedUs`, but held with one of `metUs`. */
+  /** @deprecated Never set. Look for `slow-convergence` in `facts`. */
   readonly slow?: { readonly property: string; readonly missedUs: number; readonly metUs: number };
 }
 

@@ -9,7 +9,7 @@ import type { Listener } from '../sim/listening/listener.js';
 import type { NodeId } from '../sim/message.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { NodePlan } from '../sim/simulation-plan.js';
-import { distortionIn } from './checks/tests.js';
+import { gapIn } from './checks/gaps.js';
 
 /** The property name under which a seed whose start-up does not end is inconclusive. */
 export const START_UP = 'start-up';
@@ -67,7 +67,7 @@ export class StartUp implements Listener {
     return [
       `${names.join(', ')} did not become ready within ${LONGEST_START_UP_US / 1e6} virtual seconds, so the run did not begin. ${cause} 'splitbrain replay' shows the whole start-up.`,
       simulation.serviceManager.describeStuck(),
-      distortionIn(simulation) ??
+      gapIn(simulation) ??
         (logged.length === 0 ? [] : [`From the log of ${names[0]}:`, ...logged.map((line) => `  ${line}`)]),
     ]
       .flat()

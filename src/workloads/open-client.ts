@@ -2,7 +2,7 @@ import type { Reply, Request } from '../models/client.js';
 import type { Handlers, NodeId, Timeouts } from '../sim/message.js';
 import { type Host, Node } from '../sim/node.js';
 import type { Status } from '../sim/world.js';
-import { Client, type ClientCommand, type ClientOptions } from './client.js';
+import { Client, type ClientCommand, type ClientOptions, enlist } from './client.js';
 import { RetryLimiter } from './retry-limiter.js';
 
 /** The maximum number of operations in flight per client. A client that has reached this limit drops new operations. */
@@ -30,6 +30,7 @@ export class OpenClient
   protected readonly limiter = new RetryLimiter(this.options.plan.retry);
 
   override onStart(): void {
+    enlist(this.options);
     this.awaitNext();
   }
 
@@ -42,12 +43,20 @@ export class OpenClient
     if (untilUs !== null && this.now() >= untilUs) return;
     this.awaitNext();
     if (this.options.choices.at(this.now()) === null) return;
-    if (this.slots.length >= MAX_IN_FLIGHT && this.slots.every(({ isBusy }) => isBusy)) return;
+    if (this.isFull) return;
     if (this.limiter.admits(this.now())) this.idleSlot().begin();
   }
 
   onCommand(command: ClientCommand): void {
     this.idleSlot().onCommand(command);
+  }
+
+  onRetry(command: ClientCommand): void {
+    if (!this.isFull) this.onCommand(command);
+  }
+
+  private get isFull(): boolean {
+    return this.slots.length >= MAX_IN_FLIGHT && this.slots.every(({ isBusy }) => isBusy);
   }
 
   private idleSlot(): Slot {

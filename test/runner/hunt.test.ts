@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import type { PropertyContext } from '../../src/checkers/property.js';
 import { defineAsync } from '../../src/hosts/async/define.js';
 import { BaseScenario } from '../../src/jobs/hunt/base-scenario.js';
-import { extendedFor } from '../../src/jobs/hunt/endings.js';
 import { runGenerated } from '../../src/jobs/hunt/hunt-job.js';
 import { probe } from '../../src/jobs/hunt/probe.js';
 import { SEEDS_PER_SCENARIO } from '../../src/jobs/hunt/result.js';
@@ -178,8 +177,8 @@ describe('generated scenarios', () => {
     const resultOf = (generated: GeneratedScenario) =>
       withoutPause(runGenerated(generated, 1, { strict: false, checkDeterminism: false })).result;
     expect(resultOf({ kind: 'late', ...draft }).verdict).toBe('fail');
-    const extended = resultOf({ kind: 'late', ...draft, extendedFor: (run) => extendedFor(run, draft, base) });
-    expect(extended).toMatchObject({ verdict: 'pass', slow: { property: 'converged' } });
+    const extended = resultOf({ kind: 'late', ...draft, awaitsRepairs: true });
+    expect(extended).toMatchObject({ verdict: 'pass', facts: [{ kind: 'slow-convergence', property: 'converged' }] });
   });
 
   it("make a client's clock jump only if servers see that clock", () => {

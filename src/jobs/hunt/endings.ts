@@ -1,14 +1,9 @@
 // Decides how a generated scenario ends: what its clients do in the settle phase, and how long that phase may become.
 import { converged } from '../../checkers/liveness/converged.js';
 import { progress } from '../../checkers/liveness/progress.js';
-import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
-import { nothingLost } from '../../checkers/nothing-lost.js';
-import { hostOf } from '../../protocols/kit/host.js';
-import type { RunResult } from '../../runner/result.js';
 import type { Document } from '../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
-import type { Microseconds } from '../../sim/message.js';
 import type { Draws } from '../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { validated } from './fault-model.js';
@@ -27,14 +22,6 @@ const LONG_SETTLE = 20;
 const FINAL_READS = 0.25;
 /** The probability that clients stop, so that `converged` can be checked instead of `progress`. */
 const QUIET_CLIENTS = 0.5;
-/**
- * Before a loss or a divergence is reported, the settle phase is extended by this factor, and to at least this time. Repairs
- * that run once a minute are common, and the probe does not see them.
- */
-const EXTENSION = { factor: 4, leastUs: 150_000_000 } as const;
-
-/** The properties that a late repair satisfies. For the others, such as a detector's completeness, the delay is the bug. */
-const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
 
 /** A generated scenario as data, and after validation. */
 export interface Draft {
@@ -80,19 +67,6 @@ export function withLongSettle(
 }
 
 /**
- * Gives test programs time to run from the start, because a fault may restart them or block them until the settle phase.
- * Returns null if the scenario has no such programs, or cannot use more time.
- */
-export function withTimeForTests(document: Document, { timeoutUs }: Profile, base: BaseScenario): Document | null {
-  const { protocol, clients, run } = base.scenario;
-  if (!hostOf(protocol).hasTests || clients.count > 0 || run.tests?.length === 0) return null;
-  if (base.fixedRun.settleUs !== null) return null;
-  const settleUs = Math.max(run.forUs + run.settleUs, LONG_SETTLE * timeoutUs);
-  if (base.load(document).scenarios[0]!.run.settleUs >= settleUs) return null;
-  return { ...document, run: { ...(document.run as Document), settle: inUs(settleUs) } };
-}
-
-/**
  * Clients that stop when the settle phase begins may abandon their last operations, so `progress` could fail even for
  * a correct protocol.
  */
@@ -100,22 +74,6 @@ export function withoutProgress(draft: Draft, base: BaseScenario): Draft {
   const kept = draft.scenario.expect.eventually.filter(({ property }) => property !== progress.name);
   const document = withEventually(draft, kept);
   return { document, scenario: base.load(document).scenarios[0]! };
-}
-
-/**
- * Returns the scenario with a much longer settle phase if more time might cure every violation of a run. Returns null
- * otherwise, if the user has set the length of that phase, or if the nodes run in real time.
- */
-export function extendedFor({ violations }: RunResult, draft: Draft, base: BaseScenario): Scenario | null {
-  const { run, expect, protocol, options } = draft.scenario;
-  if (base.fixedRun.settleUs !== null || protocol.keepsRealTime?.(options) === true) return null;
-  if (!violations.every(({ property }) => CURABLE.includes(property))) return null;
-  if (expect.eventually.some(({ after }) => after.kind !== 'settle')) return null;
-  const extraUs: Microseconds = Math.max(EXTENSION.factor * run.settleUs, EXTENSION.leastUs) - run.settleUs;
-  const longer = expect.eventually.map((each) => ({ ...each, withinUs: each.withinUs + extraUs }));
-  const document = withEventually(draft, longer);
-  const settle = inUs(run.settleUs + extraUs);
-  return base.load({ ...document, run: { ...(document.run as Document), settle } }).scenarios[0] ?? null;
 }
 
 /** Replaces the liveness expectations, which must all start with the settle phase. */

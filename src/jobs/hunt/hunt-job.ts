@@ -45,7 +45,7 @@ export const huntJob: Job<SeedsInput & { readonly settings: GeneratorSettings },
 
 /**
  * Runs one seed. A failure always comes from the full scenario, so that its document reproduces the failure. A loss or
- * a divergence that a much longer run cures is not a failure.
+ * a divergence that the continuation cures is not a failure.
  */
 export function* runGenerated(
   generated: GeneratedScenario,
@@ -57,19 +57,9 @@ export function* runGenerated(
   // A hunt reports no metrics, so only a failing seed is measured, because its artifact includes the metrics.
   const unmeasured = { ...options, withoutMetrics: true };
   const first = yield* runOne(screening ?? generated.scenario, seed, unmeasured, isSample);
-  const { verdict, programs = [] } = first.result;
-  // A program that is still waiting may be a test that needs the longer settle phase.
-  const isCutShort = screening !== undefined && programs.some(({ isFinished }) => !isFinished);
+  const { verdict } = first.result;
   const isDecided = verdict === 'pass' || isVacuous(first.result) || (screening === undefined && verdict !== 'fail');
-  if (isDecided && !isCutShort) return first;
+  if (isDecided) return first;
   yield 'events';
-  const full = yield* runOne(generated.scenario, seed, options, isSample);
-  const extended = full.result.verdict === 'fail' ? generated.extendedFor?.(full.result) : null;
-  if (extended == null) return full;
-  yield 'events';
-  const late = yield* runOne(extended, seed, unmeasured);
-  if (late.result.verdict !== 'pass') return full;
-  const { property } = full.result.violations[0]!;
-  const slow = { property, missedUs: generated.scenario.run.settleUs, metUs: extended.run.settleUs };
-  return { ...late, result: { ...late.result, slow } };
+  return yield* runOne(generated.scenario, seed, { ...options, awaitsRepairs: generated.awaitsRepairs }, isSample);
 }

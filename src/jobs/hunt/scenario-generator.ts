@@ -1,11 +1,10 @@
 import { hostOf } from '../../protocols/kit/host.js';
-import type { RunResult } from '../../runner/result.js';
 import type { Document } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
-import { type Draft, extendedFor, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.js';
+import { type Draft, withEnding, withLongSettle, withoutProgress } from './endings.js';
 import {
   checksTooMuch,
   isHardToCheck,
@@ -45,10 +44,10 @@ export interface GeneratorSettings {
 export interface GeneratedScenario extends Draft {
   /** The name of the strategy, or `one-off`. */
   readonly kind: string;
-  /** A shorter version of the scenario. A seed that passes this version and finishes its tests counts as passed. */
+  /** A shorter version of the scenario. A seed that passes this version counts as passed. */
   readonly screening?: Scenario;
-  /** Returns a much longer version of the scenario, if more time might cure the violations of a run. */
-  extendedFor?(run: RunResult): Scenario | null;
+  /** True unless the user has set the length of the settle phase. */
+  readonly awaitsRepairs?: boolean;
 }
 
 /** Generates scenarios for a protocol. A seed always maps to the same scenario, regardless of the order of calls. */
@@ -164,10 +163,8 @@ export class ScenarioGenerator {
    * Uses the draft as the screening version of a longer document, if there is one. That document is loaded only if a
    * seed needs it.
    */
-  private screened(kind: string, draft: Draft, longer: Document | null): GeneratedScenario {
+  private screened(kind: string, draft: Draft, document: Document | null): GeneratedScenario {
     const { base } = this;
-    const { profile } = this.settings;
-    const document = (profile && withTimeForTests(longer ?? draft.document, profile, base)) ?? longer;
     let loaded = document === null ? draft.scenario : undefined;
     const generated: GeneratedScenario = {
       kind,
@@ -177,7 +174,7 @@ export class ScenarioGenerator {
         loaded ??= base.load(generated.document).scenarios[0]!;
         return loaded;
       },
-      extendedFor: (run) => extendedFor(run, generated, base),
+      awaitsRepairs: base.fixedRun.settleUs === null,
     };
     return generated;
   }

@@ -10,7 +10,6 @@ import { idleFaults, silentEntries } from '../../runner/sweep/idle-faults.js';
 import { missingEvidence } from '../../runner/sweep/missing-evidence.js';
 import { SeedFacts } from '../../runner/sweep/seed-facts.js';
 import { entryOf } from '../../runner/sweep/tally.js';
-import { seedCount } from '../../runner/sweep/wording.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../runner/verdict/facts.js';
 import { severityOf } from '../../runner/verdict/table.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -51,7 +50,6 @@ export class HuntTally {
   private readonly seedFacts = new SeedFacts();
   private warnings: readonly string[] = [];
   private firstVacuous: RunResult | null = null;
-  private slow: { seeds: number; readonly first: RunResult } | null = null;
   private readonly totals = { virtualTimeUs: 0, invoked: 0, succeeded: 0 };
   private readonly faultsByVerb = new Map<string, number>();
   /** How often each fault entry fired. The user's own entries have the same paths in every generated scenario. */
@@ -96,7 +94,6 @@ export class HuntTally {
     this.addEvidence(run);
     this.findings.add(run);
     this.seedFacts.add(run);
-    if (run.slow !== undefined) this.slow = { seeds: (this.slow?.seeds ?? 0) + 1, first: this.slow?.first ?? run };
     if (this.warnings.length === 0 && run.warnings !== undefined)
       this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
     const failure = this.failureIn(run);
@@ -148,14 +145,6 @@ export class HuntTally {
     if (this.counts.failed === 0) {
       const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };
       facts.push(...idleFaults(this.scenario, { ...firings, seeds: this.counts, hasVerdict: true, swept: [] }));
-    }
-    if (this.slow !== null) {
-      const { seed, slow } = this.slow.first;
-      const [missed, met] = [slow!.missedUs, slow!.metUs].map((timeUs) => `${Math.round(timeUs / 100_000) / 10}s`);
-      const message =
-        `slow convergence in ${seedCount(this.slow.seeds)}. In seed ${seed}, ${slow!.property} failed with a settle ` +
-        `phase of ${missed}, but held with one of ${met}. To make such a delay fail, set run.settle`;
-      facts.push({ kind: 'slow-convergence', message });
     }
     if (this.seeds.inconclusive > 0) {
       const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;

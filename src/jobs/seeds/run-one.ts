@@ -13,6 +13,8 @@ export interface SeedOptions {
   readonly checkDeterminism: boolean;
   readonly record?: boolean;
   readonly withoutMetrics?: boolean;
+  /** See `RunOptions`. */
+  readonly awaitsRepairs?: boolean | undefined;
 }
 
 /** The outcome of one seed. Node states are removed from its violations; a recorded rerun provides them if needed. */
@@ -27,13 +29,13 @@ export interface SeedOutcome extends SeedRun {
 export function* runOne(
   scenario: Scenario,
   seed: number,
-  { strict, checkDeterminism, record = false, withoutMetrics = false }: SeedOptions,
+  { strict, checkDeterminism, record = false, withoutMetrics = false, awaitsRepairs }: SeedOptions,
   isSample = false,
   warn?: (message: string) => void,
 ): Interruptible<SeedOutcome> {
   const observer =
     warn && hostOf(scenario.protocol).runsExecutables ? (world: World) => new ChatterWatch(world, warn) : undefined;
-  const options = { strict, hashPayloads: strict, record, withoutMetrics, observer };
+  const options = { strict, hashPayloads: strict, record, withoutMetrics, awaitsRepairs, observer };
   const { result: ran, record: recorded } = yield* runSeedInterruptibly(scenario, seed, options);
   const result = { ...ran, violations: ran.violations.map((violation) => ({ ...violation, status: {} })) };
   const isAsked = checkDeterminism || isFirstOfPrograms(scenario, seed);

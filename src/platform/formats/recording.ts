@@ -48,7 +48,7 @@ export function recordingOf(
       : reproduceCommand({ scenario, evidence: { isStrict: strict, firstFailure: null } as never }, result.seed),
     bug: scenario.bug && { name: scenario.bug.name, about: scenario.bug.about },
     regions: scenario.regions ?? {},
-    endUs: result.virtualTimeUs,
+    endUs: Math.max(result.virtualTimeUs, record!.trace.at(-1)?.timeUs ?? 0),
   };
   // In real time, the host polls each program every millisecond. Omit these polls, because they are not events of the
   // program.

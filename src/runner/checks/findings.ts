@@ -20,6 +20,11 @@ export function isKnown(failure: Failure, { known = [] }: Expectations): boolean
   return known.some(({ text }) => matches(text, failure));
 }
 
+/** Whether the scenario lists a failure under `known` or `violated`. */
+export function isExpected(failure: Failure, expect: Expectations): boolean {
+  return isKnown(failure, expect) || expect.violated.some(({ property }) => property === failure.property);
+}
+
 /** Whether a known exception has ended the run, so that no property was checked to the end. */
 export function endsAtKnownFinding({ violations }: Pick<RunResult, 'violations'>): boolean {
   return violations.some(({ known, kind }) => known && kind === 'error');

@@ -27,6 +27,7 @@ import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js'
 import { ValueDigest } from '../recording/value-digest.js';
 import { replicasOf } from '../replicas.js';
 import { DefinitionWatch } from './definition-watch.js';
+import { GapWatch } from './gaps.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
 import { PropertyChecker } from './violations.js';
 
@@ -35,6 +36,9 @@ export interface Observers {
   readonly judge: PropertyChecker;
   readonly history: HistoryRecorder;
   readonly digest: ValueDigest;
+  /** The cluster without the nodes that permanent faults have removed. */
+  readonly remaining: World;
+  readonly gaps: GapWatch;
   readonly liveness: LivenessWatch;
   readonly measurement: Measurement;
   /** This field is null if the protocol has no leader role. */
@@ -92,7 +96,8 @@ export function observersOf(
     record !== false,
   );
   const permanentFailures = new PermanentFailures(world);
-  const liveness = new LivenessWatch(world, new RemainingWorld(world, permanentFailures), scenario, judge, history);
+  const remaining = new RemainingWorld(world, permanentFailures);
+  const liveness = new LivenessWatch(world, remaining, scenario, judge);
   const isDetector = protocol.isDetector === true;
   const shared: MetricsContext['shared'] = (name, create) => judge.shared(name, create);
   const fail = (message: string) =>
@@ -111,7 +116,6 @@ export function observersOf(
         );
   const suspicions = isDetector || protocol.retractsSuspicions === true ? new SuspicionWatch(world) : null;
   const episodes = new EpisodeLog(world, permanentFailures, leadership, watch, redundancy, suspicions, isDetector);
-  const digest = new ValueDigest();
   const marks = new MarkSet();
   const definition = new DefinitionWatch(world, protocol);
   const worldMarks = new WorldMarks();
@@ -121,6 +125,7 @@ export function observersOf(
   const trace = record === false ? null : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf);
   if (trace !== null) trace.omitsEpochs = protocol.lacksEpochs === true;
   const honest = (listener: Listener) => (mayLie(scenario) ? ignoringByzantine(listener, world) : listener);
+  const digest = new ValueDigest();
   const listeners: Listener[] = [
     history,
     digest,
@@ -133,6 +138,8 @@ export function observersOf(
   const mayBeIdle = (entry: FaultEntry) => hostOf(protocol).hasTests || expectedEffects(entry) !== null;
   const needsEffects = scenario.nemesis !== null || scenario.faults.some(mayBeIdle);
   if (needsEffects) listeners.push(effects);
+  const gaps = new GapWatch();
+  if (hostOf(protocol).hasTests) listeners.push(gaps);
   if (redundancy !== null) listeners.push(honest(redundancy));
   if (suspicions !== null) listeners.push(honest(suspicions));
   if (asksFor(scenario, 'extra-request-handled')) listeners.push(new FloodWatch(worldMarks.names));
@@ -153,6 +160,8 @@ export function observersOf(
     judge,
     history,
     digest,
+    remaining,
+    gaps,
     liveness,
     measurement,
     watch,

@@ -86,7 +86,8 @@ function haveTestsEnded({ nodes, run }: Scenario, simulation: Simulation): boole
   });
 }
 
-function placeOf(program: Program): string {
+/** Says where a program waits, such as `at client.js:5:8`. */
+export function placeOf(program: Program): string {
   const [wait] = program.waits();
   if (wait === undefined) return 'for an event';
   const frames = wait.frames.slice(0, MOST_FRAMES).join(', called from ');
@@ -105,11 +106,6 @@ export function whyUnfinished({ node, role, where, endedBy }: ProgramEnd, { run 
   return `${node} was still waiting ${where} when the run ended. If it needs more time, increase 'run.settle'.${remedy}`;
 }
 
-/** Describes a limitation of the simulator that may have caused an exception or a stall, or returns null. */
-export function distortionIn(simulation: Simulation): string | null {
-  for (const program of simulation.servers.flatMap((id) => simulation.programsOf(id))) {
-    const distortion = program.distortion?.() ?? null;
-    if (distortion !== null) return distortion;
-  }
-  return null;
+export function hasFinished(simulation: Simulation, id: NodeId): boolean {
+  return simulation.programsOf(id)[0]?.progress().isFinished ?? simulation.programs.exited.has(id);
 }

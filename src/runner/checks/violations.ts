@@ -10,7 +10,9 @@ import type { NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Status, World } from '../../sim/world.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
+import type { RunFact } from '../run-result.js';
 import { stackWithinRun } from '../stack.js';
+import { type FactKind, severityOf } from '../verdict/table.js';
 import { RunningProperty } from './running-property.js';
 import { checkListenerMethods, UserListener } from './user-listener.js';
 
@@ -19,6 +21,12 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   readonly status: readonly { readonly name: string; readonly status: Status | null }[];
   /** This list is empty unless the run is recorded, because only counterexamples use the evidence. */
   readonly evidence: readonly Moment[];
+}
+
+/** Something that a seed has shown about a check. The nodes and the evidence are used if the fact fails the seed. */
+export interface SeedFact extends Pick<Violation, 'property' | 'message' | 'evidence'> {
+  readonly kind: FactKind;
+  readonly nodes?: readonly NodeId[];
 }
 
 const INTERNALS = Symbol('internals');
@@ -75,6 +83,8 @@ interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole'
 export class PropertyChecker {
   readonly violations: RecordedViolation[] = [];
   readonly inconclusive: { readonly property: string; readonly why: string; readonly isVacuous?: true }[] = [];
+  /** The facts that leave the verdict on the seed unchanged. */
+  readonly facts: RunFact[] = [];
   isCutShort = false;
   /** The listeners that properties and metrics share, by name. */
   private readonly common = new Map<string, Listener>();
@@ -189,9 +199,55 @@ export class PropertyChecker {
       },
       inconclusive: (why, isVacuous) =>
         this.inconclusive.push({ property: name, why, ...(isVacuous === true && { isVacuous }) }),
+      leavesOut: (message) => this.report({ kind: 'not-covered', property: name, message }),
       [INTERNALS]: { running, history, violate },
     };
     return Object.defineProperties(context, TRACKED) as typeof context & PropertyContext;
+  }
+
+  /** Records a fact as its severity requires. */
+  report({ kind, nodes = [], ...fact }: SeedFact): void {
+    const { property, message } = fact;
+    const severity = severityOf(kind);
+    if (severity === 'fail') this.record({ ...fact, kind: 'liveness', nodes, atUs: this.world.now() });
+    else if (severity === 'inconclusive') this.inconclusive.push({ property, why: message });
+    else this.facts.push({ kind: kind as RunFact['kind'], property, message });
+  }
+
+  /** Forgets everything that was reported about some checks. */
+  withdraw(names: readonly string[]): void {
+    for (const list of this.reports) remove(list, names);
+  }
+
+  withdrawInconclusive(names: readonly string[]): void {
+    remove(this.inconclusive, names);
+  }
+
+  /** Whether some properties would hold if the run ended now. Nothing is recorded. */
+  wouldHold(names: readonly string[]): boolean {
+    const saved = this.reports.map((list) => list.splice(0));
+    for (const { name, listener } of this.repeatable) if (names.includes(name)) listener.onEnd!();
+    const holds = this.violations.length === 0 && this.inconclusive.length === 0;
+    for (const [index, list] of this.reports.entries()) list.splice(0, list.length, ...saved[index]!);
+    return holds;
+  }
+
+  /** Repeats the final checks of the history, which has grown since the end of the run. */
+  checkHistoryAgain(): void {
+    const open = this.repeatable.filter(({ name }) => !this.violations.some(({ property }) => property === name));
+    this.withdraw(open.map(({ name }) => name));
+    for (const { listener } of open) listener.onEnd!();
+  }
+
+  private get reports(): readonly { readonly property: string }[][] {
+    return [this.violations, this.inconclusive, this.facts];
+  }
+
+  /** The final check of a user's property may rely on being called only once. */
+  private get repeatable(): readonly RunningProperty[] {
+    return this.properties.filter(
+      ({ user, readsHistory, listener }) => user === null && readsHistory && listener.onEnd,
+    );
   }
 
   /** Marks every property that has not been violated as undecided, because the run ended early. */
@@ -220,4 +276,8 @@ export class PropertyChecker {
       return { status: `failed: ${String(error)}` };
     }
   }
+}
+
+function remove(reports: { readonly property: string }[], names: readonly string[]): void {
+  reports.splice(0, reports.length, ...reports.filter(({ property }) => !names.includes(property)));
 }

@@ -1,6 +1,6 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
-import type { BuiltInLivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
+import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
 import { seconds } from '../../checkers/wording.js';
@@ -12,7 +12,6 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
 import type { World } from '../../sim/world.js';
-import type { HistoryRecorder } from '../../workloads/history-recorder.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
@@ -53,23 +52,19 @@ export class LivenessWatch implements FaultWatcher {
    * @param remaining a view of the cluster that excludes permanently failed nodes, because liveness properties do not
    * apply to them
    */
-  constructor(world: World, remaining: World, scenario: Scenario, judge: PropertyChecker, history: HistoryRecorder) {
+  constructor(world: World, remaining: World, scenario: Scenario, judge: PropertyChecker) {
     this.world = world;
     this.expectations = scenario.expect.eventually;
     this.judge = judge;
     const logs: ReplicatedLogs[] = [];
     const { protocol } = scenario;
     const { convergesOn, leaderRole = null } = protocol;
-    const context: BuiltInLivenessContext = {
+    const context: LivenessContext = {
       world,
       remaining,
       leaderRole,
       office: leaderRole,
       losesMessages: losesMessages(scenario),
-      operations: () => history.operations,
-      hasPermanentFaults: [...scenario.faults, ...(scenario.nemesis?.entries ?? [])].some(
-        ({ lasts }) => lasts === 'forever',
-      ),
       clientsGoOn: scenario.clients.count > 0 && scenario.clients.untilUs === null,
       model: scenario.clients.workload?.model ?? null,
       held: convergesOn === undefined ? null : (node) => replicaState(convergesOn, world, node),
@@ -194,7 +189,18 @@ export class LivenessWatch implements FaultWatcher {
       const outcome = this.outcomeOf(window);
       if (outcome.kind === 'met') this.noteMet(window, outcome.tookUs);
     }
+    this.keepOpen(() => false);
     this.checkStability();
+  }
+
+  /** Opens windows that do not count towards the result. Returns a function that ends them and says whether all were met. */
+  openTrialWindows(names: readonly string[], lengthUs: Microseconds): () => boolean {
+    const fromUs = this.world.now();
+    const window = { id: this.count, fromUs, toUs: fromUs + lengthUs };
+    this.count += 1;
+    const monitors = this.monitors.filter((_, index) => names.includes(this.properties[index]!.name));
+    for (const monitor of monitors) monitor.begin(window);
+    return () => monitors.every((monitor) => monitor.end(window).kind === 'met');
   }
 
   /** Checks that stable conditions still hold at the end of the run. */

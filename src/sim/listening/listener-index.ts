@@ -39,6 +39,21 @@ export function callbackNames(listener: object): readonly string[] {
   return [...methodsOfClass(Object.getPrototypeOf(listener)), ...fields];
 }
 
+/** Returns a listener that passes on no event after `onEnd`. */
+export function untilEnd(listener: Listener): Listener {
+  const callbacks = listener as Readonly<Record<string, (...values: unknown[]) => void>>;
+  let hasEnded = false;
+  const forwarding = callbackNames(listener).map((name) => [
+    name,
+    (...values: unknown[]) => hasEnded || callbacks[name]!(...values),
+  ]);
+  const onEnd = () => {
+    hasEnded = true;
+    listener.onEnd?.();
+  };
+  return { ...Object.fromEntries(forwarding), onEnd };
+}
+
 const knownMethods = new WeakMap<object, readonly string[]>();
 
 /** Returns the `on…` methods of a listener class, including inherited ones. The result is cached across runs. */

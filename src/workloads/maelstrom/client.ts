@@ -89,6 +89,12 @@ export class MaelstromClient
     if (read !== null) this.invoke(read.operation, read.server);
   }
 
+  onRepeatFinalReads(): void {
+    this.finalReads = 0;
+    this.finalServer = undefined;
+    if (this.open === null) this.scheduleNext();
+  }
+
   private invoke(operation: Operation, server = this.options.index): void {
     const { servers, plan } = this.options;
     if (this.sequence === MAX_SEQUENCE) this.replaceProcess();

@@ -1,0 +1,53 @@
+import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
+import type { Violation } from '../../checkers/property.js';
+import { causeOfException } from '../../hosts/shared/causes.js';
+import { NOT_SIMULATED, NotSimulatedError, ProgramError } from '../../hosts/shared/errors.js';
+import { describeCurrentEvent } from '../../sim/events/describe-event.js';
+import type { ObservedRun } from '../result-of-run.js';
+import { stackWithinRun } from '../stack.js';
+/** Records the exception that has ended a run. */
+export function reportException(error: unknown, run: ObservedRun): void {
+  const { judge } = run.observers;
+  const exception = violationFor(error, run);
+  if (error instanceof NotSimulatedError) {
+    judge.report({ kind: 'undecided', property: NOT_SIMULATED, message: error.message });
+  } else if (!isExcused(run, exception)) {
+    judge.record(exception);
+    judge.cutShort('the run ended with an exception');
+    return;
+  }
+  judge.cutShort('the run ended early');
+}
+
+function violationFor(error: unknown, { simulation }: ObservedRun): Violation {
+  const at = simulation.now();
+  const node = simulation.active?.id;
+  const event = describeCurrentEvent(simulation);
+  return {
+    property: 'exception',
+    kind: 'error',
+    nodes: node === undefined ? [] : [node],
+    // A program's error message already describes its input.
+    message:
+      error instanceof ProgramError || error instanceof ConvergesOnError
+        ? error.message
+        : `${event}: ${stackWithinRun(error)}`,
+    cause: (error instanceof ProgramError && error.cause) || causeOfException(stackWithinRun(error)),
+    atUs: at,
+  };
+}
+
+/** A server that has met a gap in the simulator is not to blame if it never serves. */
+export function excuseStalls(run: ObservedRun): void {
+  const { violations } = run.observers.judge;
+  const isStalled = violations.length > 0 && violations.every(({ kind }) => kind === 'liveness');
+  if (isStalled && isExcused(run, violations[0]!)) violations.length = 0;
+}
+
+/** Reports the gaps in the simulator that programs have met. Returns true if one could have caused this failure. */
+function isExcused(run: ObservedRun, failure: Pick<Violation, 'nodes' | 'message'>): boolean {
+  const { judge, gaps } = run.observers;
+  const fact = gaps.factAbout(failure, run.simulation);
+  if (fact !== null) judge.report(fact);
+  return fact?.kind === 'gap-near-failure';
+}

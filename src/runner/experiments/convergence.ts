@@ -1,0 +1,47 @@
+// The final reads of a run may come too early, before a server is back or before the replicas have been repaired.
+import { converged } from '../../checkers/liveness/converged.js';
+import { readsConverge } from '../../checkers/liveness/reads-converge.js';
+import { nothingLost } from '../../checkers/nothing-lost.js';
+import { nothingSkipped } from '../../checkers/nothing-skipped.js';
+import { seconds } from '../../checkers/wording.js';
+import type { Interruptible } from '../turns.js';
+import type { Continuation } from './continuation.js';
+import { budgetOf, pursue } from './goal.js';
+
+const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
+/** The properties that a late repair satisfies. For the others, such as a detector's completeness, the delay is the bug. */
+const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
+
+/** Lets the clients go on with their final reads if a property still lacks one. */
+export function* awaitFinalReads(run: Continuation): Interruptible<void> {
+  const { scenario, observers } = run;
+  const { finaleUs, maelstrom } = scenario.clients;
+  const open = OF_FINAL_READS.filter((name) => observers.judge.inconclusive.some(({ property }) => property === name));
+  if (open.length === 0 || (finaleUs == null && maelstrom === undefined)) return;
+  yield* pursue(run, { isReached: () => observers.judge.wouldHold(open) }, budgetOf(scenario).retriesUs);
+  run.checkAgain();
+}
+
+/** Withdraws the violations of a run if they are all gone after a long wait. */
+export function* awaitRepairs(run: Continuation): Interruptible<void> {
+  const { scenario, simulation } = run;
+  const { judge, liveness } = run.observers;
+  const names = judge.violations.map(({ property }) => property);
+  if (names.length === 0 || !names.every((name) => CURABLE.includes(name))) return;
+  const endUs = simulation.now();
+  const { deadlineUs, waitUs } = budgetOf(scenario);
+  yield* run.continueFor(waitUs);
+  // Other clients read until the run ends.
+  if (scenario.clients.maelstrom !== undefined) {
+    for (const client of simulation.clients) run.tell(client, 'onRepeatFinalReads');
+  }
+  const lengthUs = Math.max(deadlineUs, scenario.run.settleUs);
+  const areMet = liveness.openTrialWindows(names, lengthUs);
+  yield* run.continueFor(lengthUs);
+  if (!run.canContinue || !areMet() || !judge.wouldHold(names)) return;
+  judge.withdraw(names);
+  const message =
+    `slow convergence: ${names[0]} did not hold when the run ended at ${seconds(endUs)}, but held at ` +
+    `${seconds(simulation.now())}. To make such a delay fail, set run.settle`;
+  judge.report({ kind: 'slow-convergence', property: names[0]!, message });
+}

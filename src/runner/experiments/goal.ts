@@ -1,0 +1,58 @@
+import { progress } from '../../checkers/liveness/progress.js';
+import { usualWithinUs } from '../../checkers/liveness/property.js';
+import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Interruptible } from '../turns.js';
+import type { Continuation } from './continuation.js';
+
+/** Something that a continuation waits for. */
+export interface Goal {
+  isReached(): boolean;
+  /** Makes another attempt to reach the goal. */
+  retry?(): void;
+}
+
+/** The virtual time that the experiments on one seed may take. */
+export interface Budget {
+  /** The time in which a system should recover. */
+  readonly deadlineUs: Microseconds;
+  /** The time after which something that is retried counts as not working. */
+  readonly retriesUs: Microseconds;
+  /** The same for something that cannot be retried, such as a test or a background repair. */
+  readonly waitUs: Microseconds;
+}
+
+/** A correct system sometimes misses several deadlines in a row, for example after split votes. */
+const DEADLINES = 10;
+/** Repairs that run once a minute are common, and TCP waits for up to two minutes between retransmissions. */
+const LEAST_WAIT_US = 150_000_000;
+/** The goal is checked at growing intervals, because most goals need only one round trip. */
+const FIRST_STEP_US = 5_000;
+const STEPS_PER_DEADLINE = 8;
+
+export function budgetOf(scenario: Scenario): Budget {
+  const written = scenario.expect.eventually.filter(({ property }) => property === progress.name);
+  const deadlineUs = Math.max(
+    usualWithinUs(progress),
+    recoveryAllowanceUs(scenario),
+    scenario.clients.count === 0 ? 0 : scenario.clients.timeoutUs,
+    ...written.map(({ withinUs }) => withinUs),
+  );
+  const retriesUs = DEADLINES * deadlineUs;
+  return { deadlineUs, retriesUs, waitUs: Math.max(LEAST_WAIT_US, retriesUs) };
+}
+
+/** Continues a run until it reaches a goal, for at most `lengthUs`. Returns whether it did. */
+export function* pursue(run: Continuation, goal: Goal, lengthUs: Microseconds): Interruptible<boolean> {
+  const { simulation, scenario } = run;
+  const untilUs = simulation.now() + lengthUs;
+  const longestStepUs = Math.ceil(budgetOf(scenario).deadlineUs / STEPS_PER_DEADLINE);
+  for (let stepUs = FIRST_STEP_US; !goal.isReached(); stepUs = Math.min(2 * stepUs, longestStepUs)) {
+    if (!run.canContinue || simulation.now() >= untilUs) return false;
+    // The first step lets the operations in flight complete.
+    if (stepUs > FIRST_STEP_US) goal.retry?.();
+    yield* run.continueFor(Math.min(stepUs, untilUs - simulation.now()));
+  }
+  return true;
+}

@@ -1,0 +1,56 @@
+// A test that is still running at the end of a run may need more time, or may hang because of a fault.
+import { seconds } from '../../checkers/wording.js';
+import type { NodeId } from '../../sim/message.js';
+import { hasFinished, placeOf, TESTS } from '../checks/tests.js';
+import type { ProgramEnd } from '../run-result.js';
+import type { Interruptible } from '../turns.js';
+import type { Continuation } from './continuation.js';
+import type { Controls } from './control.js';
+import { budgetOf, type Goal, pursue } from './goal.js';
+
+/** Waits for the tests that had not finished when the run ended. */
+export function* awaitTests(
+  run: Continuation,
+  controls: Controls,
+  programs: readonly ProgramEnd[],
+): Interruptible<void> {
+  const { scenario, simulation, observers } = run;
+  const { retriesUs, waitUs } = budgetOf(scenario);
+  // A test that is down may still be waiting for the roles that start before it.
+  const mayStart = simulation.serviceManager.describeStuck().length > 0;
+  const waiting = programs.filter(({ isFinished, endedBy }) => !isFinished && (endedBy === undefined || mayStart));
+  const idOf = ({ node }: ProgramEnd) => scenario.nodes.findIndex(({ name }) => name === node) as NodeId;
+  const known = waiting.filter(({ kind }) => kind === 'test').map(idOf);
+  // A program of unknown kind is a test if it finishes in the control. If there are clients, it is probably a worker.
+  const possible = waiting.filter(
+    ({ kind, isLoaded }) => kind === 'test' || (!isLoaded && scenario.clients.count === 0),
+  );
+  if (possible.length === 0) return;
+
+  const endUs = simulation.now();
+  const isRunning = (node: NodeId) => !hasFinished(simulation, node);
+  yield* pursue(run, finishing(run, known), retriesUs);
+  const open = possible.map(idOf).filter(isRunning);
+  const control = run.canContinue && open.length > 0 ? yield* controls.withPermanentFaults() : null;
+  if (control !== null) yield* pursue(control, finishing(control, known.filter(isRunning)), retriesUs);
+  const owed = open.filter((node) => control !== null && hasFinished(control.simulation, node));
+  yield* pursue(run, finishing(run, owed), endUs + waitUs - simulation.now());
+  if (simulation.now() === endUs) return;
+
+  const now = seconds(simulation.now());
+  const hanging = owed.find((node) => isRunning(node) && simulation.isUp(node));
+  if (run.canContinue && hanging !== undefined) {
+    const message =
+      `${simulation.nameOf(hanging)} hangs: it was still waiting ${placeOf(simulation.programsOf(hanging)[0]!)}, although ` +
+      `the run was continued until ${now}. It finishes in the same seed ${controls.name}.`;
+    observers.judge.report({ kind: 'test-hangs', property: TESTS, message, nodes: [hanging] });
+  } else if (run.canContinue && ![...known, ...owed].some(isRunning)) {
+    const message = `the tests finished only at about ${now}, after the run had ended. Metrics do not cover that time`;
+    observers.judge.report({ kind: 'needed-more-time', property: TESTS, message });
+  }
+  run.checkAgain();
+}
+
+function finishing({ simulation }: Continuation, tests: readonly NodeId[]): Goal {
+  return { isReached: () => tests.every((node) => hasFinished(simulation, node)) };
+}

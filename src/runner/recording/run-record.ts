@@ -1,0 +1,30 @@
+import type { Microseconds } from '../../sim/message.js';
+import type { HistoryRecorder } from '../../workloads/history-recorder.js';
+import type { RunRecord } from '../run-result.js';
+import type { TraceRecorder } from './trace-recorder.js';
+
+/** Returns the trace and the history up to a time. Each is built only when it is read. */
+export function recordUntil(endUs: Microseconds, trace: TraceRecorder, history: HistoryRecorder): RunRecord {
+  const events = until(endUs, () => history.events);
+  const rows = until(endUs, () => trace.rows);
+  return {
+    get history() {
+      return events();
+    },
+    get trace() {
+      return rows();
+    },
+  };
+}
+
+function until<Row extends { readonly timeUs?: number }>(
+  endUs: Microseconds,
+  read: () => readonly Row[],
+): () => readonly Row[] {
+  if (!Number.isFinite(endUs)) return read;
+  let kept: readonly Row[] | undefined;
+  return () => {
+    kept ??= read().filter(({ timeUs = 0 }) => timeUs <= endUs);
+    return kept;
+  };
+}
