@@ -37,6 +37,8 @@ export class WalkTally {
   steps = 0;
   /** The number of violations that a replay did not reproduce. */
   unconfirmed = 0;
+  /** The properties that those violations name. */
+  readonly properties = new Set<string>();
   /** True if such violations ended some walks before they had taken their steps. */
   hasGivenUp = false;
 }
@@ -77,6 +79,7 @@ export function* sampleSchedules(
       if (schedule !== undefined) return [yield* shortened(written, schedule)].find(fails) ?? schedule;
       unconfirmed += 1;
       tally.unconfirmed += 1;
+      for (const property of walk.run.violated) tally.properties.add(property);
     }
   }
   return null;
@@ -113,10 +116,10 @@ export function* findByWalks(scenario: Scenario, steps: number, tally: WalkTally
 }
 
 /** Adds the walks to the coverage of a search. Walks that gave up did not do what was asked, so they are a gap. */
-export function withWalks(coverage: Coverage, { steps, unconfirmed, hasGivenUp }: WalkTally): Coverage {
+export function withWalks(coverage: Coverage, { steps, unconfirmed, properties, hasGivenUp }: WalkTally): Coverage {
   const walked = { ...coverage, walked: steps };
   if (unconfirmed === 0) return walked;
-  const violations = `${unconfirmed} ${unconfirmed === 1 ? 'violation' : 'violations'} that a replay did not reproduce`;
+  const violations = `${unconfirmed} ${unconfirmed === 1 ? 'violation' : 'violations'} that a replay did not reproduce (${[...properties].join(', ')})`;
   const cause = 'A node or a property may depend on a module variable or on Math.random()';
   if (!hasGivenUp)
     return { ...walked, warnings: [...(coverage.warnings ?? []), `the random walks saw ${violations}. ${cause}`] };

@@ -5,6 +5,7 @@ import { genericProperties } from '../../src/checkers/registry.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import type { Field } from '../../src/options/fields.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { type Row, rules, type Scope } from '../../src/runner/verdict/table.js';
 import { displayName, withKind } from '../../src/text/names.js';
 
 /** Generated Markdown, keyed by the name of the marker that it belongs to. */
@@ -32,6 +33,36 @@ export function propertyBlocks(): Blocks {
       livenessProperties.map(({ name, value = 'true', about }) => [code(`${name}: ${value}`), sentence(about)]),
     ),
   };
+}
+
+const SCOPES: Readonly<Record<Scope, readonly [name: string, meaning: string]>> = {
+  whole: ['sweep', 'All seeds of the scenario or of `--seeds`, or a hunt. The column "Severity" applies.'],
+  'only-seed': ['one seed', 'A sweep that has only one seed.'],
+  'selected-seed': ['`--seed`', 'One seed that you select, also in `replay` and `view`.'],
+  part: ['shard', 'A shard, or a sweep that was interrupted.'],
+  regression: ['regression', 'A scenario that splitbrain has shrunk. It has one seed, and its name ends in `-shrunk`.'],
+  'out-of-time': ['time budget', 'The seeds that ran before `--time-budget` expired.'],
+};
+
+/** The generated parts of `docs/reference/verdicts.md`. */
+export function verdictBlocks(): Blocks {
+  const exceptionsOf = ({ except = {} }: Row) =>
+    [...new Set(Object.values(except))]
+      .map((severity) => {
+        const scopes = (Object.keys(except) as Scope[]).filter((scope) => except[scope] === severity);
+        return `${scopes.map((scope) => SCOPES[scope][0]).join(', ')}: ${severity}`;
+      })
+      .join('; ');
+  const blocks = Object.entries(rules).map(([rule, rows]) => {
+    const cells = Object.entries<Row>(rows).map(([kind, row]) => [
+      code(kind),
+      row.when,
+      row.severity,
+      exceptionsOf(row),
+    ]);
+    return [rule, table(['Name', 'Fact', 'Severity', 'Other scopes'], cells)];
+  });
+  return { ...Object.fromEntries(blocks), scopes: table(['Scope', 'Meaning'], Object.values(SCOPES)) };
 }
 
 /** The generated part of `docs/reference/metrics.md`: one table for each set of protocols that shares metrics. */

@@ -5,7 +5,7 @@ import { programReference } from '../../scripts/reference/program-reference.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import { metricBlocks, propertyBlocks, protocolBlocks, withBlocks } from '../docs/generated-blocks.js';
+import { metricBlocks, propertyBlocks, protocolBlocks, verdictBlocks, withBlocks } from '../docs/generated-blocks.js';
 import { aliasBlocks, cliBlocks } from '../docs/reference-blocks.js';
 
 // These tests fail if a generated file is stale. To regenerate: `npx vitest run test/scenario/generated.test.ts -u`.
@@ -50,6 +50,7 @@ test.each([
   ['docs/reference/cli.md', cliBlocks()] as const,
   ['docs/reference/aliases.md', aliasBlocks()] as const,
   ['docs/reference/properties.md', propertyBlocks()] as const,
+  ['docs/reference/verdicts.md', verdictBlocks()] as const,
   ['docs/reference/metrics.md', metricBlocks(protocols)] as const,
   ...protocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)] as const),
 ])('the generated blocks of %s match the definitions', async (path, blocks) => {

@@ -53,6 +53,11 @@ export class WalkedRun {
     return this.player.hasFailed;
   }
 
+  /** The names of the properties that the walk has violated. */
+  get violated(): readonly string[] {
+    return this.player.run.checks.violations.map(({ property }) => property);
+  }
+
   start(): void {
     this.player.start();
     for (const node of this.player.run.simulation.servers) this.sync(node);

@@ -163,6 +163,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
       durableWrites: () => store.durableLength,
       becomes: (role, epoch) => host.becomes(role, epoch),
       observe: (observation) => observe(copyToKernel(observation) as Observation),
+      warn: (message) => host.warn?.(message),
       serves: () => host.serves?.(),
       finishesMain: () => host.finishesMain?.(),
       exit: () => host.exit?.(),

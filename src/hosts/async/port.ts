@@ -85,6 +85,8 @@ export interface Port {
   durableWrites(): number;
   becomes(role: string, epoch: number): void;
   observe(observation: object): void;
+  /** Reports a probable mistake in the program. */
+  warn(message: string): void;
   /** Reports that the program accepts requests. */
   serves(): void;
   /** Reports that the main function has returned, which is the evidence that its assertions ran. */

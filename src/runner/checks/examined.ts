@@ -21,7 +21,7 @@ export function examinedIn(
   const examined: Record<string, Counts> = {};
   const idle = judge.unusedCallbacks([...events.keys()], listeners);
   for (const property of judge.properties) {
-    const calls = property.callbacks.reduce((sum, callback) => sum + (events.get(callback) ?? 0), 0);
+    const calls = property.countEvidence(events);
     const isOfHistory =
       property.readsHistory && (property.user === null || (calls === 0 && !property.user.readsFinalState));
     const counts: Counts = isOfHistory

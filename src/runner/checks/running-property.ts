@@ -28,6 +28,14 @@ export class RunningProperty {
     this.leaderRole = leaderRole;
   }
 
+  /** @param events the number of events in the run, by callback */
+  countEvidence(events: ReadonlyMap<string, number>): number {
+    return (
+      this.subject?.count?.(this.shared) ??
+      this.callbacks.reduce((sum, callback) => sum + (events.get(callback) ?? 0), 0)
+    );
+  }
+
   /** The callbacks through which the property examines a run before its end. */
   get callbacks(): readonly string[] {
     if (this.subject?.callback === 'onRole') return this.leaderRole === null ? [] : [entering(this.leaderRole)];

@@ -94,14 +94,14 @@ export class Recovery {
   private describeFailure(group: OperationGroup, worksInControl: boolean): Outcome {
     const { run, controls, budget } = this;
     const nowUs = run.simulation.now();
-    const last = lastSuccess(run, group);
+    const last = run.observers.history.findLast(successOf(run, group));
     const later = run.observers.history.operations.filter(
       (each) => includes(group, each) && (each.endedUs ?? nowUs) > (last?.endedUs ?? -1),
     );
-    const past = last === undefined ? 'None ever succeeded' : `The last one succeeded at ${seconds(last.endedUs!)}`;
+    const past = last === undefined ? 'They never worked' : `They last worked at ${seconds(last.endedUs!)}`;
     const comparison = worksInControl
-      ? `They succeed in the same seed ${controls.name}`
-      : 'They do not succeed without the faults either';
+      ? `They work in the same seed ${controls.name}`
+      : 'They do not work without the faults either';
     const account = `${past}, although the run was continued until ${seconds(nowUs)}. ${comparison}`;
     if (!this.wasTriedSince(group, nowUs - budget.retriesUs / 2)) {
       const message = `${group.name} may have stopped working, but the clients did not keep trying them. ${past}`;

@@ -7,7 +7,7 @@ import { buffer } from './buffer.js';
 import { bindContext, context } from './context.js';
 import { listenersOf } from './events.js';
 import { deadlockAt, failureOf } from './failure.js';
-import { fetchOver } from './http/fetch.js';
+import { fetchOver, pendingFetches } from './http/fetch.js';
 import { serveHttp } from './http/handler.js';
 import type { RequestInit } from './http/messages.js';
 import { HttpParser } from './http/parser.js';
@@ -55,6 +55,13 @@ export function createProcess(
     ...{ port, net, buffer, webStreams, HttpParser, callAsync, emptyAsyncGenerator, context, bindContext, listenersOf },
     ...{ missing, complete, refuseOptions, refuseChanges, unsupported, giveUp, attributeToGap, requireAmong },
     ...{ hasMainFunction: false, main: null, mainIn, distortion: null, earlyExitError: null },
+    pendingWork() {
+      const requests = [...pendingFetches(net)].map(({ method, url }) => `${method} ${url}`);
+      const places = waitsOf(state, program).flatMap(
+        ({ frames }) => frames.find((frame) => !frame.includes('node_modules/')) ?? [],
+      );
+      return [...new Set([...requests, ...places.map((place) => `the await at ${place}`)])];
+    },
     finishesLoading() {
       state.isLoaded = true;
     },

@@ -42,6 +42,8 @@ export interface System {
   main: ((node: AsyncNode) => unknown) | null;
   /** While this is set, `process.exit(0)` fails the run with this message. */
   earlyExitError: string | null;
+  /** Describes the requests without a response, and the async functions that are waiting. */
+  pendingWork(): readonly string[];
   /** Reports that the program's modules have been evaluated. */
   finishesLoading(): void;
   /** Set by a module whose limitations may make other programs fail. See `Program.distortion`. */

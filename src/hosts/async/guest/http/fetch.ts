@@ -57,6 +57,22 @@ function exchange(net: Endpoint, request: Outgoing, signal: AbortSignal): Promis
     if (protocol !== 'http:' && protocol !== 'https:') unsupported(`fetch of a ${protocol} URL`);
     const cause = whyForbidden(port, request.$headers);
     if (cause !== null) throw new TypeError('fetch failed', { cause });
-    new Exchange(request, signal, resolve, reject).start(net);
+    const pending = pendingFetches(net);
+    const ending =
+      <Value>(settle: (value: Value) => void) =>
+      (value: Value) => {
+        pending.delete(request);
+        settle(value);
+      };
+    new Exchange(request, signal, ending(resolve), ending(reject)).start(net);
+    pending.add(request);
   });
+}
+
+const fetches = new WeakMap<Endpoint, Set<Outgoing>>();
+
+/** The requests of a process that have no response yet. */
+export function pendingFetches(net: Endpoint): Set<Outgoing> {
+  if (!fetches.has(net)) fetches.set(net, new Set());
+  return fetches.get(net)!;
 }

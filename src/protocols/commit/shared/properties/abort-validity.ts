@@ -3,7 +3,7 @@ import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import type { TransactionId } from '../messages.js';
 import type { Begun, Decided } from '../observations.js';
-import { Ledger } from './ledger.js';
+import { DECIDED, Ledger } from './ledger.js';
 
 /** Tracks the time of the latest crash, pause, message loss or timeout in order to detect unjustified aborts. */
 class AbortValidity implements Listener, Hears<'transaction:begun', Begun>, Hears<'transaction:decided', Decided> {
@@ -63,5 +63,6 @@ export const abortValidity: PropertyDefinition = {
   name: 'ac3-abort-validity',
   about: 'If all participants vote yes and there is no fault, message loss or timeout, the transaction commits.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC4; Babaoğlu & Toueg 1993, section 2, AC3',
+  subject: DECIDED,
   create: (context) => new AbortValidity(context),
 };

@@ -2,6 +2,7 @@ import type { PropertyDefinition } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import { DecisionChecker } from './decision-checker.js';
 import type { FirmDecision } from './ledger.js';
+import { DECIDED } from './ledger.js';
 
 /** Checks that all nodes that reach a decision, including the coordinator, reach the same one. */
 class AtomicAgreement extends DecisionChecker {
@@ -38,5 +39,6 @@ export const agreement: PropertyDefinition = {
   name: 'ac1-agreement',
   about: 'No coordinator or participant commits a transaction that another node aborts.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC1; Babaoğlu & Toueg 1993, section 2',
+  subject: DECIDED,
   create: (context) => new AtomicAgreement(context),
 };

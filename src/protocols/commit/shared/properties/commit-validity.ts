@@ -1,6 +1,7 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
 import { DecisionChecker } from './decision-checker.js';
 import type { FirmDecision } from './ledger.js';
+import { DECIDED } from './ledger.js';
 
 class CommitValidity extends DecisionChecker {
   protected override check(decision: FirmDecision): void {
@@ -34,5 +35,6 @@ export const commitValidity: PropertyDefinition = {
   name: 'ac2-commit-validity',
   about: 'A transaction is committed only if every participant voted yes.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC3; Babaoğlu & Toueg 1993, section 2, AC2',
+  subject: DECIDED,
   create: (context) => new CommitValidity(context),
 };

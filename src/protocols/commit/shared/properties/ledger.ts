@@ -1,3 +1,4 @@
+import type { Subject } from '../../../../checkers/property.js';
 import type { Log } from '../../../../sim/disk/disk-types.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
@@ -211,3 +212,6 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
     return this.logs[node];
   }
 }
+
+/** @internal The evidence for a property about the outcome of transactions. */
+export const DECIDED: Subject = { callback: 'onTransactionDecided', whyIdle: 'no transaction was decided' };

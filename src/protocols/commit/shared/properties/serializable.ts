@@ -4,7 +4,7 @@ import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { TransactionId } from '../messages.js';
 import type { Accessed, Decided } from '../observations.js';
-import { Ledger } from './ledger.js';
+import { DECIDED, Ledger } from './ledger.js';
 
 /** A read of an account by a transaction. */
 interface Read {
@@ -181,5 +181,6 @@ export const serializable: PropertyDefinition = {
   name: 'serializable',
   about: 'The committed transactions are equivalent to some serial order: their conflict graph has no cycle.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 2.3, the Serializability Theorem',
+  subject: DECIDED,
   create: (context) => new Serializable(context),
 };

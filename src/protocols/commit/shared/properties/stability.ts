@@ -2,6 +2,7 @@ import type { PropertyDefinition } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import { DecisionChecker } from './decision-checker.js';
 import type { FirmDecision } from './ledger.js';
+import { DECIDED } from './ledger.js';
 
 class Stability extends DecisionChecker {
   protected override check(decision: FirmDecision): void {
@@ -24,5 +25,6 @@ export const stability: PropertyDefinition = {
   name: 'ac4-stability',
   about: 'A coordinator or participant never reverses its decision, even across restarts.',
   source: 'Bernstein, Hadzilacos & Goodman 1987, section 7.3, AC2; Babaoğlu & Toueg 1993, section 2',
+  subject: DECIDED,
   create: (context) => new Stability(context),
 };

@@ -41,5 +41,6 @@ export const committedIsDurable: PropertyDefinition = {
     'A server commits, applies or acknowledges an entry only after a quorum has persisted it or a later entry. ' +
     'The quorum must persist that entry in the term that created it.',
   source: 'Ongaro & Ousterhout 2014, sections 5.3 and 5.4.2, Figure 8',
+  subject: { callback: 'onCommit', whyIdle: 'no entry was committed' },
   create: (context) => new CommittedIsDurable(context),
 };

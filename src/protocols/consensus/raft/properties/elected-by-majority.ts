@@ -41,5 +41,6 @@ export const electedByMajority: PropertyDefinition = {
   name: 'elected-by-majority',
   about: 'Every leader was elected by a majority of the servers in the latest configuration in its log.',
   source: 'Ongaro & Ousterhout 2014, section 5.2; thesis, section 4.1',
+  subject: { callback: 'onRole', whyIdle: 'no leader was elected' },
   create: (context) => new ElectedByMajority(context),
 };

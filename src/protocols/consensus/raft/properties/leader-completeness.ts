@@ -44,5 +44,6 @@ export const leaderCompleteness: PropertyDefinition = {
   name: 'leader-completeness',
   about: 'An entry committed in one term is in the log of every leader elected in a later term.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and section 5.4',
+  subject: { callback: 'onRole', whyIdle: 'no leader was elected' },
   create: (context) => new LeaderCompleteness(context),
 };

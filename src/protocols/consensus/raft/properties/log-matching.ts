@@ -209,5 +209,6 @@ export const logMatching: PropertyDefinition = {
   name: 'log-matching',
   about: 'If two logs contain an entry with the same index and term, they are identical up to that entry.',
   source: 'Ongaro & Ousterhout 2014, Figure 3 and section 5.3',
+  subject: { callback: 'onAppend', whyIdle: 'no server appended an entry' },
   create: (context) => new LogMatching(context),
 };

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../../sim/message.js';
 import { compareBallots, isSameBallot } from '../ballot.js';
 import type { Learns } from '../observations.js';
 import { isSameValue, nameOfValue, type Value } from '../vote.js';
+import { CHOSEN } from './subjects.js';
 import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
 import { ballotName, momentOf } from './wording.js';
 
@@ -60,5 +61,6 @@ export const agreement: PropertyDefinition = {
   about:
     'At most one value is chosen or learned in each instance. A value is chosen when a quorum votes for it in the same ballot.',
   source: 'Lamport, "Paxos Made Simple", 2001, section 2.1 ("only a single value is chosen") and P2',
+  subject: CHOSEN,
   create: (context) => new Agreement(context),
 };

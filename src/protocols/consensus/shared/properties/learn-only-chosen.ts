@@ -50,5 +50,6 @@ export const learnOnlyChosen: PropertyDefinition = {
   about: 'A learner learns a value only after it has been chosen.',
   source:
     'Lamport, "Paxos Made Simple", 2001, section 2.1. A process "never learns that a value has been chosen unless it actually has been".',
+  subject: { callback: 'onPaxosLearn', whyIdle: 'no node learned a value' },
   create: (context) => new LearnOnlyChosen(context),
 };

@@ -1,5 +1,6 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { isSameValue } from '../vote.js';
+import { VOTED } from './subjects.js';
 import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
 import { describeVote, momentOf } from './wording.js';
 
@@ -31,5 +32,6 @@ export const oneValuePerBallot: PropertyDefinition = {
   about: 'All votes in the same ballot of an instance are for the same value.',
   source:
     'Lamport, "Paxos Made Simple", 2001, section 2.2. A proposal consists of a proposal number and a single value.',
+  subject: VOTED,
   create: (context) => new OneValuePerBallot(context),
 };

@@ -1,5 +1,6 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { isSameValue, nameOfValue } from '../vote.js';
+import { VOTED } from './subjects.js';
 import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
 import { ballotName, momentOf } from './wording.js';
 
@@ -32,5 +33,6 @@ export const oneVote: PropertyDefinition = {
   name: 'one-vote',
   about: 'An acceptor votes for at most one value in each ballot of an instance, although it may repeat that vote.',
   source: 'Lamport, "The Part-Time Parliament", 1998, section 2.1; "Paxos Made Simple", 2001, section 2.2',
+  subject: VOTED,
   create: (context) => new OneVote(context),
 };

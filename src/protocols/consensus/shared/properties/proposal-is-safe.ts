@@ -5,6 +5,7 @@ import type { Message, NodeId } from '../../../../sim/message.js';
 import { majorityOf } from '../../../kit/quorum.js';
 import { type Ballot, compareBallots, epochOf } from '../ballot.js';
 import { isSameValue } from '../vote.js';
+import { VOTED } from './subjects.js';
 import { acceptorsOf, type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
 import { describeVote, momentOf } from './wording.js';
 
@@ -86,5 +87,6 @@ export const proposalIsSafe: PropertyDefinition = {
   about:
     'A proposer starts phase 2 only after a majority has promised its ballot. If any of those promises reports a vote, the proposer must propose the value of the vote with the highest ballot.',
   source: 'Lamport, "Paxos Made Simple", 2001, P2c and section 2.2, phase 2 (a)',
+  subject: VOTED,
   create: (context) => new ProposalIsSafe(context),
 };

@@ -5,6 +5,7 @@ import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Proposes } from '../observations.js';
 import { nameOfValue, type Value } from '../vote.js';
+import { CHOSEN } from './subjects.js';
 import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
 
 class Validity implements Listener, Hears<'paxos:propose', Proposes>, ChoiceWatcher {
@@ -50,5 +51,6 @@ export const validity: PropertyDefinition = {
   about:
     "Only a value that was proposed can be chosen: a proposer's own value, a client command, or a no-op that fills a gap.",
   source: 'Lamport, "Paxos Made Simple", 2001, section 2.1: "only a value that has been proposed may be chosen"',
+  subject: CHOSEN,
   create: (context) => new Validity(context),
 };

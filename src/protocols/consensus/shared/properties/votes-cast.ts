@@ -71,6 +71,14 @@ export class VotesCast implements Listener {
     this.pending = eachOf(world.servers, () => []);
   }
 
+  get instancesChosen(): number {
+    return Object.keys(this.chosen).length;
+  }
+
+  get instancesVoted(): number {
+    return Object.keys(this.slots).length;
+  }
+
   watchVotes(watcher: VoteWatcher): void {
     this.voteWatchers.push(watcher);
   }

@@ -5,6 +5,7 @@ import { system } from '../support.js';
 import { DEFAULT_WITHIN_MS, type Simulated, type SimulationBody, type SimulationSetup, TEST_ROLE } from './api.js';
 
 const ENDINGS = ['crash', 'kill', 'stop'];
+const MOST_PENDING_SHOWN = 3;
 
 const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -33,8 +34,17 @@ async function runTest(node: AsyncNode, { hosts, within = DEFAULT_WITHIN_MS }: S
   // Wait for a millisecond, so that the hosts start before the body runs.
   await Promise.race([sim.sleep(1).then(() => body(sim)), late]);
   system.earlyExitError = null;
+  warnOfPendingWork();
   // Pause all nodes, so that nothing that happens after the test can affect its result.
   node.observe({ kind: 'test:fault', verb: 'pause', groups: [node.nodes] } as never);
+}
+
+function warnOfPendingWork(): void {
+  const pending = system.pendingWork().slice(0, MOST_PENDING_SHOWN);
+  if (pending.length === 0) return;
+  system.port.warn(
+    `the test ended with work pending, so any assertion in it never ran: ${pending.join(', ')}. Await every promise that the test starts`,
+  );
 }
 
 function controlsOf(node: AsyncNode, roles: readonly string[]): Simulated {

@@ -1,0 +1,21 @@
+import type { Subject } from '../../../../checkers/property.js';
+import type { Listener } from '../../../../sim/listening/listener.js';
+import { VotesCast } from './votes-cast.js';
+
+function votesAmong(shared: readonly Listener[]): VotesCast {
+  return shared.find((listener) => listener instanceof VotesCast)!;
+}
+
+/** @internal */
+export const CHOSEN: Subject = {
+  callback: 'onDurable',
+  whyIdle: 'no value was chosen',
+  count: (shared) => votesAmong(shared).instancesChosen,
+};
+
+/** @internal */
+export const VOTED: Subject = {
+  callback: 'onDurable',
+  whyIdle: 'no acceptor voted',
+  count: (shared) => votesAmong(shared).instancesVoted,
+};
