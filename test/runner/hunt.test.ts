@@ -21,7 +21,11 @@ const profileOf = (fixed: Document) => withoutPause(probe(baseOf(fixed)));
 const RAFT = { protocol: { use: 'raft' } };
 
 function generatorOf(fixed: Document, name = 'test', version = 2): ScenarioGenerator {
-  return new ScenarioGenerator(baseOf(fixed), { name, profile: version === 1 ? null : profileOf(fixed) });
+  return new ScenarioGenerator(baseOf(fixed), {
+    name,
+    profile: version === 1 ? null : profileOf(fixed),
+    isVersion3: version === 3,
+  });
 }
 
 /** The first seed of each of the first scenarios. */
@@ -368,5 +372,27 @@ describe('generator 1', () => {
     expect(stopping).not.toEqual([]);
     for (const scenario of stopping)
       expect(scenario.expect.eventually.map(({ property }) => property)).toEqual(['converged']);
+  });
+});
+
+describe('generator 3', () => {
+  const isInserted = (_: unknown, index: number) => index % 6 === 5;
+
+  it('inserts four kinds of scenario between those of generator 2', () => {
+    const [two, three] = [generatorOf(RAFT), generatorOf(RAFT, 'test', 3)];
+    const generated = firstSeeds(24).map((seed) => three.of(seed));
+    const kinds = generated.filter(isInserted).map(({ kind }) => kind);
+    expect(kinds).toEqual(['read-only-phases', 'contended-key', 'late-replies', 'idle-periods']);
+    const others = generated.filter((each, index) => !isInserted(each, index)).map(({ document }) => document);
+    expect(others).toEqual(firstSeeds(20).map((seed) => two.of(seed).document));
+  });
+
+  it.each(['raft', 'multi-paxos', 'two-phase-commit', 'primary-backup'])('passes %s in those scenarios', (use) => {
+    const generator = generatorOf({ protocol: { use } }, 'test', 3);
+    expect(
+      firstSeeds(24)
+        .filter(isInserted)
+        .flatMap((seed) => violationsOf(generator, seed)),
+    ).toEqual([]);
   });
 });

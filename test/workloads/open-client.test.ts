@@ -35,6 +35,17 @@ describe('open-loop clients', () => {
   });
 });
 
+it.each(['open', 'closed'])('%s clients repeat their phases until the settle phase', (arrivals) => {
+  const phases = '{ mixed: 500ms, oneKey: 500ms, readOnly: 500ms, idle: 500ms }';
+  const { invoked } = runWith(`arrivals: ${arrivals}, rate: 100/s, phases: ${phases}`);
+  const usedIn = (phase: number) => {
+    const rows = invoked.filter(({ timeUs }) => Math.floor(timeUs / 500_000) === phase);
+    return ['f', 'key'].map((field) => [...new Set(rows.map((row) => row[field]))].sort().join()).join(' of ');
+  };
+  const mixed = 'cas,read,write of x1,x2,x3,x4';
+  expect([4, 5, 6, 7, 11].map(usedIn)).toEqual([mixed, 'cas,read,write of x1', 'read of x1,x2,x3,x4', ' of ', mixed]);
+});
+
 describe('server selection', () => {
   const regions = 'regions: { here: [c1, n2], there: [n1, n3, c2] }\nnetwork: { latency: 1ms, between: 20ms }';
   const first = (ask: string) =>

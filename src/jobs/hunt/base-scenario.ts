@@ -75,6 +75,11 @@ export class BaseScenario {
     return isMap(fields) && fields[field] !== undefined;
   }
 
+  /** Whether a hunt may choose what clients do. With `clients.from`, the user's programs choose. */
+  get generatesClients(): boolean {
+    return this.scenario.protocol.workloads.length > 0 && this.scenario.clients.from === undefined;
+  }
+
   get fixedFaults(): readonly Document[] {
     return Array.isArray(this.fixed.faults) ? this.fixed.faults : [];
   }
@@ -110,7 +115,7 @@ export class BaseScenario {
       .map(({ name }) => name);
   }
 
-  private clusterOf({ nodes }: Document): Scenario['nodes'] {
+  clusterOf({ nodes }: Document): Scenario['nodes'] {
     const key = JSON.stringify(nodes);
     const cluster = this.clusters.get(key) ?? (this.load({ ...this.fixed, nodes }).scenarios[0] ?? this.scenario).nodes;
     this.clusters.set(key, cluster);

@@ -1,6 +1,8 @@
 import { faultNamed, verbOfSection } from '../../faults/traits.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Document } from '../../scenario/index.js';
+import type { Draws } from '../../sim/random/draws.js';
+import type { BaseScenario } from './base-scenario.js';
 
 /** Whether an entry belongs in `faults`, as opposed to `nemesis`. */
 export function isScripted(entry: Document): boolean {
@@ -42,6 +44,34 @@ export function isAsynchronousByzantine({ lies, survives }: ProtocolDefinition):
 export function isOperatorCommand(entry: Document): boolean {
   const { needsProtocol, lies } = faultOfEntry(entry);
   return needsProtocol === true && lies === undefined;
+}
+
+/**
+ * Aims the generated faults that might stop a test program at servers instead. A test that starts again would fail on
+ * its own earlier writes. Its links may still fail.
+ */
+export function sparingTests(document: Document, base: BaseScenario, draws: Draws): Document {
+  const { run, protocol } = base.scenario;
+  const { tests = [] } = run;
+  if (tests.length === 0) return document;
+  const servers = base.clusterOf(document).filter(({ role, joins }) => !joins && !tests.includes(role ?? 'node'));
+  // If every node is a test, the tests themselves are the system under test.
+  if (servers.length === 0) return document;
+  const names = servers.map(({ name }) => name);
+  const harmless: readonly unknown[] = [...names, ...servers.map(({ role }) => role), protocol.leaderRole];
+  const written: readonly unknown[] = [base.fixed.faults, base.fixed.nemesis].flat();
+  const aimed = (entry: Document) => {
+    if (written.includes(entry)) return entry;
+    const { verb, disables, disablesLater } = faultOfEntry(entry);
+    if ((!disables && disablesLater === undefined) || harmless.includes(entry[verb])) return entry;
+    return { ...entry, [verb]: entry[verb] === 'all' ? names : draws.pick(names) };
+  };
+  const { faults, nemesis } = document;
+  return {
+    ...document,
+    ...(Array.isArray(faults) && { faults: faults.map(aimed) }),
+    ...(Array.isArray(nemesis) && { nemesis: nemesis.map(aimed) }),
+  };
 }
 
 function faultOfEntry(entry: Document) {

@@ -32,7 +32,7 @@ export function needsFinalReads(scenario: Scenario, base: BaseScenario): boolean
  * Returns null if the workload has no operation for final reads, or if the user has configured how the clients finish.
  */
 export function withFinalReads(document: Document, { clients }: Scenario, base: BaseScenario): Document | null {
-  const isFixed = ['finalReads', 'until', 'maelstrom'].some((field) => base.sets('clients', field));
+  const isFixed = ['finalReads', 'until', 'maelstrom', 'from'].some((field) => base.sets('clients', field));
   if (isFixed || clients.count === 0 || finalReadOf(clients.workload!) === undefined) return null;
   return { ...document, clients: { ...(document.clients as Document), finalReads: true } };
 }

@@ -35,7 +35,7 @@ export function oneOffScenario(draws: Draws, base: BaseScenario, protocol: Proto
   const document = base.complete({
     protocol: options,
     nodes: nodesWith(draws.weighted(CLUSTER_SIZES), draws, protocol),
-    ...(protocol.workloads.length === 0 ? {} : { clients: randomClients(draws, base, checksLiveness) }),
+    ...(base.generatesClients && { clients: randomClients(draws, base, checksLiveness) }),
     network: checksLiveness ? { latency: '1..5ms' } : randomNetwork(draws, protocol, isQuick),
     disk: { sync: checksLiveness ? '100us..1ms' : randomSync(draws) },
     ...randomClocks(draws, protocol),

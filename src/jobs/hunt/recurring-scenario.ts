@@ -50,8 +50,7 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
       ? reliableHardware(draws)
       : randomHardware(draws, time, protocol, profile);
   const response = profile.responseUs / profile.timeoutUs + hardware.delay;
-  const clients =
-    protocol.workloads.length === 0 ? null : draws.weighted(strategy.clients)({ draws, time, base, response });
+  const clients = base.generatesClients ? draws.weighted(strategy.clients)({ draws, time, base, response }) : null;
   const environment = base.complete({
     protocol: options,
     nodes: reliesOnProbe ? probedNodes(protocol) : randomNodes(draws, plan),
@@ -158,7 +157,7 @@ function spreadClients(
   { replicas }: PatternContext,
   { base, protocol, profile, strategy }: RecurringPlan,
 ): Document {
-  const isFixed = ['ask', 'count', 'maelstrom'].some((field) => base.sets('clients', field));
+  const isFixed = ['ask', 'count', 'maelstrom', 'from'].some((field) => base.sets('clients', field));
   const keepsServers = base.fixedFaults.length === 0 && !entries.some(isOperatorCommand);
   const applies = strategy.liveness === 'healed' && profile.allServe && !hostOf(protocol).isDeclared && keepsServers;
   if (!applies || isFixed || base.fixed.nemesis !== undefined || replicas.length !== probedNodes(protocol))

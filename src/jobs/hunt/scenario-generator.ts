@@ -5,6 +5,7 @@ import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
 import { type Draft, withEnding, withLongSettle, withoutProgress } from './endings.js';
+import { sparingTests } from './fault-entries.js';
 import {
   checksTooMuch,
   isHardToCheck,
@@ -37,8 +38,8 @@ export interface GeneratorSettings {
   readonly name: string;
   /** The observed behaviour of the protocol, or null for generator 1, which has only one-off faults. */
   readonly profile: Profile | null;
-  /** Set for generator 3, which adds scenarios with workload phases and late replies to those of generator 2. */
-  readonly variesWorkload?: boolean;
+  /** Set for generator 3, which adds scenarios with workload phases and late replies to those of generator 2, and spares tests. */
+  readonly isVersion3?: boolean;
 }
 
 export interface GeneratedScenario extends Draft {
@@ -69,9 +70,9 @@ export class ScenarioGenerator {
   }
 
   private generate(index: number): GeneratedScenario {
-    const { name, profile, variesWorkload } = this.settings;
+    const { name, profile, isVersion3 } = this.settings;
     const { scenario, isOneDurableProgram } = this.base;
-    if (profile === null || !variesWorkload || isOneDurableProgram || scenario.clients.count === 0)
+    if (profile === null || !isVersion3 || isOneDurableProgram || scenario.clients.count === 0)
       return this.fromRotation(index);
     const turn = withInsertions(index, scenario.protocol);
     if (typeof turn === 'number') return this.fromRotation(turn);
@@ -109,13 +110,17 @@ export class ScenarioGenerator {
     return recovers ? { ...strategy, clients: recovery.clients, liveness: 'healed' } : strategy;
   }
 
+  private aimed(document: Document, draws: Draws): Document {
+    return this.settings.isVersion3 ? sparingTests(document, this.base, draws) : document;
+  }
+
   private recurring(draws: Draws, strategy: Strategy, profile: Profile): GeneratedScenario | null {
     const { base } = this;
     const { protocol } = base.scenario;
     const varied = without(protocol, protocol.notFuzzed);
     for (let attempt = 0; attempt < MOST_ATTEMPTS.recurring; attempt += 1) {
       const plan = { base, protocol: withFewerOptions(draws, varied, attempt), profile, strategy };
-      const document = recurringScenario(draws, plan);
+      const document = this.aimed(recurringScenario(draws, plan), draws);
       const scenario = validated(base, document);
       if (scenario === null || checksTooMuch(base, scenario)) continue;
       const hasProperties = scenario.expect.always.length > 0;
@@ -139,7 +144,7 @@ export class ScenarioGenerator {
     };
     for (let attempt = 0; attempt < MOST_ATTEMPTS.oneOff; attempt += 1) {
       const varied = profile === null ? protocol : withFewerOptions(draws, protocol, attempt);
-      const document = oneOffScenario(draws, base, varied);
+      const document = this.aimed(oneOffScenario(draws, base, varied), draws);
       // The released sequence of scenarios includes settings that have no effect, so rejecting them would change it.
       const scenario = validated(base, document, ['unused-setting', 'zero-fault']);
       if (scenario === null || !promisesEnough(base, scenario, draws) || checksTooMuch(base, scenario)) continue;

@@ -57,7 +57,8 @@ function whyNotHunted({ scenario: { expect, bug, protocol, options }, changes }:
 
 function configurationOf({ document, scenario }: Subject): Document {
   // Only the scenario says how long its test programs take.
-  const runsTests = hostOf(scenario.protocol).hasTests && scenario.clients.count === 0;
+  const { protocol, clients } = scenario;
+  const runsTests = hostOf(protocol).hasTests && (clients.count === 0 || clients.from !== undefined);
   const sections = {
     clients: without(document.clients, EXPERIMENT.clients),
     run: without(document.run, [...EXPERIMENT.seeds, ...(runsTests ? [] : EXPERIMENT.lengths)]),

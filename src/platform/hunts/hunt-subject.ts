@@ -149,7 +149,7 @@ async function search(
     const probed = generatorVersionOf(options) === 1 ? null : await probe(subject, pool, stop.signal);
     const settings: GeneratorSettings = {
       name,
-      variesWorkload: generatorVersionOf(options) === LATEST_GENERATOR,
+      isVersion3: generatorVersionOf(options) === LATEST_GENERATOR,
       profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
     };
     const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
