@@ -21,7 +21,12 @@ const suggestions = ['fixes', 'hints'].map((name) => `src/scenario/sections/faul
 /** Verbs that also have other meanings, and the files that use those meanings. */
 const homonyms: Readonly<Record<string, readonly string[]>> = {
   // In a Kafka history, it is the crash of a client.
-  crash: [...observations, ...schedules, 'src/checkers/conditions/kafka-offsets.ts'],
+  crash: [
+    ...observations,
+    ...schedules,
+    'src/checkers/conditions/kafka-offsets.ts',
+    'src/runner/recording/value-digest.ts',
+  ],
   restart: observations,
   pause: [...observations, ...schedules],
   // Replacing a state machine with a snapshot.

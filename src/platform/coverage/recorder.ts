@@ -1,0 +1,111 @@
+// Measures which of the user's code a worker executes. V8 does the counting, so the code and its runs do not change.
+import { realpathSync } from 'node:fs';
+import { type Profiler, Session } from 'node:inspector/promises';
+import { join, resolve, sep } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { decodedMappings, encodedMap, presortedDecodedMap, TraceMap } from '@jridgewell/trace-mapping';
+import type { AnyNode } from 'acorn';
+import { convert, type Options } from 'ast-v8-to-istanbul';
+import { PROGRAM_SCRIPT } from '../../hosts/async/port.js';
+import { packageRoot } from '../files/package-root.js';
+import type { Bundle } from '../hosts/async/bundle.js';
+import { loadParser } from '../hosts/async/tools.js';
+import { userCode } from '../load/load-settings.js';
+import type { Counted } from './counts.js';
+
+/** A bundle's source map gives the runtime's own modules no name, and the converter needs one. */
+const RUNTIME_SOURCE = 'node_modules/splitbrain';
+
+/** A script as V8 ran it. */
+interface Script {
+  readonly code: string;
+  readonly coverage: Profiler.ScriptCoverage;
+}
+
+/** Starts counting. Call this before any user code is loaded. Returns a function that collects the counts once. */
+export async function recordCoverage(): Promise<() => Promise<readonly Counted[]>> {
+  const session = new Session();
+  session.connect();
+  await session.post('Profiler.enable');
+  await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+  const bundles = new Map<string, { readonly bundle: Bundle; readonly directory: string }>();
+  userCode.onCoveredBundle = (bundle, directory) =>
+    bundles.set(bundle.code, { bundle, directory: realpathSync(directory) });
+  return async () => {
+    const { result } = await session.post('Profiler.takePreciseCoverage');
+    // The offsets refer to the code that V8 compiled, which a loader may have changed.
+    await session.post('Debugger.enable');
+    const counts: (readonly Counted[])[] = [];
+    for (const coverage of result.filter(isUserScript)) {
+      const { scriptSource: code } = await session.post('Debugger.getScriptSource', { scriptId: coverage.scriptId });
+      const built = bundles.get(code);
+      counts.push(
+        await (built ? countsInBundle(coverage, built.bundle, built.directory) : countsIn({ code, coverage })),
+      );
+    }
+    return counts.flat();
+  };
+}
+
+function isUserScript({ url }: Profiler.ScriptCoverage): boolean {
+  return url === PROGRAM_SCRIPT || (url.startsWith('file:') && isUserFile(fileURLToPath(url)));
+}
+
+function isUserFile(path: string): boolean {
+  const isPackage = path.split(sep).includes('node_modules') || path.startsWith(join(packageRoot(), 'dist', sep));
+  return !isPackage && /\.[cm]?[jt]sx?$/.test(path);
+}
+
+function countsInBundle(coverage: Profiler.ScriptCoverage, { code, map, moved }: Bundle, directory: string) {
+  const traced = new TraceMap(map);
+  const lines = decodedMappings(traced);
+  const mappings = code.split('\n').map((_, index) => {
+    const [start, original] = moved.findLast(([first]) => first <= index + 1) ?? [0, 0];
+    return lines[index - start + original] ?? [];
+  });
+  const sources = traced.sources.map((source) => pathToFileURL(resolve(directory, source || RUNTIME_SOURCE)).href);
+  const sourceMap = encodedMap(presortedDecodedMap({ version: 3, names: traced.names, sources, mappings }));
+  const url = pathToFileURL(join(directory, PROGRAM_SCRIPT)).href;
+  return countsIn({ code, coverage: { ...coverage, url } }, { sourceMap, ignoreNode: isGenerated });
+}
+
+/** Whether the bundler added a node: a loop's counter, or the generator that holds an async function's body. */
+function isGenerated(node: AnyNode): boolean {
+  if (node.type === 'FunctionExpression') return node.generator;
+  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'CallExpression') return false;
+  const { callee } = node.expression;
+  return callee.type === 'Identifier' && ['__loop', '__name'].includes(callee.name);
+}
+
+type Mapping = Pick<Options<AnyNode>, 'sourceMap' | 'ignoreNode'>;
+
+/** Without a given source map, the converter uses the one that the code names, if any. */
+async function countsIn(script: Script, mapping: Mapping = {}): Promise<readonly Counted[]> {
+  // These options accept both ES modules and CommonJS.
+  const ast = loadParser().parse(script.code, {
+    ecmaVersion: 'latest',
+    allowImportExportEverywhere: true,
+    allowAwaitOutsideFunction: true,
+    allowReturnOutsideFunction: true,
+  });
+  const files = Object.values(await convert<AnyNode>({ ...script, ...mapping, ast }));
+  return files
+    .filter(({ path }) => isUserFile(path))
+    .flatMap(({ path: file, statementMap, s: executions, fnMap, f: calls }) => [
+      ...Object.entries(statementMap).map(([id, { start }]): Counted => {
+        return { kind: 'statement', file, line: start.line, column: start.column, count: executions[id]! };
+      }),
+      ...Object.entries(fnMap).map(
+        ([
+          id,
+          {
+            name,
+            decl: { start },
+          },
+        ]): Counted => {
+          const own = name.startsWith('(anonymous') ? undefined : name;
+          return { kind: 'function', file, line: start.line, column: start.column, name: own, count: calls[id]! };
+        },
+      ),
+    ]);
+}
