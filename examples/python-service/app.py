@@ -1,21 +1,26 @@
 """An ordinary web service that stores numbers in PostgreSQL. It knows nothing about splitbrain."""
 import json
 import os
-from contextlib import closing
 from wsgiref.simple_server import make_server
 
 import psycopg2
+from psycopg2.pool import SimpleConnectionPool
 
 READ = "select value from settings where key = %s"
 WRITE = "insert into settings values (%s, %s) on conflict (key) do update set value = excluded.value returning value"
 
+pool = SimpleConnectionPool(1, 1, os.environ["DATABASE_URL"])
+
 
 def query(sql, *parameters):
-    with closing(psycopg2.connect(os.environ["DATABASE_URL"], connect_timeout=2, keepalives_idle=1)) as connection:
+    connection = pool.getconn()
+    try:
         with connection, connection.cursor() as cursor:
             cursor.execute(sql, parameters)
             row = cursor.fetchone()
-    return row and row[0]
+        return row and row[0]
+    finally:
+        pool.putconn(connection)
 
 
 def app(request, respond):

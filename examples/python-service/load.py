@@ -20,10 +20,10 @@ def call(f, key, value=None):
         report(type="ok", value=json.load(urlopen(request, timeout=1)))
     except (OSError, HTTPException, ValueError):
         report(type="info")  # The request may or may not have taken effect.
-    time.sleep(0.1)
+    time.sleep(0.02)
 
 
 for number in itertools.count():
-    key = f"k{number % 4}"
+    key = f"k{number % 10}"
     call("read", key)
     call("write", key, number)

@@ -4,12 +4,12 @@ protocol:
     db: { system: postgres, init: ./schema.sql, synchronous_commit: 'off' }
     api:
       run: python3 app.py
-      env: { DATABASE_URL: 'postgres://postgres@db/postgres' }
+      env: { DATABASE_URL: 'postgres://postgres@db/postgres?keepalives_idle=1' }
       ready: Listening
       after: db
       restart: always
     load: { run: python3 load.py, after: api }
 clients: { from: load, workload: lin-kv }
 faults: [{ at: 2s..3s, crash: db, for: 1s }]
-run: { for: 6s, settle: 3s, seeds: 1..5 }
+run: { for: 5s, settle: 3s, seeds: 1..5 }
 expect: { metrics: { recovery-time.max: { atMost: 5s } } }

@@ -17,6 +17,7 @@ import { SELECTOR_NAMES } from '../../src/scenario/sections/faults/target.js';
 import { sentence } from '../../src/text/display.js';
 import { type JsonSchema, quantitySchema, reference, spreadSchema } from './leaf-schema.js';
 import { mapSchema, type SpecialSchemas } from './map-schema.js';
+import { PROGRAM_VALUES } from './program-schema.js';
 
 const WORSE = 'Degrades all links. For each seed, a value is chosen between zero and each of these limits.';
 const NONE = { const: 'none' };
@@ -27,6 +28,7 @@ const SPECIALS: SpecialSchemas = {
   options: { type: 'object' },
   bug: { type: 'string' },
   node: { type: 'string' },
+  command: PROGRAM_VALUES.command.schema,
   process: { type: 'string' },
   addresses: { type: 'object', additionalProperties: { type: 'string' } },
   'for-or-forever': { anyOf: [spreadSchema(DURATION), { const: 'forever' }] },

@@ -1,6 +1,7 @@
 import type { Field, ValuesOf } from '../options/fields.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Interception } from '../sim/network/message-types.js';
+import type { OperatorCommand } from '../sim/process/programs.js';
 import type { Release } from '../sim/process/release.js';
 import type { Draws } from '../sim/random/draws.js';
 import type { RandomStream } from '../sim/random/random.js';
@@ -20,6 +21,7 @@ export interface NamedParts {
   readonly bug: { readonly node: NonNullable<Release['program']> };
   readonly node: string;
   readonly process: string;
+  readonly command: OperatorCommand;
   /** Maps the name of an intended receiver to the name of the node that gets its messages. */
   readonly addresses: Readonly<Record<string, string>>;
 }
@@ -133,11 +135,15 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
 
   /** The fault's name in reports, such as `isolation`, if that name differs from the verb. */
   readonly noun?: string;
+  /** The word between that name and the target, if it is not `of`. */
+  readonly preposition?: string;
   /**
    * Set if the fault takes its targets out of service. The resulting crashes and pauses appear as separate rows in the
    * trace.
    */
   readonly disables?: true;
+  /** Set if the fault may interrupt the service in a way that the simulator cannot see, so that recovery is measured. */
+  readonly mayDisrupt?: true;
   /** Set if the targets shut down instead of crashing. */
   readonly isGraceful?: true;
   /** Set if the fault can lose or change data that a disk had reported as durable. */

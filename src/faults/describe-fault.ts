@@ -20,7 +20,8 @@ export function onNodes(process: string | undefined, nodes: string): string {
 export function describeFault(entry: DescribedEntry): string {
   const { verb, subject } = entry;
   const noun = faultNoun(verb);
-  if (subject.kind === 'target') return `${noun} of ${onNodes(processOf(entry), describeTarget(subject.target))}`;
+  if (subject.kind === 'target')
+    return `${noun} ${faultNamed(verb)?.preposition ?? 'of'} ${onNodes(processOf(entry), describeTarget(subject.target))}`;
   if (subject.kind === 'groups') return `${noun} ${describeGroups(subject.groups)}`;
   if (subject.kind === 'link') return `${noun} from ${describeTarget(subject.from)} to ${describeTarget(subject.to)}`;
   if (subject.kind === 'membership')

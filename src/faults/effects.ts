@@ -42,6 +42,7 @@ export function expectedEffects(entry: Pick<FaultEntry, 'verb' | 'modifiers'>): 
       missing: "no node reported the change (see 'reconfigure' in docs/real-software/any-language.md)",
     };
   }
+  if (verb === 'exec') return { anyOf: ['command-started'], missing: 'no native program was running on its targets' };
   if (verb === 'link') return { anyOf: linkEffects, missing: 'it affected no message' };
   if (verb === 'clock' && modifiers['jump'] !== undefined) {
     return { anyOf: ['clock-jumped'], missing: 'the clock jumped by 0' };

@@ -11,6 +11,7 @@ export const worldMarks = {
   'torn-write': 'a crash kept a prefix of the unsynced writes and lost the rest',
   'claimed-writes-lost': 'a crash lost writes that the disk had reported as durable',
   'unsent-messages-lost': 'a crash lost messages that were about to be sent or were waiting for the disk',
+  'command-started': 'a fault started a command on a node',
   'process-killed': 'a fault killed the processes with a given name',
   'inbox-filled': 'messages waited in the inbox of a paused process',
   'message-lost': 'the network lost a message',

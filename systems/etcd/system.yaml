@@ -21,10 +21,12 @@ config:
         [pre-vote, unsafe-no-fsync, debug, strict-reconfig-check, initial-election-tick-advance, 'enable-*', '*-enable-*',
          'socket-reuse-*', '*-corrupt-check', '*-enabled', '*-verification', '*-mlock', '*-shared-buffer', '*-on-defrag']
       durations: ['grpc-keepalive-*', '*-check-time', '*-notify-interval', '*-sleep-interval', '*-batch-interval', '*-duration', '*-ready-timeout']
+      texts: [name, '*-token', 'auto-compaction-*', '*-name', '*-instance-id', '*-v2v3', '*-dir', cors, host-whitelist, metrics]
     includes: [config-file]
     removes:
       [wal-dir, '*-transport-security', '*-file', '*auto-tls', '*cert-auth', 'discovery*', 'proxy*', 'listen-*', 'log*',
-       initial-cluster-state, force-new-cluster]
+       force-new-cluster]
+    omits: [initial-cluster-state]
     overrides:
       name: '{name}'
       data-dir: /var/lib/etcd/data

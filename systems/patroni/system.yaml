@@ -53,6 +53,8 @@ config:
        '*.pg_ident', postgresql.authentication, postgresql.callbacks, postgresql.config_dir, postgresql.bin_*,
        postgresql.create_replica_method*, postgresql.*_address, '*.recovery_conf', '*.parameters.ssl*',
        '*.parameters.archive_*', '*.parameters.log_*', '*.parameters.logging_collector', '*.parameters.*_directory', '*.parameters.*_file']
+    omits: ['*.parameters.lc_*']
+    clusterWide: [bootstrap, scope]
     overrides:
       name: '{name}'
       restapi.listen: 0.0.0.0:8008

@@ -118,5 +118,7 @@ export default async function (node: AsyncNode) {
     if (what !== last) console.log(`PostgreSQL is waiting for ${what}`);
     last = what;
   }
+  while (node.options.hasFinalCheck && !Array.isArray(await query('select 1')))
+    await new Promise((resolve) => setTimeout(resolve, 100));
   node.mark('ready');
 }

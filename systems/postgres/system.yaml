@@ -19,6 +19,8 @@ config:
     removes:
       [data_directory, hba_file, ident_file, external_pid_file, ssl*, krb_*, logging_collector, log_destination,
        log_min_messages, lc_messages, archive_*, restore_command, primary_slot_name]
+    # The machine that runs the test may lack the locales of the production machine.
+    omits: [lc_*]
     overrides:
       listen_addresses: 0.0.0.0
       port: 5432

@@ -81,5 +81,7 @@ export default async function (node: AsyncNode) {
   node.serve(perform);
   while (node.incarnation === 1 && !(await isReady(node.options.nodes ?? 1)))
     await new Promise((resolve) => setTimeout(resolve, 100));
+  while (node.options.hasFinalCheck && !`${await call('INFO', 'persistence')}`.includes('\nloading:0'))
+    await new Promise((resolve) => setTimeout(resolve, 100));
   node.mark('ready');
 }

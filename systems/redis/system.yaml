@@ -32,8 +32,8 @@ roles:
     options: { nodes: '{redis.count}' }
     ready: mark
     logs:
-      - { match: ':M .*(Ready to accept connections|MASTER MODE enabled)', role: leader }
-      - { match: ':S .*Connecting to MASTER', role: follower }
+      - { match: ':M .*(Ready to accept connections|(MASTER|PRIMARY) MODE enabled)', role: leader }
+      - { match: ':S .*Connecting to (MASTER|PRIMARY)', role: follower }
 workloads: [g-set, lin-kv]
 recovery: 5s
 guarantees:

@@ -48,7 +48,10 @@ function sweepOf(scenario: Scenario) {
 
 describe('the bundled fault scenarios', () => {
   it('cover every fault that applies to Raft, with each modifier', () => {
-    const met = faults.filter(({ verb, needsProtocol }) => !needsProtocol || raft.cooperates.includes(verb));
+    // Only native programs can run a command.
+    const met = faults
+      .filter(({ verb }) => verb !== 'exec')
+      .filter(({ verb, needsProtocol }) => !needsProtocol || raft.cooperates.includes(verb));
     const wanted = met.flatMap(({ verb, modifiers }) => [
       verb,
       ...Object.keys(modifiers).map((name) => `${verb} ${name}`),

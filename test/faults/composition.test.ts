@@ -76,7 +76,11 @@ function run(pair: readonly string[], seed: number): RunResult {
 describe('every pair of faults', () => {
   it('is covered', () => {
     const cooperates = ({ verb, needsProtocol }: FaultDefinition) => !needsProtocol || raft.cooperates.includes(verb);
-    const met = vocabulary.filter(cooperates).map(({ verb }) => verb);
+    // Only native programs can run a command.
+    const met = vocabulary
+      .filter(cooperates)
+      .map(({ verb }) => verb)
+      .filter((verb) => verb !== 'exec');
     expect(met.filter((verb) => !faults.some((fault) => verbOf(fault) === verb))).toEqual([]);
     const modifiers = vocabulary
       .filter(({ verb }) => met.includes(verb))

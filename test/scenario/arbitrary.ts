@@ -156,6 +156,7 @@ const parts: Readonly<Record<keyof NamedParts, Text>> = {
   options: mapOf(options, ['heartbeat']),
   bug: fc.constantFrom(...raft.bugs.map(({ name }) => name)),
   node: fc.constant('n1'),
+  command: fc.constant('sync'),
   process: fc.constant('postgres'),
   addresses: fc.constant('{ n1: n2 }'),
 };
@@ -167,7 +168,7 @@ function required(field: Modifier): Text {
 }
 
 /** The faults that Raft supports, except for message faults, which need a trigger. */
-const verbs = faults.filter(({ verb, needsProtocol }) => !needsProtocol && verb !== 'message');
+const verbs = faults.filter(({ verb, needsProtocol }) => !needsProtocol && !['message', 'exec'].includes(verb));
 
 function lasting(verb: Verb, words: readonly string[]): Text {
   const lengths = fc.oneof(

@@ -41,7 +41,8 @@ test('the examples in docs/reference/scenario.md are valid', () => {
   });
   const registry = defaultRegistry();
   const problems = texts.flatMap((text) => loadScenarios({ file: 'shown', text, registry }).problems);
-  const needsProtocol = /requires protocol support|does not define the Byzantine behaviour/;
+  const needsProtocol =
+    /requires protocol support|only beside a native program|does not define the Byzantine behaviour/;
   expect(problems.map(({ message }) => message).filter((message) => !needsProtocol.test(message))).toEqual([]);
   expect(texts.length).toBeGreaterThan(15);
 });

@@ -5,7 +5,8 @@ import { type DirectoryImage, directoryImage } from '../../os/fs/image.js';
 import type { Storage } from '../../os/fs/storage.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { CoreDump, Wait } from '../../sim/process/programs.js';
-import type { Guest, GuestContext, ServerProgram } from '../servers/guest.js';
+import { warnOfUnreadAssertions } from '../servers/events/events-file.js';
+import type { Guest, GuestContext, ProcessRequest, ServerProgram } from '../servers/guest.js';
 import { GuestExit, NotSimulatedError } from '../shared/errors.js';
 import type { Gaps } from '../shared/gaps.js';
 import { launch, threadNameOf } from './calls/exec.js';
@@ -31,16 +32,18 @@ export interface NativeProgram {
   readonly tracer: () => Tracer;
 }
 
+type Output = Pick<ProcessRequest, 'write'>;
+
 /** Standard output and standard error. */
 class Log extends Description {
   override mode = TYPE.fifo | 0o600;
   override flags: number = O.writeOnly;
   readonly label = 'the log';
-  private readonly context: GuestContext;
+  private readonly output: Output;
 
-  constructor(context: GuestContext) {
+  constructor(output: Output) {
     super();
-    this.context = context;
+    this.output = output;
   }
 
   override events(): number {
@@ -48,7 +51,7 @@ class Log extends Description {
   }
 
   override write(bytes: Uint8Array): number {
-    this.context.log.write(bytes);
+    this.output.write(bytes);
     return bytes.length;
   }
 }
@@ -65,6 +68,9 @@ class NativeGuest implements Guest {
   private first: Process | null = null;
   /** The processes that a fault is about to kill. */
   private readonly victims: Process[] = [];
+  /** The processes that faults have asked for, before and after their start. */
+  private readonly requests: ProcessRequest[] = [];
+  private readonly requested = new Map<Process, ProcessRequest>();
   private isFirstKilled = false;
   /** The wait status of the node. */
   private status: number | null = null;
@@ -89,33 +95,35 @@ class NativeGuest implements Guest {
       onLoad: (path) => context.host.loadsCode?.(path),
       endsNode: (process) => this.endsNode(process),
       onProcessEnd: (process) => {
+        this.requested.get(process)?.onExit(exitOf(process.status!));
         if (this.endsNode(process)) this.status ??= this.statusAfter(process);
       },
     });
   }
 
-  private start(): void {
+  private start(path: string, command: readonly string[], output: Output): Process {
     const { kernel, context, program } = this;
     const { root } = context.machine.storage;
     const process = kernel.addProcess(root.get(HOME.slice(1))!);
-    this.first = process;
     // As under a service manager, the process does not lead its group, so that it can start a session.
     process.group = 1;
     process.session = 1;
-    const [input, log] = [new Device('/dev/null'), new Log(context)];
+    const [input, log] = [new Device('/dev/null'), new Log(output)];
     for (const description of [input, log, log]) process.descriptors.add(description);
     const prepare = (text: string) =>
       textOf(new TextEncoder().encode(text)).replaceAll('{scenario}', program.software.scenarioDirectory);
-    const { path } = program;
-    const [args, variables] = [[path, ...context.args.slice(1).map(prepare)], context.variables.map(prepare)];
+    const [args, variables] = [[path, ...command.slice(1).map(prepare)], context.variables.map(prepare)];
     const caller = { kernel, process };
     const real = attempt(() =>
       launch(caller, { node: kernel.files.lookUp(caller, root, path), path, args, variables }),
     );
-    if (typeof real !== 'number') return void kernel.addThread(process, real, threadNameOf(path));
+    if (typeof real !== 'number') {
+      kernel.addThread(process, real, threadNameOf(path));
+      return process;
+    }
     const code = Object.entries(E).find(([, result]) => result === real)?.[0] ?? `error ${-real}`;
     throw new NotSimulatedError(
-      `cannot execute ${context.args[0]} (${code}). Check that its interpreter is installed, and is in 'mounts'`,
+      `cannot execute ${command[0]} (${code}). Check that its interpreter is installed, and is in 'mounts'`,
     );
   }
 
@@ -146,14 +154,17 @@ class NativeGuest implements Guest {
     const { host } = context;
     kernel.scheduler.setWallOffset(this.wallOffsetUs);
     kernel.clock.ns = Math.max(kernel.clock.ns, BOOT_NS + 1000 * nowUs);
-    if (this.first === null) this.start();
+    this.first ??= this.start(this.program.path, context.args, context.log);
+    for (const request of this.requests.splice(0))
+      this.requested.set(this.start(request.args[0]!, request.args, request), request);
     const next = kernel.scheduler.run(BOOT_NS + 1000 * nowUs);
     const { unusual } = kernel.gaps;
     if (unusual.size > 0)
       host.warn?.(`${context.name} asked for something that is not simulated: ${[...unusual].join('; ')}`);
+    if (kernel.files.misses.hasSdk) warnOfUnreadAssertions(context);
     if (this.status !== null) {
       kernel.mappings.collect();
-      throw new GuestExit(this.status >> 8, this.status & 0x7f || null);
+      throw exitOf(this.status);
     }
     // The program itself may have triggered a jump, and begun to wait afterwards.
     if (kernel.clock.wallOffsetUs !== this.wallOffsetUs && this.watchesWallClock()) return nowUs;
@@ -171,7 +182,7 @@ class NativeGuest implements Guest {
 
   gaps(): Gaps {
     const { open, missingPaths } = this.kernel.gaps;
-    return { refused: open, missingPaths };
+    return { refused: open, missingPaths, hiddenPaths: this.kernel.files.misses.hiddenPaths };
   }
 
   /** If the first process has left a daemon behind, the daemon gets the signal. */
@@ -191,6 +202,10 @@ class NativeGuest implements Guest {
     this.victims.push(...named);
     this.isFirstKilled ||= named.includes(this.first!);
     return named.length > 0;
+  }
+
+  queueProcess(request: ProcessRequest): void {
+    this.requests.push(request);
   }
 
   onResume(): void {
@@ -226,6 +241,10 @@ class NativeGuest implements Guest {
   release(): void {
     this.kernel.release();
   }
+}
+
+function exitOf(status: number): GuestExit {
+  return new GuestExit(status >> 8, status & 0x7f || null);
 }
 
 /** The directories that programs expect on Linux. */

@@ -174,4 +174,6 @@ export interface Software {
   visiblePath(realPath: string): string;
   /** Whether the real machine has this path, although programs cannot see it. */
   hides(path: string): boolean;
+  /** Like `hides`, for the settings and state of the real machine, on which no run depends unless it mounts them. */
+  hidesSetting(path: string): boolean;
 }

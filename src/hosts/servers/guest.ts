@@ -5,6 +5,7 @@ import type { Microseconds } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
 import type { CoreDump, Wait } from '../../sim/process/programs.js';
 import type { RandomStream } from '../../sim/random/random.js';
+import type { GuestExit } from '../shared/errors.js';
 import type { Gaps } from '../shared/gaps.js';
 import type { LogCapture } from '../shared/log-capture.js';
 import type { ServerOptions } from './options.js';
@@ -25,6 +26,8 @@ export interface Guest {
   signal(signal: number): boolean;
   /** Queues SIGKILL for the processes with this name, and returns whether there is one. A `run` may be in progress. */
   queueKill?(name: string): boolean;
+  /** Queues a further process, which starts in the next `run` with the program's environment variables. */
+  queueProcess?(request: ProcessRequest): void;
   /** Whether the program needs a `run` after a jump of the wall clock. */
   watchesWallClock?(): boolean;
   /** SIGSTOP and SIGCONT. These methods may change only the guest's own state. A `run` follows `onResume`. */
@@ -41,6 +44,14 @@ export interface Guest {
   gaps?(): Gaps;
   /** Frees the guest's resources, after an exit, a kill, a crash or the end of the run. */
   release(): void;
+}
+
+export interface ProcessRequest {
+  /** The absolute path of an executable, and its arguments. */
+  readonly args: readonly string[];
+  /** Receives standard output and standard error. */
+  write(bytes: Uint8Array): void;
+  onExit(exit: GuestExit): void;
 }
 
 /** Everything that a guest can observe and affect. */
@@ -72,6 +83,8 @@ export interface ServerProgram {
   readonly image?: DirectoryImage;
   /** Whether /etc/hosts also lists the roles. Go's overlay resolves them without that file. */
   readonly resolvesRoles?: true;
+  /** Whether the binary contains an SDK that writes assertions. */
+  readonly hasSdk?: boolean;
   /** Creates a process. It must not run before the first call of `Guest.run`. */
   start(context: GuestContext): Guest;
 }

@@ -5,6 +5,7 @@ import { defineProtocol } from '../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { assertions } from './events/assertions.js';
 import { isAsyncProgram, type ServerOptions } from './options.js';
+import { SettingsWriter } from './overrides.js';
 import type { Resources } from './resources.js';
 import { ServerNode } from './server-node.js';
 
@@ -18,12 +19,17 @@ const NEMESIS_FAULTS = ['crash', 'restart', 'kill', 'stop', 'pause', 'partition'
 export function defineServers(run: ServerOptions['run'], resources: Resources): ProtocolDefinition {
   const roles = Array.isArray(run) ? [] : Object.entries(run as Readonly<Record<string, readonly string[]>>);
   const first = roles[0]?.[0] ?? '';
+  const settingsWriter = new SettingsWriter();
   const classOf = (role: string, [program = '']: readonly string[]): NodeClass =>
     isAsyncProgram(program)
       ? (resources.asyncProgram(program) as unknown as NodeClass)
       : class extends ServerNode {
           protected get resources() {
             return resources;
+          }
+
+          protected get settingsWriter() {
+            return settingsWriter;
           }
 
           protected get fixedRole() {

@@ -4,6 +4,7 @@ import { addressOf } from '../../os/net/names.js';
 import type { Host } from '../../sim/node.js';
 import { READY } from '../../sim/process/service-manager.js';
 import type { LogPattern } from './log-patterns.js';
+import type { SystemEditor } from './overrides.js';
 
 export { addressOf, READY };
 
@@ -40,6 +41,10 @@ export interface ServerOptions {
   readonly isFinalCheck?: true;
   readonly restart: 'no' | 'on-failure' | 'always';
   readonly restartDelayUs: number;
+  /** Set if the node belongs to a system. */
+  readonly system?: SystemEditor;
+  /** The directory of that system's programs, if this node has its own. */
+  readonly bin?: string;
   /** By default, a package is built for Linux only if it does not compile to WebAssembly. */
   readonly target?: GoTarget;
   /** The number of processors that a native program sees. */

@@ -1,15 +1,17 @@
 import { type DirectoryImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
 import { EPOCH_US, Machine } from '../../os/machine.js';
 import type { Message, NodeId } from '../../sim/message.js';
+import type { OperatorCommand } from '../../sim/process/programs.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Status } from '../../sim/world.js';
 import { ProgramError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { createDriver, type Driver } from './driver.js';
-import { EVENTS_VARIABLES, withEventsFile } from './events/events-file.js';
+import { EVENTS_VARIABLES } from './events/events-file.js';
 import type { ServerProgram } from './guest.js';
 import { installedBytes, rootImage } from './installed-files.js';
 import { type Command, commandFor, expand, type ServerOptions } from './options.js';
+import { type SettingsWriter, withOverrides } from './overrides.js';
 import { type Preparation, prepare } from './preparation.js';
 import type { Resources } from './resources.js';
 import { ServerProcess } from './server-process.js';
@@ -27,6 +29,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
   readonly #machine = Machine.of(this.host, EPOCH_US.compiled);
 
   protected abstract get resources(): Resources;
+  protected abstract get settingsWriter(): SettingsWriter;
   /** The key of this node's command, if `run` has one per role. */
   protected abstract get fixedRole(): string;
 
@@ -34,8 +37,12 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     return this.#machine;
   }
 
+  private get ownOptions(): ServerOptions {
+    return withOverrides(this.options, this.fixedRole);
+  }
+
   override onStart(): void {
-    const { host, resources, options, machine } = this;
+    const { host, resources, ownOptions: options, machine } = this;
     const { run, driver } = options;
     const name = host.nodeName!(this.id);
     const { program, ...command } = this.resolve(
@@ -44,8 +51,8 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
       options.events ? EVENTS_VARIABLES : {},
     );
     const random = randomStream(`${this.random()} ${this.random()}`, 'process');
-    const image = () => (options.events ? withEventsFile(this.initialFiles(program)) : this.initialFiles(program));
-    machine.mount({ durability: options.fileSystem, image }, random);
+    const storage = machine.mount({ durability: options.fileSystem, image: () => this.initialFiles(program) }, random);
+    this.settingsWriter.write(storage, options, host);
     this.#process = new ServerProcess(program, { ...command, name, host, machine, options, random });
     this.#process.run();
     if (driver === null || this.#process.hasEnded) return;
@@ -58,7 +65,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     name: string,
     further: ServerOptions['env'] = {},
   ): Pick<Preparation, 'program' | 'args' | 'variables'> {
-    const { host, resources, options } = this;
+    const { host, resources, ownOptions: options } = this;
     const program = resources.program(path!, options.target);
     if (program === null) throw new ProgramError(`${name} cannot run ${path}, because its role runs only servers.`);
     const variables = Object.entries({
@@ -78,7 +85,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
 
   /** Nodes share one preparation, unless `{name}` or `{ip}` makes their commands or files differ. */
   private initialFiles(server: ServerProgram): DirectoryImage {
-    const { host, resources, options } = this;
+    const { host, resources, ownOptions: options } = this;
     const command = commandFor(options.prepare, this.fixedRole);
     if (command === undefined) return rootImage(host, options, resources, server);
     const resolved = this.resolve(command, 'prepare');
@@ -135,6 +142,11 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
 
   queueKill(name: string): boolean {
     return this.#process?.queueKill(name) ?? false;
+  }
+
+  queueCommand(command: OperatorCommand): boolean {
+    const words = [command].flat().map((word) => expand(word, this.host));
+    return this.#process?.queueCommand(typeof command === 'string' ? words[0]! : words) ?? false;
   }
 
   watchesWallClock(): boolean {

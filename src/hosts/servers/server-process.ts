@@ -2,13 +2,14 @@ import { LimitExceeded } from '../../os/errno.js';
 import { processIdOf } from '../../os/machine.js';
 import { Sockets } from '../../os/net/sockets.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
-import type { Progress } from '../../sim/process/programs.js';
+import type { OperatorCommand, Progress } from '../../sim/process/programs.js';
 import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
-import { describeGaps } from '../shared/gaps.js';
+import { describeGaps, describeHiddenPaths } from '../shared/gaps.js';
 import { LogCapture } from '../shared/log-capture.js';
-import { EventsReader } from './events/events-file.js';
+import { EventsReader, warnOfUnreadAssertions } from './events/events-file.js';
 import type { Guest, GuestContext, ServerProgram } from './guest.js';
 import { LogReader, readableLine } from './log-patterns.js';
+import { OperatorCommands } from './operator-commands.js';
 
 const SIGKILL = 9;
 const SIGTERM = 15;
@@ -28,6 +29,7 @@ export class ServerProcess {
   private readonly guest: Guest;
   private readonly reader: LogReader;
   private readonly events: EventsReader;
+  private readonly commands = new OperatorCommands();
   private wakesAt: Microseconds | null = null;
   /** With clock drift, the clock may read one microsecond less than the time for which a timer was set. */
   private reachedUs = 0;
@@ -39,7 +41,7 @@ export class ServerProcess {
   constructor(program: ServerProgram, plan: ProcessPlan) {
     const { host, machine, options, random } = plan;
     const reader = new LogReader(options.logs);
-    const events = new EventsReader(host, options, machine.storage.root);
+    const events = new EventsReader(host, options, machine.storage);
     const net = machine.net.attach({
       timerName: 'Socket',
       // Segments are larger than Ethernet's, as with jumbo frames, because each one costs several events.
@@ -72,6 +74,7 @@ export class ServerProcess {
       },
       deliverLoopback: () => net.deliverLoopback(),
     };
+    if (program.hasSdk) warnOfUnreadAssertions(plan);
     this.guest = program.start(this.context);
     host.runsProgram?.({
       isPreemptible: this.guest.isPreemptible === true,
@@ -82,6 +85,7 @@ export class ServerProcess {
       }),
       distortion: () => this.describeGaps(),
       lastLines: () => this.context.log.excerpt(readableLine),
+      runningCommands: () => this.commands.running,
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
       cores: () => (this.hasEnded ? [] : (this.guest.cores?.() ?? [])),
     });
@@ -124,6 +128,12 @@ export class ServerProcess {
     return isFound;
   }
 
+  queueCommand(command: OperatorCommand): boolean {
+    if (this.hasEnded || this.guest.queueProcess === undefined) return false;
+    this.guest.queueProcess(this.commands.requestFor(command, this.context));
+    return true;
+  }
+
   watchesWallClock(): boolean {
     return !this.hasEnded && this.guest.watchesWallClock?.() === true;
   }
@@ -149,6 +159,7 @@ export class ServerProcess {
     try {
       const wakesAt = this.guest.run(Math.max(host.now(), this.reachedUs));
       this.context.flush();
+      this.commands.check();
       this.scheduleWake(wakesAt);
       if (wakesAt !== null && wakesAt - host.now() < BUSY_US) log.holdUnfinishedLine();
       if (!this.hasServed && this.context.sockets.net.isServer) {
@@ -186,6 +197,7 @@ export class ServerProcess {
     const { host, machine, options } = this.context;
     if (exit.code === 0) this.events.onExit();
     this.events.report();
+    this.commands.check();
     const restarts =
       !this.isStopping && (options.restart === 'always' || (options.restart === 'on-failure' && exit.code !== 0));
     const failure = this.isExpected(exit) ? null : this.errorFor(exit);
@@ -207,7 +219,7 @@ export class ServerProcess {
     const stack = frames.slice(0, FRAMES_SHOWN).map((frame) => `  at ${frame}`);
     const lines = [`${name} ${error.message}.`, ...stack, ...(logged.length === 0 ? [] : ['From its log:', ...logged])];
     return new ProgramError(
-      [...lines, ...(error.hint === null ? [] : [error.hint])].join('\n'),
+      [...lines, ...(error.hint === null ? [] : [error.hint]), ...describeHiddenPaths(this.guest.gaps?.())].join('\n'),
       log.causeOf(error, readableLine, frames[0]),
     );
   }

@@ -155,7 +155,7 @@ function explainOutage(
   const sinceUs = lastAnswer === undefined ? fromUs : lastAnswer.timeUs + 1;
   return {
     timeline: keyEventsBetween(trace, sinceUs, fromUs + lengthUs, protocol.leaderRole ?? null),
-    example: `seed ${seed}: ${outageInWords(worst, clients.count)}`,
+    example: `seed ${seed}: ${outageInWords(worst, clients)}`,
   };
 }
 

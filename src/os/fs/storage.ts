@@ -78,6 +78,8 @@ const WRITEBACK_INTERVAL_US = 1_000_000;
 export class Storage implements FileStore {
   readonly name = FILES;
   root!: Directory;
+  /** The paths of the real files that have been copied to this disk. The originals are no longer visible. */
+  readonly copiedPaths = new Set<string>();
   user!: StorageUser;
   discardedRecords = 0;
   private readonly device: DiskDevice;
@@ -262,6 +264,13 @@ export class Storage implements FileStore {
   private load(image: Image): Inode {
     const inode = this.installed.get(image) ?? this.inodeOf(this.nextInstalled++, image, this.options.epochUs);
     if (image.type !== 'directory') this.installed.set(image, inode);
+    return inode;
+  }
+
+  /** Adds or replaces a name as if it had been there before the run: no fault affects the change, and no crash undoes it. */
+  install(directory: Directory, name: string, image: Image): Inode {
+    const inode = this.load(image);
+    directory.set(name, inode);
     return inode;
   }
 
@@ -456,6 +465,7 @@ export class Storage implements FileStore {
     this.unsynced = new Unsynced(this.options.durability);
     [this.installed, this.volatileRoots] = [new Map(), []];
     this.lastWrites.clear();
+    this.copiedPaths.clear();
     this.root = this.inodeOf(1, (copy as Image | undefined) ?? this.options.image(), this.options.epochUs) as Directory;
     this.root.nameCount = 1;
   }

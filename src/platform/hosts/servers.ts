@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { defineAsync, sourceWithoutFile } from '../../hosts/async/define.js';
 import { type AsyncClass, withOwnOptions } from '../../hosts/servers/driver.js';
+import { SDK_VARIABLE } from '../../hosts/servers/events/events-file.js';
 import type { ServerProgram } from '../../hosts/servers/guest.js';
 import { defineServers } from '../../hosts/servers/index.js';
 import type { GoTarget } from '../../hosts/servers/options.js';
@@ -28,7 +29,10 @@ import { type LoadedModule, loadServer } from './wasm/modules.js';
 const IMPORT_PATH = /^[a-z0-9-]+(\.[a-z0-9-]+)+\/[\w./~-]*\w$/;
 
 /** A server as validation finds it. `path` is where a native program sees itself. */
-type Server = { readonly digest: string } & ({ readonly module: LoadedModule } | { readonly path: string });
+type Server = { readonly digest: string; readonly hasSdk: boolean } & (
+  | { readonly module: LoadedModule }
+  | { readonly path: string }
+);
 
 /** Loads the executables, Go packages, async programs and files that the scenarios of one file name with `speaks: sockets`. */
 export class Servers implements ServerSupport {
@@ -53,7 +57,8 @@ export class Servers implements ServerSupport {
     program: (path, target) => {
       const server = this.serverOf(path, target);
       if (server === undefined) return null;
-      return 'module' in server ? goServer(server.module.pool()) : this.executables.get(server.path)!;
+      const program = 'module' in server ? goServer(server.module.pool()) : this.executables.get(server.path)!;
+      return { ...program, hasSdk: server.hasSdk };
     },
     hasNative: () => this.firstNative !== null,
     prepared: (inputs, prepare) => this.prepared(inputs, prepare),
@@ -124,7 +129,9 @@ export class Servers implements ServerSupport {
     const problem =
       problemWithPlatform() ?? (isExecutable(path) ? null : `it is not executable. Run chmod +x ${program}`);
     if (problem !== null) return `${program} cannot run, because ${problem}`;
-    return this.add(program, target, { path: this.native.install(path), digest: digestOf(readFileSync(path)) });
+    const binary = readFileSync(path);
+    const hasSdk = binary.includes(SDK_VARIABLE);
+    return this.add(program, target, { path: this.native.install(path), digest: digestOf(binary), hasSdk });
   }
 
   private addPackage(program: string, target: GoTarget | undefined, source: GoPackage): string | null {
@@ -134,11 +141,16 @@ export class Servers implements ServerSupport {
     const built = loadServer(source, target);
     if (typeof built === 'string') return `${subject} ${built}`;
     const { digest } = built;
+    const hasSdk = this.serverOf(program, target)?.hasSdk ?? readFileSync(built.path).includes(SDK_VARIABLE);
     this.packages.add(program);
-    if ('pool' in built) return this.add(program, target, { module: built, digest });
+    if ('pool' in built) return this.add(program, target, { module: built, digest, hasSdk });
     // The name does not come from the real directory, which may differ between checkouts.
     const name = /^\.*$/.test(basename(program)) ? 'server' : basename(program);
-    return this.add(program, target, { path: this.native.software.addBuilt(built.path, `${digest}/${name}`), digest });
+    return this.add(program, target, {
+      path: this.native.software.addBuilt(built.path, `${digest}/${name}`),
+      digest,
+      hasSdk,
+    });
   }
 
   isNative(program: string, target?: GoTarget): boolean {

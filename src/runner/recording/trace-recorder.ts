@@ -276,7 +276,8 @@ export class TraceRecorder implements Listener, FaultWatcher {
 
   private addFault(phase: 'start' | 'end', { id, entry, nodes, cut }: Episode): void {
     const names = nodes.map((node) => this.world.nameOf(node));
-    const needsModifiers = faultNamed(entry.verb)?.altersDisks === true || processOf(entry) !== undefined;
+    const fault = faultNamed(entry.verb);
+    const needsModifiers = fault?.altersDisks === true || fault?.mayDisrupt === true || processOf(entry) !== undefined;
     const pairs = cut.map(([from, to]) => [this.world.nameOf(from), this.world.nameOf(to)]);
     this.keepRow({
       timeUs: this.world.now(),

@@ -225,6 +225,12 @@ export const SYSTEM_FIELDS = {
     required: true,
   },
   config,
+  bin: {
+    kind: 'special',
+    special: 'path',
+    about: "the directory that contains the product's programs, to select one of several installed versions",
+    default: 'the programs in `PATH`',
+  },
 } as const satisfies Shapes;
 
 export const PRESET_FIELDS = {

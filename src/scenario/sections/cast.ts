@@ -36,7 +36,7 @@ export interface ServerPlan {
 }
 
 /** The participants of a scenario, which faults and expectations can refer to. */
-export interface Cast {
+export interface Cast extends Pick<ProtocolChoice, 'roleOptions'> {
   readonly protocol: ProtocolDefinition;
   /** The parsed values of the protocol's options. */
   readonly options: Readonly<Record<string, unknown>>;

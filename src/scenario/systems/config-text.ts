@@ -6,6 +6,8 @@ import { YamlText } from './yaml-text.js';
 export interface ConfigText {
   /** Returns the value that the product would use, or undefined if the file does not set the key. */
   get(key: string): Data | undefined;
+  /** Returns a value from which `set` restores the key, even if it occurs on several lines. */
+  saved?(key: string): Data;
   set(key: string, value: Data): void;
   /** Removes the keys that match a pattern, in which `*` stands for any text. Returns those keys. */
   remove(pattern: string): readonly string[];
@@ -83,9 +85,12 @@ class LineText implements ConfigText {
   }
 
   get(key: string): Data | undefined {
+    return this.saved(key).at(-1);
+  }
+
+  saved(key: string): readonly string[] {
     const matcher = this.matcher(key);
-    const value = this.lines.map((line) => matcher.exec(line)?.[2]).findLast((each) => each !== undefined);
-    return value === undefined ? undefined : this.syntax.read(value.trim());
+    return this.lines.flatMap((line) => matcher.exec(line)?.[2] ?? []).map((value) => this.syntax.read(value.trim()));
   }
 
   /** A list is written as one line per item. The new lines take the place of the first old one. */

@@ -133,7 +133,7 @@ function edit(file: ConfigDefinition, source: Source | null, request: Request): 
   if (source !== null && !file.checksKeys) warnOfIgnoredKeys(file, source, request);
   const overrides = Object.entries(templates.fill(file.overrides ?? {}) as DataMap);
   const before = overrides.map(([key]) => text.get(key));
-  const removed = (file.removes ?? []).flatMap((pattern) => text.remove(pattern));
+  const removed = [...(file.removes ?? []), ...(file.omits ?? [])].flatMap((pattern) => text.remove(pattern));
   for (const [index, [key, value]] of overrides.entries()) {
     if (before[index] !== undefined && `${before[index]}` !== `${value}`) changed.push(key);
     text.set(key, value);
@@ -167,36 +167,51 @@ function warnOfIgnoredKeys(file: ConfigDefinition, source: Source, { templates, 
   }
 }
 
-/** A setting that the system does not list goes to its last file. */
-function apply({ key: name, keySpan, value }: MapEntry, edited: readonly ConfigText[], request: Request): void {
-  const { system, templates, problems } = request;
+/** Returns the index of the file that holds a setting, and its key there. An unlisted setting goes to the last file. */
+export function placeOf(name: string, { system, templates }: Pick<Request, 'system' | 'templates'>) {
   const { config } = system.definition;
-  const declares = ({ settings = {} }: ConfigDefinition) =>
-    Object.entries(settings).find(([own, { key }]) => own === name || key === name);
-  const index = config.some(declares) ? config.findIndex(declares) : config.length - 1;
-  const [file, text] = [config[index], edited[index]];
+  for (const [index, { settings = {} }] of config.entries()) {
+    const declared = Object.entries(settings).find(([own, { key }]) => own === name || key === name);
+    if (declared !== undefined) return { index, key: templates.fillText(declared[1].key ?? name), isDeclared: true };
+  }
+  return { index: config.length - 1, key: templates.fillText(name), isDeclared: false };
+}
+
+export function isAmong(key: string, patterns: readonly string[] | undefined, { format }: ConfigDefinition): boolean {
+  const probe = configText(format, '');
+  probe.set(key, 0);
+  return patterns?.some((pattern) => probe.remove(pattern).length > 0) ?? false;
+}
+
+/** Writes a setting to its file. Returns its value, or undefined if a problem was reported. */
+export function apply(
+  { key: name, keySpan, value }: MapEntry,
+  edited: readonly ConfigText[],
+  request: Pick<Request, 'system' | 'templates' | 'problems'>,
+): Data | undefined {
+  const { system, problems } = request;
+  const { index, key, isDeclared } = placeOf(name, request);
+  const [file, text] = [system.definition.config[index], edited[index]];
   const names = settingsOf(system.definition).map(([known]) => known);
   const meant = didYouMean(nearest(name, names));
   if (file === undefined || text === undefined) {
     problems.error(keySpan, `${system.name} has no setting '${name}'`, meant === null ? {} : { suggestion: meant });
     return;
   }
-  const declared = declares(file);
-  const key = templates.fillText(declared?.[1].key ?? name);
-  const probe = configText(file.format, '');
-  probe.set(key, 0);
   const reserved = [...(file.removes ?? []), ...(file.includes ?? []), ...Object.keys(file.overrides ?? {})];
-  if (declared === undefined && reserved.some((pattern) => probe.remove(pattern).length > 0)) {
+  if (!isDeclared && isAmong(key, reserved, file)) {
     problems.error(keySpan, `'${name}' cannot be set, because splitbrain adapts it to the simulated machine`, {
       suggestion: 'Remove it, or copy the folder of the system and change its system.yaml.',
     });
     return;
   }
-  if (declared === undefined && text.get(key) === undefined) {
+  if (!isDeclared && !isAmong(key, file.omits, file) && text.get(key) === undefined) {
     if (meant !== null || !file.checksKeys)
       problems.warning(keySpan, `'${name}' is written to ${nameOf(file)}, but ${system.name} may not know this key`, {
         suggestion: meant ?? `Check its spelling. 'splitbrain explain ${system.name}' lists the common settings.`,
       });
   }
-  text.set(key, file.format !== 'yaml' && value.kind === 'scalar' ? value.text : (dataOf(value) as Data));
+  const data = file.format !== 'yaml' && value.kind === 'scalar' ? value.text : (dataOf(value) as Data);
+  text.set(key, data);
+  return data;
 }

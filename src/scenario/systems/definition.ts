@@ -55,11 +55,15 @@ export interface ConfigDefinition {
   /** Replacements for the lines that match a regular expression. */
   readonly rewrites?: Readonly<Record<string, string>>;
   readonly removes?: readonly string[];
+  /** Like `removes`, but a scenario may set these keys. */
+  readonly omits?: readonly string[];
+  /** The keys that the product reads only when it creates a cluster, and that therefore cannot differ between nodes. */
+  readonly clusterWide?: readonly string[];
   /** The keys that name further files. They are removed with a warning. */
   readonly includes?: readonly string[];
   readonly overrides?: DataMap;
   /** The keys whose values need a conversion if the user gives environment variables or flags instead of YAML. */
-  readonly flags?: { readonly booleans?: readonly string[]; readonly durations?: readonly string[] };
+  readonly flags?: Readonly<Partial<Record<'booleans' | 'durations' | 'texts', readonly string[]>>>;
 }
 
 export interface SettingDefinition {
@@ -157,9 +161,11 @@ const SYSTEM = fields({
       'refuses?': mapOf(text, expression),
       'rewrites?': mapOf(text, expression),
       'removes?': listOf(text),
+      'omits?': listOf(text),
+      'clusterWide?': listOf(text),
       'includes?': listOf(text),
       'overrides?': mapOf(anything),
-      'flags?': fields({ 'booleans?': listOf(text), 'durations?': listOf(text) }),
+      'flags?': fields({ 'booleans?': listOf(text), 'durations?': listOf(text), 'texts?': listOf(text) }),
     }),
   ),
   'settings?': mapOf(fields(SETTING)),

@@ -2,13 +2,15 @@
 
 import { nothingLost } from '../../checkers/nothing-lost.js';
 import { assertions } from '../../hosts/servers/events/assertions.js';
+import { commandFor } from '../../hosts/servers/options.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../fields/programs.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
 import { findWorkload, isProtocolFile } from '../registry.js';
 import type { ProtocolChoice, Reading } from '../sections/cast.js';
+import { nameOf } from '../sections/commands.js';
 import { readNodes } from '../sections/nodes.js';
-import { awaitedBy } from '../sections/roles.js';
+import { awaitedBy, optionsOfRole } from '../sections/roles.js';
 import { INPUT_KEY } from '../sections/server-fields.js';
 import { flattened } from '../text/config-files.js';
 import { merged } from '../text/extends.js';
@@ -27,6 +29,7 @@ import {
 } from '../text/tree.js';
 import { type Configured, configure } from './configure.js';
 import type { Data, DataMap, Guarantee } from './definition.js';
+import { NodeSettings } from './node-settings.js';
 import { type InstalledSystem, type SystemInUse, type SystemSupport, softwareOf } from './support.js';
 import { Templates } from './templates.js';
 
@@ -41,6 +44,7 @@ interface Use {
   readonly map: MapTree;
   readonly span: Span;
   readonly given: string;
+  readonly bin: string | undefined;
   readonly system: InstalledSystem;
   /** The scenario's name for each role of the system. */
   readonly roles: Readonly<Record<string, string>>;
@@ -109,11 +113,13 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
     ? merged(treeOf(defaultsFor(system, root, problems), span) as MapTree, own, SCENARIO_FIELDS, '')
     : own;
   if (isAlone && !choosesChecks(root)) noteUnchecked(guarantee, whole, span, { problems, registry });
+  const application = entries.find((_, index) => uses[index] === null)?.key;
   return {
     root: whole,
     refine: (choice) => ({
       ...choice,
       ...waitingForSystems(choice, used),
+      roleOptions: withEditors(choice, [...built.values()]),
       systems,
       software: softwareOf(systems),
       recoveryUs: Math.max(...[...built.values()].map(({ recoveryUs }) => recoveryUs)),
@@ -121,7 +127,10 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
         ...choice.protocol,
         roles: counts,
         nodes: Object.values(counts)[0]!,
-        name: uses[0]?.system.name ?? choice.protocol.name,
+        name:
+          application === undefined
+            ? system.name
+            : nameOf(commandFor(optionsOfRole(choice, application).run, application)!.slice(0, 1)),
         ...(isAlone && {
           about: system.definition.about,
           promises: () => [...(guarantee?.checks ?? []), assertions.name],
@@ -129,6 +138,19 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
       },
     }),
   };
+}
+
+/** Tells the nodes of each system how to change their settings, and tells their drivers whether a final check waits. */
+function withEditors(choice: ProtocolChoice, systems: readonly ReturnType<typeof build>[]) {
+  const all = { ...choice.roleOptions };
+  const hasFinalCheck = Object.keys(all).some((role) => optionsOfRole(choice, role).isFinalCheck);
+  for (const { roles, editor } of systems) {
+    for (const { key } of roles) {
+      const own = optionsOfRole(choice, key);
+      all[key] = { ...own, system: editor, options: { ...own.options, ...(hasFinalCheck && { hasFinalCheck }) } };
+    }
+  }
+  return all;
 }
 
 /** A role with `ready` starts before time 0. Unless `after` gives another order, it still waits for the systems. */
@@ -175,15 +197,19 @@ function useOf(role: string, map: MapTree, support: SystemSupport, problems: Pro
     });
     return null;
   }
-  const system = support.load(given);
+  const directory = valueAt(map, 'bin');
+  const bin = directory === null ? undefined : (textOf(directory) ?? described(directory));
+  const system = support.load(given, bin);
   if ('message' in system) {
     if (isProtocolFile(given) || support.names().includes(given)) problems.error(span, system.message, system);
     else unknownName('system', given, span, [...support.names(), './a-folder'], problems);
     return null;
   }
-  const nameOf = (own: string, index: number) => (role === '' ? own : index === 0 ? role : `${role}-${own}`);
-  const roles = Object.fromEntries(Object.keys(system.definition.roles).map((own, index) => [own, nameOf(own, index)]));
-  return { map, span, given, system, roles };
+  const roleName = (own: string, index: number) => (role === '' ? own : index === 0 ? role : `${role}-${own}`);
+  const roles = Object.fromEntries(
+    Object.keys(system.definition.roles).map((own, index) => [own, roleName(own, index)]),
+  );
+  return { map, span, given, bin, system, roles };
 }
 
 function countsOf(use: Use | null): readonly (readonly [string, number])[] | null {
@@ -261,7 +287,8 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
     };
   });
   const { texts, guarantee, recoveryUs } = configured;
-  return { roles, recoveryUs, inUse: { given: use.given, installed: system, texts, guarantee } };
+  const editor = new NodeSettings(system, templates, configured);
+  return { roles, recoveryUs, editor, inUse: { given: use.given, bin: use.bin, installed: system, texts, guarantee } };
 }
 
 /** @param keepsRoles false to omit the log patterns that report roles, because several systems would have several leaders */

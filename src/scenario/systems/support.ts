@@ -9,6 +9,8 @@ export interface InstalledSystem {
   readonly searchPath: string;
   /** Converts a path in system.yaml to one that a scenario can name. */
   pathOf(file: string): string;
+  /** Returns the same system with the programs that a directory contains, such as those of another version. */
+  fromDirectory(bin: string): InstalledSystem | Refusal;
 }
 
 export interface Refusal {
@@ -20,8 +22,11 @@ export interface Refusal {
 export interface SystemSupport {
   /** The names of the bundled systems. */
   names(): readonly string[];
-  /** @param name that of a bundled system, or the path of a folder */
-  load(name: string): InstalledSystem | Refusal;
+  /**
+   * @param name that of a bundled system, or the path of a folder
+   * @param bin a directory in which to look for its programs first
+   */
+  load(name: string, bin?: string): InstalledSystem | Refusal;
   readConfig(path: string, definition: ConfigDefinition): string | Refusal;
 }
 
@@ -30,6 +35,8 @@ export interface SystemInUse {
   /** The value of `system` in the scenario. */
   readonly given: string;
   readonly installed: InstalledSystem;
+  /** The value of `bin` in the scenario. */
+  readonly bin: string | undefined;
   /** The text of the user's configuration files, by their format and path. */
   readonly texts: Readonly<Record<string, string>>;
   readonly guarantee: Guarantee | null;
@@ -42,7 +49,7 @@ export function supportFrom(systems: readonly SystemInUse[]): SystemSupport {
   const missing = { message: 'a derived scenario cannot change its system' };
   return {
     names: () => [],
-    load: (name) => systems.find(({ given }) => given === name)?.installed ?? missing,
+    load: (name, bin) => systems.find((each) => each.given === name && each.bin === bin)?.installed ?? missing,
     readConfig: (path, { format }) =>
       Object.assign({}, ...systems.map(({ texts }) => texts))[`${format} ${path}`] ?? missing,
   };

@@ -14,6 +14,7 @@ export type FaultEffect =
   | 'torn-write'
   | 'claimed-writes-lost'
   | 'unsent-messages-lost'
+  | 'command-started'
   | 'process-killed'
   | 'disk-emptied'
   | 'backup-restored'

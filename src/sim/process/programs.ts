@@ -1,5 +1,8 @@
 import type { NodeId } from '../message.js';
 
+/** A shell script, or a program and its arguments. */
+export type OperatorCommand = string | readonly string[];
+
 /** Where one thread, goroutine or async function waits. */
 export interface Wait {
   /** What waits, such as `goroutine` or `thread`. Reports count the waits that have equal fields. */
@@ -50,6 +53,8 @@ export interface Program {
   distortion?(): string | null;
   /** The last lines of the program's log. */
   lastLines?(): readonly string[];
+  /** The commands that faults have started beside the program, and that have not ended. */
+  runningCommands?(): readonly string[];
 }
 
 /** What the programs of a run have reported. Reports do not affect the run. */

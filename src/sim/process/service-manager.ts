@@ -76,7 +76,7 @@ export class ServiceManager {
     else this.restarts.push({ machine, delayUs });
   }
 
-  /** Describes each node that has not recovered from a failure of its program, or has never started. */
+  /** Describes each node that has not recovered from a failure of its program, has never started, or is in a command. */
   describeStuck(): readonly string[] {
     const failing = [...this.failures]
       .filter(([{ process, plan }]) => process === null || plan.service!.readyAt === 'mark')
@@ -85,7 +85,13 @@ export class ServiceManager {
       const names = this.awaitedBy(machine).map(({ name }) => name);
       return `${machine.name} never started, because it was waiting for ${names.join(', ') || 'the settle phase'}. Check the 'ready' and 'after' of these roles, or increase 'run.settle'.`;
     });
-    return [...failing, ...waiting];
+    const commands = this.core.machines.flatMap(({ name, host }) =>
+      (host?.programs[0]?.runningCommands?.() ?? []).map(
+        (command) =>
+          `${name} was still running '${command}' when the run ended. Increase 'run.settle', or end the command with & if it need not finish.`,
+      ),
+    );
+    return [...failing, ...waiting, ...commands];
   }
 
   private onEnded(machine: Machine): void {

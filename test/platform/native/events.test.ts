@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { library } from '../built.js';
-import { isSupported, replayIn, scenario, shell } from './scenarios.js';
+import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
@@ -89,5 +89,53 @@ describe.runIf(isSupported)('operations in the events file', () => {
 
   it('leave the environment of other scenarios alone', async () => {
     expect((await replay(scenario(['env']))).log.join()).not.toMatch(/SPLITBRAIN_EVENTS|ANTITHESIS/);
+  });
+});
+
+const REDIS_CLIENT = `import itertools, json, os, socket, time
+events = open(os.environ["SPLITBRAIN_EVENTS"], "a", 1)
+def report(**record): events.write(json.dumps({"process": 0, **record}) + "\\n")
+for number in itertools.count():
+    start, key = time.time(), f"k{number // 2 % 8}"
+    f, request = ("write", f"SET {key} {number}") if number % 2 else ("read", f"GET {key}")
+    report(type="invoke", f=f, key=key, value=number if number % 2 else None)
+    try:
+        with socket.create_connection(("db", 6379), 0.05) as redis:
+            redis.sendall(request.encode() + b"\\n")
+            last = redis.recv(99).split()[-1]
+        report(type="ok", value=None if last in (b"+OK", b"$-1") else int(last))
+    except (OSError, ValueError, IndexError):
+        report(type="info")
+    time.sleep(max(0, start + 0.1 - time.time()))
+`;
+
+describe.runIf(isSupported && find('redis-server'))('Redis, through its driver and through the events file', () => {
+  const INTERVAL_US = 100_000;
+  const common = { faults: [{ at: '2050ms', crash: 'db', for: '1500ms' }], run: { for: '6s', settle: '1s' } };
+
+  function runBoth(appendonly: string, mix: object, script: string) {
+    const db = { system: 'redis', appendonly, appendfsync: 'always' };
+    const generated = { workload: 'lin-kv', count: 1, rate: '10/s', timeout: '50ms', keys: 8, mix };
+    return Promise.all([
+      replay(scenario({ db }, { ...common, clients: generated })),
+      replay(
+        scenario({ db, load: ['python3', '-c', script] }, { ...common, clients: { workload: 'lin-kv', from: 'load' } }),
+      ),
+    ]);
+  }
+
+  it.each([
+    ['yes', []],
+    ['no', ['linearizable']],
+  ])('with appendonly %s violates %j', async (appendonly, expected) => {
+    for (const { violations } of await runBoth(appendonly, { read: 1, write: 1 }, REDIS_CLIENT))
+      expect(violations.map(({ property }) => property)).toEqual(expected);
+  });
+
+  it('has recovery times within one request interval', async () => {
+    const results = await runBoth('yes', { write: 1 }, REDIS_CLIENT.replace('count()', 'count(1, 2)'));
+    const [driven, reported] = results.map(({ metrics }) => metrics['recovery-time']![0]!.value!);
+    expect(driven).toBeGreaterThan(1_500_000);
+    expect(Math.abs(driven! - reported!)).toBeLessThanOrEqual(INTERVAL_US);
   });
 });

@@ -1,4 +1,8 @@
+import { execFileSync } from 'node:child_process';
+import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { project } from '../async/simulate.js';
 import { library } from '../built.js';
 import { isSupported, replayIn, scenario, shell } from './scenarios.js';
 
@@ -78,7 +82,95 @@ describe.runIf(isSupported)('a role', () => {
   });
 });
 
+describe.runIf(isSupported)('a program', () => {
+  it('changes the files below its working directory in a private copy', async () => {
+    const script = `cd data; echo new > c; echo more >> a; rm b; mv inner moved; mkdir inner
+      echo * inner/* $(cat a c moved/e) $(stat -c %a d)`;
+    const file = scenario({ one: ['sh', '-ec', script], other: { run: 'echo $(ls data)', after: 'one' } });
+    const data = join(dirname(file), 'data');
+    mkdirSync(join(data, 'inner'), { recursive: true });
+    for (const name of ['a', 'b', 'd', 'inner/e']) writeFileSync(join(data, name), `${name}\n`);
+    const { log } = await replay(file);
+    expect(readdirSync(data)).toEqual(['a', 'b', 'd', 'inner']);
+    const onLinux = execFileSync('sh', ['-ec', script], { cwd: dirname(file), encoding: 'utf8' });
+    expect(log).toEqual([onLinux.trim(), 'a b d inner']);
+  });
+
+  it('that fails without a file of the real /etc is told how to mount it', async () => {
+    const { violations } = await replay(scenario(['cat', '/etc/shells']));
+    expect(violations[0]?.message).toContain("'mounts: [/etc/shells]'");
+    expect((await replay(scenario(['cat', '/etc/shells'], { protocol: { mounts: ['/etc/shells'] } }))).verdict).toBe(
+      'pass',
+    );
+  });
+});
+
+describe.runIf(isSupported)('exec', () => {
+  const withCommand = (run: unknown, timing: object = { at: '1s' }) =>
+    replay(
+      scenario(
+        {
+          api: {
+            run: `echo saved > state; echo up; ${FOR_EVER}`,
+            env: { PORT: 80 },
+            logs: [{ match: '^up', mark: 'up' }],
+          },
+        },
+        { faults: [{ ...timing, exec: 'api', run }] },
+      ),
+    );
+
+  it("runs a command with the node's files and variables, at a time or a trigger", async () => {
+    expect((await withCommand('echo {name} $PORT $(cat state)')).log).toEqual(['up', 'api1 80 saved']);
+    expect((await withCommand(['echo', '$PORT'], { when: { mark: 'up' } })).log).toEqual(['up', '$PORT']);
+  });
+
+  it('reports a failure with the output of the command', async () => {
+    const { violations } = await withCommand('echo no leader; exit 3');
+    expect(violations[0]?.message).toContain('on api1 exited with code 3.\n  no leader');
+  });
+
+  it('does not pass if the command never ends', async () => {
+    expect((await withCommand('sleep 99')).verdict).toBe('inconclusive');
+  });
+});
+
 describe.runIf(isSupported)('deploy', () => {
+  it("combines a system's settings and version with those of the node, and rolls them back", async () => {
+    const server = (version: number) =>
+      `#!/bin/sh\necho $HOSTNAME v${version} $(cat /var/store.conf) $FLAG\n${FOR_EVER}\n`;
+    const setting = { default: 0, about: 'A number.' };
+    const system = {
+      about: 'A store.',
+      programs: { store: { install: 'Copy it.' } },
+      config: [{ path: '/var/store.conf', format: 'properties', settings: { a: setting, b: setting, c: setting } }],
+      roles: { store: { nodes: 2, run: 'store', ready: 'store' } },
+      workloads: ['g-set'],
+      recovery: '1s',
+      guarantees: [],
+    };
+    const text = {
+      scenario: 'upgrade',
+      protocol: { system: './store', bin: './v1', a: 1 },
+      options: { store2: { b: 2 } },
+      faults: [{ at: '1s', deploy: 'store2', set: { a: 3, c: 4, bin: './v2', env: { FLAG: 'x' } }, for: '1s' }],
+    };
+    const directory = project({
+      'a.yaml': JSON.stringify(text),
+      'store/system.yaml': JSON.stringify(system),
+      'v1/store': server(1),
+      'v2/store': server(2),
+    });
+    for (const version of ['v1', 'v2']) chmodSync(join(directory, version, 'store'), 0o755);
+    const { log } = await replay(join(directory, 'a.yaml'));
+    expect(log).toContain('store1 v1 a=1');
+    expect(log.filter((line) => line.startsWith('store2'))).toEqual([
+      'store2 v1 a=1 b=2',
+      'store2 v2 a=3 b=2 c=4 x',
+      'store2 v1 a=1 b=2',
+    ]);
+  });
+
   it('lets a program shut down, and counts the downtime from its exit', async () => {
     const server = shell("date +%S; trap 'sleep 1; echo saved; kill -9 $!; wait; exit 0' TERM; sleep 999 & wait");
     const { log } = await replay(

@@ -6,9 +6,11 @@ import { Pipe, PipeEnd } from '../descriptions/pipe.js';
 import { E, reject } from '../errno.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { Caller } from '../kernel/tasks.js';
+import { Misses } from './misses.js';
 import { childPath, type FileNode, typeOf } from './nodes.js';
 import { DiskFile, VirtualFile } from './open-files.js';
 import { type Intent, type Place, resolve } from './paths.js';
+import { canBeCopied, copyTree, privateCopyOf } from './private-copies.js';
 import { isGap } from './special-files.js';
 
 /** A name in a directory that programs can change. */
@@ -19,6 +21,7 @@ export interface OwnPlace extends Place {
 /** Everything that a node's programs can reach by a path. */
 export class Files {
   readonly watches: Watches;
+  readonly misses = new Misses();
   private readonly kernel: Kernel;
   private readonly system: FileSystem;
   private readonly numbers = new WeakMap<Description, number>();
@@ -57,24 +60,33 @@ export class Files {
   /** Fails with ENOENT, and records a gap if the real machine would have had the file. */
   miss({ process }: Caller, { directory, name, unreachable = childPath(directory, name) }: Place): never {
     const { gaps, parts } = this.kernel;
+    this.misses.add(unreachable, parts.software);
     if (isGap(unreachable))
       gaps.refuseProbe(process, `the file ${unreachable.replace(/^\/proc\/\d+/, '/proc/self')}`, 0);
     else if (parts.software.hides(unreachable))
-      gaps.refuseProbe(process, `${unreachable}, which is not in 'mounts'`, 0);
+      gaps.refuseProbe(
+        process,
+        `${unreachable}, which is not in 'mounts' (add 'mounts: [${unreachable}]' to 'protocol')`,
+        0,
+      );
     else if (directory.type !== 'virtual' && !unreachable.startsWith('/etc/ld.so')) gaps.misses(unreachable);
     return reject(E.ENOENT);
   }
 
-  /** Fails with EROFS unless the place is on the node's own disk. */
+  /** Fails with EROFS unless the place is on the node's own disk, or can be copied there. */
   own(thread: Caller, place: Place): OwnPlace {
-    const { directory, name, node } = place;
-    if (directory.type === 'directory' && node?.type !== 'virtual') return place as OwnPlace;
+    const { name } = place;
+    const directory = privateCopyOf(thread, place.directory);
+    const isOriginal =
+      directory.type === 'directory' && !/^\.\.?$/.test(name) && canBeCopied(thread, childPath(directory, name));
+    const node = isOriginal ? copyTree(thread, directory, name) : place.node;
+    if (directory.type === 'directory' && node?.type !== 'virtual') return { directory, name, node };
     return this.refuseChange(thread, node?.path ?? childPath(directory, name));
   }
 
   refuseChange({ process }: Caller, path: string): never {
     const { gaps, parts } = this.kernel;
-    const what = `changing ${path}, which is read-only; keep data under the working directory or /var`;
+    const what = `changing ${path}, which is read-only; keep data under the scenario's directory or /var`;
     // A program expects to be able to change its own project, so it may go on to serve wrong answers.
     if (path.startsWith(`/${parts.software.scenarioDirectory.split('/')[1]}/`)) gaps.refuseForGood(what);
     return reject(/^\/(proc|sys)\//.test(path) ? E.EACCES : gaps.refuseProbe(process, what, E.EROFS));
@@ -96,7 +108,8 @@ export class Files {
 
   open(thread: Caller, base: FileNode, path: string, flags: number, permissions = 0o666): Description {
     const has = (flag: number) => (flags & flag) !== 0;
-    if (has(O.temporary)) return this.openUnnamed(thread, this.lookUp(thread, base, path), flags, permissions);
+    if (has(O.temporary))
+      return this.openUnnamed(thread, privateCopyOf(thread, this.lookUp(thread, base, path)), flags, permissions);
     const isExclusive = has(O.create) && has(O.exclusive);
     const place = this.place(thread, base, path, { follows: !has(O.noFollow) && !isExclusive, changes: has(O.create) });
     const { node } = place;
@@ -111,7 +124,10 @@ export class Files {
       if (node.type === 'virtual') {
         if (node.open !== undefined) return node.open();
         if (has(O.access) && typeOf(node) === TYPE.directory) reject(E.EISDIR);
-        if (has(O.access | O.truncate)) this.refuseChange(thread, node.path);
+        if (has(O.access | O.truncate)) {
+          const copy = this.own(thread, place);
+          return this.open(thread, copy.directory, copy.name, flags, permissions);
+        }
         return new VirtualFile(this.kernel, node, flags);
       }
     } else if (path.endsWith('/')) reject(E.EISDIR);
@@ -126,7 +142,7 @@ export class Files {
     // A link in /proc can lead to a file that has no name in that directory, or no name at all.
     const isNamed = place.directory.type === 'directory' || node === undefined;
     const file = isNamed
-      ? system.open(this.own(thread, place).directory, place.name, mode)
+      ? system.open((node === undefined ? this.own(thread, place) : (place as OwnPlace)).directory, place.name, mode)
       : system.openInode(node, mode);
     const opened = { ...place, node: file.inode };
     if (node === undefined) this.watches.notify(opened, CHANGE.create);

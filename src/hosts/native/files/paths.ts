@@ -2,11 +2,13 @@
  * Resolves paths. A name is looked up on the node's disk, then among the files that the kernel generates, and then in
  * the installed software. In the working directory, the scenario's own files come last.
  */
+
 import { WORKING_DIRECTORY } from '../../../os/fs/image.js';
 import { TYPE } from '../descriptions/description.js';
 import { E, reject } from '../errno.js';
 import type { Caller } from '../kernel/tasks.js';
 import { childPath, type FileNode, typeOf, type VirtualNode } from './nodes.js';
+import { privateCopyOf } from './private-copies.js';
 import { specialFile } from './special-files.js';
 
 export const HOME = `/${WORKING_DIRECTORY}`;
@@ -29,7 +31,7 @@ export interface Intent {
 }
 
 function installed({ kernel }: Caller, path: string): VirtualNode | undefined {
-  const entry = kernel.parts.software.entry(path);
+  const entry = kernel.parts.storage.copiedPaths.has(path) ? null : kernel.parts.software.entry(path);
   return entry === null ? undefined : { type: 'virtual', path, ...entry };
 }
 
@@ -40,7 +42,14 @@ function scenarioFile({ kernel }: Caller, name: string): VirtualNode | undefined
   return { type: 'virtual', path: `${HOME}/${name}`, mode: TYPE.symlink | 0o777, size: target.length, target };
 }
 
-export function childOf(thread: Caller, directory: FileNode, name: string, changes = false): FileNode | undefined {
+/** A working directory or a descriptor may refer to a real directory that has been copied since. */
+function current(thread: Caller, directory: FileNode): FileNode {
+  const isCopied = directory.type === 'virtual' && thread.kernel.parts.storage.copiedPaths.has(directory.path);
+  return isCopied ? privateCopyOf(thread, directory) : directory;
+}
+
+export function childOf(thread: Caller, parent: FileNode, name: string, changes = false): FileNode | undefined {
+  const directory = current(thread, parent);
   if (name === '.') return directory;
   if (name === '..') {
     if (directory.type === 'directory') return directory.parent ?? directory;
@@ -55,12 +64,14 @@ export function childOf(thread: Caller, directory: FileNode, name: string, chang
 }
 
 /** Returns the names in a directory, without `.` and `..`. */
-export function namesIn(thread: Caller, directory: FileNode): readonly string[] {
-  const { software } = thread.kernel.parts;
+export function namesIn(thread: Caller, opened: FileNode): readonly string[] {
+  const directory = current(thread, opened);
+  const { software, storage } = thread.kernel.parts;
   const { path } = directory;
   const real = (parent: string) => (software.entry(parent) === null ? [] : software.list(parent));
   const isInstalled = (name: string) =>
-    directory.type === 'virtual' || !software.entry(childPath(directory, name))?.isAncestor;
+    directory.type === 'virtual' ||
+    !(software.entry(childPath(directory, name))?.isAncestor || storage.copiedPaths.has(childPath(directory, name)));
   return [
     ...new Set([
       ...(directory.type === 'directory' ? directory.names() : []),

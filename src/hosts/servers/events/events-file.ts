@@ -1,12 +1,15 @@
 /** The file to which a program appends JSON lines: its client operations, and the records of Antithesis's SDKs. */
+
 import type { Fields } from '../../../checkers/histories/fields.js';
 import { parseExact } from '../../../models/exact-json.js';
 import { isRecord } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
-import { type DirectoryImage, directoryImage, fileImage, withImage } from '../../../os/fs/image.js';
+import { directoryImage, fileImage } from '../../../os/fs/image.js';
 import type { Directory, RegularFile } from '../../../os/fs/inodes.js';
+import type { Storage } from '../../../os/fs/storage.js';
 import type { Host } from '../../../sim/node.js';
 import { ProgramError } from '../../shared/errors.js';
+import type { GuestContext } from '../guest.js';
 import type { ServerOptions } from '../options.js';
 import { isSdkRecord, reportSdkRecord } from './assertions.js';
 import { type Line, LineSplitter, LONGEST_LINE_BYTES, MalformedLine } from './lines.js';
@@ -20,15 +23,21 @@ export const EVENTS_VARIABLES = { SPLITBRAIN_EVENTS: PATH, [SDK_VARIABLE]: PATH 
 
 const CHARACTERS_SHOWN = 200;
 
-/** Adds the events file to a node's files. It is in memory, where no fault reaches it, and programs cannot remove it. */
-export function withEventsFile(root: DirectoryImage): DirectoryImage {
-  const directory = directoryImage({ [NAME]: fileImage('') }, { isVolatile: true, uid: 0, gid: 0 });
-  return withImage(root, DIRECTORY, directory);
+/** The file is in memory, where no fault reaches it, and programs cannot remove it. */
+function createEventsFile(storage: Storage): RegularFile {
+  const image = directoryImage({ [NAME]: fileImage('') }, { isVolatile: true, uid: 0, gid: 0 });
+  return (storage.install(storage.root, DIRECTORY, image) as Directory).get(NAME) as RegularFile;
 }
 
 /** Whether the scenario sends the SDK's records to the program's log, from which they are then read. */
 export function logsAssertions({ env, events }: ServerOptions): boolean {
   return !events && /^\/dev\/std(out|err)$/.test(env[SDK_VARIABLE] ?? '');
+}
+
+/** Called for a program that uses an SDK. Setting the variable for it unasked would change the runs of stored seeds. */
+export function warnOfUnreadAssertions({ name, host, options }: Pick<GuestContext, 'name' | 'host' | 'options'>): void {
+  if (!options.events && !logsAssertions(options))
+    host.warn?.(`${name} uses an Antithesis SDK, but its assertions are not checked. Set 'events: true' in 'protocol'`);
 }
 
 /** Reads what the programs of one node write between a start and the next end. */
@@ -41,16 +50,14 @@ export class EventsReader {
   private readonly lines = new LineSplitter();
   private readonly readsLog: boolean;
 
-  constructor(host: Host, options: ServerOptions, root: Directory) {
+  constructor(host: Host, options: ServerOptions, storage: Storage) {
     this.host = host;
     this.options = options;
     const reporter = host.operationReporter?.() ?? null;
     this.isClient = reporter !== null;
     this.operations = new Operations(reporter, options.model ?? null);
     this.readsLog = logsAssertions(options);
-    if (!options.events) return;
-    const file = (root.get(DIRECTORY) as Directory).get(NAME) as RegularFile;
-    file.sink = (bytes) => this.lines.add(bytes);
+    if (options.events) createEventsFile(storage).sink = (bytes) => this.lines.add(bytes);
   }
 
   onLog(bytes: Uint8Array): void {

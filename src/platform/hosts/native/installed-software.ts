@@ -49,10 +49,12 @@ function projectOf(directory: string): string {
 
 /** Returns the directories of PATH, without those that npm adds for one command. */
 export function searchDirectories(): readonly string[] {
+  return allSearchDirectories().filter((each) => !each.includes('/node_modules/'));
+}
+
+export function allSearchDirectories(): readonly string[] {
   const listed = (process.env['PATH'] ?? '').split(delimiter);
-  return [...new Set(listed)].filter(
-    (each) => isAbsolute(each) && !each.includes('/node_modules/') && existsSync(each),
-  );
+  return [...new Set(listed)].filter((each) => isAbsolute(each) && existsSync(each));
 }
 
 /** Returns the name of the processor, with its family and model on Linux. Virtual machines often have vague names. */
@@ -211,6 +213,10 @@ export class InstalledSoftware implements Software {
   hides(path: string): boolean {
     this.asked?.hides.add(path);
     return !/^\/(etc|var|run|proc|sys|dev)(\/|$)/.test(path) && !isWithin(path, PROJECT) && existsSync(wide(path));
+  }
+
+  hidesSetting(path: string): boolean {
+    return /^\/(etc|var\/(lib|www))\//.test(path) && existsSync(wide(path));
   }
 
   /** Calls a function, and records everything that programs learn about the real machine meanwhile. */

@@ -1,7 +1,7 @@
 /** Finds the native programs that scenarios name, without loading the native host. */
 import { accessSync, closeSync, constants, openSync, readSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { InstalledSoftware, searchDirectories } from './installed-software.js';
+import { allSearchDirectories, InstalledSoftware, searchDirectories } from './installed-software.js';
 
 /** Returns the reason why this kind of machine cannot run native programs, or null. */
 export function problemWithPlatform(): string | null {
@@ -41,13 +41,11 @@ export class NativePrograms {
     return this.installed;
   }
 
-  /** Returns the real path of a program next to the scenario or in PATH, or null. */
+  /** Returns the real path of a program next to the scenario or in PATH, or null. npm's directories come last. */
   find(program: string): string | null {
     const inPath = program.includes('/')
       ? []
-      : searchDirectories()
-          .map((each) => join(each, program))
-          .filter(isExecutable);
+      : [...searchDirectories(), ...allSearchDirectories()].map((each) => join(each, program)).filter(isExecutable);
     return [resolve(this.directory, program), ...inPath].find(isProgram) ?? null;
   }
 

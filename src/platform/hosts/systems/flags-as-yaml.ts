@@ -15,7 +15,10 @@ const INTEGER = /^[-+]?(\d+|0x[\da-f]+)$/i;
 export function flagsAsYaml(path: string, text: string, { flags = {} }: Pick<ConfigDefinition, 'flags'>): string {
   const lines = [...parseConfig(path, text, unquoted)].map(([key, value]) => {
     const isIn = (patterns: readonly string[] = []) => patterns.some((pattern) => matchesKey(pattern, key));
-    return `${JSON.stringify(key)}: ${scalarOf(`${value}`, isIn(flags.booleans), isIn(flags.durations))}\n`;
+    const scalar = isIn(flags.texts)
+      ? JSON.stringify(`${value}`)
+      : scalarOf(`${value}`, isIn(flags.booleans), isIn(flags.durations));
+    return `${JSON.stringify(key)}: ${scalar}\n`;
   });
   return lines.join('');
 }

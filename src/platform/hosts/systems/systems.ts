@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../../options/usage-error.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
 import { configText } from '../../../scenario/systems/config-text.js';
-import type { ConfigDefinition, ProgramDefinition } from '../../../scenario/systems/definition.js';
+import type { ConfigDefinition } from '../../../scenario/systems/definition.js';
 import type { InstalledSystem, Refusal, SystemSupport } from '../../../scenario/systems/support.js';
 import { readText } from '../../files/text-file.js';
 import { searchDirectories } from '../native/installed-software.js';
@@ -35,16 +35,17 @@ export class Systems implements SystemSupport {
     return bundledSystems();
   }
 
-  load(name: string): InstalledSystem | Refusal {
-    if (!this.loaded.has(name))
+  load(name: string, bin?: string): InstalledSystem | Refusal {
+    const key = JSON.stringify([name, bin]);
+    if (!this.loaded.has(key))
       this.loaded.set(
-        name,
-        refusalOr(() => this.install(name)),
+        key,
+        refusalOr(() => this.install(name, bin)),
       );
-    return this.loaded.get(name)!;
+    return this.loaded.get(key)!;
   }
 
-  private install(given: string): InstalledSystem {
+  private install(given: string, bin: string | undefined): InstalledSystem {
     const isOwn = isProtocolFile(given);
     if (!isOwn && !this.names().includes(given)) throw new UsageError(`there is no system ${given}`);
     const folder = isOwn ? resolve(this.directory, given) : bundledFolder(given);
@@ -52,21 +53,34 @@ export class Systems implements SystemSupport {
     const definition = readSystemFolder(folder, given);
     const problem = problemWithPlatform();
     if (problem !== null) throw new UsageError(`${name} cannot run, because ${problem}`);
+    const preferred = bin === undefined ? [] : [resolve(this.directory, bin)];
+    const names = Object.keys(definition.programs);
+    if (bin !== undefined && names.every((program) => findProgram(program, preferred) === null))
+      throw new UsageError(
+        `${bin} has no executable called ${names.join(' or ')}`,
+        'Name the directory that contains the programs.',
+      );
     const programs = Object.entries(definition.programs).map(([program, wanted]) => {
-      const path = findProgram(program, wanted);
+      const path = findProgram(program, [
+        ...preferred,
+        ...searchDirectories(),
+        ...(wanted.directories ?? []).flatMap(matching),
+      ]);
       if (path === null)
         throw new UsageError(`the system ${name} needs the program ${program}, which is not in PATH`, wanted.install);
       const version = wanted.version === undefined ? null : versionOf(path, wanted.version);
-      this.record(program, `${version}`);
+      this.record(bin === undefined ? program : `${bin}/${program}`, `${version}`);
       return [program, { path, version }] as const;
     });
     this.record(`${given}/system.yaml`, JSON.stringify(definition));
     const pathOf = (file: string) => (file.startsWith('.') ? join(folder, file) : resolve(bundledFolder(), file));
     // A link in PATH may leave the program's companions behind.
-    const searchPath = this.native.searchPathWith(
+    const usualPath = this.native.searchPathWith(
       programs.flatMap(([, { path }]) => [dirname(realpathSync(path)), dirname(path)]),
     );
-    return { name, definition, programs: Object.fromEntries(programs), searchPath, pathOf };
+    const searchPath = [...preferred.map((each) => this.native.software.searchEntryOf(each)), usualPath].join(':');
+    const fromDirectory = (other: string) => this.load(given, other);
+    return { name, definition, programs: Object.fromEntries(programs), searchPath, pathOf, fromDirectory };
   }
 
   readConfig(path: string, definition: ConfigDefinition): string | Refusal {
@@ -100,8 +114,8 @@ function isYamlMap(text: string): boolean {
   }
 }
 
-function findProgram(name: string, { directories = [] }: ProgramDefinition): string | null {
-  const paths = [...searchDirectories(), ...directories.flatMap(matching)].map((each) => join(each, name));
+function findProgram(name: string, directories: readonly string[]): string | null {
+  const paths = directories.map((each) => join(each, name));
   return paths.find((path) => isExecutable(path) && isProgram(path)) ?? null;
 }
 

@@ -14,6 +14,7 @@ import { BuildError, CompileError, type GoPackage } from './go-tool.js';
 /** A compiled Go program. */
 export interface LoadedModule {
   pool(): InstancePool;
+  readonly path: string;
   /** A hash of the binary. */
   readonly digest: string;
 }
@@ -56,7 +57,7 @@ export function loadModule(path: string, build: GoBuild): LoadedModule | string 
   return loadOnce(path, `${mtimeMs} ${size}`, () => {
     const binary = readFileSync(path);
     const pool = new InstancePool(compileGo(binary));
-    return { pool: () => pool, digest: digestOf(binary) };
+    return { pool: () => pool, path, digest: digestOf(binary) };
   });
 }
 
@@ -94,7 +95,7 @@ function moduleIn(file: string, build: GoBuild): LoadedModule {
     if (build === 'sockets') tuneWebAssembly();
     return new InstancePool(compileGo(readFileSync(file)));
   };
-  return { pool: () => (pool ??= compile()), digest: basename(file, '.wasm') };
+  return { pool: () => (pool ??= compile()), path: file, digest: basename(file, '.wasm') };
 }
 
 function loadOnce<Result extends Loaded>(key: string, version: string, load: () => Result): Result | string {

@@ -3,6 +3,7 @@ import type { FaultEntry, FaultSubject } from '../../../faults/fault.js';
 import { isMomentary } from '../../../faults/traits.js';
 import { suggestName, synonymsOf } from '../../../options/synonyms.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import { hostOf } from '../../../protocols/kit/host.js';
 import type { Distribution } from '../../../sim/random/distribution.js';
 import { constant } from '../../../sim/random/distributions.js';
 import { readLeaf } from '../../fields/leaf.js';
@@ -181,6 +182,11 @@ function lackOf(
   if (needsProtocol !== true) return null;
   if (!cooperates.includes(verb)) {
     const message = `'${verb}' requires protocol support, which ${name} does not provide`;
+    if (hostOf(protocol).kind === 'server')
+      return {
+        message,
+        expected: "the product's own command, as in { at: 5s, exec: leader, run: etcdctl move-leader ID }",
+      };
     return { message, expected: `a different fault, or a definition with cooperates: ['${verb}']` };
   }
   if (subject.kind !== 'membership') return null;

@@ -5,8 +5,10 @@ import { hostOf } from '../../../protocols/kit/host.js';
 import { asMap, readGiven, unknownName } from '../../text/section.js';
 import { described, type Tree, textOf, valueAt } from '../../text/tree.js';
 import type { Cast, Reading } from '../cast.js';
+import { readCommand } from '../commands.js';
 import { readProgram } from '../programs.js';
 import { readBug } from '../protocol.js';
+import { readServerOptions } from './server-options.js';
 
 type Special = Extract<Modifier, { readonly kind: 'special' }>['special'];
 
@@ -30,6 +32,8 @@ export function readPart(
       return readNode(tree, cast, context);
     case 'process':
       return readProcess(tree, cast, context);
+    case 'command':
+      return readOperatorCommand(tree, cast, context);
     case 'addresses': {
       const entries = asMap(tree, 'addresses', problems, 'a map such as { n2: n4 }')?.entries ?? [];
       for (const { key, keySpan } of entries) checkNode(key, keySpan, cast, context);
@@ -46,12 +50,15 @@ export function readPart(
 /** Reads protocol options without applying defaults. For external programs, `run` selects a different program. */
 function readOptions(
   tree: Tree,
-  { protocol }: Pick<Cast, 'protocol'>,
+  cast: Cast,
   reading: Reading,
+  servers = cast.servers,
 ): Readonly<Record<string, unknown>> | null {
+  const { protocol } = cast;
   const { problems } = reading;
   const map = asMap(tree, 'options', problems, `options of ${protocol.name}, as in { name: value }`);
   if (map === null) return null;
+  if (hostOf(protocol).kind === 'server') return readServerOptions(map, cast, servers, reading);
   const run = hostOf(protocol).runsExecutables ? valueAt(map, 'run') : null;
   const others = run === null ? map : { ...map, entries: map.entries.filter(({ key }) => key !== 'run') };
   const options = readGiven(others, protocol.options, protocol.name, problems);
@@ -92,7 +99,12 @@ export function readNodeOptions(
       continue;
     }
     if (members.length === 0) unknownName('node', key, keySpan, [...names, ...Object.keys(groups)], problems);
-    const options = readOptions(value, cast, reading);
+    const options = readOptions(
+      value,
+      cast,
+      reading,
+      cast.servers.filter(({ name }) => members.includes(name)),
+    );
     for (const name of members) nodes[name] = { ...nodes[name], ...options };
   }
   return nodes;
@@ -106,7 +118,8 @@ function readNode(tree: Tree, cast: Cast, reading: Reading): string | null {
   return checkNode(tree.text, tree.span, cast, reading) ? tree.text : null;
 }
 
-function readProcess(tree: Tree, { protocol, options }: Cast, { problems, registry }: Reading): string | null {
+function readProcess(tree: Tree, cast: Cast, reading: Reading): string | null {
+  const { problems } = reading;
   const name = textOf(tree);
   if (!name || name.includes('/')) {
     problems.error(tree.span, `${described(tree)} is not the name of a process`, {
@@ -114,13 +127,27 @@ function readProcess(tree: Tree, { protocol, options }: Cast, { problems, regist
     });
     return null;
   }
-  const { run, target } = options as unknown as ServerOptions;
-  const isNative = ([program]: Command) => registry.programs?.servers?.isNative?.(program!, target) ?? true;
-  if (hostOf(protocol).kind !== 'server' || !(Array.isArray(run) ? [run] : Object.values(run)).some(isNative))
+  if (!runsNativePrograms(cast, reading))
     problems.error(tree.span, "'process' applies only to native programs, and this scenario runs none", {
       suggestion: "Remove 'process' to kill the whole node.",
     });
   return name;
+}
+
+function readOperatorCommand(tree: Tree, cast: Cast, reading: Reading): NamedParts['command'] {
+  const { problems } = reading;
+  if (!runsNativePrograms(cast, reading))
+    problems.error(tree.span, 'a command can run only beside a native program, and this scenario runs none', {
+      expected: "a protocol with 'system', or with 'speaks: sockets' and a Linux executable",
+    });
+  const isScript = tree.kind === 'scalar' && tree.value !== null && tree.text.trim() !== '';
+  return isScript ? tree.text.trim() : readCommand(tree, tree, problems);
+}
+
+function runsNativePrograms({ protocol, options }: Cast, { registry }: Reading): boolean {
+  const { run, target } = options as unknown as ServerOptions;
+  const isNative = ([program]: Command) => registry.programs?.servers?.isNative?.(program!, target) ?? true;
+  return hostOf(protocol).kind === 'server' && (Array.isArray(run) ? [run] : Object.values(run)).some(isNative);
 }
 
 function checkNode(name: string, span: Tree['span'], { servers }: Cast, { problems }: Reading): boolean {

@@ -1,0 +1,46 @@
+import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { find, isSupported } from '../platform/native/scenarios.js';
+
+const read = (...path: readonly string[]) => readFileSync(join(root, ...path), 'utf8');
+const guide = read('docs/real-software/applications.md');
+const OPERATIONS = ['postgres/switchover.yaml', 'etcd/replace-member.yaml'];
+
+it('the guides show the files of their examples', () => {
+  for (const name of ['load.py', 'power-cut.yaml']) expect(guide).toContain(read('examples/python-service', name));
+  for (const name of OPERATIONS) expect(read('docs/real-software/operations.md')).toContain(read('examples', name));
+});
+
+describe.runIf(isSupported)('the guide', () => {
+  const hasPostgres = ['/usr/lib/postgresql', '/usr/lib/python3/dist-packages/psycopg2'].every((path) =>
+    existsSync(path),
+  );
+
+  it.runIf(process.env.CI || hasPostgres)(
+    'to testing an application gives a counterexample and a recovery time',
+    () => {
+      const directory = temporaryDirectory();
+      cpSync(join(root, 'examples/python-service'), directory, { recursive: true });
+      // Debian installs psycopg2 only for its own Python.
+      const options = { directory, environment: { PATH: `/usr/bin:${process.env.PATH}` } };
+      const [broken, fixed] = [...guide.matchAll(/^ {4}npx splitbrain (.*)$/gm)].map(([, line]) => line!.split(' '));
+
+      const failure = splitbrain([...broken!, '--jobs', '1'], options);
+      expect(failure.stdout).toMatch(/linearizable +load1's read of k\d returned.*db1 crashes/s);
+      expect(failure.code).toBe(1);
+
+      const pass = splitbrain([...fixed!, '--seeds', '1'], options);
+      expect(pass.stdout).toMatch(/recovery +service up and stable +\d/);
+      expect(pass.code).toBe(0);
+    },
+  );
+
+  it.runIf(find('patronictl') && find('etcdctl')).each(OPERATIONS)('to operations has a passing example %s', (name) => {
+    const { code, stdout } = splitbrain(['run', join(root, 'examples', name), '--seeds', '1'], {
+      directory: temporaryDirectory(),
+    });
+    expect(code, stdout).toBe(0);
+  });
+});
