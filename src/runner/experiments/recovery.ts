@@ -7,7 +7,7 @@ import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
 import type { Controls } from './control.js';
 import { type Budget, budgetOf, type Goal, pursue } from './goal.js';
-import { ALL_OPERATIONS, includes, lastSuccess, type OperationGroup, successOf } from './operation-groups.js';
+import { ALL_OPERATIONS, includes, type OperationGroup, successOf } from './operation-groups.js';
 import { canRetry, retrying } from './retries.js';
 
 type Outcome = Omit<SeedFact, 'property'>;
