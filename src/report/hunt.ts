@@ -24,7 +24,7 @@ export function huntReport(result: HuntResult): CommandReport {
     suites: [...searchSuites(result), ...result.regressions.map(regressionSuite)],
     text: ({ painter, columns, isPart }) =>
       `${isPart ? stack(detailBlocks(result, painter, columns)) : huntText(result, painter, columns)}\n`,
-    ...(result.configurations && { rows: rowsOf(result), hasFindings: true, details: () => detailsMarkdown(result) }),
+    ...(result.configurations && { rows: rowsOf(result), hasFindings: true, markdown: () => detailsMarkdown(result) }),
     document: () => result,
   };
 }

@@ -16,7 +16,7 @@ export function ComparisonReport({ comparison }: { readonly comparison: Comparis
   );
 }
 
-export function Comparison({ comparison: { scenarios, legend } }: { readonly comparison: ComparisonPage }) {
+export function Comparison({ comparison: { scenarios, legend, accept } }: { readonly comparison: ComparisonPage }) {
   return (
     <section class="comparison">
       {scenarios
@@ -25,6 +25,7 @@ export function Comparison({ comparison: { scenarios, legend } }: { readonly com
           <Compared key={scenarios.indexOf(scenario)} {...scenario} />
         ))}
       <p class="legend">{legend}</p>
+      {accept !== undefined && <Preformatted>{accept}</Preformatted>}
     </section>
   );
 }

@@ -2,7 +2,7 @@ import { byFile } from '../../platform/coverage/counts.js';
 import { coverageLines, lcovRecord } from '../../platform/coverage/formats.js';
 import { makeDirectory } from '../../platform/files/sink.js';
 import { jobsOf } from '../../platform/operations/options.js';
-import { type WorkerPool, withPool } from '../../platform/pool/pool.js';
+import { WorkerPool, withPool } from '../../platform/pool/pool.js';
 import { shardOf } from '../../platform/sweeps/shard.js';
 import type { RunFlags } from '../commands/run.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
@@ -17,7 +17,7 @@ export function withCoverage(flags: RunFlags, command: (pool: WorkerPool) => Pro
   return withPool(undefined, { size: jobsOf(flags.jobs, undefined) }, async (pool) => {
     pool.measuresCoverage = true;
     const code = await command(pool);
-    const { counts, problems } = await pool.takeCoverage();
+    const { counts, problems } = await WorkerPool.takeCoverage(pool);
     for (const problem of new Set(problems)) warn(`warning: the coverage is incomplete: ${problem}`);
     const files = byFile(counts);
     const show = isOutputForPeople(flags) ? print : warn;

@@ -116,7 +116,10 @@ export async function huntSubject(
     ...(causes.length > 0 && { causes: counted(causes) }),
     findings,
     regressions: [],
-    diagnostics,
+    // A derived scenario is one line of JSON, so its positions do not refer to the user's file.
+    diagnostics: subject.source.text.includes('\n')
+      ? diagnostics
+      : diagnostics.map((each) => ({ ...each, line: null })),
     unreachedMarks: Object.keys(subject.scenario.protocol.marks).filter((mark) => tried > 0 && !marks.includes(mark)),
   };
   return { result, stopped, isSaved };

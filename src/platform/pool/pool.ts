@@ -32,7 +32,7 @@ export class WorkerPool {
   /** @internal Applies to workers that start from now on. */
   isLongRunning: boolean;
   /** @internal Makes the workers that start from now on measure the coverage of user code. */
-  measuresCoverage = false;
+  measuresCoverage?: true;
   private started = 0;
   private readonly unfinished = new Set<Promise<unknown>>();
   private readonly options: PoolOptions;
@@ -86,21 +86,23 @@ export class WorkerPool {
   }
 
   /** @internal Collects the coverage of the workers, after the last job. A worker that has died has lost its counts. */
-  async takeCoverage(): Promise<{ readonly counts: readonly Counted[]; readonly problems: readonly string[] }> {
+  static async takeCoverage(
+    pool: WorkerPool,
+  ): Promise<{ readonly counts: readonly Counted[]; readonly problems: readonly string[] }> {
     // A job that was cancelled may still be ending.
-    await Promise.allSettled(this.unfinished);
+    await Promise.allSettled(pool.unfinished);
     const request = { kind: 'take-coverage' } as const;
-    const problems = this.started > this.workers.size ? ['a worker ended early'] : [];
+    const problems = pool.started > pool.workers.size ? ['a worker ended early'] : [];
     const countsOf = async (worker: WorkerProcess) => {
       const end = await new Promise<JobEnd<unknown> | Error>((settle) => {
-        this.workers.set(worker, { request, settle, onUpdate: () => {} });
+        pool.workers.set(worker, { request, settle, onUpdate: () => {} });
         worker.send(request);
       });
       if ('result' in end) return end.result as readonly Counted[];
       problems.push('reason' in end ? end.reason : 'a worker was stopped');
       return [];
     };
-    return { counts: (await Promise.all([...this.workers.keys()].map(countsOf))).flat(), problems };
+    return { counts: (await Promise.all([...pool.workers.keys()].map(countsOf))).flat(), problems };
   }
 
   /** Kills all workers. Running and queued jobs end as `stopped`. */

@@ -1,13 +1,25 @@
 import type { Comparison, MetricComparison, ScenarioComparison } from '../../jobs/compare/result.js';
 import type { Verdict } from '../../runner/result.js';
 import { figure } from '../quantities.js';
-import { cellsOf, hasTable, labelOfCompared, legendOf, nameOf, scopeOf, summaryOf, worstSeedOf } from './words.js';
+import {
+  ACCEPT,
+  cellsOf,
+  hasTable,
+  labelOfCompared,
+  legendOf,
+  nameOf,
+  scopeOf,
+  summaryOf,
+  worstSeedOf,
+} from './words.js';
 
 /** The data that the HTML report displays for a comparison. */
 export interface ComparisonPage {
   readonly verdict: Verdict;
   readonly summary: string;
   readonly legend: string;
+  /** How to accept an intended change. */
+  readonly accept?: string;
   readonly scenarios: readonly {
     readonly label: string;
     readonly verdict: Verdict;
@@ -42,5 +54,11 @@ export function comparisonPage(comparison: Comparison): ComparisonPage {
       return { name: nameOf(metric), outcome, histogram, cells: cellsOf(metric), limits };
     }),
   }));
-  return { verdict: comparison.verdict, summary: summaryOf(comparison), legend: legendOf(comparison), scenarios };
+  return {
+    verdict: comparison.verdict,
+    summary: summaryOf(comparison),
+    legend: legendOf(comparison),
+    ...(comparison.accept && { accept: `${ACCEPT}\n${comparison.accept}` }),
+    scenarios,
+  };
 }

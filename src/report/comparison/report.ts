@@ -33,7 +33,7 @@ export function comparisonReport(comparison: Comparison): CommandReport {
     rows: comparison.scenarios.map((each) => {
       return { label: labelOfCompared(each), file: each.file, verdict: each.verdict, reason: reasonOf(each) };
     }),
-    details: () => detailsMarkdown(comparison),
+    markdown: () => detailsMarkdown(comparison),
     page: () => comparisonPage(comparison),
   };
 }

@@ -18,7 +18,7 @@ export interface CommandReport {
   /** The fields of the JSON report that are specific to the command. */
   document(): object;
   /** The Markdown that follows the table of rows. */
-  details?(): string;
+  markdown?(): string;
   /** Returns the content of the HTML report. Only comparisons implement this method. */
   page?(): ComparisonPage;
 }

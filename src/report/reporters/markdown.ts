@@ -77,7 +77,7 @@ function commandMarkdown(report: CommandReport): string {
   const title = `## splitbrain ${report.command}: ${glyphs[report.verdict]}`;
   if (report.rows !== undefined) {
     const table = [...GATE_HEAD, ...report.rows.toSorted(byVerdict).map(gateRow)].join('\n');
-    return `${[title, table, report.details?.() || []].flat().join('\n\n')}\n`;
+    return `${[title, table, report.markdown?.() || []].flat().join('\n\n')}\n`;
   }
   const rows = report.suites.flatMap((suite) =>
     suite.cases.map(({ name, verdict, message }) => {
@@ -165,7 +165,7 @@ function gateRow({ verdict, label, reason }: GateRow): string {
 }
 
 function partDetails(gate: Gate): readonly string[] {
-  return partsOf(gate).flatMap((part) => part.details?.() || []);
+  return partsOf(gate).flatMap((part) => part.markdown?.() || []);
 }
 
 /** Hides Markdown behind a line that the reader can expand. */
