@@ -10,8 +10,9 @@ export function editDistance(a: string, b: string): number {
     for (let column = 1; column <= b.length; column++) {
       const replaced = last[column - 1]! + (a[row - 1] === b[column - 1] ? 0 : 1);
       let best = Math.min(last[column]! + 1, current[column - 1]! + 1, replaced);
-      const swapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1];
-      if (row > 1 && column > 1 && swapped) best = Math.min(best, beforeLast[column - 2]! + 1);
+      // The bounds come first, because V8 reads a negative index very slowly.
+      const swapped = row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1];
+      if (swapped) best = Math.min(best, beforeLast[column - 2]! + 1);
       current.push(best);
     }
     beforeLast = last;
@@ -27,9 +28,9 @@ export function nearest(word: string, names: Iterable<string>): string | null {
   let best: string | null = null;
   let bestDistance = Math.max(1, Math.floor(plain.length * 0.4)) + 1;
   for (const name of names) {
-    if (Math.abs(name.length - word.length) > bestDistance || onlyDigitsDiffer(plain, folded(name))) continue;
+    if (Math.abs(name.length - word.length) > bestDistance) continue;
     const distance = editDistance(plain, folded(name));
-    if (distance < bestDistance && distance < name.length) {
+    if (distance < bestDistance && distance < name.length && !onlyDigitsDiffer(plain, folded(name))) {
       best = name;
       bestDistance = distance;
     }

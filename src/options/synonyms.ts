@@ -40,6 +40,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   loss: 'drop drops drop-rate dropped packet-loss loss-rate lossy lose',
   delay: 'latency lag rtt',
   latency: 'delay lag rtt ping jitter',
+  between: 'cross-region cross-region-latency inter-region inter-region-latency region-latency wan wan-latency',
   duplicate: 'dup duplication duplicated',
   corrupt: 'corruption bitflip bit-rot',
   fifo: 'ordered in-order tcp reorder',
@@ -59,7 +60,9 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   every: 'interval period cron schedule frequency each',
   chance: 'probability prob p toxicity percent percentage rate likelihood',
   times: 'count repeat limit',
-  send: 'sent sends sending message on-send',
+  send: 'sends sending message on-send before-send',
+  sent: 'left after-send',
+  where: 'with match matching fields filter',
   deliver: 'receive received receives recv delivered on-receive',
   durable: 'synced fsync persisted flushed',
   nth: 'occurrence count index',
@@ -76,8 +79,9 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   partition: 'split netsplit split-brain network-partition start-partition',
   isolate: 'disconnect unplug cut-off blackhole offline partition-one',
   block: 'cut sever one-way asymmetric firewall iptables',
-  link: 'netem network network-chaos packet flaky',
+  link: 'netem network network-chaos packet flaky slow-link slow-network',
   heal: 'recover repair reconnect resume stop-partition unpartition fix start',
+  restore: 'wipe wipe-disk disk-loss amnesia',
   reconfigure: 'membership member join leave add-node remove-node add remove grow shrink scale transfer',
   deploy: 'upgrade rollout rolling-restart rolling-upgrade',
   flood: 'overload burst spike surge',
@@ -97,6 +101,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   follower: 'followers replica secondary backup standby slave',
   backup: 'follower secondary standby slave snapshot',
   participant: 'cohort rm resource-manager worker follower',
+  regionOf: 'region zone datacenter dc site rack zone-of',
   halves: 'half random-halves random even split',
   'majority-minority': 'majority minority minority-third',
   'majorities-ring': 'ring majority-ring',
@@ -128,6 +133,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   'semi-synchronous': 'semi-sync',
   snapshotEvery: 'snapshot-count snapshot-interval snapshot-threshold compaction',
   batch: 'batch-size max-batch max-entries max-entries-per-message max-append-entries',
+  phase1Quorum: 'q1 prepare-quorum promise-quorum election-quorum',
+  phase2Quorum: 'q2 accept-quorum vote-quorum replication-quorum',
   replicas: 'n replication-factor rf',
   read: 'r read-quorum get',
   write: 'w write-quorum put set',
@@ -154,7 +161,12 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   // Metrics and statistics
   'mistake-rate': 'false-positives false-positive-rate false-suspicions false-alarms',
   'spurious-elections': 'false-positives unnecessary-elections',
-  'lost-writes': 'data-loss',
+  'lost-writes': 'data-loss writes-lost',
+  'operation-latency': 'latency request-latency response-time client-latency',
+  'lock-hold-time': 'lock-time lock-duration',
+  'blocked-time': 'blocking-time in-doubt-time',
+  'ballots-to-decide': 'rounds ballots rounds-to-decide',
+  'decision-time': 'time-to-decide time-to-decision time-to-consensus',
   mean: 'avg average',
   p50: 'median',
   max: 'maximum worst',
@@ -175,6 +187,35 @@ const DIFFERENCES: Readonly<Record<string, string>> = {
 /** Explains how a suggested name differs from the word that the user wrote, or returns null if it means the same. */
 export function differenceBetween(word: string, name: string | null): string | null {
   return DIFFERENCES[`${folded(word)} ${name}`] ?? null;
+}
+
+/** Splits a name such as `wipeDisk`, `wipe_disk` or `leader's region` into lower-case words. */
+export function wordsOf(name: string): readonly string[] {
+  return (
+    name
+      .replace(/([a-z])([A-Z])/g, '$1 $2')
+      .toLowerCase()
+      .match(/[a-z\d]+/g) ?? []
+  );
+}
+
+/** Things that users look for as an option or a metric, but that a scenario expresses in another way. */
+const ELSEWHERE: readonly (readonly [words: RegExp, advice: string])[] = [
+  [
+    /^(replication|replica|backup|follower) (lag|delay|latency)$/,
+    "Replication lags if its links are slow, as with 'network: { links: [{ from: n1, to: n2, latency: 200ms }] }'. 'lost-writes' and 'redundancy-time' measure the effects.",
+  ],
+  [/^stale reads?$/, "A stale read violates a property, so write 'expect: { always: [linearizable] }'."],
+  [
+    /^detector$/,
+    "Each failure detector is a protocol. To compare two, write 'matrix: { protocol.use: [heartbeat, phi-accrual] }'.",
+  ],
+];
+
+/** Says how a scenario expresses what an unknown name asks for, or returns null. */
+export function expressedElsewhere(name: string): string | null {
+  const words = wordsOf(name).join(' ');
+  return ELSEWHERE.find(([pattern]) => pattern.test(words))?.[1] ?? null;
 }
 
 function folded(word: string): string {

@@ -197,7 +197,7 @@ describe('any mutation of a valid file', () => {
           expect(length).toBeGreaterThanOrEqual(1);
         }
       }),
-      { numRuns: 400 },
+      { numRuns: sized(100, 400) },
     );
   });
 
@@ -211,7 +211,7 @@ describe('any mutation of a valid file', () => {
         const places = load(text).problems.map(({ line, column }) => line * 100_000 + column);
         expect(places).toEqual([...places].sort((a, b) => a - b));
       }),
-      { numRuns: 100 },
+      { numRuns: sized(30, 100) },
     );
   });
 });
@@ -221,6 +221,11 @@ test('a very long list of errors is truncated with a count', () => {
   const { problems } = load(text);
   expect(problems).toHaveLength(501);
   expect(problems.at(-1)).toMatchObject({ message: '11500 more problems are not shown', line: 503, column: 1 });
+});
+
+test('only the first errors of a long list get suggestions', () => {
+  const { problems } = load(`${MINIMAL}faults:\n${'  - { at: 1s, crash: n1, tron: true }\n'.repeat(600)}`);
+  expect(problems.filter(({ suggestion }) => suggestion !== null)).toHaveLength(50);
 });
 
 test('compact JSON gives the same tree as the YAML parser', () => {

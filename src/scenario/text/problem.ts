@@ -50,7 +50,9 @@ export interface Reported extends Problem {
   };
 }
 
-const MOST_ERRORS = 500;
+export const MOST_ERRORS = 500;
+/** The search for a similar name costs far more than the error itself, so only the first problems get one. */
+const MOST_WITH_FIXES = 50;
 
 /** Optional details that accompany a message. */
 export interface Advice {
@@ -71,6 +73,11 @@ export interface Advice {
 /** Collects the problems of one file and removes duplicates. */
 export class Problems {
   private readonly found = new Map<string, Reported>();
+
+  /** False once there are so many problems that further ones are reported without a search for their fixes. */
+  get wantsFixes(): boolean {
+    return this.found.size < MOST_WITH_FIXES;
+  }
 
   error(span: Span, message: string, advice: Advice = {}): void {
     this.add('error', span, message, advice);

@@ -1,5 +1,5 @@
 import { currentName, withAliasedValues } from '../../options/aliases.js';
-import { differenceBetween, suggestName } from '../../options/synonyms.js';
+import { differenceBetween, expressedElsewhere, suggestName } from '../../options/synonyms.js';
 import { defaultOf, type Leaf, readLeaf } from '../fields/leaf.js';
 import type { Shape, Shapes, ValuesOfShapes } from '../fields/shape.js';
 import { SCENARIO_FIELDS } from '../fields/table.js';
@@ -47,7 +47,14 @@ export function readGiven<S extends Shapes>(
   const entries = map.entries.map((entry) => ({ ...entry, key: fieldSetBy(entry, shapes) }));
   for (const entry of entries) {
     if (!Object.hasOwn(shapes, entry.key))
-      unknownField(entry.key, entry.keySpan, Object.keys(shapes), what, problems, elsewhere(entry));
+      unknownField(
+        entry.key,
+        entry.keySpan,
+        Object.keys(shapes),
+        what,
+        problems,
+        problems.wantsFixes ? elsewhere(entry) : [],
+      );
   }
   const values: [string, unknown][] = [];
   for (const { key, value } of entries) {
@@ -85,14 +92,17 @@ export function unknownField(
   problems: Problems,
   others: readonly Fix[] = [],
 ): void {
+  const message = `unknown field '${shortened(key)}'${what === '' ? '' : ` in ${what}`}`;
+  const choices = listed(names);
+  if (!problems.wantsFixes) {
+    problems.error(span, message, { choices });
+    return;
+  }
   const difference = differenceBetween(key, suggestName(key, names));
-  const where = what === '' ? '' : ` in ${what}`;
-  const advice = { choices: listed(names), fixes: [...renames(span, key, names), ...others] };
-  problems.error(
-    span,
-    `unknown field '${shortened(key)}'${where}`,
-    difference === null ? advice : { suggestion: difference },
-  );
+  const suggestion = expressedElsewhere(key);
+  if (difference !== null) problems.error(span, message, { suggestion: difference });
+  else if (suggestion !== null) problems.error(span, message, { suggestion, fixes: others });
+  else problems.error(span, message, { choices, fixes: [...renames(span, key, names), ...others] });
 }
 
 /** Reports an unknown name, and suggests the closest known name or lists the valid ones. */
@@ -100,7 +110,7 @@ export function unknownName(kind: string, name: string, span: Span, names: Itera
   const known = [...names];
   problems.error(span, `unknown ${kind} '${shortened(name)}'`, {
     choices: known.length > 0 ? listed(known) : null,
-    fixes: renames(span, name, known),
+    fixes: problems.wantsFixes ? renames(span, name, known) : [],
   });
 }
 
