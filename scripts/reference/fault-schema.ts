@@ -31,6 +31,7 @@ const SPECIALS: SpecialSchemas = {
   command: PROGRAM_VALUES.command.schema,
   process: { type: 'string' },
   addresses: { type: 'object', additionalProperties: { type: 'string' } },
+  'message-fields': { type: 'object' },
   'for-or-forever': { anyOf: [spreadSchema(DURATION), { const: 'forever' }] },
   between: { type: 'array', items: { anyOf: [quantitySchema(DURATION), { const: 'end' }] }, minItems: 2, maxItems: 2 },
 };
@@ -130,9 +131,17 @@ function targetSchema(roles: readonly string[]): JsonSchema {
     required: ['any'],
     additionalProperties: false,
   };
+  const region = { type: 'object', properties: { regionOf: {} }, required: ['regionOf'], additionalProperties: false };
   const every = { type: 'object', properties: { all: role }, required: ['all'], additionalProperties: false };
   return {
-    anyOf: [{ enum: [...SELECTOR_NAMES, ...roles] }, { type: 'string' }, some, every, { type: 'array', minItems: 1 }],
+    anyOf: [
+      { enum: [...SELECTOR_NAMES, ...roles] },
+      { type: 'string' },
+      some,
+      every,
+      region,
+      { type: 'array', minItems: 1 },
+    ],
   };
 }
 

@@ -58,6 +58,7 @@ export const TARGET_NOTES: readonly string[] = [
       'a random node that has the role. If no node holds the role, the fault waits until one does.',
     '- A selector: `any` (one random live node), `{ any: 2 }`, `{ any: 2, of: follower }`, `{ all: follower }`, `all`, `minority` ' +
       '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). These selectors choose among replicas and participants, and leave out a coordinator or view service.',
+    '- A region (`east`), or the region that holds another target (`{ regionOf: leader }`).',
     '- `all-servers`: every server, including a coordinator or view service.',
     '- For the endpoints of `block` and `link`, write `{ any: 1 }` for one random node and `all` or `all-servers` for the other end. A plain `any` causes a warning, because it means one ' +
       'node in these faults, but every node in `when` and `network.links`.',
@@ -74,7 +75,8 @@ export const TRIGGER_NOTES: readonly string[] = [
   [
     '- A trigger fires once per run, at the `nth` match. With `every: true`, it fires at every match. Messages that are later lost also match.',
     '- `from`, `to` and `node` accept a node, a client, a role, `any`, `{ all: follower }`, or a list of these. They are resolved when the event occurs.',
-    "- When a message is sent, the sender's earlier writes are durable. If the trigger crashes the sender, the message is not sent.",
+    "- When a message is sent, the sender's earlier writes are durable.",
+    '- `where` compares top-level fields with strings, numbers or booleans. `replay --verbose` shows the fields of each message. To match a node, use `from` or `to`.',
     '- All writes by one handler count as one event. A sync also counts as one event.',
     "- A trigger on a program's files can instead count each change, so that its fault comes [before the next system call](machine.md#faults-between-system-calls).",
     '- The fault can target the `sender` or `receiver`. For an event without a message, both names refer to the node on which the event occurred.',

@@ -195,6 +195,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   matrix: '`{ nodes: [3, 5] }`',
   target: 'a target',
   trigger: '`{ send: RequestVote, nth: 2 }`',
+  'message-fields': 'a map such as `{ outcome: commit }`',
   'for-or-forever': 'a duration such as 20ms, a range, a distribution, or `forever`',
   between: '`[1s, 9s]`',
 };

@@ -55,6 +55,8 @@ function describeTarget(target: Target): string {
       return `the ${target.party}`;
     case 'region':
       return `region ${target.region}`;
+    case 'region-of':
+      return `the region of ${describeTarget(target.of)}`;
     case 'any': {
       const role = target.of ?? target.among?.role ?? 'node';
       return target.count === 1 ? `a random ${role}` : `${target.count} random ${role}s`;

@@ -17,6 +17,8 @@ export type Target =
   | { readonly kind: 'role'; readonly role: string; readonly isShared?: true }
   /** All nodes in the region, including clients if the fault can target them. */
   | { readonly kind: 'region'; readonly region: string; readonly clients: boolean }
+  /** The regions that hold another target. `regions` names all regions of the scenario. */
+  | { readonly kind: 'region-of'; readonly of: Target; readonly regions: readonly string[]; readonly clients: boolean }
   | { readonly kind: 'any'; readonly count: number; readonly of: string | null; readonly among?: Among }
   /** With `isEveryServer`, the target also includes servers such as a coordinator or a view service. */
   | { readonly kind: 'all'; readonly of: string | null; readonly among?: Among; readonly isEveryServer?: true }
@@ -49,6 +51,7 @@ export type SubjectKind = FaultSubject['kind'];
 export interface Trigger {
   readonly event:
     | 'send'
+    | 'sent'
     | 'deliver'
     | 'observe'
     | 'mark'
@@ -65,6 +68,8 @@ export interface Trigger {
   readonly from: Target | null;
   readonly to: Target | null;
   readonly node: Target | null;
+  /** If set, a message matches only if its fields have these values. */
+  readonly where?: Readonly<Record<string, unknown>>;
   /** If set, a message matches only if its sender has writes that are not yet durable. */
   readonly unsynced?: true;
   /** If set, an event matches only if its node has been running for this long. */

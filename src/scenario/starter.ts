@@ -1,10 +1,14 @@
 import { progress } from '../checkers/liveness/progress.js';
 import { faults } from '../faults/registry.js';
 import { verbOfSection } from '../faults/traits.js';
+import { metricsOf } from '../metrics/registry.js';
 import type { Field } from '../options/fields.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { hostOf } from '../protocols/kit/host.js';
 import { displayName } from '../text/names.js';
+import { loadScenarios } from './load.js';
+import { faultRecipes, type Recipe, settingRecipes } from './recipes.js';
+import { registryWith } from './registry-with.js';
 import { type SystemDefinition, settingsOf } from './systems/definition.js';
 
 /**
@@ -33,6 +37,8 @@ export function starterScenario(name: string, protocol: ProtocolDefinition, use:
     ],
     faultLines(protocol),
     expectLines(protocol),
+    recipeLines(protocol, use),
+    nameLines(protocol),
   ];
   return `${sections
     .filter((lines) => lines.length > 0)
@@ -97,17 +103,14 @@ function faultLines(protocol: ProtocolDefinition): readonly string[] {
   const { survives, leaderRole, name, isDetector } = protocol;
   const built = hostOf(protocol).runsExecutables ? '' : ` ${name} tolerates: ${survives.join(', ') || 'nothing'}.`;
   const heading = `# The faults to inject.${built}`;
-  const random = '# For random faults, use: nemesis: hostile';
   const first = faults.find(({ verb, disables, momentary }) => disables && !momentary && survives.includes(verb));
-  if (first === undefined) return [heading, '# faults: [{ at: 2s, crash: any, for: 1s }]', random];
+  if (first === undefined) return [heading, '# faults: [{ at: 2s, crash: any, for: 1s }]'];
   return [
     heading,
     'faults:',
     // The properties of a failure detector concern permanent failures, so its fault lasts forever. The fault's time is
     // a range, because the detection time depends on when the fault occurs between two heartbeats.
     `  - { at: ${isDetector ? '2..3s' : '2s'}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
-    '  # To trigger a fault on an event: { when: { observe: crash }, pause: any, for: 500ms }',
-    random,
   ];
 }
 
@@ -124,3 +127,44 @@ function expectLines({ properties, liveness, marks, workloads }: ProtocolDefinit
     ...(workloads.length === 0 ? [] : ['  metrics: { available-time: { atLeast: 50% } }']),
   ];
 }
+
+function recipeLines(protocol: ProtocolDefinition, use: string): readonly string[] {
+  const ofFaults = faultRecipes(protocol);
+  const ofSettings = settingRecipes(protocol, hostOf(protocol).kind === 'external' ? null : use, serversOf(protocol));
+  const width = Math.max(...[...ofFaults, ...ofSettings].map(([goal]) => goal.length));
+  const row = ([goal, line]: Recipe): string => `# ${goal.padEnd(width)}  ${line}`;
+  return [
+    row(['TO DO THIS', 'ADD THIS ENTRY TO faults']),
+    ...ofFaults.map(row),
+    '#',
+    row(['TO DO THIS', 'SET THIS FIELD']),
+    ...ofSettings.map(row),
+  ];
+}
+
+/** Returns the names of the servers in a cluster of the default size. */
+function serversOf(protocol: ProtocolDefinition): readonly string[] {
+  const text = `{ scenario: a, protocol: ${protocol.name} }`;
+  const [scenario] = loadScenarios({ file: '', text, registry: registryWith([protocol]) }).scenarios;
+  return scenario?.nodes.map(({ name }) => name) ?? ['n1', 'n2', 'n3'];
+}
+
+/** Lists the names that a trigger, a target or a bound can use. */
+function nameLines(protocol: ProtocolDefinition): readonly string[] {
+  const { heldRoles, receives, workloads } = protocol;
+  const metrics = metricsOf(protocol).filter(
+    ({ name, appliesTo }) => !name.includes('.') && (appliesTo?.(protocol) ?? workloads.length > 0),
+  );
+  const lists = {
+    Roles: heldRoles,
+    Messages: Object.keys(receives),
+    Metrics: metrics.map(({ name }) => displayName(name)),
+  };
+  return Object.entries(lists)
+    .filter(([, names]) => names.length > 0)
+    .flatMap(([title, names]) => `${title}: ${[...new Set(names)].join(', ')}`.match(COMMENT_LINE)!)
+    .map((line) => `# ${line.trim()}`);
+}
+
+/** Matches as many whole words as fit in a line. */
+const COMMENT_LINE = /.{1,116}(?: |$)/g;

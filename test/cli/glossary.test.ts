@@ -12,6 +12,15 @@ async function explain(name: string): Promise<string> {
 
 describe('explain', () => {
   it.each([
+    ['when', 'send: before a message of this type leaves'],
+    ['sent', 'after a message of this type has left'],
+    ['selectors', '{ regionOf: leader }'],
+    ['faults', 'Wipe a disk'],
+  ])('describes the part %s of a fault entry', async (name, words) => {
+    expect(await explain(name)).toContain(words);
+  });
+
+  it.each([
     ...['seed', 'sweep', 'settle', 'nemesis', 'mark', 'planted bug', 'variant', 'negative control', 'invariant'],
     ...['counterexample', 'deviation', 'assertion', 'hunt', 'explore'],
   ])('defines the glossary term %s', async (term) => {

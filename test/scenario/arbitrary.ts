@@ -188,7 +188,8 @@ function trigger(nodes: number): Text {
   return fc.constantFrom(...events).chain((event) => {
     const subjects = fc.constantFrom(...subjectsOf(event, { protocol: raft }).names);
     const beside = fc.subarray([...TRIGGER_EVENTS[event].beside] as string[]);
-    const filter = (name: string) => (name === 'unsynced' ? fc.constant('true') : who).map((it) => `, ${name}: ${it}`);
+    const fixed: Record<string, Text> = { unsynced: fc.constant('true'), where: fc.constant('{ term: 1 }') };
+    const filter = (name: string) => (fixed[name] ?? who).map((it) => `, ${name}: ${it}`);
     const parties = beside.chain((list) => fc.tuple(...list.map(filter)));
     const nth = fc.oneof(
       fc.constant(''),

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
 import { UsageError } from '../../options/usage-error.js';
 import { SYSTEM_FILE } from '../../platform/hosts/systems/folders.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
@@ -20,6 +21,7 @@ import {
   protocolsWith,
 } from '../catalogue.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
+import { faultSyntaxEntries } from '../fault-syntax.js';
 import { glossaryTerm } from '../glossary.js';
 import { createPainter } from '../terminal/painter.js';
 import { columnsOf, print } from '../terminal/terminal.js';
@@ -78,17 +80,20 @@ export async function explainCommand(name: string, options: ExplainOptions): Pro
   // A field can be looked up by the last part of its path, unless another item (other than a glossary term) has that
   // name.
   const isTaken = named.some(({ kind }) => kind !== singular.words);
+  const syntax = faultSyntaxEntries();
   const found = [
     ...named,
     ...fields.filter((entry) =>
       entry.kind === 'option' ? entry.name === name : !isTaken && `.${entry.name}`.endsWith(`.${name}`),
     ),
+    ...syntax.filter((entry) => entry.name === name),
   ];
   if (found.length === 0) {
-    const meant = nameMeant(name, [...entries, ...fields]);
+    const faults = entries.filter(({ kind }) => kind === singular.faults).map((entry) => entry.name);
+    const meant = synonymOf(name, faults) ?? nameMeant(name, [...entries, ...fields, ...syntax]);
     throw new UsageError(
       `Unknown name '${name}'.`,
-      meant === null ? 'See all names: splitbrain list' : `Did you mean '${meant}'?`,
+      expressedElsewhere(name) ?? (meant === null ? 'See all names: splitbrain list' : `Did you mean '${meant}'?`),
     );
   }
   const painter = await createPainter(options.color);

@@ -15,7 +15,7 @@ export const backup = defineFault({
 
 export const restore = defineFault({
   verb: 'restore',
-  noun: 'restoration',
+  noun: 'disk replacement',
   about:
     'The process crashes and its disk is reset to the latest `backup`, or emptied if there is no backup. The process restarts when the fault ends.',
   example: '{ at: 5s, restore: n2, for: 1s }',

@@ -4,7 +4,7 @@ import { defineFault } from '../definition.js';
 import type { FaultEntry, Target } from '../fault.js';
 import { basicShapes, type Pair } from '../groups.js';
 import { type Hit, hitBy } from '../hit.js';
-import { allNodes, resolveTarget } from '../targets.js';
+import { allNodes, type Cast, regionsOf, resolveTarget } from '../targets.js';
 
 /**
  * The definition shared by faults that cut links. Messages in flight are also dropped, because the link is checked
@@ -72,7 +72,7 @@ export const isolate = defineFault({
     const target = hitBy(cast, subject);
     const others = modifiers.clients === true ? allNodes({ servers, clients }) : servers;
     if (target === null) return null;
-    const regions = regionsIn(subject.target).map((region) => resolveTarget(cast, region) ?? []);
+    const regions = regionsIn(subject.target, cast, target.nodes).map((region) => resolveTarget(cast, region) ?? []);
     const alone = target.nodes.filter((node) => !regions.some((region) => region.includes(node)));
     const borders = regions.flatMap((region) => cutAround(region, allNodes({ servers, clients })));
     return { ...target, cut: withoutCopies([...cutOff(alone, others), ...borders]) };
@@ -91,8 +91,14 @@ export const block = defineFault({
   usually: '{ block: { from: { any: 1 }, to: { any: 1 } }, every: 3s, for: 200ms..2s, max: 2 }',
 });
 
-function regionsIn(target: Target): readonly Target[] {
-  if (target.kind === 'list') return target.targets.flatMap(regionsIn);
+/** @param hit the nodes to which the target was resolved; resolving it again could draw other nodes */
+function regionsIn(target: Target, cast: Cast, hit: readonly NodeId[]): readonly Target[] {
+  if (target.kind === 'list') return target.targets.flatMap((each) => regionsIn(each, cast, hit));
+  if (target.kind === 'region-of') {
+    return regionsOf(cast.world, target, hit).filter((region) =>
+      resolveTarget(cast, region)?.every((node) => hit.includes(node)),
+    );
+  }
   return target.kind === 'region' ? [target] : [];
 }
 

@@ -52,6 +52,8 @@ interface SurroundingsBase {
    * each role.
    */
   readonly nodes: number | null;
+  /** @internal The fixed role of each server. */
+  readonly roles?: readonly (string | null)[];
   /** The minimum and maximum message latency over all links. The maximum is Infinity if latency is unbounded. */
   readonly latency: { readonly minUs: Microseconds; readonly maxUs: Microseconds };
   /** True if any link loses or corrupts messages even without faults. */

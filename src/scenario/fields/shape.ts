@@ -62,6 +62,7 @@ export type SpecialName =
   | 'target'
   | 'trigger'
   | 'for-or-forever'
+  | 'message-fields'
   | 'between';
 
 /**

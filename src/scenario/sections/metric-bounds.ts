@@ -2,7 +2,7 @@ import { type Metric, metricsIn } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { PERCENTILE_PATTERN } from '../../metrics/statistics/statistics.js';
 import { nearest } from '../../options/nearest.js';
-import { synonymOf } from '../../options/synonyms.js';
+import { expressedElsewhere, synonymOf } from '../../options/synonyms.js';
 import { displayName, keyFor } from '../../text/names.js';
 import { readLeaf, readQuantity } from '../fields/leaf.js';
 import { DURATION, RATE, SHARE } from '../fields/quantity.js';
@@ -123,12 +123,14 @@ function findMetric(
     const close = synonymOf(name, names) ?? nameMeant(key, metrics) ?? nameMeant(name, metrics);
     const isWhole = close !== null && last !== null && !new RegExp(`^${STATISTIC_PATTERN}$`).test(last);
     const fixes = close === null ? [] : [renamedTo(keySpan, isWhole ? key : name, displayName(close))];
+    const elsewhere = expressedElsewhere(name);
     const isBuiltIn = cast !== null && registry.protocols.some((each) => each.name === cast.protocol.name);
     const list = `See: splitbrain list metrics${isBuiltIn ? ` --protocol ${cast.protocol.name}` : ''}`;
     problems.error(keySpan, `unknown metric '${shortened(key)}'`, {
       choices: listed(names.map(displayName)),
       fixes,
       suggestion: list,
+      ...(elsewhere !== null && { choices: null, fixes: [], suggestion: elsewhere }),
     });
     return null;
   }

@@ -79,6 +79,8 @@ function sizeOf(target: Target, scenario: Scenario): number {
       return Math.floor(members / 2) + 1;
     case 'region':
       return inRegion(target.region);
+    case 'region-of':
+      return Math.min(...target.regions.map(inRegion));
     case 'list':
       return Math.min(
         servers.length,

@@ -35,6 +35,8 @@ export class MessageType {
   /** The interceptors for outgoing and incoming messages of this type, if any. */
   onLeaving: Interceptor | null = null;
   onArriving: Interceptor | null = null;
+  /** Sees a message that has just left. It can no longer change the message's fate. */
+  onLeft: Interceptor | null = null;
 
   constructor(name: string, index: number) {
     if (typeof name !== 'string') throw new Error("a message must be an object with a type, such as { type: 'Ping' }");

@@ -17,6 +17,7 @@ import type { Cast, Reading } from '../cast.js';
 import type { ChangedNodes } from './changed-nodes.js';
 import { asForever, countInTarget, intoTrigger, lastingRestart, slowByDuration, triggersFor } from './fault-fixes.js';
 import { exampleFor, isMisplaced } from './fault-hints.js';
+import { reportMeantFault } from './fault-meanings.js';
 import { readSubject } from './fault-subject.js';
 import { MATCH_FIELDS, TIMING_FIELDS, TRIGGER_FIELDS } from './fault-table.js';
 import { latest } from './late-faults.js';
@@ -88,6 +89,12 @@ export function readVerb(map: MapTree, timing: readonly string[], context: Entry
   const { problems, registry } = context;
   const verbs = verbsIn(map, context);
   const [verbEntry, second] = verbs;
+  const found = verbEntry === undefined ? null : findFault(registry, verbEntry.key);
+  const isKnown = ({ key }: MapEntry) =>
+    key === found?.verb || timing.includes(key) || Object.hasOwn(found?.modifiers ?? {}, key);
+  // A protocol adds its own modifiers to a Byzantine fault.
+  const isInvalid = found?.lies === undefined && !map.entries.every(isKnown);
+  if (isInvalid && reportMeantFault(map, verbEntry, timing, context.cast, problems)) return null;
   if (second !== undefined) {
     const accepts = ({ key }: MapEntry, field: string) =>
       key === field || Object.hasOwn(findFault(registry, key)?.modifiers ?? {}, field);
@@ -97,7 +104,6 @@ export function readVerb(map: MapTree, timing: readonly string[], context: Entry
       fixes: [splitting(map, onlyOf(verbEntry!, second), onlyOf(second, verbEntry!))],
     });
   }
-  const found = verbEntry === undefined ? null : findFault(registry, verbEntry.key);
   if (verbEntry === undefined || found === null) {
     missingVerb(map, timing, context);
     return null;

@@ -36,18 +36,36 @@ export function everybodyIn(cast: Cast | null): string {
   return cast?.protocol.countedRole === undefined ? 'all' : 'all-servers';
 }
 
-/** The links from a target to every other server. */
+/** The links from a target to every other server, unless the target already names both ends. */
 export function linkFrom(target: string, cast: Cast | null): string {
+  if (/^\{ (from|to):/.test(target)) return `link: ${target}`;
+  return `link: { from: ${endOfLink(target, cast)}, to: ${everybodyIn(cast)} }`;
+}
+
+/** At the end of a link, a role that several nodes share gets a warning unless the selector says that it means one. */
+export function endOfLink(target: string, cast: Cast | null): string {
   const isShared = cast !== null && rolesOf(cast).includes(target) && target !== cast.protocol.leaderRole;
-  return `link: { from: ${isShared ? `{ any: 1, of: ${target} }` : target}, to: ${everybodyIn(cast)} }`;
+  return isShared ? `{ any: 1, of: ${target} }` : target;
 }
 
 /** `after: prepare` names a message, and so means a trigger. */
 export function triggersFor(entry: MapEntry, cast: Cast | null): readonly Fix[] {
-  const word = /^(after|before|on|upon|during)$/.test(entry.key) ? textOf(entry.value) : null;
+  if (!/^(after|before|on|upon|during)$/.test(entry.key)) return [];
+  const isAfter = entry.key === 'after';
+  if (entry.value.kind === 'map') {
+    const send = isAfter ? entryOf(entry.value, 'send') : null;
+    const edits = [
+      ...(send === null ? [] : [renaming(send.keySpan, 'send', 'sent')]),
+      renaming(entry.keySpan, entry.key, 'when'),
+    ];
+    return isAfter || entry.key === 'before'
+      ? [{ edits, words: send === null ? "'when'" : "'when' with 'sent'", isPartial: true, rank: -1 }]
+      : [];
+  }
+  const word = textOf(entry.value);
   const type = word === null || cast === null ? null : suggestName(word, subjectsOf('send', cast).names);
   if (type === null) return [];
-  return ['send', 'deliver'].map((event) => {
+  return [isAfter ? 'sent' : 'send', 'deliver'].map((event) => {
     const field = `when: { ${event}: ${type} }`;
     return { edits: [rewriting(entry, [field])], words: `'${field}'` };
   });

@@ -12,7 +12,7 @@ import { everybodyIn, intoOtherList, linkFrom } from './fault-fixes.js';
 /** Faults in other tools that splitbrain expresses as a modifier of another fault: the fault, the modifier and an example. */
 const FORMS: readonly (readonly [RegExp, string, string, string])[] = [
   [/^(network-?|packet-?|net-?)?(delay|latency|lag|jitter)$|^slow-?(network|link)$/, 'link', 'delay', '100ms'],
-  [/^(network-?|packet-?|message-?)?(loss|drop|lose)$|^omission$/, 'link', 'loss', '10%'],
+  [/^(network-?|packet-?|message-?)?(loss|drop|lose)$|^omission$|^lossy(-?(link|network))?$/, 'link', 'loss', '10%'],
   [/^(network-?|packet-?)?(duplicate|duplication|dup)$/, 'link', 'duplicate', '10%'],
   [/^(network-?|packet-?)?reorder(ing)?$/, 'link', 'reorder', '10%'],
   [/^(network-?|packet-?)corrupt(ion)?$/, 'link', 'corrupt', '10%'],

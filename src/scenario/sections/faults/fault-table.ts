@@ -29,8 +29,14 @@ export const TRIGGER_FIELDS = {
   node: {
     kind: 'special',
     special: 'target',
-    about: 'the node on which the event occurs, for events other than send and deliver',
+    about: 'the node on which the event occurs, for events without a message',
     default: 'any',
+  },
+  where: {
+    kind: 'special',
+    special: 'message-fields',
+    about: 'match only a message whose fields have these values',
+    default: null,
   },
   unsynced: { kind: 'flag', about: 'match only if the sender has writes that are not yet durable', default: false },
   uptime: {
@@ -43,8 +49,15 @@ export const TRIGGER_FIELDS = {
 
 /** The events that `when` accepts, and the filters that each supports. */
 export const TRIGGER_EVENTS = {
-  send: { about: 'when a message of this type is about to be sent', beside: ['from', 'to', 'unsynced'] },
-  deliver: { about: 'before a message of this type is handled', beside: ['from', 'to'] },
+  send: {
+    about: 'before a message of this type leaves; if the fault crashes the sender, the message is never sent',
+    beside: ['from', 'to', 'where', 'unsynced'],
+  },
+  sent: {
+    about: "after a message of this type has left, and before the sender's next message leaves",
+    beside: ['from', 'to', 'where', 'unsynced'],
+  },
+  deliver: { about: 'before a message of this type is handled', beside: ['from', 'to', 'where'] },
   observe: { about: 'when a node reports an observation of this kind or enters this role', beside: ['node'] },
   mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },
   write: { about: 'after a handler writes to this cell, log or map, before the write is durable', beside: ['node'] },

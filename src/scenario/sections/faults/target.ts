@@ -1,14 +1,15 @@
 import type { Target } from '../../../faults/fault.js';
-import { suggestName } from '../../../options/synonyms.js';
+import { suggestName, synonymOf, wordsOf } from '../../../options/synonyms.js';
 import { readLeaf } from '../../fields/leaf.js';
-import { renamedTo, replacing } from '../../fixes/fix.js';
+import { renamedTo, renames, replacing } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { checkKeys, listed, unknownName } from '../../text/section.js';
 import { described, type MapTree, type ScalarTree, shortened, type Tree, valueAt } from '../../text/tree.js';
 import { type Cast, drawnFrom, kindsOf, rolesOf, rolesPlayed } from '../cast.js';
 
 /**
- * Static information about a trigger event: whether it is a message, and whether its sender or receiver is a client.
+ * Static information about a trigger event: whether it is a message that a fault can still change, and whether its
+ * sender or receiver is a client.
  */
 export interface EventParties {
   readonly message: boolean;
@@ -115,11 +116,22 @@ function isShared(role: string, cast: Cast): boolean {
   return (holders || drawnFrom(cast).length - (cast.protocol.leaderRole === null ? 0 : 1)) > 1;
 }
 
-function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, problems: Problems): void {
-  const [, count, noun] = /^(\d+) +(\S+)$/.exec(tree.text) ?? [];
+/** Returns the selector for a phrase such as `2 followers` or `the leader's region`, or null. */
+function selectorFor(phrase: string, names: readonly string[], cast: Cast): string | null {
+  const [, count, noun] = /^(\d+) +(\S+)$/.exec(phrase) ?? [];
   if (noun !== undefined) {
     const role = suggestName(noun, kindsOf(cast));
-    const selector = `{ any: ${count}${role === null ? '' : `, of: ${role}`} }`;
+    return `{ any: ${count}${role === null ? '' : `, of: ${role}`} }`;
+  }
+  const words = wordsOf(phrase);
+  const inside = names.find((name) => words.includes(name) || words.includes(`${name}s`));
+  const isRegion = words.some((word) => synonymOf(word, ['regionOf']) !== null);
+  return isRegion && inside !== undefined ? `{ regionOf: ${inside} }` : null;
+}
+
+function unknownTarget(tree: ScalarTree, names: readonly string[], cast: Cast, problems: Problems): void {
+  const selector = selectorFor(tree.text, names, cast);
+  if (selector !== null) {
     const fixes = [{ edits: [replacing(tree.span, selector)], words: `'${selector}'` }];
     problems.error(tree.span, `unknown node or role '${shortened(tree.text)}'`, { fixes });
     return;
@@ -161,6 +173,8 @@ function readClient(tree: ScalarTree, { clients, namedClients, verb, problems }:
 /** Reads a selector map, such as `{ any: 2 }`, `{ any: 2, of: follower }` or `{ all: follower }`. */
 function readSelectorMap(map: MapTree, context: TargetContext): Target {
   const { problems } = context;
+  const inside = valueAt(map, 'regionOf');
+  if (inside !== null) return readRegionOf(map, inside, context);
   const [any, all] = [valueAt(map, 'any'), valueAt(map, 'all')];
   if (any !== null && all === null) {
     checkKeys(map, ['any', 'of'], 'this target', problems);
@@ -173,9 +187,22 @@ function readSelectorMap(map: MapTree, context: TargetContext): Target {
     return { kind: 'all', of: readRole(all, context) };
   }
   problems.error(map.span, 'this map is not a valid target', {
-    expected: '{ any: 2 }, { any: 2, of: follower } or { all: follower }',
+    expected: '{ any: 2 }, { any: 2, of: follower }, { all: follower } or { regionOf: leader }',
+    fixes: map.entries.flatMap(({ key, keySpan }) => renames(keySpan, key, ['regionOf'])),
   });
   return SOME_TARGET;
+}
+
+function readRegionOf(map: MapTree, inside: Tree, context: TargetContext): Target {
+  const { cast, clients, problems } = context;
+  checkKeys(map, ['regionOf'], 'this target', problems);
+  const regions = Object.keys(cast?.regions ?? {});
+  if (cast !== null && regions.length === 0) {
+    problems.error(map.span, 'this scenario has no regions', {
+      expected: "a field such as 'regions: { east: [n1, n2], west: [n3] }'",
+    });
+  }
+  return { kind: 'region-of', of: readTarget(inside, context), regions, clients };
 }
 
 function readAnyCount(tree: Tree, role: string | null, { cast, problems }: TargetContext): number {

@@ -1,7 +1,7 @@
 import type { Target, Trigger } from '../../../faults/fault.js';
-import { FILE_EVENTS } from '../../../faults/trigger-watch.js';
+import { FILE_EVENTS, MESSAGE_EVENTS } from '../../../faults/trigger-watch.js';
 import { hostOf } from '../../../protocols/kit/host.js';
-import { renames } from '../../fixes/fix.js';
+import { renames, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { asMap, listed, readSection, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
@@ -40,7 +40,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
   if (map === null || event === null) return null;
   const rest = { ...map, entries: map.entries.filter(({ key }) => key !== event.key) };
   const beside: readonly string[] = TRIGGER_EVENTS[event.key].beside;
-  const { from, to, node, unsynced, uptime, nth, every, delay } = readSection(
+  const { from, to, node, where, unsynced, uptime, nth, every, delay } = readSection(
     rest,
     fieldsBeside(beside),
     'when',
@@ -49,7 +49,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
   const everyNth = every && rest.entries.find(({ key }) => key === 'nth');
   if (everyNth) problems.error(everyNth.keySpan, "'nth' and 'every' are mutually exclusive");
   const who = (party: Tree | null | undefined): Target | null => (party == null ? null : readParty(party, context));
-  const subject = readSubject(event.key, event.value, context);
+  const subject = isOutcome(event, context) ? '' : readSubject(event.key, event.value, context);
   // An external program stores all its keys in one map.
   const { disk = [] } = context.cast?.protocol ?? {};
   const { runsExecutables } = hostOf(context.cast?.protocol ?? {});
@@ -61,6 +61,7 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
     from: who(from),
     to: who(to),
     node: who(node),
+    ...(where && { where: readWhere(where, problems) }),
     ...(unsynced && { unsynced }),
     ...(uptime > 0 && { uptimeUs: uptime }),
     nth,
@@ -69,11 +70,37 @@ export function readTrigger(tree: Tree, entry: Omit<TargetContext, 'verb' | 'cli
   };
 }
 
+function readWhere(tree: Tree, problems: Problems): Readonly<Record<string, unknown>> {
+  const map = asMap(tree, 'where', problems, "fields of the message, as in 'where: { outcome: commit }'");
+  const fields = (map?.entries ?? []).map(({ key, value }) => {
+    if (value.kind === 'scalar') return [key, value.value];
+    problems.error(value.span, `'where' cannot compare a field with ${described(value)}`, {
+      expected: 'a string, a number, true or false',
+    });
+    return [key, null];
+  });
+  return Object.fromEntries(fields);
+}
+
+/** Textbooks name the messages Commit and Abort, which the commit protocols send as one type. Reports such a name. */
+function isOutcome(event: MapEntry, { cast, problems }: TargetContext): boolean {
+  const name = textOf(event.value) ?? '';
+  const outcome = /^(?:global|do)?[-_]?(commit|abort)$/i.exec(name)?.[1]?.toLowerCase();
+  const receives = cast?.protocol.transactions === undefined ? {} : cast.protocol.receives;
+  if (outcome === undefined || !(event.key in MESSAGE_EVENTS) || !('Decision' in receives) || name in receives)
+    return false;
+  const fields = [`${event.key}: Decision`, `where: { outcome: ${outcome} }`];
+  problems.error(event.value.span, `unknown message type '${name}'`, {
+    fixes: [{ edits: [rewriting(event, fields)], words: `'${fields.join(', ')}'` }],
+  });
+  return true;
+}
+
 /** Infers the sender and receiver of a trigger event. Only clients send requests and receive replies. */
 export function partiesOf(when: Tree | null): EventParties | null {
   if (when === null) return null;
   const message = when.kind === 'map' ? (valueAt(when, 'send') ?? valueAt(when, 'deliver')) : null;
-  const type = textOf(message);
+  const type = textOf(message ?? (when.kind === 'map' ? valueAt(when, 'sent') : null));
   return {
     message: message !== null,
     sender: type === 'Request' ? 'client' : 'node',
@@ -144,8 +171,7 @@ function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetCon
  * types, and they do not have to declare their coverage marks.
  */
 function isUndeclared(event: EventName, { protocol }: Cast): boolean {
-  const isOpen =
-    event === 'send' || event === 'deliver' || (event === 'mark' && Object.keys(protocol.marks).length === 0);
+  const isOpen = event in MESSAGE_EVENTS || (event === 'mark' && Object.keys(protocol.marks).length === 0);
   return hostOf(protocol).kind === 'async' && isOpen;
 }
 
@@ -153,7 +179,7 @@ export function subjectsOf(
   event: EventName,
   { protocol }: Pick<Cast, 'protocol'>,
 ): { readonly kind: string; readonly names: readonly string[] } {
-  if (event === 'send' || event === 'deliver') {
+  if (event in MESSAGE_EVENTS) {
     return { kind: 'message type', names: [...new Set([...Object.keys(protocol.receives), 'Request', 'Reply'])] };
   }
   if (event === 'observe') {

@@ -1,0 +1,83 @@
+import { groupShapes } from '../faults/groups.js';
+import { partition } from '../faults/verbs/cuts.js';
+import { raft } from '../protocols/consensus/raft/index.js';
+import { faultRecipes } from '../scenario/recipes.js';
+import { TIMING_FIELDS, TRIGGER_EVENTS, TRIGGER_FIELDS } from '../scenario/sections/faults/fault-table.js';
+import { sentence } from '../text/display.js';
+import type { Entry } from './catalogue.js';
+
+type SyntaxEntry = Omit<Entry, 'kind'> & { readonly kind: string };
+type Table = Readonly<Record<string, { readonly about: string }>>;
+
+const SELECTORS: Table = {
+  any: {
+    about: 'one random running node; { any: 2 } selects two, and { any: 2, of: follower } two of a role or region',
+  },
+  all: {
+    about: 'every replica or participant, or in a partition the remaining ones; { all: follower } selects a whole role',
+  },
+  'all-servers': { about: 'every server, including a coordinator or view service' },
+  minority: { about: 'the largest number of random nodes that is less than half' },
+  majority: { about: 'the smallest number of random nodes that is more than half' },
+  regionOf: { about: "the region that holds another target; { regionOf: leader } is the leader's region" },
+  sender: { about: "the node that sent the message which matched 'when', or on which its event occurred" },
+  receiver: { about: "the node that is to receive the message which matched 'when'" },
+};
+
+const TRIGGER_EXAMPLES = [
+  'Crash the coordinator before it has told anybody to commit:',
+  '{ when: { send: Decision, where: { outcome: commit } }, crash: sender }',
+  'Crash it after it has told one participant:',
+  '{ when: { sent: Decision, where: { outcome: commit } }, crash: sender }',
+  'Isolate the second leader 10 ms after its election:',
+  '{ when: { observe: leader, nth: 2, delay: 10ms }, isolate: leader }',
+];
+
+function entryOf(
+  name: string,
+  kind: string,
+  about: string,
+  lists: Record<string, readonly string[]> = {},
+): SyntaxEntry {
+  const details = Object.entries(lists).map(([title, lines]) => ({ title, lines }));
+  return { name, kind, about: sentence(about), protocols: [], source: null, details };
+}
+
+const linesOf = (table: Table): readonly string[] =>
+  Object.entries(table).map(([name, { about }]) => `${name}: ${about}`);
+
+function entriesOf(table: Table, kind: string, overview: string, prefix = ''): readonly SyntaxEntry[] {
+  return Object.entries(table).map(([name, { about }]) =>
+    entryOf(name, kind, prefix + about, { 'See also': [`splitbrain explain ${overview}`] }),
+  );
+}
+
+/** Returns what `explain` says about the parts of a fault entry: its timing, its trigger and its target. */
+export function faultSyntaxEntries(): readonly SyntaxEntry[] {
+  const triggers = ['when', 'trigger', 'triggers'].map((name) =>
+    entryOf(name, 'fault timing', "a fault with 'when' instead of 'at' starts at an event of the run", {
+      Events: linesOf(TRIGGER_EVENTS),
+      Fields: linesOf(TRIGGER_FIELDS),
+      Examples: TRIGGER_EXAMPLES,
+    }),
+  );
+  const targets = ['target', 'targets', 'selector', 'selectors'].map((name) =>
+    entryOf(
+      name,
+      'fault target',
+      'a node (n2), a role (leader), a region, a selector, or a list of these. A target is resolved when its fault starts',
+      { Selectors: linesOf(SELECTORS) },
+    ),
+  );
+  const recipes = Object.fromEntries(faultRecipes(raft).map(([goal, line]) => [goal, [line]]));
+  return [
+    ...triggers,
+    ...targets,
+    entryOf('faults', 'examples', 'these entries use the roles and messages of Raft', recipes),
+    ...entriesOf({ at: TIMING_FIELDS.at, for: TIMING_FIELDS.for }, 'fault timing', 'faults'),
+    ...entriesOf(TRIGGER_EVENTS, 'trigger', 'when', 'fires '),
+    ...entriesOf(TRIGGER_FIELDS, 'trigger field', 'when'),
+    ...entriesOf(SELECTORS, 'selector', 'targets'),
+    ...entriesOf(groupShapes, 'partition shape', partition.verb),
+  ];
+}

@@ -1,0 +1,76 @@
+import type { ProtocolDefinition } from '../protocols/kit/definition.js';
+
+/** Something that a user wants to do, and the line of YAML that does it. */
+export type Recipe = readonly [goal: string, line: string];
+
+/** The message after which a crash is most instructive. */
+const KEY_MESSAGES: Readonly<Record<string, readonly [name: string, match: string]>> = {
+  raft: ['RequestVote', 'RequestVote'],
+  paxos: ['Accept', 'Accept'],
+  'multi-paxos': ['Accept', 'Accept'],
+  'two-phase-commit': ['commit', 'Decision, where: { outcome: commit }'],
+  'three-phase-commit': ['PreCommit', 'PreCommit'],
+  'primary-backup': ['Reply', 'Reply'],
+};
+
+/** Returns entries for `faults` that use the protocol's own roles and messages. */
+export function faultRecipes({ name, leaderRole, countedRole, receives }: ProtocolDefinition): readonly Recipe[] {
+  const target = leaderRole ?? '{ any: 1 }';
+  const who = leaderRole === null ? 'a node' : `the ${leaderRole}`;
+  const all = countedRole === undefined ? 'all' : 'all-servers';
+  const [first] = Object.keys(receives);
+  const [message, match] = Object.hasOwn(KEY_MESSAGES, name) ? KEY_MESSAGES[name]! : [first, first];
+  const triggered: readonly Recipe[] = [
+    [`Crash after one ${message} has left`, `{ when: { sent: ${match} }, crash: sender, for: 3s }`],
+    [`Lose the second ${message}`, `{ when: { send: ${match}, nth: 2 }, message: drop }`],
+  ];
+  return [
+    [`Crash ${who} for good`, `{ at: 2..3s, crash: ${target}, for: forever }`],
+    ['Crash two nodes, then restart them', '{ at: 2s, crash: { any: 2 }, for: 3s }'],
+    ['Restart each node in turn', '{ at: 2s, deploy: all, every: 1s, down: 200ms, for: forever }'],
+    ['Freeze a process, as in a GC pause', `{ at: 2s, pause: ${target}, for: 3s }`],
+    ['Wipe a disk (needs expect.always)', '{ at: 2s, restore: any, empty: true, for: 1s }'],
+    ['Slow down a disk', `{ at: 2s, disk: ${target}, slow: 50ms, for: 3s }`],
+    ['Split the network', `{ at: 2s, partition: [[${target}, any], [${all}]], for: 3s }`],
+    ['Cut off a region (needs regions)', `{ at: 2s, isolate: { regionOf: ${target} }, for: 3s }`],
+    ['Cut links in one direction', `{ at: 2s, block: { from: ${all}, to: ${target} }, for: 3s }`],
+    ['Make links slow and lossy', `{ at: 2s, link: { from: ${target}, to: ${all} }, delay: 200ms, loss: 5%, for: 3s }`],
+    ['Make a clock jump', `{ at: 2s, clock: ${target}, jump: -500ms }`],
+    ...(message === undefined ? [] : triggered),
+  ];
+}
+
+/** Returns top-level fields that use the protocol's own options. */
+export function settingRecipes(
+  { options, workloads, isDetector }: ProtocolDefinition,
+  use: string | null,
+  servers: readonly string[],
+): readonly Recipe[] {
+  const [option] = Object.entries(options).find(([, { kind }]) => kind === 'duration') ?? [];
+  const half = Math.floor(servers.length / 2);
+  const ofOptions: readonly Recipe[] = [
+    ['Set an option', `protocol: { use: ${use}, ${option}: 100ms }`],
+    ['Compare settings', `matrix: { nodes: [3, 5], protocol.${option}: [50ms, 100ms] }`],
+  ];
+  const ofClients: readonly Recipe[] = [
+    ['Limit the downtime', 'expect: { metrics: { recovery-time.p99: { atMost: 1s } } }'],
+    ['Report a metric without a limit', 'expect: { metrics: { operation-latency.p99: {} } }'],
+  ];
+  const ofDetectors: readonly Recipe[] = [
+    [
+      'Limit one metric, and report another',
+      'expect: { metrics: { detection-time.max: { atMost: 1s }, mistake-rate: {} } }',
+    ],
+  ];
+  return [
+    ...(option === undefined || use === null ? [] : ofOptions),
+    ['Compare with and without a fault', 'variants: { faulty: {}, healthy: { faults.0: none } }'],
+    ['Inject random faults', 'nemesis: hostile'],
+    [
+      'Define regions',
+      `regions: { east: [${servers.slice(0, half).join(', ')}], west: [${servers.slice(half).join(', ')}] }`,
+    ],
+    ['Set the latency between regions', 'network: { latency: 1ms, between: 40ms }'],
+    ...(isDetector ? ofDetectors : workloads.length > 0 ? ofClients : []),
+  ];
+}

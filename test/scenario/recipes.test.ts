@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { protocols } from '../../src/protocols/registry.js';
+import { runSeed } from '../../src/runner/run.js';
+import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
+import { starterScenario } from '../../src/scenario/starter.js';
+
+/** Returns the template that `new` writes, and the rows of its two tables. */
+function templateOf(name: string) {
+  const text = starterScenario('a', protocols.find((protocol) => protocol.name === name)!, name, 'schema.json');
+  const [, faults, settings] = text
+    .split(/^# TO DO THIS.*$/m)
+    .map((part) => [...part.matchAll(/^# (.+?) {2,}(.+)$/gm)]);
+  return { text, faults: faults!, settings: settings! };
+}
+
+describe('the tables of a new scenario', () => {
+  it.each(['raft', 'paxos', 'multi-paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'])(
+    'work as written for %s',
+    (name) => {
+      const { text, faults, settings } = templateOf(name);
+      const regions = parse(settings.find(([, goal]) => goal === 'Define regions')![2]!);
+      const load = (line: string) => {
+        const fields = {
+          ...parse(text),
+          ...(/between|regionOf/.test(line) && regions),
+          run: { for: '3100ms', settle: '2s' },
+          ...parse(line),
+        };
+        if (fields.clients !== undefined) fields.clients = { count: 1, rate: '5/s' };
+        const { scenarios, problems } = loadScenarios({
+          file: 'a.yaml',
+          text: stringify(fields),
+          registry: defaultRegistry(),
+        });
+        expect(
+          problems.map(({ message }) => message),
+          line,
+        ).toEqual([]);
+        return scenarios[0]!;
+      };
+      for (const [, , line] of settings) load(line!);
+      for (const [, , line] of faults)
+        expect(runSeed(load(`faults: [${line}]`), 1).result.faults, line).toHaveLength(1);
+    },
+  );
+
+  it('are in the tutorial', async () => {
+    const { faults, settings } = templateOf('raft');
+    const table = (heading: string, rows: typeof faults) =>
+      [`|To do this|${heading}|`, '|---|---|', ...rows.map(([, goal, line]) => `|${goal}|\`${line}\`|`)].join('\n');
+    const tables = `\n\n${table('Add this entry to `faults`', faults)}\n\n${table('Set this field', settings)}\n\n`;
+    const page = readFileSync('docs/start/tutorial.md', 'utf8').replace(
+      /(?<=<!-- recipes -->).*(?=<!-- \/recipes -->)/s,
+      tables,
+    );
+    await expect(page).toMatchFileSnapshot('../../docs/start/tutorial.md');
+  });
+});
