@@ -108,6 +108,8 @@ export interface ShiftedRun {
 export interface ClientOutage {
   /** The affected client, or null if the outage affected all clients. */
   readonly client: string | null;
+  /** The type of operation for which that client waited. */
+  readonly operation?: string;
   readonly fromUs: number;
   readonly lengthUs: number;
   /** True if the outage was still in progress at the end of the run. */

@@ -22,7 +22,9 @@ function told(bound: string) {
 
 test('an outage that exceeds its bound is explained starting at its cause', () => {
   const explanation = told('client-outage.max: { atMost: 1s }')!;
-  expect(explanation.example).toMatch(/^seed 1: c2 had no response for 3\.\d+ s starting at (2\.9|3\.0)\d s$/);
+  expect(explanation.example).toMatch(
+    /^seed 1: for 3\.\d+ s starting at (2\.9|3\.0)\d s, no \w+ of c2 succeeded within 1 s$/,
+  );
   expect(explanation.timeline![0]).toMatchObject({
     timeUs: 3_000_000,
     text: expect.stringContaining('isolation of c2'),

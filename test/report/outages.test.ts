@@ -4,13 +4,19 @@ import type { ClientOutage, RunResult } from '../../src/runner/result.js';
 import { resultOf, runOf } from './fixtures.js';
 
 const outage = (client: string | null, seconds: number, goesOn = false): ClientOutage => {
-  return { client, fromUs: 2_000_000, lengthUs: seconds * 1_000_000, goesOn };
+  return {
+    client,
+    ...(client !== null && { operation: 'read' }),
+    fromUs: 2_000_000,
+    lengthUs: seconds * 1_000_000,
+    goesOn,
+  };
 };
 
 /** Returns the lines about outages, without their heading. */
 function told(...runs: readonly (readonly ClientOutage[])[]): readonly string[] {
   const results = runs.map((outages, index): RunResult => runOf(index + 1, { outages }));
-  const lines = defaultReport([resultOf(results)], { painter: plainPainter, columns: 100 }).split('\n');
+  const lines = defaultReport([resultOf(results)], { painter: plainPainter, columns: 140 }).split('\n');
   const from = lines.findIndex((line) => line.startsWith('outages'));
   if (from < 0) return [];
   const after = lines.slice(from + 1);
@@ -20,16 +26,18 @@ function told(...runs: readonly (readonly ClientOutage[])[]): readonly string[] 
 describe('the outages of a report', () => {
   it('name the client, duration and seed, with the worst first', () => {
     expect(told([outage('c2', 3)], [outage('c1', 4), outage('c2', 121)])).toEqual([
-      'c2 had no response for 121 s starting at 2 s (seed 2)',
-      'c1 had no response for 4 s starting at 2 s (seed 2)',
+      'for 121 s starting at 2 s, no read of c2 succeeded within 1 s (seed 2)',
+      'for 4 s starting at 2 s, no read of c1 succeeded within 1 s (seed 2)',
     ]);
   });
 
   it('cover all clients if no fault table does', () => {
     expect(told([outage(null, 0.1)])).toEqual([]);
-    expect(told([outage(null, 7)])).toEqual(['clients had no service for 7 s starting at 2 s']);
+    expect(told([outage(null, 7)])).toEqual([
+      'for 7 s starting at 2 s, most active clients had slow or failed operations',
+    ]);
     expect(told([outage(null, 0.1, true)])).toEqual([
-      'clients had no service for 100 ms starting at 2 s, until the end of the run',
+      'for 100 ms starting at 2 s, most active clients had slow or failed operations; none succeeded afterwards',
     ]);
   });
 

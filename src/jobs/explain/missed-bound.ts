@@ -144,7 +144,7 @@ function explainOutage(
   trace: readonly TraceRow[],
   { seed, outages = [] }: RunResult,
   { outages: isMeant }: Metric,
-  { clients, protocol }: Scenario,
+  scenario: Scenario,
 ): Explanation | null {
   if (isMeant === undefined) return null;
   const [worst] = outages.filter(isMeant).toSorted((a, b) => b.lengthUs - a.lengthUs);
@@ -154,8 +154,8 @@ function explainOutage(
   const lastAnswer = trace.findLast(({ kind, timeUs }) => kind === 'ok' && timeUs <= fromUs);
   const sinceUs = lastAnswer === undefined ? fromUs : lastAnswer.timeUs + 1;
   return {
-    timeline: keyEventsBetween(trace, sinceUs, fromUs + lengthUs, protocol.leaderRole ?? null),
-    example: `seed ${seed}: ${outageInWords(worst, clients)}`,
+    timeline: keyEventsBetween(trace, sinceUs, fromUs + lengthUs, scenario.protocol.leaderRole ?? null),
+    example: `seed ${seed}: ${outageInWords(worst, scenario)}`,
   };
 }
 

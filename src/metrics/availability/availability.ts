@@ -2,6 +2,8 @@ import { defineMetrics, ifAny, type MeasuredRun, type MetricDefinition } from '.
 import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.js';
 import { lengthOf } from './stalls.js';
 
+export const ABORTS = 'abort-rate';
+
 const ABORT_RATE: MetricDefinition = {
   unit: 'share',
   per: 'transaction',
@@ -38,8 +40,8 @@ export const availability = defineMetrics(
       moreIsBetter: true,
       words: ['available', 'uptime'],
     },
-    'abort-rate': ABORT_RATE,
-    ...faultRateMetrics('abort-rate', ABORT_RATE),
+    [ABORTS]: ABORT_RATE,
+    ...faultRateMetrics(ABORTS, ABORT_RATE),
     throughput: THROUGHPUT,
     ...faultRateMetrics('throughput', THROUGHPUT),
   },
@@ -50,10 +52,10 @@ export const availability = defineMetrics(
       return {
         availability: ifAny(service.availability()),
         'available-time': [availableTime(run)],
-        'abort-rate': ifAny(abortRate(run)),
+        [ABORTS]: ifAny(abortRate(run)),
         throughput: [service.throughput()],
         ...faultRateSamples('throughput', run, throughputBetween(run), service.answers[0]),
-        ...(protocol.transactions && faultRateSamples('abort-rate', run, abortRateBetween(run))),
+        ...(protocol.transactions && faultRateSamples(ABORTS, run, abortRateBetween(run))),
       };
     },
   }),

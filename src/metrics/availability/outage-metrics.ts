@@ -31,7 +31,7 @@ export const recovery = defineMetrics(
     'redundancy-time': {
       unit: 'ms',
       about:
-        'Per temporary disruptive fault: time until every replica has durably stored what was committed by its end.',
+        'Per temporary disruptive fault: time until every replica has durably stored what was committed by its end, except entries that no replica holds any more.',
       revision: 3,
       words: ['redundancy', 'replication'],
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,

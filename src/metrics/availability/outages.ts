@@ -13,6 +13,8 @@ export interface Outage {
   readonly lengthUs: Microseconds;
   /** The client that waited while others were served; null for an outage of the service. */
   readonly client: NodeId | null;
+  /** The type of operation for which the client waited. Its other operations may have succeeded meanwhile. */
+  readonly operation?: string;
   /** True if the outage was still in progress at the end of the run. */
   readonly goesOn: boolean;
 }
@@ -60,7 +62,13 @@ export class Outages {
     };
     const ofService = worstOf([...merged, ...stalls], null);
     const byClient = [...groupBy(waits, ({ client }) => client)];
-    const ofClients = byClient.map(([client, own]) => worstOf(own, client));
+    const ofClients = byClient.map(([client, own]): Outage => {
+      const worst = worstOf(own, client);
+      const wait = own.find(
+        ({ fromUs, untilUs }) => fromUs <= worst.fromUs && untilUs >= worst.fromUs + worst.lengthUs,
+      );
+      return wait?.f === undefined ? worst : { ...worst, operation: wait.f };
+    });
     // An earlier period may have been longer than the one that is in progress.
     const observedOf = ({ goesOn, lengthUs }: Outage, periods: readonly Period[]) =>
       goesOn ? Math.max(lengthUs, lengthOf(longestOf(periods, startedUs))) : lengthUs;

@@ -19,6 +19,8 @@ export interface OutageRule {
 /** The time for which one operation kept its client waiting. */
 export interface Wait extends Period {
   readonly client: NodeId;
+  /** @internal The type of the operation. */
+  readonly f?: string;
   /** When the operation was answered, or null if it was not answered within the deadline. */
   readonly servedUs: Microseconds | null;
   /** False if the operation was served, or could still be served when the run ended. */
@@ -57,7 +59,7 @@ export function waitsOf(operations: readonly ClientOperation[], rule: OutageRule
       ? ownUs
       : Math.max(ownUs, through(nextOfAll, ownUs), through(nextOfClient[client], ownUs), through(ofType.next, ownUs));
     const untilUs = Math.min(longestUs, ofType.servedUs);
-    const wait = { client, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
+    const wait = { client, f, fromUs: invokedUs, untilUs, isMissed, servedUs: isAnswer && !isMissed ? endedUs : null };
     if (wait.servedUs !== null) ofType.servedUs = untilUs;
     nextOfAll = nextOfClient[client] = ofType.next = wait;
     return wait;

@@ -75,7 +75,7 @@ const sample = v.pipe(
 );
 
 const outage = object(
-  { client: v.nullable(text), fromMs: time, lengthMs: time, goesOn: flag },
+  { client: v.nullable(text), operation: v.optional(text), fromMs: time, lengthMs: time, goesOn: flag },
   ({ fromMs, lengthMs, ...rest }) => ({ ...rest, fromUs: fromMs, lengthUs: lengthMs }),
 );
 

@@ -248,6 +248,8 @@ const picture = objectOf(
     message: optional(callable),
     log: (value, path, report) => optional(logPicture)(value ?? undefined, path, report),
     cluster: optional(callable),
+    observation: optional(callable),
+    narrators: optional(callable),
   },
   'a description of how to draw the protocol: { layout, node, message, log, cluster }',
 );

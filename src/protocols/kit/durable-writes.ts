@@ -7,6 +7,11 @@ const NONE = { durable: [], lost: [] } as const;
 export class DurableWrites {
   private readonly pending = new Map<string | null, PicturedEvent[]>();
 
+  /** The writes of all nodes that are not durable yet. */
+  get unsynced(): readonly PicturedEvent[] {
+    return [...this.pending.values()].flat();
+  }
+
   /** Returns the earlier writes that become durable or are lost because of this event. */
   onEvent(event: PicturedEvent): Readonly<Record<'durable' | 'lost', readonly PicturedEvent[]>> {
     const { kind, node } = event;

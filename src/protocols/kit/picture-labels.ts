@@ -1,6 +1,10 @@
 import type { Request } from '../../models/client.js';
 import type { EntryLabel, MessageLabel, PicturedMessage } from './picture.js';
 
+/** Marks state that a node has written, but that a crash would lose. Log entries get a broken outline to match. */
+export const NOT_SYNCED = '⬚';
+export const NOT_SYNCED_LEGEND = `${NOT_SYNCED} not synced`;
+
 /** Formats a count with its noun, such as `1 lock` or `2 locks`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
@@ -11,11 +15,13 @@ export function listed(names: readonly string[], noun = 'nodes', most = 3): stri
   return names.length > most ? `${names.length} ${noun}` : names.join(', ');
 }
 
-/** Describes a client command, such as `write x 3`. Null stands for a no-op. */
+/** Describes a client command, such as `write x = 3`. Null stands for a no-op. */
 export function describeCommand(command: Pick<Request, 'operation'> | null): string {
   if (command === null) return 'no-op';
   const { f, key, value } = command.operation;
-  return [f, key, value === null || value === undefined ? '' : JSON.stringify(value)].filter(Boolean).join(' ');
+  return [f, key, f === 'write' && '=', value === null || value === undefined ? '' : JSON.stringify(value)]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** Labels a log entry with the epoch in which it was created. */

@@ -34,6 +34,28 @@ export interface PictureDefinition<State = Status> {
   readonly log?: LogPicture<State> | null;
   /** Creates the painter that describes the cluster as a whole. This function is called once per run. */
   cluster?(context: PictureContext): ClusterPainter<State>;
+  /** @internal Describes one of the protocol's own observations as a sentence without its subject. */
+  observation?(event: PicturedEvent): string | undefined;
+  /** @internal Creates the narrators of the protocol's normal steps. This function is called once per trace. */
+  narrators?(context: NarratorContext): readonly Narrator[];
+}
+
+/** @internal */
+export interface NarratorContext extends PictureContext {
+  /** The fixed role of each server. */
+  readonly roles: readonly (string | null)[];
+}
+
+/** @internal Receives every row of one trace in order, and returns the row's caption if it has one. */
+export type Narrator = (event: PicturedEvent) => StepCaption | undefined;
+
+/** @internal */
+export interface StepCaption {
+  readonly text: string;
+  readonly note?: string | null;
+  readonly tone?: PictureTone;
+  /** 3 for a turning point, 2 for a step that a summary lists, and 1 for a detail that only lessons show. */
+  readonly weight: 1 | 2 | 3;
 }
 
 /** The information that stays constant during a run. */
@@ -122,7 +144,7 @@ export interface LogPicture<State = Status> {
 export interface EntryLabel {
   /** Up to three characters that are drawn in the entry's cell. */
   readonly text?: string;
-  /** A description that is shown when the pointer rests on the cell. */
+  /** A description, which is shown in the cell if the logs are short, and when the pointer rests on the cell. */
   readonly title?: string;
   readonly colour?: PictureColour;
 }

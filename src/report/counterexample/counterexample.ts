@@ -1,10 +1,10 @@
-import { stopsNodes } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { figure } from '../quantities.js';
 import { DiskWatch } from './disk-watch.js';
 import { hasField, typeOf } from './message-fields.js';
 import { narrate, operationInWords, type Sentence, timerInWords, type Words } from './narrate.js';
 import type { Notation } from './notation.js';
+import { isShownByNodes, replacesDisks } from './replaced-disks.js';
 import { Exchanges, errorsFirst, summaryOf } from './segments.js';
 import { valueInWords } from './states.js';
 import type { TimelineRow } from './timeline.js';
@@ -109,6 +109,15 @@ class TraceDescriber {
         return row.node === null ? {} : { note: this.disks.doomed(row.node, row.timeUs) };
       case 'crash':
         return this.context.isTargeted(row.node, ({ isGraceful }) => isGraceful === true) ? { text: 'stops' } : {};
+      case 'fault': {
+        if (!replacesDisks(row)) return {};
+        const { text, note } = this.context.disks.describe(row);
+        return { text, tone: 'bad', note: `${row.entry}: ${note}` };
+      }
+      case 'restart': {
+        const disk = this.context.disks.atRestart(row.node);
+        return disk === undefined ? {} : { note: `with ${disk}` };
+      }
       case 'send':
       case 'deliver':
         return this.exchange(row);
@@ -139,7 +148,7 @@ class TraceDescriber {
     if (kind === 'test:fault' || kind === 'test:recovery') return 'detail';
     if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
     // A node that is stopped has a row of its own.
-    if (kind === 'fault') return stopsNodes(row) ? 'detail' : 'event';
+    if (kind === 'fault') return isShownByNodes(row) ? 'detail' : 'event';
     if (kind === this.work || kind === 'ok' || (kind === 'fail' && refused === true)) return 'routine';
     if (kind === 'apply' || kind === 'commit') return duplicate === true ? 'event' : 'detail';
     return details.has(kind) ? 'detail' : 'event';

@@ -38,6 +38,8 @@ type Narrator = (row: TraceRow, words: Words) => Sentence;
  */
 export function narrate(row: TraceRow, words: Words): Sentence {
   const { notation } = words;
+  const own = row.kind.includes(':') ? notation?.observation?.(row) : undefined;
+  if (own !== undefined) return say('•', 'plain', printable(own));
   const fields = notation && Object.entries(row).map(([name, value]) => [name, notation.value(value)]);
   return (narrators[row.kind] ?? custom)(fields ? Object.fromEntries(fields) : row, words);
 }

@@ -1,4 +1,4 @@
-import type { PicturedMessage } from '../../protocols/kit/picture.js';
+import type { PicturedEvent, PicturedMessage } from '../../protocols/kit/picture.js';
 import type { TraceSetting } from '../traces/trace-setting.js';
 
 /** A protocol's own way of writing epochs and values, from its `picture`. */
@@ -9,6 +9,8 @@ export interface Notation {
   value(value: unknown): unknown;
   /** The label of a message in a diagram. */
   message(message: unknown): string | undefined;
+  /** The sentence for one of the protocol's own observations. */
+  observation?(row: PicturedEvent): string | undefined;
 }
 
 export function notationOf({ protocol: { picture }, nodes, options = {} }: TraceSetting): Notation {
@@ -26,6 +28,7 @@ export function notationOf({ protocol: { picture }, nodes, options = {} }: Trace
     epochName: picture?.epochName,
     epoch: (epoch) => attempt(() => picture?.formatEpoch?.(epoch, context)),
     value,
+    observation: (row) => attempt(() => picture?.observation?.(row)),
     message: (message) => attempt(() => picture?.message?.(message as PicturedMessage, context).text),
   };
 }

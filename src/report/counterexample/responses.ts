@@ -1,3 +1,4 @@
+import { ABORTS } from '../../metrics/availability/availability.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import type { FiredEntry } from '../../runner/sweep/evidence.js';
 import { episodeInWords } from '../faults-in-words.js';
@@ -25,10 +26,11 @@ export function answersChart(result: ScenarioResult, painter: Painter, columns: 
   const rate = painter.dim(`peak ${number(Number(perSecond))} /s`);
   const start = left(painter.dim('responses'), headingWidth);
   const bar = cells.map((count) => barOf(count, peak)).join('');
+  const omitted = result.metrics[ABORTS]?.max ? [painter.dim('aborts are not drawn')] : [];
   const inline = headingWidth + cells.length + 3 + widthOf(rate) <= columns;
   return [
     inline ? `${start}${bar}   ${rate}` : start + bar,
-    ...markers(result, cells.length, cellUs, inline ? [] : [rate], painter, columns),
+    ...markers(result, cells.length, cellUs, [...(inline ? [] : [rate]), ...omitted], painter, columns),
   ];
 }
 
@@ -96,7 +98,7 @@ function legend(all: readonly Marker[], painter: Painter): readonly string[] {
 
 function faultMarkers(result: ScenarioResult, cellUs: number): readonly Marker[] {
   const all = [...result.evidence.fired.values()].map((fired) =>
-    faultMarker(episodeInWords(result, fired), fired, cellUs),
+    faultMarker(episodeInWords(result, fired), fired, cellUs, result.evidence.runs),
   );
   return all.toSorted((a, b) => a.atUs - b.atUs);
 }
@@ -105,16 +107,17 @@ function faultMarkers(result: ScenarioResult, cellUs: number): readonly Marker[]
  * Creates the chart marker for a fault entry. If the fault fired once per seed at about the same time, the marker
  * points to the column for that time. Otherwise, the marker states when and how often the fault fired.
  */
-function faultMarker(text: string, fired: FiredEntry, cellUs: number): Marker {
+function faultMarker(text: string, fired: FiredEntry, cellUs: number, runs: number): Marker {
   const { firstUs: first, lastUs: last, episodes, seeds } = fired;
   const once = episodes === seeds;
   const seconds = (us: number) => Math.round(us / 100_000) / 10;
   const when = first === last ? duration(first) : `${seconds(first)}..${seconds(last)} s`;
   const often = once ? '' : `, ${number(episodes / seeds)} times per seed`;
+  const where = seeds < runs ? ` in ${seeds} of ${runs} seeds` : '';
   const steady = once && last - first <= 2 * cellUs;
   const cell = steady ? Math.floor((first + last) / 2 / cellUs) : null;
   const isRandom = fired.entry.startsWith('nemesis');
-  return { glyph: fault, atUs: first, cell, text: `${text} at ${when}${often}`, isRandom };
+  return { glyph: fault, atUs: first, cell, text: `${text} at ${when}${often}${where}`, isRandom };
 }
 
 function settleMarker({ scenario, evidence }: ScenarioResult, cellUs: number): readonly Marker[] {

@@ -1,12 +1,14 @@
 import type { FaultDefinition } from '../../faults/definition.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
+import { ReplacedDisks } from './replaced-disks.js';
 
 /** The kinds of trace rows that start a handler for a reason other than a message or a timer. */
 const otherTriggers: ReadonlySet<string> = new Set(['durable', 'restart', 'resume', 'disconnect', 'must-refuse']);
 
 /** The facts that earlier rows of a trace have established. Call `follow` after a row has been described. */
 export class TraceContext {
+  readonly disks = new ReplacedDisks();
   private readonly roles = new Map<string | null, string>();
   private readonly voters = new Map<string, readonly string[]>();
   private readonly triggers = new Map<string | null, TraceRow>();
@@ -14,6 +16,7 @@ export class TraceContext {
 
   follow(row: TraceRow): void {
     const { kind, node } = row;
+    this.disks.follow(row);
     if (kind === 'deliver' || kind === 'timeout') this.triggers.set(node, row);
     else if (otherTriggers.has(kind)) this.triggers.delete(node);
     else if (kind === 'role') this.roles.set(node, String(row.role));

@@ -1,6 +1,7 @@
 import { stopsNodes } from '../../faults/traits.js';
 import type { FaultEpisode, Intercepted, TraceRow } from '../../runner/result.js';
 import { membersOf } from '../counterexample/narrate.js';
+import { replacesDisks } from '../counterexample/replaced-disks.js';
 import type { Senders } from './senders.js';
 import { type Step, triggerOf } from './step.js';
 
@@ -186,9 +187,20 @@ export function neededAmong(steps: readonly Step[], faults: readonly FaultEpisod
     const shown = then.filter((step) => step.node !== null && nodes.includes(step.node) && isTurn(step));
     const starts = then.filter((step) => isStart(triggerOf(step), verb, nodes));
     const isShownByNodes = [{ verb }, ...starts.map(triggerOf)].every(stopsNodes);
-    const found = isShownByNodes ? shown.filter((step) => !isOverAtOnce(step, shown)) : starts;
+    const replacements = starts.filter((step) => replacesDisks(triggerOf(step)));
+    const found = isShownByNodes ? [...replacements, ...shown.filter((step) => !isOverAtOnce(step, shown))] : starts;
     return found.map((step) => ({ step, distance: 0 }));
   });
+}
+
+/**
+ * Returns the step in which each node last lost its disk. Few protocols tolerate such a loss, and the node that forgot
+ * may take no part in the violation, so the step is relevant however long ago it was.
+ */
+export function lostDisks(steps: readonly Step[]): readonly Disturbance[] {
+  const losses = steps.filter((step) => replacesDisks(triggerOf(step)));
+  const latest = new Map(losses.map((step) => [String(triggerOf(step).nodes), step]));
+  return [...latest.values()].slice(-ALTERED_AT_MOST).map((step) => ({ step, distance: 0 }));
 }
 
 function isStart(row: TraceRow, verb: string, nodes: readonly string[]): boolean {

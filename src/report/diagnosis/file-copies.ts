@@ -53,7 +53,7 @@ export class FileCopies {
     const text = fileRecordInWords(row.name, record)!;
     if (record.op === 'write') this.writes += 1;
     if (record.op === 'write' && holdsInFile(record, this.sought)) {
-      const isNew = !this.copies.has(record.inode);
+      const isNew = !this.hasCopy;
       this.copies.set(record.inode, record);
       return isNew ? [{ effect: 'stores', text: `stores it: ${text}` }] : [];
     }
@@ -63,7 +63,8 @@ export class FileCopies {
       this.copies.delete(inode);
       this.synced.delete(inode);
     }
-    return lost.length === 0 ? [] : [{ effect: 'loses', text: `loses it: ${text}` }];
+    // Replacing a file by a new version that holds the value, as an atomic rename does, loses nothing.
+    return lost.length === 0 || this.hasCopy ? [] : [{ effect: 'loses', text: `loses it: ${text}` }];
   }
 
   private rename(from: string, to: string): void {
@@ -73,7 +74,7 @@ export class FileCopies {
     }
   }
 
-  /** Returns one event for each copy that the crash has undone. */
+  /** Returns one event for each copy that the crash has undone, unless a copy remains. */
   private crash(row: TraceRow): readonly FileEvent[] {
     const events: FileEvent[] = [];
     for (const change of undoneIn(row)) {
@@ -84,7 +85,7 @@ export class FileCopies {
       events.push({ effect: 'loses', text: `crashes and loses ${undoneInWords(change)}` });
     }
     this.unsynced = [];
-    return events;
+    return this.hasCopy ? [] : events;
   }
 }
 

@@ -35,8 +35,8 @@ export class ServerHistory {
   private readonly value: FaultyValue;
   private readonly senders: Senders;
   private readonly words: Words;
-  private readonly copies: Copies;
-  private readonly files: FileCopies;
+  private copies: Copies;
+  private files: FileCopies;
   private readonly rows: TimelineRow[] = [];
   private role: string | null = null;
   /** The row in which the server received the value. It is kept until the server stores the value. */
@@ -101,6 +101,16 @@ export class ServerHistory {
     this.followEarlyResponse(step);
     const copy = copies.holders.size > 0 || this.files.hasCopy ? 'stored' : this.receipt && 'received';
     this.standings.set(step, { role: this.role, copy });
+  }
+
+  /** @param backupUs the time of the backup that replaces the disk, if there is one */
+  loseDisk(step: Step, backupUs = Number.NEGATIVE_INFINITY): void {
+    const stored = this.rows.find(({ glyph }) => glyph === STORED);
+    const hasCopy = this.copies.holders.size > 0 || this.files.hasCopy;
+    if (stored === undefined || !hasCopy || stored.timeUs < backupUs) return;
+    this.rows.push(this.rowOf(step, '✖', 'bad', 'loses it with its disk'));
+    this.copies = new Copies(this.value);
+    this.files = new FileCopies(this.value);
   }
 
   private followMessage(step: Step): void {

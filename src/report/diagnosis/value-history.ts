@@ -1,5 +1,6 @@
 import type { RunViolation } from '../../runner/result.js';
 import type { Words } from '../counterexample/narrate.js';
+import { ReplacedDisks, replacesDisks } from '../counterexample/replaced-disks.js';
 import { type TimelineRow, timelineTable } from '../counterexample/timeline.js';
 import type { Painter } from '../painter.js';
 import { printable, wrap } from '../terminal/text.js';
@@ -8,7 +9,7 @@ import { faultyValueOf } from './faulty-value.js';
 import type { Senders } from './senders.js';
 import { ServerHistory, STORED } from './server-history.js';
 import { namesInWords } from './stall-text.js';
-import type { Step } from './step.js';
+import { type Step, triggerOf } from './step.js';
 
 /** What each server did with a value that was lost, missed by a stale read, or applied twice. */
 export interface ValueHistory {
@@ -29,7 +30,16 @@ export function valueHistoryOf(
   if (value === null) return null;
   const servers = Object.keys(violation.status).map((name) => new ServerHistory(name, value, senders, words));
   const endUs = value.misread?.timeUs ?? violation.atUs;
-  for (const step of steps) if (step.timeUs <= endUs) servers.find(({ name }) => name === step.node)?.follow(step);
+  const disks = new ReplacedDisks();
+  for (const step of steps.filter(({ timeUs }) => timeUs <= endUs)) {
+    const trigger = triggerOf(step);
+    const replaced = replacesDisks(trigger) ? (trigger.nodes as readonly string[]) : [];
+    disks.follow(trigger);
+    for (const server of servers) {
+      if (server.name === step.node) server.follow(step);
+      if (replaced.includes(server.name)) server.loseDisk(step, disks.backupUs(trigger, server.name));
+    }
+  }
   // If no server appears to have seen the value, the program's encoding may hide it, so no history is reported.
   if (!servers.some(({ isAware }) => isAware)) return null;
   const decisions = new Decisions(servers, value, senders).rows(words.leaderRole);

@@ -15,7 +15,8 @@ export interface Caption {
   readonly tone: Tone;
   /** The importance: 3 for a turning point, 2 for a main event, and 1 for a detail. */
   readonly weight: 1 | 2 | 3;
-  readonly kind: 'election' | 'fault' | 'violation' | 'commit' | 'other';
+  /** A `step` is one of the steps that the protocol takes when nothing fails. */
+  readonly kind: 'election' | 'fault' | 'violation' | 'commit' | 'step' | 'other';
   /** The nodes that the caption is about. */
   readonly nodes: readonly string[];
   /** The index of the replicated log entry that the caption reports as lost. */

@@ -8,15 +8,17 @@ import type { Caption, Topic } from './caption.js';
 import { chosenValues, doubts, logs } from './decisions.js';
 import { faults } from './faults.js';
 import { leadership } from './leadership.js';
+import { normalSteps } from './normal-steps.js';
 import { outages } from './outages.js';
 import { suspicions } from './suspicions.js';
 
 /** Captions each coverage mark when the run first reaches it, using the protocol's description of the mark. */
 const marks: Topic = ({ protocol }) => {
   const reached = new Set<unknown>();
-  // Marks get a higher weight if the protocol has neither elections nor suspicions, because marks are then its main
-  // events.
-  const weight = (protocol.leaderRole ?? null) === null && protocol.isDetector !== true ? 2 : 1;
+  // Marks get a higher weight if the protocol has no other captions, because marks are then its main events.
+  const hasCaptions =
+    protocol.leaderRole != null || protocol.isDetector === true || protocol.picture?.narrators !== undefined;
+  const weight = hasCaptions ? 1 : 2;
   return ({ kind, node, name }) => {
     if (kind !== 'mark' || reached.has(name) || !Object.hasOwn(protocol.marks, String(name))) return;
     reached.add(name);
@@ -36,12 +38,16 @@ export function captionsOf(
   const context = new TraceContext();
   const { name, protocol, nodes } = setting;
   const words = wordsOf(trace, protocol.leaderRole, notationOf(setting));
-  const readers = topics.map((topic) => topic({ name, protocol, nodes, trace, words, context }));
+  const readers = [...topics, ...normalSteps(setting)].map((topic) =>
+    topic({ name, protocol, nodes, trace, words, context }),
+  );
   const captions: Caption[] = [];
   trace.forEach((row, index) => {
     for (const read of readers) {
       const draft = read(row);
       if (draft === undefined) continue;
+      // Two topics can report the same event, such as the decision of a participant that was in doubt.
+      if (captions.at(-1)?.row === index + 1 && captions.at(-1)?.text === draft.text) continue;
       const about = row.node === null ? ((row.nodes ?? []) as readonly string[]) : [row.node];
       captions.push({ note: null, kind: 'other', ...draft, timeUs: row.timeUs, row: index + 1, nodes: about });
     }

@@ -49,7 +49,7 @@ export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => 
   };
 };
 
-/** Captions the first time that any node learns each value in single-decree Paxos. */
+/** Captions the values that nodes learn in single-decree Paxos. The first node to learn a value is a turning point. */
 export const chosenValues: Topic = ({ protocol, words }) => {
   const learned = new Set<string>();
   const votes: TraceRow[] = [];
@@ -57,7 +57,8 @@ export const chosenValues: Topic = ({ protocol, words }) => {
     if (row.kind === 'paxos:vote') votes.push(row);
     if (row.kind !== 'paxos:learn' || (protocol.leaderRole ?? null) !== null || row.slot !== 1) return;
     const value = inFull(row.value);
-    if (learned.has(value)) return;
+    const text = `${row.node} learns ${valueInWords(row.value)}`;
+    if (learned.has(value)) return { weight: 1, tone: 'good', text };
     learned.add(value);
     const ballots = new Map<string, Set<string | null>>();
     for (const vote of votes.filter((each) => inFull(each.value) === value)) {
@@ -73,7 +74,7 @@ export const chosenValues: Topic = ({ protocol, words }) => {
     return {
       weight: 3,
       tone: learned.size > 1 ? 'bad' : 'good',
-      text: `${row.node} learns ${valueInWords(row.value)}`,
+      text,
       note,
     };
   };

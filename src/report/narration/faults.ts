@@ -1,5 +1,6 @@
 import { faultNamed, processOf, stopsNodes } from '../../faults/traits.js';
 import type { Intercepted, TraceRow } from '../../runner/result.js';
+import { replacesDisks } from '../counterexample/replaced-disks.js';
 import { endingOf, hitInWords, interceptedInWords, sidesOf } from '../faults-in-words.js';
 import { plural } from '../terminal/text.js';
 import { type Draft, noteOf, span, type Topic } from './caption.js';
@@ -22,6 +23,8 @@ export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
         return;
       case 'crash': {
         crashedUs.set(node, timeUs);
+        // The caption about the lost disk must stay on screen.
+        if (context.disks.atRestart(node) !== undefined) return;
         if (row.exited === true) return { weight: 2, tone: 'plain', text: `${subject(node)} exits` };
         const lost = Number(row.lostWrites ?? 0);
         const isStopped = context.isTargeted(node, ({ isGraceful }) => isGraceful === true);
@@ -31,7 +34,8 @@ export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
       }
       case 'restart': {
         const since = crashedUs.get(node);
-        const note = noteOf(since !== undefined && `after ${span(timeUs - since)}, with only the state on its disk`);
+        const disk = context.disks.atRestart(node) ?? 'only the state on its disk';
+        const note = noteOf(since !== undefined && `after ${span(timeUs - since)}, with ${disk}`);
         const isFixedLeader = nodes.some(({ name, role }) => name === node && role !== null && role === leaderRole);
         return { weight: isFixedLeader ? 3 : 2, tone: 'plain', text: `${node} restarts`, note };
       }
@@ -40,6 +44,7 @@ export const faults: Topic = ({ protocol: { leaderRole }, nodes, context }) => {
       case 'resume':
         return { weight: 2, tone: 'plain', text: `${node} resumes` };
       case 'fault':
+        if (replacesDisks(row)) return { weight: 3, tone: 'bad', ...context.disks.describe(row) };
         if (row.phase === 'start') startedUs.set(row.fault, timeUs);
         // An instantaneous fault needs only one caption.
         else if (startedUs.get(row.fault) === timeUs) return;

@@ -8,6 +8,7 @@ import { causeOf, noteOf, span, type Topic } from './caption.js';
 export const leadership: Topic = ({ protocol: { leaderRole }, nodes, words, context }) => {
   /** The latest fault that disabled a node or cut a link since a leader was last elected. */
   let fault: TraceRow | null = null;
+  let elections = 0;
   return (row) => {
     const { kind, node, role, epoch, timeUs } = row;
     if (kind === 'fault' && row.phase === 'start') {
@@ -29,8 +30,9 @@ export const leadership: Topic = ({ protocol: { leaderRole }, nodes, words, cont
       return { weight: 2, tone: 'warn', text: `${node} steps down`, note };
     }
     if (role !== 'candidate') return;
+    elections += 1;
     return {
-      weight: 1,
+      weight: elections === 1 ? 2 : 1,
       tone: 'plain',
       text: `${node} starts an election${inEpoch('in')}`,
       note: causeOf(row, context),

@@ -24,6 +24,7 @@ class SuspicionWatch {
   private readonly changes = new Map<string, TraceRow>();
   /** The nodes that have acted. A node that joins later is not running, although it has not crashed. */
   private readonly started = new Set<string>();
+  private readonly trustedAgain = new Set<string>();
   private readonly haveLied = new Set<unknown>();
 
   constructor(narration: Narration) {
@@ -42,8 +43,16 @@ class SuspicionWatch {
       this.captioned.delete(node);
       for (const observers of this.suspectedBy.values()) observers.delete(node);
     }
-    if (kind === 'trust') this.suspectedBy.get(String(row.trusted))?.delete(node);
+    if (kind === 'trust') return this.trust(node, String(row.trusted));
     return kind === 'suspect' ? this.suspect(node, String(row.suspect), row.timeUs) : undefined;
+  }
+
+  private trust(by: string, trusted: string): Draft | undefined {
+    const observers = this.suspectedBy.get(trusted);
+    if (!observers?.delete(by) || this.narration.protocol.isDetector !== true) return;
+    const isFirst = !this.trustedAgain.has(trusted);
+    this.trustedAgain.add(trusted);
+    return { weight: isFirst ? 2 : 1, tone: 'good', text: `${by} trusts ${trusted} again` };
   }
 
   private suspect(by: string, suspect: string, timeUs: number): Draft | undefined {

@@ -183,6 +183,15 @@ describe('a value in a file', () => {
       [write, record('rename', { path: '/new', newPath: '/wal', inode: 6 })],
       'loses it: renames /new to /wal',
     ],
+    [
+      'outlasts an atomic replacement that also holds it',
+      [
+        write,
+        record('write', { at: 8, data: '\x02x1\x12\x0217', path: '/new', inode: 6 }),
+        record('rename', { path: '/new', newPath: '/wal', inode: 6 }),
+      ],
+      undefined,
+    ],
     ['outlasts a later append', [write, record('write', { at: 15, data: 'other' })], undefined],
   ])('%s', (_, rows, loss) => {
     const copies = new FileCopies({ key: 'x1', value: 17 });

@@ -61,6 +61,18 @@ export class Facts {
     return this.activeFaults(at, /^(partition|isolate|block)$/).some((row) => linksOf(row).includes(`${from}>${to}`));
   }
 
+  /** The disk that a node has been given since it last started, if any. */
+  newDisk(at: number, node: string): string | undefined {
+    const own = this.upTo(at, 'fault restart').filter(
+      (row) => row.node === node || (row.phase === 'start' && targetsOf(row).includes(node)),
+    );
+    const last = own.findLastIndex(({ kind, verb }) => kind === 'restart' || verb === 'restore');
+    if (own[last]?.verb !== 'restore') return undefined;
+    const backup = own.slice(0, last).findLast(({ verb }) => verb === 'backup');
+    const isEmpty = backup === undefined || (own[last].modifiers as { empty?: boolean }).empty;
+    return isEmpty ? 'an empty disk' : `the backup from ${(backup.timeUs / 1e6).toFixed(3)} s`;
+  }
+
   hasBeenByzantine(at: number, node: string): boolean {
     return this.upTo(at, 'fault', { verb: 'byzantine' }).some((row) => targetsOf(row).includes(node));
   }
@@ -130,4 +142,9 @@ export function namesFault(phrase: string, row: TraceRow): boolean {
   if (row.verb === 'block' || row.verb === 'link') return false;
   const nodes = phrase.endsWith(' of all faults') ? [] : (/ of (.*)$/.exec(phrase)?.[1]?.split(' ') ?? []);
   return same(nodes, targetsOf(row)) && (nodes.length > 0 || linksOf(row).length === 0);
+}
+
+export function ballotOf(value: unknown): string {
+  const { round, node } = (value ?? {}) as { round?: number; node?: string };
+  return `(${round}, ${node})`;
 }

@@ -1,15 +1,17 @@
 import type { Caption } from '../../../src/report/narration/caption.js';
 import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
 import { type Facts, isDuration, linksOf, namesFault, targetsOf } from './facts.js';
+import { stepHeadlines, stepNotes } from './normal-steps.js';
 
 /** The position of a caption. `about` is the suspected node, if there is one. */
-interface Place {
+export interface Place {
   readonly facts: Facts;
   readonly at: number;
   readonly row: TraceRow;
   readonly about: string;
+  readonly text: string;
 }
-type Claim = readonly [sentence: RegExp, isTrue: (place: Place, ...parts: string[]) => unknown];
+export type Claim = readonly [sentence: RegExp, isTrue: (place: Place, ...parts: string[]) => unknown];
 
 const is = ({ row }: Place, kind: string, node: string) => row.kind === kind && row.node === node;
 const sameSet = (text: string, rows: readonly TraceRow[]) =>
@@ -43,6 +45,11 @@ function isStopped({ facts, at }: Place, node: string): boolean {
 }
 
 const headlines: readonly Claim[] = [
+  ...stepHeadlines,
+  [
+    /^(.+) loses? (?:its|their) disks?$/,
+    ({ row }, nodes) => row.verb === 'restore' && targetsOf(row).join(' ') === nodes,
+  ],
   [
     /^(\S+?)(?:, the (\S+),)? (crashes|is killed|stops)$/,
     (p, node, role, verb) =>
@@ -135,10 +142,17 @@ const headlines: readonly Claim[] = [
 ];
 
 const notes: readonly Claim[] = [
+  ...stepNotes,
+  [
+    /^replaced by (.+)$/,
+    ({ facts, at, row }, disks) => targetsOf(row).every((node) => disks.includes(facts.newDisk(at, node)!)),
+  ],
   [/^it loses (\d+) writes? that had not reached its disk$/, ({ row }, count) => row.lostWrites === Number(count)],
   [
-    /^after (.+), with only the state on its disk$/,
-    ({ facts, at, row }, time) => isDuration(time, row.timeUs - facts.last(at, 'crash', { node: row.node })!.timeUs),
+    /^after (.+), with (.+)$/,
+    ({ facts, at, row }, time, disk) =>
+      disk === (facts.newDisk(at - 1, row.node!) ?? 'only the state on its disk') &&
+      isDuration(time, row.timeUs - facts.last(at, 'crash', { node: row.node })!.timeUs),
   ],
   [/^the links between these groups are cut$/, ({ row }) => linksOf(row).length > 0],
   [
@@ -257,11 +271,11 @@ export function falseCaptions(
 ): string[] {
   return captions.flatMap(({ timeUs, row: count, text, note }) => {
     const row = facts.trace[count - 1]!;
-    const place = { facts, at: count - 1, row, about: `${row?.suspect}` };
+    const place = { facts, at: count - 1, row, text, about: `${row?.suspect}` };
     const parts = note?.split('; ') ?? [];
-    if (row?.kind === 'mark' && !text.startsWith('Violated: ')) {
+    if (row?.kind === 'mark' && note === `on ${row.node}`) {
       const about = facts.scenario.protocol.marks[`${row.name}`]!.toLowerCase();
-      return about.startsWith(text.toLowerCase()) && note === `on ${row.node}` ? [] : [`${timeUs} ${text}: ${note}`];
+      return about.startsWith(text.toLowerCase()) ? [] : [`${timeUs} ${text}: ${note}`];
     }
     const isTrue = text.startsWith('Violated: ')
       ? violations.some(({ property, atUs }) => text === `Violated: ${property}` && atUs === timeUs)

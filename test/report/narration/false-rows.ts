@@ -1,6 +1,6 @@
 import type { TimelineRow } from '../../../src/report/counterexample/timeline.js';
 import type { RunViolation, TraceRow } from '../../../src/runner/result.js';
-import { type Facts, isDuration, namesFault, targetsOf } from './facts.js';
+import { ballotOf, type Facts, isDuration, namesFault, targetsOf } from './facts.js';
 import { namesEpoch } from './false-captions.js';
 
 /** The cells on a node's disk at each restart, read from the simulator instead of from the trace. */
@@ -51,6 +51,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       return text === (isStopped ? 'stops' : row.killed ? 'is killed' : 'crashes') && isLossTrue;
     }
     case 'restart':
+      if (facts.newDisk(at - 1, node!)) return text === 'restarts' && note === `with ${facts.newDisk(at - 1, node!)}`;
       return (
         text === 'restarts' &&
         Object.entries(cells.get(row) ?? {}).every(([name, value]) => {
@@ -59,6 +60,7 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
         })
       );
     case 'fault':
+      if (row.verb === 'restore') return row.phase === 'start' && text.startsWith(`${targetsOf(row).join(' ')} lose`);
       return (
         text.endsWith(' ends') === (row.phase === 'end') &&
         namesFault(text.replace(/ ends$/, ''), row) &&
@@ -97,6 +99,12 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
         pause: 'pauses',
         resume: 'resumes',
         settle: 'settle begins',
+        ...(facts.scenario.protocol.name === 'paxos' && {
+          'paxos:propose': `wants to propose ${row.value}`,
+          'paxos:promise': `promises ballot ${ballotOf(row.ballot)}`,
+          'paxos:vote': `votes for ${row.value} in ballot ${ballotOf(row.ballot)}`,
+          'paxos:learn': `learns ${row.value}`,
+        }),
       };
       const { observed, ...own } = fields;
       return kind in fixed

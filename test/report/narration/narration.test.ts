@@ -13,6 +13,7 @@ import { sized } from '../../size.js';
 import { Facts } from './facts.js';
 import { falseCaptions } from './false-captions.js';
 import { falseRows } from './false-rows.js';
+import { generatedScenario } from './generated.js';
 
 /** The checks search the trace for every line, so only this much of a longer run is checked. */
 const MOST_ROWS = 60_000;
@@ -87,6 +88,28 @@ describe('captions', () => {
     expect(narrated(scenario!, 1)).toContain(caption);
   });
 
+  it.each([
+    ['paxos/happy-path', /starts ballot.*promises from 2 of 5.*may propose any value.*value-1 is chosen.*learns/s],
+    ['paxos/highest-ballot-wins', /has promises from \d of \d, and must propose value-\d/],
+    ['multi-paxos/happy-path', /has promises from 2 of.*In slot 1, .* has 1 of.*In slot 1, .* is chosen/s],
+    ['raft/leader-crash', /has votes from 2 of 5.*appends entry 1: no-op.*copies entry.*commits entry 2/s],
+    ['two-phase-commit/costs', /starts the vote.*votes yes.*has votes from 1 of.*decides to commit/s],
+  ])('follow the normal steps of %s', (name, steps) => {
+    expect(narrated(bundled(name)[0]!)).toMatch(steps);
+  });
+
+  it.each([
+    ['', 'the backup from 0.400 s'],
+    [', empty: true', 'an empty disk'],
+  ])('say what replaces a lost disk%s', (modifier, disk) => {
+    const faults = `[{ at: 400ms, backup: all }, { at: 500ms, restore: n3${modifier}, for: 100ms }]`;
+    const captions = narrated(
+      load(`{ scenario: a, protocol: paxos, expect: { always: all }, run: { for: 1s }, faults: ${faults} }`)[0]!,
+    );
+    expect(captions).toContain(`n3 loses its disk: replaced by ${disk}`);
+    expect(captions).toContain(`n3 restarts: after 100 ms, with ${disk}`);
+  });
+
   it('report a committed entry that is overwritten', () => {
     const [figure8] = bundled('raft/figure-8-overwritten', { bug: 'commits-earlier-terms' });
     expect(narrated(figure8!, 90)).toContain('n5 overwrites committed entry 2: n3 had committed');
@@ -123,6 +146,10 @@ describe('captions', () => {
 describe('captions and timeline rows agree with the trace', () => {
   it('when proposers duel', () => {
     narrated(bundled('paxos/duelling-proposers', { variant: 'no-backoff' })[0]!, 1);
+  });
+
+  it.each(Array.from({ length: sized(14, 210) }, (_, index) => index))('in generated scenario %i', (index) => {
+    narrated(load(generatedScenario(index))[0]!);
   });
 
   const all = readdirSync('scenarios', { recursive: true })

@@ -9,8 +9,9 @@ import type {
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
-import { counted, listed } from '../../kit/picture-labels.js';
+import { counted, listed, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import type { Outcome, TransactionId, Vote } from './messages.js';
+import { transactionNarrator } from './narrator.js';
 import type { CoordinatorRecord, ParticipantRecord } from './records.js';
 
 /** Participants report `inDoubt`, and coordinators report `open`. */
@@ -60,7 +61,7 @@ class TransactionPainter implements ClusterPainter<State> {
     else if (kind === 'send' && (event.message as PicturedMessage).type === 'Vote') {
       const { transaction, vote } = event.message as Vote;
       this.find(transaction, site).progress.vote = vote;
-    } else return false;
+    } else return kind === 'durable';
     return true;
   }
 
@@ -116,19 +117,30 @@ class TransactionPainter implements ClusterPainter<State> {
       .sort((a, b) => a.number - b.number)
       .map((transaction) => [
         transaction.name,
-        decisionOf(transaction),
-        ...participants.map(({ name }, index) => this.cellOf(transaction, name, doubts[index]!.includes(transaction))),
+        this.marked(decisionOf(transaction), transaction, transaction.coordinator),
+        ...participants.map(({ name }, index) =>
+          this.marked(this.cellOf(transaction, name, doubts[index]!.includes(transaction)), transaction, name),
+        ),
       ]);
     return {
       ...this.headlineOf(participants.filter((_, index) => doubts[index]!.length > 0).map(({ name }) => name)),
       notes: Object.fromEntries(participants.flatMap((node, index) => this.noteOf(node, doubts[index]!.length > 0))),
       table: {
         title: 'Transactions',
-        legend: 'vote · state',
+        legend: `vote · state · ${NOT_SYNCED_LEGEND}`,
         columns: ['id', 'decision', ...participants.map(({ name }) => name)],
         rows,
       },
     };
+  }
+
+  /** Marks a cell whose state is in a log record that a crash would lose. No cell shows an `end` record. */
+  private marked(cell: string | PictureText, { name }: Transaction, site: string | null): string | PictureText {
+    const isUnsynced = this.writes.unsynced.some(({ node, entry }) => {
+      const written = entry as LogRecord | undefined;
+      return node === site && written?.transaction === name && written.record !== 'end';
+    });
+    return isUnsynced && typeof cell !== 'string' ? { ...cell, text: `${NOT_SYNCED} ${cell.text}` } : cell;
   }
 
   private headlineOf(inDoubt: readonly string[]): ClusterPicture {
@@ -207,4 +219,5 @@ export const commitPicture: PictureDefinition<State> = {
     entry: ({ record, transaction }: LogRecord) => ({ ...recordLabels[record], title: `${record} ${transaction}` }),
   },
   cluster: () => new TransactionPainter(),
+  narrators: () => [transactionNarrator()],
 };

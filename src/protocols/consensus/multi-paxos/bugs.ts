@@ -44,7 +44,7 @@ class SharedBallots extends MultiPaxos {
 
 /** Treats ⌊n/2⌋ replicas as a majority. */
 class HalfIsQuorum extends MultiPaxos {
-  protected override get quorum(): number {
+  protected override quorum(): number {
     return Math.max(1, Math.floor(this.nodes.length / 2));
   }
 }

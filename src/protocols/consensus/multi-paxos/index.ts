@@ -15,6 +15,7 @@ import { oneVote } from '../shared/properties/one-vote.js';
 import { promiseKept } from '../shared/properties/promise-kept.js';
 import { proposalIsSafe } from '../shared/properties/proposal-is-safe.js';
 import { validity } from '../shared/properties/validity.js';
+import { quorumOptions, quorumWarnings, usesMajorities } from '../shared/quorums.js';
 import { multiPaxosBugs } from './bugs.js';
 import { type MultiPaxosMessage, receives } from './messages.js';
 import { MultiPaxos } from './multi-paxos.js';
@@ -45,6 +46,7 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
   heldRoles: ['follower', 'candidate', 'leader'],
   leaderRole: 'leader',
   options: multiPaxosOptions,
+  notFuzzed: Object.keys(quorumOptions),
   receives,
   timers: { Leader: true, Heartbeat: true },
   needsTime: serviceNeedsTime,
@@ -84,9 +86,12 @@ export const multiPaxos = defineBuiltInProtocol<MultiPaxosMessage | Request, 'Le
     exactlyOnce,
   ],
   liveness: [progress],
-  warnings: warningsFor,
+  warnings: (options, surroundings) => [
+    ...warningsFor(options, surroundings),
+    ...quorumWarnings(options, surroundings),
+  ],
   survives: crashRecovery,
-  progressDespite: () => ['minority-down', 'link-cut', 'one-way-cut'],
+  progressDespite: (options) => (usesMajorities(options) ? ['minority-down', 'link-cut', 'one-way-cut'] : []),
   ballots: { role: 'candidate', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
   picture: multiPaxosPicture,
   bugs: multiPaxosBugs,

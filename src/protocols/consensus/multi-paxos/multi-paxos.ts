@@ -2,8 +2,8 @@ import type { Request } from '../../../models/client.js';
 import { eachOf } from '../../../sim/each-of.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
 import type { Status } from '../../../sim/world.js';
-import { majorityOf } from '../../kit/quorum.js';
 import { type Ballot, ballotOrNone, compareBallots, epochOf, isSameBallot, NO_BALLOT } from '../shared/ballot.js';
+import { quorumOf } from '../shared/quorums.js';
 import { highestVote } from '../shared/vote.js';
 import { Acceptor } from './acceptor.js';
 import { GracefulStop } from './graceful-stop.js';
@@ -75,8 +75,8 @@ export class MultiPaxos
 
   private readonly gracefulStop = new GracefulStop(this.host);
 
-  protected get quorum(): number {
-    return majorityOf(this.nodes.length);
+  protected quorum(phase: 1 | 2): number {
+    return quorumOf(phase, this.options, this.nodes.length);
   }
 
   // === Phase 1: candidates =================================================================================================
@@ -118,7 +118,7 @@ export class MultiPaxos
 
   private countPromise(from: NodeId, message: Promised): void {
     this.promises.set(from, message);
-    if (this.promises.size < this.quorum) return;
+    if (this.promises.size < this.quorum(1)) return;
     for (const { first, chosen } of this.promises.values()) this.learnAll(first, chosen);
     this.becomeLeader(this.reportedValues());
   }
@@ -142,7 +142,7 @@ export class MultiPaxos
   }
 
   /**
-   * If a leader receives a rejection but is still in contact with a majority, it reruns phase 1 immediately. The
+   * If a leader receives a rejection but is still in contact with a quorum, it reruns phase 1 immediately. The
    * immediate retry limits the disruption caused by a replica that raised its ballot while partitioned.
    */
   onRejected(_from: NodeId, { ballot, promised }: Rejected): void {
@@ -289,7 +289,7 @@ export class MultiPaxos
     const proposal = this.proposals.get(first);
     if (proposal === undefined) return;
     proposal.voters.add(from);
-    if (proposal.voters.size < this.quorum) return;
+    if (proposal.voters.size < this.quorum(2)) return;
     const { commands } = proposal;
     this.proposals.delete(first);
     this.broadcast({ type: 'Decided', first, commands });
@@ -322,7 +322,7 @@ export class MultiPaxos
 
   /**
    * Sends heartbeats and retransmits late proposals, since an Accept or its reply may have been lost. A leader that has
-   * lost contact with a majority steps down, because it cannot make progress and its heartbeats would prevent a new
+   * lost contact with a quorum steps down, because it cannot make progress and its heartbeats would prevent a new
    * election (etcd's CheckQuorum; Ongaro's thesis, section 6.2). The check runs on the heartbeat timer so that earlier
    * heartbeats have had time to be acknowledged.
    */
@@ -376,7 +376,7 @@ export class MultiPaxos
     if (this.role === 'leader' && isSameBallot(ballot, this.ballot)) this.answeredAt[from] = this.now();
   }
 
-  /** A leader that is in contact with a majority also ignores candidates. */
+  /** A leader that is in contact with a quorum also ignores candidates. */
   protected override servesLeader(): boolean {
     if (this.role === 'leader') return this.isAnsweredAfter(this.now() - this.leaderTimeout.min);
     return super.servesLeader();
@@ -384,7 +384,7 @@ export class MultiPaxos
 
   private isAnsweredAfter(time: Microseconds): boolean {
     const there = this.nodes.filter((node) => node === this.id || this.answeredAt[node]! > time);
-    return there.length >= this.quorum;
+    return there.length >= this.quorum(2);
   }
 
   protected hasQuorum(): boolean {

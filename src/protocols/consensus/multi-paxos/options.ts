@@ -1,6 +1,7 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
 import { disconnectOption, serviceTimeOption } from '../../kit/process-options.js';
 import type { ReplicatedOptions } from '../../kit/state-machine.js';
+import { quorumOptions } from '../shared/quorums.js';
 
 export const multiPaxosOptions = {
   leaderTimeout: {
@@ -42,6 +43,7 @@ export const multiPaxosOptions = {
   },
   ...disconnectOption,
   ...serviceTimeOption,
+  ...quorumOptions,
 } as const satisfies Fields;
 
 export type MultiPaxosOptions = ValuesOf<typeof multiPaxosOptions> & ReplicatedOptions;

@@ -1,16 +1,22 @@
+import { isEqual } from '../../../sim/plain-data.js';
+import { electionNarrator } from '../../kit/narrators.js';
 import type {
   ClusterPainter,
   ClusterPicture,
+  Narrator,
   PictureContext,
   PictureDefinition,
   PicturedEvent,
   PicturedNode,
 } from '../../kit/picture.js';
-import { COMMAND_LEGEND, entryOfCommand } from '../../kit/picture-labels.js';
+import { COMMAND_LEGEND, entryOfCommand, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
+import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
 import {
   ballotNotation,
   cellsOf,
   colourOfBallot,
+  describeChoice,
+  describeValue,
   formatBallot,
   isChosen,
   type NamedBallot,
@@ -22,10 +28,19 @@ type State = { readonly ballot: NamedBallot | null; readonly chosen: number };
 
 const TABLE_ROWS = 5;
 
+const PHASE_1: PollRule = {
+  request: 'Prepare',
+  response: 'Promise',
+  field: 'ballot',
+  countsItself: true,
+  ends: ({ kind }) => kind === 'role',
+};
+
 /** Lists the votes in the first slot that has no chosen value, and in the slots near it. */
 class SlotPainter implements ClusterPainter<State> {
   private readonly context: PictureContext;
   private readonly votes = new VoteCount();
+  private readonly promises = new Polls(PHASE_1);
   /** The highest slot up to which every slot has a chosen value. */
   private chosen = 0;
   private picture: ClusterPicture | null = null;
@@ -35,41 +50,65 @@ class SlotPainter implements ClusterPainter<State> {
   }
 
   onEvent(event: PicturedEvent): boolean {
-    if (!this.votes.onEvent(event)) return false;
+    const isCounted = this.promises.onEvent(event) !== undefined;
+    if (this.votes.onEvent(event).length === 0) return isCounted;
     this.picture = null;
     return true;
   }
 
   draw(nodes: readonly PicturedNode<State>[]): ClusterPicture {
-    if (this.picture !== null) return this.picture;
+    this.picture ??= this.drawSlots(nodes);
+    const candidates = nodes.filter(({ role }) => role === 'candidate');
+    return { ...this.picture, notes: pollNotes(this.promises, 'promises', candidates) };
+  }
+
+  private drawSlots(nodes: readonly PicturedNode<State>[]): ClusterPicture {
     const { slots } = this.votes;
-    while (slots.get(this.chosen + 1)?.some((proposal) => isChosen(proposal, nodes))) this.chosen += 1;
+    while (slots.get(this.chosen + 1)?.some((proposal) => isChosen(proposal, nodes.length, this.context)))
+      this.chosen += 1;
     const open: Proposal[] = [];
     for (let slot = this.chosen + 1; slot <= this.chosen + TABLE_ROWS; slot += 1) open.push(...(slots.get(slot) ?? []));
     const shown = open.slice(0, TABLE_ROWS - 1);
     for (let slot = this.chosen; slot > 0 && shown.length < TABLE_ROWS; slot -= 1) shown.unshift(...slots.get(slot)!);
     const chosen = this.chosen === 1 ? 'slot 1 is chosen' : `slots 1 to ${this.chosen} are chosen`;
-    this.picture = {
+    return {
       ...(this.chosen === 0 ? {} : { detail: chosen }),
       table: {
         title: 'Slots',
-        legend: '● accepted',
+        legend: `● accepted · ${NOT_SYNCED_LEGEND}`,
         columns: ['slot', 'ballot', 'value', ...nodes.map(({ name }) => name), 'votes'],
-        rows: shown.map((each) => [String(each.slot), ...cellsOf(each, undefined, nodes, this.context)]),
+        rows: shown.map((each) => [String(each.slot), ...cellsOf(each, nodes, this.context)]),
       },
     };
-    return this.picture;
   }
+}
+
+/** Counts the votes in the first slot until its value is chosen. Later slots repeat the same steps. */
+function firstSlotNarrator(context: PictureContext): Narrator {
+  const votes = new VoteCount();
+  const acceptors = context.servers.length;
+  let isDecided = false;
+  return (event) => {
+    if (isDecided) return;
+    const proposal = votes.onEvent(event).find(({ slot, voters }) => slot === 1 && voters.has(event.node!));
+    if (proposal === undefined) return;
+    isDecided = isChosen(proposal, acceptors, context);
+    const state = isDecided ? 'is chosen' : `has ${proposal.voters.size} of ${acceptors} votes`;
+    const text = `In slot 1, ${describeValue(proposal.value)} ${state}`;
+    return { text, note: describeChoice(proposal), tone: isDecided ? 'good' : 'plain', weight: 2 };
+  };
 }
 
 export const multiPaxosPicture: PictureDefinition<State> = {
   ...ballotNotation,
   timers: ['Leader', 'Heartbeat'],
-  node({ role, status }, context) {
+  node({ role, status, durable }, context) {
     const { ballot } = status!;
     if (ballot === null) return { text: role, colour: 0 };
-    return { text: role, details: [`promised ${formatBallot(ballot)}`], colour: colourOfBallot(ballot, context) };
+    const promise = isEqual(durable('promised') ?? ballot, ballot) ? 'promised' : `${NOT_SYNCED} promising`;
+    return { text: role, details: [`${promise} ${formatBallot(ballot)}`], colour: colourOfBallot(ballot, context) };
   },
   log: { legend: COMMAND_LEGEND, entry: entryOfCommand, committed: ({ chosen }) => chosen },
   cluster: (context) => new SlotPainter(context),
+  narrators: (context) => [electionNarrator(PHASE_1, 'promises'), firstSlotNarrator(context)],
 };

@@ -49,7 +49,7 @@ class VotesAcrossBallots extends Paxos {
 
 /** Treats ⌊n/2⌋ acceptors as a majority. */
 class SmallQuorum extends Paxos {
-  protected override get quorum(): number {
+  protected override quorum(): number {
     return Math.max(1, Math.floor(this.acceptors.length / 2));
   }
 }

@@ -8,6 +8,7 @@ import { oneVote } from '../shared/properties/one-vote.js';
 import { promiseKept } from '../shared/properties/promise-kept.js';
 import { proposalIsSafe } from '../shared/properties/proposal-is-safe.js';
 import { validity } from '../shared/properties/validity.js';
+import { quorumOptions, quorumWarnings } from '../shared/quorums.js';
 import { paxosBugs } from './bugs.js';
 import { type PaxosMessage, receives } from './messages.js';
 import { type PaxosOptions, paxosOptions } from './options.js';
@@ -37,6 +38,7 @@ export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
   heldRoles: ['acceptor', 'proposer', 'learner'],
   plays: (options, index) => ['acceptor', 'learner', ...(index < (options.proposers as number) ? ['proposer'] : [])],
   options: paxosOptions,
+  notFuzzed: Object.keys(quorumOptions),
   receives,
   timers: { Learn: true, Propose: true },
   marks: {
@@ -57,7 +59,10 @@ export const paxos = defineBuiltInProtocol<PaxosMessage, 'Learn' | 'Propose'>({
     learnOnlyChosen,
   ],
   liveness: [allDecided],
-  warnings: warningsFor,
+  warnings: (options, surroundings) => [
+    ...warningsFor(options, surroundings),
+    ...quorumWarnings(options, surroundings),
+  ],
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'clock', 'message'],
   ballots: { role: 'proposer', messages: ['Prepare', 'Promise', 'Accept', 'Accepted', 'Rejected'] },
   picture: paxosPicture,

@@ -1,6 +1,6 @@
 import type { NodeId, Timeouts } from '../../../sim/message.js';
 import { Node } from '../../../sim/node.js';
-import { majorityOf } from '../../kit/quorum.js';
+import { quorumOf } from '../shared/quorums.js';
 import type { Decided, PaxosMessage } from './messages.js';
 import type { PaxosOptions } from './options.js';
 
@@ -18,8 +18,8 @@ export abstract class Learner extends Node<PaxosMessage, PaxosOptions> implement
     return this.nodesOf('acceptor');
   }
 
-  protected get quorum(): number {
-    return majorityOf(this.acceptors.length);
+  protected quorum(phase: 1 | 2): number {
+    return quorumOf(phase, this.options, this.acceptors.length);
   }
 
   /** The epoch reported in observations, derived from this node's current ballot. */

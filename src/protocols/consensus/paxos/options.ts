@@ -1,4 +1,5 @@
 import type { Fields, ValuesOf } from '../../../options/fields.js';
+import { quorumOptions } from '../shared/quorums.js';
 
 export const paxosOptions = {
   proposers: {
@@ -40,6 +41,7 @@ export const paxosOptions = {
     about: 'interval at which a node that has not learned the decision requests it from its peers',
     delaysRecovery: true,
   },
+  ...quorumOptions,
 } as const satisfies Fields;
 
 export type PaxosOptions = ValuesOf<typeof paxosOptions>;

@@ -71,7 +71,7 @@ export class Paxos extends Acceptor implements Handlers<PaxosMessage>, Timeouts<
   onPromise(from: NodeId, { ballot, accepted }: Promised): void {
     if (this.phase !== 'preparing' || !isSameBallot(ballot, this.ballot)) return;
     this.promises.set(from, accepted);
-    if (this.promises.size >= this.quorum) this.askForVotes();
+    if (this.promises.size >= this.quorum(1)) this.askForVotes();
   }
 
   /**
@@ -95,7 +95,7 @@ export class Paxos extends Acceptor implements Handlers<PaxosMessage>, Timeouts<
   onAccepted(from: NodeId, { ballot }: Accepted): void {
     if (this.phase !== 'accepting' || !isSameBallot(ballot, this.ballot)) return;
     this.voters.add(from);
-    if (this.voters.size >= this.quorum) this.decide();
+    if (this.voters.size >= this.quorum(2)) this.decide();
   }
 
   /** The distinguished learner "informs the other learners when a value has been chosen". */

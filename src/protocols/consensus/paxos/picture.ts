@@ -1,3 +1,4 @@
+import { isEqual } from '../../../sim/plain-data.js';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -7,6 +8,8 @@ import type {
   PicturedMessage,
   PicturedNode,
 } from '../../kit/picture.js';
+import { counted, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
+import { Polls, pollNotes } from '../../kit/polls.js';
 import {
   ballotNotation,
   cellsOf,
@@ -17,6 +20,8 @@ import {
   type Proposal,
   VoteCount,
 } from '../shared/picture.js';
+import { quorumOf } from '../shared/quorums.js';
+import { PHASE_1, PHASE_2, paxosNarrators } from './narrators.js';
 
 type State = {
   readonly phase: 'idle' | 'preparing' | 'accepting';
@@ -37,6 +42,8 @@ const VOTED_BALLOTS = 6;
 class BallotPainter implements ClusterPainter<State> {
   private readonly context: PictureContext;
   private readonly votes = new VoteCount();
+  private readonly phase1 = new Polls(PHASE_1);
+  private readonly phase2 = new Polls(PHASE_2);
   /** The ballots in ascending order, each with the acceptors that promised it. */
   private readonly ballots: { readonly ballot: NamedBallot; readonly promisers: Set<string> }[] = [];
 
@@ -45,13 +52,14 @@ class BallotPainter implements ClusterPainter<State> {
   }
 
   onEvent(event: PicturedEvent): boolean {
-    if (event.kind !== 'send') return this.votes.onEvent(event);
+    const isCounted = [this.phase1.onEvent(event), this.phase2.onEvent(event)].some(Boolean);
+    if (event.kind !== 'send') return this.votes.onEvent(event).length > 0 || isCounted || event.kind === 'durable';
     const { type, ballot, value } = event.message as PicturedMessage & { readonly ballot?: NamedBallot };
     if (ballot === undefined) return false;
     const promisers = this.promisersOf(ballot);
     if (type === 'Promise') promisers.add(event.node!);
     // An acceptor with a bug may announce a vote that it has not stored.
-    if (type === 'Accepted') this.votes.add(event.node!, 1, ballot, value as string);
+    if (type === 'Accepted') this.votes.proposalOf(1, ballot, value as string).voters.add(event.node!);
     return true;
   }
 
@@ -71,7 +79,7 @@ class BallotPainter implements ClusterPainter<State> {
     const acceptors = nodes.filter((node) => node.plays('acceptor'));
     const proposals = this.votes.slots.get(1) ?? [];
     const chosen = proposals
-      .filter((proposal) => isChosen(proposal, acceptors))
+      .filter((proposal) => isChosen(proposal, acceptors.length, this.context))
       .filter(({ value }, index, all) => all.findIndex((other) => other.value === value) === index);
     const votedIn = (ballot: NamedBallot) =>
       proposals.filter((each) => each.ballot.round === ballot.round && each.ballot.node === ballot.node);
@@ -84,26 +92,48 @@ class BallotPainter implements ClusterPainter<State> {
         voted.some(({ ballot }) => ballot.round === each.ballot.round && ballot.node === each.ballot.node),
     );
     const rows = listed.flatMap(({ ballot }): readonly Proposal[] =>
-      votedIn(ballot).length > 0 ? votedIn(ballot) : [{ slot: 1, ballot, value: null, voters: new Set() }],
+      votedIn(ballot).length > 0
+        ? votedIn(ballot)
+        : [{ slot: 1, ballot, value: null, voters: new Set(), syncing: new Set() }],
     );
     const omitted = this.ballots.length - listed.length;
+    const inPhase = (phase: State['phase']) => nodes.filter(({ status }) => status?.phase === phase);
     return {
-      ...headlineOf(chosen, acceptors.length),
+      ...(chosen.length === 0 ? this.undecided(proposals, acceptors.length) : headlineOf(chosen, acceptors.length)),
+      notes: {
+        ...pollNotes(this.phase1, 'promises received', inPhase('preparing')),
+        ...pollNotes(this.phase2, 'votes received', inPhase('accepting')),
+      },
       table: {
         title: 'Ballots',
-        legend: `${omitted === 0 ? '' : `${omitted} of ${this.ballots.length} omitted · `}○ promised · ● accepted`,
+        legend: `${omitted === 0 ? '' : `${omitted} of ${this.ballots.length} omitted · `}○ promised · ● accepted · ${NOT_SYNCED_LEGEND}`,
         columns: ['ballot', 'value', ...acceptors.map(({ name }) => name), 'votes'],
-        rows: rows.map((each) => cellsOf(each, this.promisersOf(each.ballot), acceptors, this.context)),
+        rows: rows.map((each) => cellsOf(each, acceptors, this.context, (node) => this.promiseCell(node, each.ballot))),
       },
     };
   }
+
+  private promiseCell(acceptor: PicturedNode<State>, ballot: NamedBallot): string {
+    if (this.promisersOf(ballot).has(acceptor.name)) return '○';
+    if (!isEqual(acceptor.status?.promised, ballot)) return '';
+    return isSynced(acceptor, 'promised') ? '○' : NOT_SYNCED;
+  }
+
+  private undecided(proposals: readonly Proposal[], acceptors: number): ClusterPicture {
+    const needed = counted(quorumOf(2, this.context.options, acceptors), 'vote');
+    const isSyncing = proposals.some(({ syncing }) => syncing.size > 0);
+    return { headline: { text: 'no value is chosen' }, detail: `no ballot has ${needed}${isSyncing ? ' synced' : ''}` };
+  }
+}
+
+/** Returns false if a crash would take the cell back to an earlier value. */
+function isSynced(node: PicturedNode<State>, cell: 'promised' | 'accepted'): boolean {
+  const durable = node.durable(cell);
+  return durable === undefined || isEqual(durable, node.status![cell]);
 }
 
 function headlineOf(chosen: readonly Proposal[], acceptors: number): ClusterPicture {
-  const [first] = chosen;
-  if (first === undefined) {
-    return { headline: { text: 'no value is chosen' }, detail: 'no ballot has the votes of a majority' };
-  }
+  const first = chosen[0]!;
   if (chosen.length > 1) {
     const detail = chosen.map(({ value, ballot }) => `${value} in ${formatBallot(ballot)}`).join(', ');
     return { headline: { text: `${chosen.length} values are chosen`, colour: 'bad' }, detail };
@@ -117,11 +147,14 @@ function headlineOf(chosen: readonly Proposal[], acceptors: number): ClusterPict
 export const paxosPicture: PictureDefinition<State> = {
   ...ballotNotation,
   timers: ['Propose'],
-  node({ status, role }, context) {
+  node(node, context) {
+    const { status, role } = node;
     const { phase, ballot, promised, accepted, learned } = status!;
+    const promise = isSynced(node, 'promised') ? 'promised' : `${NOT_SYNCED} promising`;
+    const vote = isSynced(node, 'accepted') ? 'accepted' : `${NOT_SYNCED} accepting`;
     const acceptor = [
-      ...(promised === null ? [] : [`promised ${formatBallot(promised)}`]),
-      ...(accepted === null ? [] : [`accepted ${formatBallot(accepted.ballot)} ${accepted.value}`]),
+      ...(promised === null ? [] : [`${promise} ${formatBallot(promised)}`]),
+      ...(accepted === null ? [] : [`${vote} ${formatBallot(accepted.ballot)} ${accepted.value}`]),
     ];
     if (learned !== null) return { text: `learned ${learned}`, details: acceptor, colour: 'good', isHighlighted: true };
     if (phase !== 'idle' && ballot !== null) {
@@ -132,4 +165,11 @@ export const paxosPicture: PictureDefinition<State> = {
     return { text, details, colour: promised === null ? 0 : colourOfBallot(promised, context) };
   },
   cluster: (context) => new BallotPainter(context),
+  observation({ kind, ballot, value }) {
+    if (kind === 'paxos:propose') return `wants to propose ${value}`;
+    if (kind === 'paxos:promise') return `promises ballot ${formatBallot(ballot as NamedBallot)}`;
+    if (kind === 'paxos:vote') return `votes for ${value} in ballot ${formatBallot(ballot as NamedBallot)}`;
+    return kind === 'paxos:learn' ? `learns ${value}` : undefined;
+  },
+  narrators: paxosNarrators,
 };

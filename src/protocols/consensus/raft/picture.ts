@@ -1,8 +1,19 @@
+import { electionNarrator, replicationNarrator } from '../../kit/narrators.js';
 import type { PictureDefinition } from '../../kit/picture.js';
 import { colouredBy, describeCommand, entryOfEpoch } from '../../kit/picture-labels.js';
+import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
 import type { Entry } from './messages.js';
 
 type State = { readonly term: number; readonly commitIndex: number };
+
+const ELECTION: PollRule = {
+  request: 'RequestVote',
+  response: 'RequestVoteReply',
+  field: 'term',
+  countsItself: true,
+  counts: ({ granted }) => granted === true,
+  ends: ({ kind }) => kind === 'role',
+};
 
 export const raftPicture: PictureDefinition<State> = {
   epochName: 'term',
@@ -24,4 +35,18 @@ export const raftPicture: PictureDefinition<State> = {
       ),
     committed: ({ commitIndex }) => commitIndex,
   },
+  cluster() {
+    const polls = new Polls(ELECTION);
+    return {
+      onEvent: (event) => polls.onEvent(event) !== undefined,
+      draw: (nodes) => ({
+        notes: pollNotes(
+          polls,
+          'votes',
+          nodes.filter(({ role }) => role === 'candidate'),
+        ),
+      }),
+    };
+  },
+  narrators: () => [electionNarrator(ELECTION, 'votes'), replicationNarrator('leader')],
 };

@@ -8,9 +8,9 @@ import type {
   PicturedNode,
   PictureText,
 } from '../../kit/picture.js';
-import { describeCommand } from '../../kit/picture-labels.js';
-import { majorityOf } from '../../kit/quorum.js';
+import { describeCommand, NOT_SYNCED } from '../../kit/picture-labels.js';
 import { ballotOfEpoch } from './ballot.js';
+import { quorumOf } from './quorums.js';
 import { nameOfValue, type Value } from './vote.js';
 
 /** A ballot as it appears in a trace, with the proposer's name in place of its ID. */
@@ -49,6 +49,8 @@ export interface Proposal {
   readonly ballot: NamedBallot;
   readonly value: Value;
   readonly voters: Set<string>;
+  /** The acceptors that have written this vote, but have not synced it. */
+  readonly syncing: Set<string>;
 }
 
 /**
@@ -56,57 +58,80 @@ export interface Proposal {
  * its voters go on to vote in higher ballots. A vote counts once it is durable.
  */
 export class VoteCount {
-  /** The proposals with at least one vote, by slot. */
+  /** The proposals for which an acceptor has written a vote, by slot. */
   readonly slots = new Map<number, Proposal[]>();
   private readonly writes = new DurableWrites();
 
-  /** Returns true if the event casts a vote. */
-  onEvent(event: PicturedEvent): boolean {
-    let isCast = false;
-    for (const { kind, name, key, value, node } of this.writes.onEvent(event).durable) {
-      if (name !== 'accepted' || value === null || value === undefined) continue;
-      const vote = value as { readonly ballot: NamedBallot; readonly value: Value };
-      this.add(node!, kind === 'map' ? Number(key) : 1, vote.ballot, vote.value);
-      isCast = true;
-    }
-    return isCast;
+  /** Returns the proposals for which the event writes, syncs or loses a vote. */
+  onEvent(event: PicturedEvent): readonly Proposal[] {
+    const { durable, lost } = this.writes.onEvent(event);
+    const acceptor = event.node!;
+    const written = this.proposalsIn([event]);
+    const cast = this.proposalsIn(durable);
+    const settled = [...cast, ...this.proposalsIn(lost)];
+    for (const { syncing, voters } of written) if (!voters.has(acceptor)) syncing.add(acceptor);
+    for (const { syncing } of settled) syncing.delete(acceptor);
+    for (const { voters } of cast) voters.add(acceptor);
+    return [...written, ...settled];
   }
 
-  add(voter: string, slot: number, ballot: NamedBallot, value: Value): void {
+  private proposalsIn(writes: readonly PicturedEvent[]): readonly Proposal[] {
+    return writes.flatMap(({ kind, name, key, value }) => {
+      if (name !== 'accepted' || value === null || value === undefined) return [];
+      const vote = value as { readonly ballot: NamedBallot; readonly value: Value };
+      return this.proposalOf(kind === 'map' ? Number(key) : 1, vote.ballot, vote.value);
+    });
+  }
+
+  proposalOf(slot: number, ballot: NamedBallot, value: Value): Proposal {
     const proposals = this.slots.get(slot) ?? [];
     this.slots.set(slot, proposals);
     const known = proposals.find(
       (each) => formatBallot(each.ballot) === formatBallot(ballot) && nameOfValue(each.value) === nameOfValue(value),
     );
-    if (known === undefined) proposals.push({ slot, ballot, value, voters: new Set([voter]) });
-    else known.voters.add(voter);
+    if (known !== undefined) return known;
+    const proposal: Proposal = { slot, ballot, value, voters: new Set(), syncing: new Set() };
+    proposals.push(proposal);
+    return proposal;
   }
 }
 
-export function isChosen({ voters }: Proposal, acceptors: readonly unknown[]): boolean {
-  return voters.size >= majorityOf(acceptors.length);
+export function isChosen({ voters }: Proposal, acceptors: number, { options }: PictureContext): boolean {
+  return voters.size >= quorumOf(2, options, acceptors);
 }
 
-function describeValue(value: Value): string {
+export function describeValue(value: Value): string {
   return typeof value === 'string' ? value : describeCommand(value as Request | null);
 }
 
-/** Returns the cells of a table row: the ballot, its value, one cell per acceptor, and the result. */
-export function cellsOf(
+/** Names the voters of a proposal. */
+export function describeChoice({ voters, ballot }: Proposal): string {
+  return `${[...voters].sort().join(', ')} ${voters.size === 1 ? 'was' : 'were'} first to accept it in ballot ${formatBallot(ballot)}`;
+}
+
+/**
+ * Returns the cells of a table row: the ballot, its value, one cell per acceptor, and the result.
+ *
+ * @param withoutVote returns the cell of an acceptor that has not written this vote
+ */
+export function cellsOf<State>(
   proposal: Proposal,
-  promisers: ReadonlySet<string> | undefined,
-  acceptors: readonly PicturedNode<unknown>[],
+  acceptors: readonly PicturedNode<State>[],
   context: PictureContext,
+  withoutVote: (acceptor: PicturedNode<State>) => string = () => '',
 ): NonNullable<ClusterPicture['table']>['rows'][number] {
-  const { ballot, value, voters } = proposal;
-  const colour = colourOfBallot(ballot, context);
-  const result: PictureText = isChosen(proposal, acceptors)
+  const { ballot, value, voters, syncing } = proposal;
+  const result: PictureText = isChosen(proposal, acceptors.length, context)
     ? { text: 'chosen', colour: 'good' }
     : { text: `${voters.size} of ${acceptors.length}` };
+  const cellOf = (acceptor: PicturedNode<State>): string => {
+    if (voters.has(acceptor.name)) return '●';
+    return syncing.has(acceptor.name) ? NOT_SYNCED : withoutVote(acceptor);
+  };
   return [
-    { text: formatBallot(ballot), colour },
-    voters.size === 0 ? '' : describeValue(value),
-    ...acceptors.map(({ name }) => (voters.has(name) ? '●' : promisers?.has(name) ? '○' : '')),
+    { text: formatBallot(ballot), colour: colourOfBallot(ballot, context) },
+    voters.size + syncing.size === 0 ? '' : describeValue(value),
+    ...acceptors.map(cellOf),
     result,
   ];
 }

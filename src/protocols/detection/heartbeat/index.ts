@@ -7,6 +7,7 @@ import { trustedAgain } from '../shared/suspicions.js';
 import { heartbeatBugs } from './bugs.js';
 import { HeartbeatDetector } from './heartbeat.js';
 import type { HeartbeatMessage } from './messages.js';
+import { heartbeatNarrator } from './narrator.js';
 import { type HeartbeatOptions, heartbeatOptions } from './options.js';
 
 /**
@@ -45,6 +46,6 @@ export const heartbeat = defineBuiltInProtocol<HeartbeatMessage, 'Beat' | 'Fresh
   survives: ['crash', 'restart', 'pause', 'partition', 'isolate', 'block', 'heal', 'link', 'message'],
   // Push mode needs synchronised clocks, whereas ping mode uses only the local clock.
   survivesToo: ({ mode }) => (mode === 'ping' ? ['clock'] : []),
-  picture: detectorPicture,
+  picture: { ...detectorPicture, narrators: () => [heartbeatNarrator()] },
   bugs: heartbeatBugs,
 });

@@ -1,5 +1,6 @@
 import type { Reply, Request } from '../../../models/client.js';
 import type { Model } from '../../../models/model.js';
+import { replicationNarrator } from '../../kit/narrators.js';
 import type {
   ClusterPainter,
   ClusterPicture,
@@ -149,4 +150,5 @@ export const primaryBackupPicture: PictureDefinition<State> = {
     committed: ({ committed = 0 }) => committed,
   },
   cluster: (context) => new ReplicationPainter(context),
+  narrators: () => [replicationNarrator('primary')],
 };

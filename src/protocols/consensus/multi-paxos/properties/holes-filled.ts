@@ -21,7 +21,7 @@ class HolesFilled implements Listener {
 
   constructor(context: PropertyContext) {
     this.context = context;
-    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world, context.options));
   }
 
   onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {

@@ -16,7 +16,7 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
 
   constructor(context: PropertyContext) {
     this.context = context;
-    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world, context.options));
     this.votes.watchChoices(this);
   }
 

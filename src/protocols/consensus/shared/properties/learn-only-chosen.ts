@@ -12,7 +12,7 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
 
   constructor(context: PropertyContext) {
     this.context = context;
-    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world, context.options));
   }
 
   onPaxosLearn(node: NodeId, { slot, value }: Learns): void {

@@ -9,7 +9,7 @@ class OneVote implements VoteWatcher {
 
   constructor(context: PropertyContext) {
     this.context = context;
-    context.shared('votes cast', (world) => new VotesCast(world)).watchVotes(this);
+    context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchVotes(this);
   }
 
   voteCast(vote: CastVote, before: readonly CastVote[]): void {

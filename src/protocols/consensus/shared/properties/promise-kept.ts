@@ -23,7 +23,7 @@ class PromiseKept implements Listener, VoteWatcher {
     this.context = context;
     this.promisesOwn = promisesOwn;
     this.promised = eachOf(context.world.servers, () => NO_BALLOT);
-    context.shared('votes cast', (world) => new VotesCast(world)).watchVotes(this);
+    context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchVotes(this);
   }
 
   onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {

@@ -2,8 +2,8 @@ import type { PropertyContext, PropertyDefinition } from '../../../../checkers/p
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
-import { majorityOf } from '../../../kit/quorum.js';
 import { type Ballot, compareBallots, epochOf } from '../ballot.js';
+import { quorumOf } from '../quorums.js';
 import { isSameValue } from '../vote.js';
 import { VOTED } from './subjects.js';
 import { acceptorsOf, type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
@@ -23,8 +23,8 @@ class ProposalIsSafe implements Listener, VoteWatcher {
 
   constructor(context: PropertyContext) {
     this.context = context;
-    this.quorum = majorityOf(acceptorsOf(context.world).length);
-    this.votes = context.shared('votes cast', (world) => new VotesCast(world));
+    this.quorum = quorumOf(1, context.options, acceptorsOf(context.world).length);
+    this.votes = context.shared('votes cast', (world) => new VotesCast(world, context.options));
     this.votes.watchVotes(this);
   }
 
@@ -51,8 +51,8 @@ class ProposalIsSafe implements Listener, VoteWatcher {
   }
 
   /**
-   * Checks that a majority of acceptors promised the ballot, and that the highest-ballot vote reported by that
-   * majority, if any, is for this value.
+   * Checks that a quorum of acceptors promised the ballot, and that the highest-ballot vote reported by that
+   * quorum, if any, is for this value.
    */
   private checkValue(vote: CastVote, promisers: readonly NodeId[]): void {
     const latest = promisers.map((acceptor) => this.votes.latestBefore(vote, acceptor));
@@ -85,7 +85,7 @@ class ProposalIsSafe implements Listener, VoteWatcher {
 export const proposalIsSafe: PropertyDefinition = {
   name: 'proposal-is-safe',
   about:
-    'A proposer starts phase 2 only after a majority has promised its ballot. If any of those promises reports a vote, the proposer must propose the value of the vote with the highest ballot.',
+    'A proposer starts phase 2 only after a quorum has promised its ballot. If any of those promises reports a vote, the proposer must propose the value of the vote with the highest ballot.',
   source: 'Lamport, "Paxos Made Simple", 2001, P2c and section 2.2, phase 2 (a)',
   subject: VOTED,
   create: (context) => new ProposalIsSafe(context),

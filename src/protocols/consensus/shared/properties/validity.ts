@@ -16,7 +16,7 @@ class Validity implements Listener, Hears<'paxos:propose', Proposes>, ChoiceWatc
 
   constructor(context: PropertyContext) {
     this.context = context;
-    context.shared('votes cast', (world) => new VotesCast(world)).watchChoices(this);
+    context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchChoices(this);
   }
 
   onPaxosPropose(_node: NodeId, { value }: Proposes): void {

@@ -1,12 +1,12 @@
-import type { Moment } from '../../../../checkers/property.js';
+import type { Moment, PropertyContext } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import { isEqual } from '../../../../sim/plain-data.js';
 import type { World } from '../../../../sim/world.js';
-import { majorityOf } from '../../../kit/quorum.js';
 import { type Ballot, compareBallots, epochOf, isSameBallot } from '../ballot.js';
+import { quorumOf } from '../quorums.js';
 import { highestVote, isSameValue, type Value, type Vote } from '../vote.js';
 
 /** A vote that is durable on its acceptor's disk. */
@@ -65,9 +65,9 @@ export class VotesCast implements Listener {
    */
   private readonly enteredUs = new Map<number, Microseconds>();
 
-  constructor(world: World) {
+  constructor(world: World, options: PropertyContext['options']) {
     this.world = world;
-    this.quorum = majorityOf(acceptorsOf(world).length);
+    this.quorum = quorumOf(2, options, acceptorsOf(world).length);
     this.pending = eachOf(world.servers, () => []);
   }
 

@@ -1,0 +1,95 @@
+import type { Request } from '../../models/client.js';
+import { isEqual } from '../../sim/plain-data.js';
+import type { Narrator, PicturedEvent, StepCaption } from './picture.js';
+import { describeCommand } from './picture-labels.js';
+import { countOf, type PollRule, Polls } from './polls.js';
+
+/** Counts the responses that each candidate receives. Only the first election of a run is more than a detail. */
+export function electionNarrator(rule: PollRule, noun: string): Narrator {
+  const polls = new Polls(rule);
+  let first: unknown;
+  return (event) => {
+    const poll = polls.count(event);
+    if (poll === undefined) return;
+    first ??= poll;
+    const note = `they are ${[...poll.responses.keys()].sort().join(', ')}`;
+    return { text: `${event.node} has ${noun} from ${countOf(poll)}`, note, weight: poll === first ? 2 : 1 };
+  };
+}
+
+/**
+ * Follows each leader's entries up to its first client command, from the append to the commit on every replica. Later
+ * commands repeat the same steps.
+ */
+export function replicationNarrator(leaderRole: string): Narrator {
+  const replication = new Replication(leaderRole);
+  return (event) => replication.read(event);
+}
+
+interface FollowedEntry {
+  readonly index: number;
+  readonly entry: { readonly command: Request | null; readonly members?: unknown };
+  /** The nodes that have appended the entry, and have neither crashed nor truncated it since. */
+  readonly holders: Set<string>;
+  readonly committers: Set<string>;
+}
+
+class Replication {
+  private readonly leaderRole: string;
+  private leader: string | null = null;
+  private followed: FollowedEntry[] = [];
+  /** The steps become details once a command has been committed. */
+  private weight: 1 | 2 = 2;
+
+  constructor(leaderRole: string) {
+    this.leaderRole = leaderRole;
+  }
+
+  read(event: PicturedEvent): StepCaption | undefined {
+    const { kind } = event;
+    const node = event.node!;
+    if (kind === 'append' && event.name === 'log')
+      return this.onAppend(node, Number(event.index), event.entry as FollowedEntry['entry']);
+    if (kind === 'commit') return this.onCommit(node, Number(event.index));
+    if (kind === 'crash' || kind === 'truncate' || kind === 'restore') {
+      for (const { holders } of this.followed) holders.delete(node);
+    }
+    if (kind === 'role' && event.role === this.leaderRole) {
+      this.leader = node;
+      this.followed = [];
+    } else if ((kind === 'role' || kind === 'crash') && node === this.leader) this.leader = null;
+    return undefined;
+  }
+
+  private onAppend(node: string, index: number, entry: FollowedEntry['entry']): StepCaption | undefined {
+    const { followed, weight } = this;
+    if (node !== this.leader) {
+      const known = followed.find((each) => each.index === index && isEqual(each.entry, entry));
+      if (known === undefined) return;
+      known.holders.add(node);
+      const isAwaited = entry.command !== null && known.committers.size === 0;
+      return { text: `${node} copies entry ${index}`, note: holdersOf(known), weight: isAwaited ? weight : 1 };
+    }
+    if (entry.members !== undefined || followed.some((each) => each.entry.command !== null)) return;
+    followed.push({ index, entry, holders: new Set([node]), committers: new Set() });
+    return { text: `${node} appends entry ${index}: ${describeCommand(entry.command)}`, weight };
+  }
+
+  private onCommit(node: string, upTo: number): StepCaption | undefined {
+    const { weight } = this;
+    const covered = this.followed.filter(
+      ({ index, holders, committers }) => index <= upTo && holders.has(node) && !committers.has(node),
+    );
+    for (const { committers } of covered) committers.add(node);
+    const last = covered.at(-1);
+    if (last === undefined) return;
+    if (node !== this.leader) return { text: `${node} learns that entry ${last.index} is committed`, weight: 1 };
+    if (last.entry.command !== null) this.weight = 1;
+    const text = `${node} commits entry ${last.index}: ${describeCommand(last.entry.command)}`;
+    return { text, note: holdersOf(last), tone: 'good', weight };
+  }
+}
+
+function holdersOf({ holders }: FollowedEntry): string {
+  return `appended by ${[...holders].sort().join(', ')}`;
+}

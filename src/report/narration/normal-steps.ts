@@ -1,0 +1,44 @@
+import type { TraceRow } from '../../runner/result.js';
+import { operationInWords } from '../counterexample/narrate.js';
+import type { TraceSetting } from '../traces/trace-setting.js';
+import { span, type Topic } from './caption.js';
+
+/** Returns the topics for the steps that a protocol takes when nothing fails, if its picture describes them. */
+export function normalSteps({ protocol, nodes, options = {} }: TraceSetting): readonly Topic[] {
+  const context = { servers: nodes.map(({ name }) => name), roles: nodes.map(({ role }) => role), options };
+  const narrators = protocol.picture?.narrators?.(context);
+  if (narrators === undefined) return [];
+  const topics = narrators.map(
+    (narrate): Topic =>
+      () =>
+      (row) => {
+        try {
+          const caption = narrate(row);
+          return caption && { tone: 'plain', kind: 'step', ...caption };
+        } catch {
+          // A Byzantine node, or a protocol that borrows the picture, can send messages of another shape.
+          return undefined;
+        }
+      },
+  );
+  return [firstOperation, ...topics];
+}
+
+/** The first client operation, and its success. */
+const firstOperation: Topic = () => {
+  let first: TraceRow | undefined;
+  return (row) => {
+    if (row.kind === 'invoke' && first === undefined) {
+      first = row;
+      return { weight: 2, tone: 'plain', text: `${row.node} invokes ${operationInWords(row)}` };
+    }
+    if (row.kind !== 'ok' || first === undefined || row.process !== first.process || row.sequence !== first.sequence)
+      return;
+    return {
+      weight: 2,
+      tone: 'good',
+      text: `The ${first.f} of ${row.node} succeeds`,
+      note: `it took ${span(row.timeUs - first.timeUs)}`,
+    };
+  };
+};

@@ -1,0 +1,214 @@
+import type { TraceRow } from '../../../src/runner/result.js';
+import { type Facts, isDuration } from './facts.js';
+
+/** Reports round their figures to three digits. */
+const ROUNDING_US = 11_000;
+const DEADLINE_US = 1_000_000;
+
+interface Operation {
+  readonly client: string;
+  readonly f: unknown;
+  readonly fromUs: number;
+  readonly untilUs: number;
+  readonly end: TraceRow | undefined;
+}
+
+/** A run of one seed, as its trace shows it. */
+interface Seen {
+  readonly facts: Facts;
+  readonly endUs: number;
+  readonly operations: readonly Operation[];
+  rows(kinds: string, fields?: object): TraceRow[];
+}
+
+type Claim = readonly [sentence: RegExp, isTrue: (seen: Seen, ...parts: string[]) => unknown];
+
+const microseconds = (text: string) =>
+  Number.parseFloat(text.replaceAll(',', '')) * (text.endsWith('ms') ? 1e3 : text.endsWith('µs') ? 1 : 1e6);
+const hasResponse = ({ end }: Operation) => end?.kind === 'ok' || end?.refused === true;
+/** In these workloads, only a compare-and-set is refused by the data model. Any other refusal is an abort. */
+const isAnswered = (each: Operation) => each.end?.kind === 'ok' || (hasResponse(each) && each.f === 'cas');
+const isServed = (each: Operation) => isAnswered(each) && each.untilUs - each.fromUs <= DEADLINE_US;
+const isShare = (percent: string, some: number, all: number) => Math.abs(Number(percent) - (100 * some) / all) <= 0.11;
+
+function periodOf(length: string, start: string) {
+  return {
+    fromUs: microseconds(start) + ROUNDING_US,
+    untilUs: microseconds(start) + microseconds(length) - ROUNDING_US,
+  };
+}
+
+/** Whether a time is the distance from the start of a fault to one of these rows. */
+function followsFault({ rows }: Seen, time: string, ends: readonly TraceRow[]): boolean {
+  return rows('fault', { phase: 'start' }).some((fault) =>
+    ends.some(({ timeUs }) => isDuration(time, timeUs - fault.timeUs)),
+  );
+}
+
+/** A leader that has lost its majority can notice the failure before any follower does. */
+function stepDowns({ facts, rows }: Seen): readonly TraceRow[] {
+  return rows('role').filter(
+    (row) =>
+      facts.last(facts.trace.indexOf(row) - 1, 'role', { node: row.node })?.role === facts.scenario.protocol.leaderRole,
+  );
+}
+
+/** The replicated log with which a node ends the run, if it has never lost a write. */
+function finalLog({ rows }: Seen, node: string): string {
+  const log: unknown[] = [];
+  for (const row of rows('append truncate', { node, name: 'log' })) {
+    log.length = row.kind === 'append' ? Number(row.index) - 1 : Number(row.length);
+    if (row.kind === 'append') log.push(row.entry);
+  }
+  return JSON.stringify(log);
+}
+
+/** Matches a row of a recovery table, and captures its maximum. */
+const tableRow = (name: string) => new RegExp(`^  ${name} .* ([\\d.,]+ [mµ]?s)$`, 'gm');
+
+const claims: Readonly<Record<string, Claim>> = {
+  header: [
+    / on (\d+) nodes(?: · (\d+) clients?)? · seed 1 · (\S+ s) virtual/g,
+    ({ facts, operations, endUs }, nodes, clients = '0', time) =>
+      facts.scenario.nodes.length === Number(nodes) &&
+      new Set(operations.map(({ client }) => client)).size === Number(clients) &&
+      isDuration(time, endUs),
+  ],
+  clientOutage: [
+    /for (\S+ \S+) starting at (\S+ \S+), no (\S+) of (\S+) succeeded within 1 s(; none)?/g,
+    ({ operations }, length, start, f, client, isFinal) => {
+      const { fromUs, untilUs } = periodOf(length, start);
+      const own = operations.filter((each) => each.client === client && each.f === f);
+      const isRefuted = own.some(
+        (each) => isServed(each) && each.untilUs > fromUs && (isFinal || each.untilUs < untilUs),
+      );
+      return !isRefuted && own.some((each) => each.fromUs <= fromUs && !isServed(each));
+    },
+  ],
+  outage: [
+    /for (\S+ \S+) starting at (\S+ \S+), (?:c1|most active clients) had slow or failed operations(; none)?/g,
+    ({ operations }, length, start, isFinal) => {
+      const { fromUs, untilUs } = periodOf(length, start);
+      const during = operations.filter((each) => each.untilUs > fromUs && each.fromUs < untilUs);
+      const clientsOf = (some: readonly Operation[]) => new Set(some.map(({ client }) => client)).size;
+      const isLater = (each: Operation) => isAnswered(each) && each.untilUs > untilUs + 2 * ROUNDING_US;
+      return (
+        2 * clientsOf(during.filter((each) => !isServed(each))) > clientsOf(during) &&
+        !(isFinal && operations.some(isLater))
+      );
+    },
+  ],
+  availableTime: [
+    /available (\S+) % of the time/g,
+    ({ operations, endUs }, percent) => {
+      const missed = operations.filter((each) => !isServed(each));
+      const downUs = (1 - Number(percent) / 100) * endUs;
+      // A late answer during which nobody else was served is certainly downtime, and time before the first miss is not.
+      const certain = missed.filter(
+        (late) =>
+          isAnswered(late) &&
+          !operations.some((each) => isServed(each) && each.untilUs > late.fromUs && each.untilUs < late.untilUs),
+      );
+      const leastUs = Math.max(0, ...certain.map(({ fromUs, untilUs }) => untilUs - fromUs));
+      const mostUs = operations.some(isAnswered) ? endUs - (missed[0]?.fromUs ?? endUs) : endUs;
+      return downUs >= leastUs - ROUNDING_US && downUs <= mostUs + ROUNDING_US;
+    },
+  ],
+  availability: [
+    /availability (\S+) %/g,
+    ({ operations }, percent) =>
+      isShare(percent, operations.filter(hasResponse).length, operations.filter(({ end }) => end).length),
+  ],
+  abortRate: [
+    /^ {2}abort-rate per transaction +1 +(\S+) %/gm,
+    ({ operations }, percent) =>
+      isShare(
+        percent,
+        operations.filter((each) => hasResponse(each) && !isAnswered(each)).length,
+        operations.filter(({ end }) => end).length,
+      ),
+  ],
+  latency: [
+    /latency (\S+ \S+) \(p99 (\S+ \S+)\)/g,
+    ({ operations }, median, p99) => {
+      const times = operations
+        .filter(({ end }) => end?.kind === 'ok')
+        .map(({ fromUs, untilUs }) => untilUs - fromUs)
+        .sort((a, b) => a - b);
+      const percentile = (fraction: number) => times[Math.ceil(fraction * times.length) - 1]!;
+      return isDuration(median, percentile(0.5)) && isDuration(p99, percentile(0.99));
+    },
+  ],
+  leaderChanges: [
+    /(\d+) leader changes? per seed/g,
+    ({ facts, rows }, count) => {
+      const leaders = rows('role', { role: facts.scenario.protocol.leaderRole }).map(({ node }) => node);
+      return leaders.filter((node, index) => index > 0 && node !== leaders[index - 1]).length === Number(count);
+    },
+  ],
+  detection: [
+    tableRow('detection'),
+    (seen, time) => followsFault(seen, time, [...seen.rows('suspect'), ...stepDowns(seen)]),
+  ],
+  failover: [
+    tableRow('failover'),
+    (seen, time) => followsFault(seen, time, seen.rows('role', { role: seen.facts.scenario.protocol.leaderRole })),
+  ],
+  recovery: [
+    tableRow('recovery'),
+    (seen, time) =>
+      followsFault(
+        seen,
+        time,
+        seen.operations.filter(isAnswered).map(({ end }) => end!),
+      ),
+  ],
+  redundancy: [
+    tableRow('redundancy'),
+    (seen, time) => followsFault(seen, time, [...seen.rows('durable'), ...seen.rows('fault', { phase: 'end' })]),
+  ],
+  neverCaughtUp: [
+    /every replica caught up .*∞/g,
+    (seen) => {
+      const replicas = seen.facts.scenario.nodes.filter(({ role }) => role !== 'view-service');
+      const isAnyDown = replicas.some(({ name }) => !seen.facts.isRunning(seen.facts.trace.length, name));
+      return (
+        isAnyDown ||
+        seen.rows('fault', { verb: 'restore' }).length > 0 ||
+        new Set(replicas.map(({ name }) => finalLog(seen, name))).size > 1
+      );
+    },
+  ],
+  faultTime: [
+    /▲ [^·\n]* at ([\d.]+ m?s)/g,
+    ({ rows }, time) => rows('fault', { phase: 'start' }).some(({ timeUs }) => isDuration(time, timeUs)),
+  ],
+  chart: [
+    /^responses +(\S+)/gm,
+    ({ operations, endUs }, bars) => {
+      const busy = new Set(
+        operations.filter(isAnswered).map(({ untilUs }) => Math.floor((untilUs * bars.length) / endUs)),
+      );
+      return [...bars].every((bar, index) => (bar !== '_') === busy.has(index));
+    },
+  ],
+};
+
+export const CLAIMS: readonly string[] = Object.keys(claims);
+
+/** Checks the statements in the report of one seed. The report must be wide enough that no sentence is wrapped. */
+export function checkReport(report: string, facts: Facts): readonly { claim: string; text: string; isTrue: boolean }[] {
+  const rows = (kinds: string, fields?: object) => facts.upTo(facts.trace.length, kinds, fields);
+  const endUs = facts.scenario.run.forUs + facts.scenario.run.settleUs;
+  const operations = rows('invoke').map(({ node, f, timeUs, process, sequence }): Operation => {
+    const [end] = rows('ok fail info', { process, sequence });
+    return { client: node!, f, fromUs: timeUs, untilUs: end?.timeUs ?? endUs, end };
+  });
+  return Object.entries(claims).flatMap(([claim, [sentence, isTrue]]) =>
+    [...report.matchAll(sentence)].map(([text, ...parts]) => ({
+      claim,
+      text,
+      isTrue: Boolean(isTrue({ facts, endUs, operations, rows }, ...parts)),
+    })),
+  );
+}
