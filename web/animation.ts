@@ -1,15 +1,12 @@
 import type { Mark } from '../src/lessons/examine.js';
-import type {
-  ClusterPicture,
-  EntryLabel,
-  MessageLabel,
-  NodeLabel,
-  PictureDefinition,
-} from '../src/protocols/kit/picture.js';
+import { type Actor, type RecordedPicture, valueAt } from '../src/picture/tracks.js';
+import type { ClusterPicture, MessageLabel } from '../src/protocols/kit/picture.js';
 import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js';
 import type { Caption } from '../src/report/narration/caption.js';
 import type { Problem } from '../src/scenario/text/problem.js';
 import type { Steered } from './hands-on/steered.js';
+
+export * from '../src/picture/tracks.js';
 
 /**
  * The recording of a run that the page displays. The recording is stored in columns, so that 70,000 trace rows transfer
@@ -82,23 +79,6 @@ export interface AnimationViolation {
   readonly logIndex?: number | undefined;
 }
 
-/** The results of a protocol's `picture`, as plain data. */
-export interface RecordedPicture {
-  readonly layout: PictureDefinition['layout'];
-  readonly timers: readonly string[];
-  /** The notation of the epochs that are not written as plain numbers. */
-  readonly epochs: Readonly<Record<number, string>>;
-  readonly logLegend: string | undefined;
-  /** The distinct message labels, and the index of the label for each trace row that sends a message. */
-  readonly messageLabels: readonly MessageLabel[];
-  readonly labelOfRow: Uint32Array;
-  /** `ClusterPicture`s as JSON, because strings are much faster than objects to copy from the worker. */
-  readonly cluster: Track<string>;
-  readonly hasTable: boolean;
-  /** The errors that the picture's functions threw. A function is not called again after an error. */
-  readonly errors: readonly string[];
-}
-
 /** Returns the protocol's description of the cluster after the first `row` trace rows. */
 export function clusterAt({ picture }: Animation, row: number): ClusterPicture {
   return JSON.parse(valueAt(picture?.cluster, row) ?? '{}');
@@ -111,48 +91,6 @@ export function messageLabelOf(
 ): MessageLabel & { readonly text: string } {
   const label = picture?.messageLabels[picture.labelOfRow[messages.sentRow[index]!]!];
   return { ...label, text: label?.text ?? messages.types[messages.type[index]!]! };
-}
-
-export interface Actor {
-  readonly name: string;
-  readonly isServer: boolean;
-  /** The node's fixed role, if it has one. */
-  readonly fixedRole: string | null;
-  readonly up: Track<'up' | 'down' | 'paused'>;
-  readonly role: Track<string>;
-  readonly epoch: Track<number>;
-  /**
-   * The label that the protocol declares. If there is no declared label, the node is labelled with its role and epoch.
-   */
-  readonly label?: Track<NodeLabel>;
-  readonly isByzantine?: Track<boolean>;
-  /** The status fields that the node reports. */
-  readonly status: Readonly<Record<string, Track<unknown>>>;
-  /** The cells and map entries on the node's disk. They are recorded only if the protocol does not label its nodes. */
-  readonly stored?: Readonly<Record<string, Track<unknown>>> | undefined;
-  /** The deadline of each timer, or null while it is not set. */
-  readonly timers: Readonly<Record<string, Track<number | null>>>;
-  readonly log: LogTrack | null;
-  /** Descriptions of the unsynced writes that a crash would lose. */
-  readonly atRisk: Track<readonly string[]>;
-}
-
-/** A value that changes over time. `values[i]` applies from trace row `at[i]` onwards. */
-export interface Track<T> {
-  readonly at: readonly number[];
-  readonly values: readonly T[];
-}
-
-export interface LogTrack {
-  readonly length: Track<number>;
-  readonly durable: Track<number>;
-  readonly first: Track<number>;
-  /** The node's commit index. */
-  readonly committed?: Track<number>;
-  /** The history of each log position, starting at index 1. */
-  readonly cells: readonly (Track<number> | null)[];
-  /** The entries that the numbers in `cells` refer to. */
-  readonly entries: readonly EntryLabel[];
 }
 
 export interface Messages {
@@ -231,35 +169,6 @@ export type Answer =
   | { readonly kind: 'mark'; readonly mark: Mark }
   | { readonly kind: 'problems'; readonly problems: readonly string[] }
   | { readonly kind: 'details'; readonly row: number; readonly lines: readonly TimelineRow[] };
-
-/** Counts the numbers in a sorted array that are at most `limit`. */
-export function countUpTo(sorted: ArrayLike<number>, limit: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle]! <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** Returns the value of a track after the first `row` trace rows. */
-export function valueAt<T>(track: Track<T> | undefined, row: number): T | undefined {
-  return track === undefined ? undefined : track.values[countUpTo(track.at, row) - 1];
-}
-
-/** Returns the trace row at which the value last changed, at or before `row`. */
-export function changedAt(track: Track<unknown>, row: number): number {
-  return track.at[countUpTo(track.at, row) - 1] ?? -1;
-}
-
-/** Returns the fields that have a value after the first `row` trace rows, starting with the one that changed last. */
-export function latestFields(fields: Actor['stored'], row: number): readonly (readonly [string, Track<unknown>])[] {
-  return Object.entries(fields ?? {})
-    .filter(([, track]) => valueAt(track, row) !== undefined)
-    .sort(([, a], [, b]) => changedAt(b, row) - changedAt(a, row));
-}
 
 /** Key moments this close together count as simultaneous. */
 const SIMULTANEOUS_US = 2_000;

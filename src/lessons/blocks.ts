@@ -40,6 +40,8 @@ export type Claim = {
   readonly line: number;
 } /** A `not` claim states that a given event does not occur between the two events that the lesson references before and after the claim. */ & (
   | { readonly kind: 'not'; readonly says: string }
+  /** A claim about the picture at the moment when the run pauses. Semicolons separate several of them. */
+  | { readonly kind: 'shows'; readonly says: string }
   /** `step` is the title of the step whose run is measured, or null for the current step. */
   | { readonly kind: 'figure'; readonly metric: string; readonly step: string | null }
   /** A claim about the time between the two most recently referenced events. */

@@ -2,8 +2,10 @@ import { takenOverScenario } from '../explorer/explored-scenario.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { checkedProperties } from '../runner/checks/observers.js';
 import { type Block, type Claim, leavesIn, type Moment, momentsIn } from './blocks.js';
+import { checkPause } from './check-pause.js';
 import { examine } from './examine.js';
 import { type Exercise, type Lesson, type Puzzle, type Step, solved } from './lesson.js';
+import { picturesOf } from './picture-text.js';
 import { attemptOf } from './puzzle.js';
 import { type Line, type RunSummary, saysSo, scenarioOf, seedOf, summaryOf, timesOf } from './witness.js';
 
@@ -39,12 +41,14 @@ const NUMBERS = [
   'twelve',
 ];
 
+type CheckedRun = RunSummary & { readonly pictureAt: ReturnType<typeof picturesOf> };
+
 class Checker {
   private readonly lesson: Lesson;
   private readonly file: string;
   private readonly custom: ProtocolDefinition | undefined;
   private readonly findings: LessonProblem[] = [];
-  private readonly runs: (RunSummary | null)[] = [];
+  private readonly runs: (CheckedRun | null)[] = [];
   /** For each run, the times of the events that the lesson refers to. */
   private readonly times: (readonly (number | null)[])[] = [];
 
@@ -68,7 +72,7 @@ class Checker {
     this.findings.push({ holds, line, text });
   }
 
-  private run(text: string, change: string | null, line: number): RunSummary | null {
+  private run(text: string, change: string | null, line: number): CheckedRun | null {
     try {
       const scenario = scenarioOf(text, this.custom, this.file, change === null ? line : 1);
       const [{ first, last } = { first: 1, last: 1 }] = scenario.run.seeds;
@@ -79,7 +83,7 @@ class Checker {
           `a lesson shows a single run, but this scenario has several seeds; use run: { seed: ${seedOf(scenario)} }`,
         );
       }
-      return summaryOf(scenario);
+      return { ...summaryOf(scenario), pictureAt: picturesOf(scenario) };
     } catch (error) {
       const { message } = error as Error;
       this.report(false, line, change === null ? message : `this change makes the scenario invalid:\n${message}`);
@@ -99,11 +103,12 @@ class Checker {
           const at = times[part.index]!;
           this.moment(part.says, part.line, at, summary.lines, recent.at(-1) ?? 0);
           if (at !== null) recent = [...recent.slice(-1), at];
-        } else if ('line' in part && part.kind !== 'image') {
+        } else if ('line' in part && part.kind !== 'image' && part.kind !== 'shows') {
           const next = parts.slice(place).find(({ kind }) => kind === 'moment') as Moment | undefined;
           this.claim(part, summary, recent, next === undefined ? Number.POSITIVE_INFINITY : (times[next.index] ?? 0));
         }
       }
+      for (const text of [before, after]) this.findings.push(...checkPause(text, times, summary.pictureAt));
     }
     const plain = `${this.lesson.runs.map(({ text }) => text).join('\n')}\n${exercise?.text ?? ''}`;
     for (const block of [...before, ...after]) this.unchecked(block, plain, line);
@@ -127,14 +132,16 @@ class Checker {
       this.report(true, line, `${seconds(at)}  ${says}`);
       return;
     }
-    const all = lines.filter(({ text }) => saysSo(text, says)).map(({ timeUs }) => seconds(timeUs));
+    const all = [...new Set(lines.filter(({ text }) => saysSo(text, says)).map(({ timeUs }) => seconds(timeUs)))];
     if (all.length > 0) {
       this.report(false, line, `"${says}" happens at ${all.slice(0, 3).join(', ')}, not after ${seconds(afterUs)}`);
       return;
     }
     // The intended event often exists with slightly different wording, so look for a similar event to suggest.
     const [subject = ''] = says.split(' ');
-    const near = lines.filter(({ timeUs, text }) => timeUs >= afterUs && text.startsWith(`${subject} `)).slice(0, 4);
+    const near = lines
+      .filter(({ timeUs, text, isCaption }) => !isCaption && timeUs >= afterUs && text.startsWith(`${subject} `))
+      .slice(0, 4);
     const instead = near.map(({ timeUs, text }) => `\n    ${seconds(timeUs)}  ${text.split('\n').at(-1)}`).join('');
     this.report(false, line, `"${says}" never happens${instead && `. Events from ${seconds(afterUs)}:${instead}`}`);
   }
@@ -156,8 +163,8 @@ class Checker {
       if (value === undefined) this.report(false, line, `${claim.metric} was not measured in this run`);
       else this.figure(text, line, value, claim.metric);
     } else {
-      const found = summary.lines.find(({ timeUs, text: line }) => {
-        return timeUs > (recent.at(-1) ?? 0) && timeUs < untilUs && saysSo(line, claim.says);
+      const found = summary.lines.find(({ timeUs, text: line, isCaption }) => {
+        return !isCaption && timeUs > (recent.at(-1) ?? 0) && timeUs < untilUs && saysSo(line, claim.says);
       });
       const instead = found === undefined ? '' : `, but it happens at ${seconds(found.timeUs)}`;
       this.report(found === undefined, line, `${claim.says}  must not happen in this interval${instead}`);

@@ -9,8 +9,6 @@ export interface Lesson {
   readonly introduction: readonly Block[];
   readonly runs: readonly LessonRun[];
   readonly steps: readonly Step[];
-  /** True if the page opens without the diagram of messages and the overview. */
-  readonly hidesTimelines?: true;
   /** The `data:` URL of each image, keyed by its path in the lesson. This field is set only in a generated web page. */
   readonly images?: Readonly<Record<string, string>>;
   /** The modules of the lesson's own protocol. This field is set only in a generated web page. */
@@ -44,6 +42,8 @@ export interface Step {
   readonly puzzle: Puzzle | null;
   /** The text that explains the answer. */
   readonly after: readonly Block[];
+  /** True if the step opens with the diagram of messages. */
+  readonly showsTimelines?: true;
 }
 
 export interface Option {

@@ -23,7 +23,7 @@ export function readLesson(name: string, markdown: string): { lesson: Lesson; mi
   if (title === '') mistakes.unshift({ line: 1, text: 'a lesson must start with a title, such as: # Leader election' });
   if (steps.length === 0) mistakes.push({ line: 1, text: 'a lesson needs at least one step, such as: ## Split vote' });
   return {
-    lesson: { name, title, introduction, runs, steps, ...(reader.hidesTimelines && { hidesTimelines: true }) },
+    lesson: { name, title, introduction, runs, steps },
     mistakes,
   };
 }
@@ -33,7 +33,6 @@ type Draft<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer E)[] ? 
 class Reader {
   line = 1;
   title = '';
-  hidesTimelines = false;
   readonly introduction: Block[] = [];
   readonly runs: Draft<LessonRun>[] = [];
   readonly steps: Step[] = [];
@@ -50,7 +49,8 @@ class Reader {
   read(token: MarkedToken): void {
     const answers = token.type === 'html' ? [...token.raw.matchAll(/<!--\s*([?!])\s*([\s\S]*?)\s*-->/g)] : [];
     for (const [, sign, value] of answers) this.answer(sign === '?', value!);
-    if (token.type === 'html' && /<!--\s*timelines:\s*hidden\s*-->/.test(token.raw)) this.hidesTimelines = true;
+    if (token.type === 'html' && this.step !== null && /<!--\s*timelines:\s*shown\s*-->/.test(token.raw))
+      this.step.showsTimelines = true;
     if (token.type === 'heading' && token.depth <= 2) this.heading(token);
     else if (token.type === 'list' && token.items.some(({ task }) => task)) this.question(token);
     else if (token.type === 'code' && token.lang === 'puzzle') this.puzzle(token);
@@ -94,6 +94,11 @@ class Reader {
     if (target === 'later') return { kind: 'later', text, line };
     if (target === 'not') {
       if (says === '') this.wrong(`[${text}] needs an event to check, as in (#not "n5 leader")`, line);
+      return { kind: target, says, text, line };
+    }
+    if (target === 'shows') {
+      if (says === '') this.wrong(`[${text}] needs words from the picture, as in (#shows "value-1 is chosen")`, line);
+      if (this.step?.run == null) this.wrong(`[${text}] refers to the picture, but the lesson has no run yet`, line);
       return { kind: target, says, text, line };
     }
     if (target !== '') return { kind: 'figure', metric: target, step: says === '' ? null : says, text, line };

@@ -1,6 +1,7 @@
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { describeTrace } from '../report/counterexample/counterexample.js';
 import { type Notation, notationOf } from '../report/counterexample/notation.js';
+import { captionsOf } from '../report/narration/captions.js';
 import type { RunRecord, RunResult, ScenarioResult } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
 import { resultOfSeed } from '../runner/sweep/sweep.js';
@@ -19,6 +20,8 @@ export interface Line {
   readonly text: string;
   /** The text for students, in the protocol's notation and with the meaning of a mark instead of its name. */
   readonly shown: string;
+  /** True for a caption of the player. A link refers to a caption only if no event matches it. */
+  readonly isCaption?: true;
 }
 
 /** The events and metrics of a lesson's run. */
@@ -77,7 +80,10 @@ export function linesOf(
   const broken = violations.map(({ atUs, property, message }) => {
     return { timeUs: atUs, text: `${property}: ${message}`, shown: `${property}: ${message}` };
   });
-  return [...lines, ...broken].sort((a, b) => a.timeUs - b.timeUs);
+  const captions = captionsOf(trace, scenario).map(
+    ({ timeUs, text }): Line => ({ timeUs, text, shown: text, isCaption: true }),
+  );
+  return [...lines, ...broken, ...captions].sort((a, b) => a.timeUs - b.timeUs);
 }
 
 /**
@@ -120,7 +126,7 @@ function inFormerWording(line: string): string {
   return FORMER_WORDING.reduce((text, [current, former]) => text.replace(current, former), line);
 }
 
-function hasWords(line: string, words: string): boolean {
+export function hasWords(line: string, words: string): boolean {
   const said = wordsOf(line);
   let from = 0;
   return wordsOf(words).every((word) => {
@@ -134,7 +140,9 @@ function hasWords(line: string, words: string): boolean {
 export function timesOf(lines: readonly Line[], moments: readonly string[]): readonly (number | null)[] {
   let from = 0;
   return moments.map((words) => {
-    const at = lines.findIndex((line, index) => index >= from && saysSo(line.text, words));
+    const matches = (line: Line, index: number): boolean => index >= from && saysSo(line.text, words);
+    const event = lines.findIndex((line, index) => !line.isCaption && matches(line, index));
+    const at = event === -1 ? lines.findIndex(matches) : event;
     if (at === -1) return null;
     from = at + 1;
     return lines[at]!.timeUs;

@@ -15,8 +15,8 @@ describe('the lessons', () => {
     expect(findings.length).toBeGreaterThan(5);
     const wrong = lesson.steps.flatMap(({ question }) => question ?? []).filter(({ isRight }) => !isRight);
     expect(wrong.filter(({ feedback }) => feedback.length === 0)).toEqual([]);
-    // At most five screens, the last of which is an exercise or a puzzle.
-    expect(lesson.steps.length).toBeLessThanOrEqual(5);
+    // At most six screens, the last of which is an exercise or a puzzle.
+    expect(lesson.steps.length).toBeLessThanOrEqual(6);
     expect(lesson.steps.at(-1)!.exercise ?? lesson.steps.at(-1)!.puzzle).not.toBeNull();
   });
 
@@ -26,5 +26,23 @@ describe('the lessons', () => {
     expect(mistakes).toEqual([]);
     expect(checkLesson(lesson, 'example').filter(({ holds }) => !holds)).toEqual([]);
     for (const file of files) expect(manual).toContain(`\`${file.replace(/^\d+-|\.md$/g, '')}\``);
+  });
+});
+
+describe('a step that pauses before its votes are synced', () => {
+  const early = readFileSync(new URL('05-the-duel.md', directory), 'utf8')
+    .replace('(# "value-2 is chosen")', '(# "n5 promise (3, n1)")')
+    .replace(/## Your turn.*/s, '');
+  const check = (markdown: string) => checkLesson(readLesson('duel', markdown).lesson, 'duel');
+
+  it('cannot claim that the value is chosen', () => {
+    const wrong = check(early).filter(({ holds }) => !holds);
+    expect(wrong[0]!.text).toMatch(/does not show "value-2 is chosen".*no value is chosen/s);
+    expect(wrong[1]!.text).toContain('n3 ⬚ accepting (2, n2) value-2');
+  });
+
+  it('gets a note if it makes no claim about the picture', () => {
+    const findings = check(early.replace(/\[([^\]]*)\]\(#shows "[^"]*"\)/g, '$1'));
+    expect(findings.map(({ text }) => text).join('\n')).toContain('(0.086 s), writes of n2, n3, n4, n5 are not synced');
   });
 });

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { FIGURE_8, FIGURE_8_COMMANDS } from '../explorer/figure-8.js';
-import { accessibilityProblems } from './audit.js';
+import { accessibilityProblems, canvasText } from './audit.js';
 import { missing, visit } from './browser.js';
 
 function pageOf(scenario: string, ...flags: string[]): string {
@@ -59,6 +59,34 @@ describe.skipIf(missing !== null)('the hands-on mode', () => {
     const correct = await replayed(page);
     expect(correct.code).toBe(0);
     expect(correct.stdout).toMatch(/n3 .*truncates log to entry 1/);
+    expect(troubles).toEqual([]);
+  });
+
+  it('keeps playing while the leader is crashed, and saves a schedule that ends in the same state', async () => {
+    const scenario = '{ scenario: live, protocol: raft, nodes: 3, clients: 1, run: { for: 1s, settle: 0, seed: 1 } }';
+    const { page, troubles } = await visit(pageOf(scenario), '#at=0.9s');
+    const leaders = async () =>
+      [...JSON.stringify(await canvasText(page)).matchAll(/(n\d) is leader/g)].map(([, name]) => name);
+    await page.getByRole('button', { name: 'Take over' }).click();
+    await settled(page);
+    await expect.poll(leaders, { timeout: 60_000 }).toHaveLength(1);
+    const [old] = await leaders();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await page.click(`.cluster [aria-label="Node ${old}"]`);
+    // The menu stays open while time passes.
+    const opened = await stepsOf(page);
+    await expect.poll(() => stepsOf(page), { timeout: 60_000 }).not.toEqual(opened);
+    await page.click(`.menu [data-command="crash ${old}"]`);
+    await expect
+      .poll(async () => (await leaders()).filter((name) => name !== old), { timeout: 120_000 })
+      .toHaveLength(1);
+    const [successor] = await leaders();
+
+    const { code, stdout } = await replayed(page);
+    expect((await stepsOf(page)).join()).toMatch(new RegExp(`^start,play \\d+ms,crash ${old},play \\d+ms$`));
+    expect(await leaders()).toEqual([successor]);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(new RegExp(`${old} +✖ crashes.*${successor} +★ leader`, 's'));
     expect(troubles).toEqual([]);
   });
 

@@ -45,6 +45,24 @@ describe.skipIf(missing !== null)('a lesson in a page', () => {
   });
 });
 
+describe.skipIf(missing !== null)('a presentation remote', () => {
+  it('shows the answer, and moves between the steps', async () => {
+    const file = join(temporaryDirectory(), 'lessons.html');
+    splitbrain(['learn', 'the-duel', '--html', '-o', file]);
+    const { page, troubles } = await visit(file, '#the-duel/2');
+    expect(await page.textContent('.caption strong')).toBe('value-2 is chosen');
+    expect(await page.textContent('.facts')).toContain('●●●●chosen');
+    await page.keyboard.press('PageDown');
+    await page.locator('.options .right').waitFor();
+    expect(await page.textContent('.caption strong')).toBe('n1 has promises from 3 of 5, and must propose value-2');
+    await page.keyboard.press('PageDown');
+    await page.getByRole('heading', { name: 'Livelock' }).waitFor();
+    await page.keyboard.press('PageUp');
+    await page.getByRole('heading', { name: 'Choosing the value' }).waitFor();
+    expect(troubles).toEqual([]);
+  });
+});
+
 describe.skipIf(missing !== null)('an answer', () => {
   it('is played next to its exercise, also if the page opens at that step', async () => {
     const file = join(temporaryDirectory(), 'lessons.html');

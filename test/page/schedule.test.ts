@@ -25,7 +25,7 @@ function savedByHand(bug: string | null): string {
     commands: FIGURE_8_COMMANDS,
   });
   const file = join(temporaryDirectory(), 'by hand.json');
-  writeFileSync(file, artifact);
+  writeFileSync(file, artifact!);
   return file;
 }
 
@@ -74,4 +74,18 @@ describe('the page of a schedule', () => {
       expect(chapters.find(({ text }) => text.includes('overwrites'))?.logIndex).toBe(2);
     }
   });
+});
+
+it('a cluster that plays tick by tick takes the same steps as its merged commands', () => {
+  const order = orderOf('{ scenario: a, protocol: raft, nodes: 3, run: { for: 200ms, settle: 0 } }', 1);
+  const [scenario] = loadScenarios({ ...order, registry: defaultRegistry() }).scenarios;
+  const request = { order, from: { atUs: 0, events: 0 }, setup: [] };
+  const ticks = Array.from({ length: 6 }, () => ['play 5ms', 'play 100ms']).flat();
+  let live = steer(scenario!, { ...request, commands: [] });
+  for (const next of [...ticks, 'cut n1', ...ticks])
+    live = steer(scenario!, { ...request, commands: live.played, next });
+  expect(live.played).toEqual(['play 630ms', 'cut n1', 'play 630ms']);
+  expect(steer(scenario!, { ...request, commands: live.played }).position).toEqual(live.position);
+  // The clients keep working after the time at which the scenario would have ended.
+  expect(live.animation.operations.at(-1)!.startUs).toBeGreaterThan(600_000);
 });

@@ -86,7 +86,8 @@ export const table: Readonly<Record<string, Permissions>> = {
     types: [...everyDirectory, 'lessons', 'jobs'],
     packages: ['cli-table3'],
   },
-  lessons: { directories: [...everyDirectory, 'jobs'], types: [], packages: ['marked', 'yaml'] },
+  picture: { directories: everyDirectory, types: [], packages: ['valibot'] },
+  lessons: { directories: [...everyDirectory, 'jobs', 'picture'], types: [], packages: ['marked', 'yaml'] },
   jobs: { directories: everyDirectory, types: [], packages: ['yaml'] },
   api: { directories: everyDirectory, types: [], packages: [] },
   platform: {

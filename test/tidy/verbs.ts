@@ -3,6 +3,7 @@ import { blank, directoryOf, type Finding, lineAt, type Source } from './source.
 
 /** The files that describe observations of nodes. */
 const observations = [
+  'src/picture/',
   ...['src/sim/', 'src/report/counterexample/', 'src/report/diagnosis/'],
   ...['src/report/narration/', 'src/report/traces/sequence.ts'],
   ...[

@@ -1,10 +1,11 @@
+import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { hasPanels, Panels } from '../player/panels.js';
 import { Action, Faults, Messages } from './actions.js';
 import { Cluster } from './cluster.js';
 import { closeMenu, Menu, menu } from './menu.js';
-import { act, refusal, rewindTo, session, steered, undone } from './session.js';
+import { act, isPlaying, pause, refusal, rewindTo, session, speed, steered, togglePlay, undone } from './session.js';
 import type { Steered } from './steered.js';
 
 const undo = () => rewindTo(session.value!.commands.length - 1);
@@ -20,7 +21,7 @@ function onKey(event: KeyboardEvent): void {
   const keys: Readonly<Record<string, () => void>> =
     ctrlKey || metaKey
       ? { z: shiftKey ? redo : undo }
-      : { n: () => act('next'), a: () => act('flush'), u: undo, r: redo };
+      : { p: togglePlay, n: () => act('next'), a: () => act('flush'), u: undo, r: redo };
   const action = keys[key.toLowerCase()];
   if (action === undefined) return;
   event.preventDefault();
@@ -38,10 +39,12 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
       menu.value = null;
     };
   }, []);
-  useLayoutEffect(closeMenu, [shown, refusal.value]);
+  // While the cluster plays, a menu stays open until one of its commands has been played.
+  const interventions = session.value?.commands.filter((command) => !command.startsWith('play ')).length;
+  useLayoutEffect(closeMenu, [isPlaying.value ? interventions : shown, refusal.value]);
   useEffect(() => {
     // If the focused button has disappeared with its message, keyboard users continue at the next message.
-    if (document.activeElement !== document.body || menu.value !== null) return;
+    if (document.activeElement !== document.body || menu.value !== null || isPlaying.value) return;
     (panel.current?.querySelector<HTMLElement>('.messages button:enabled') ?? panel.current)?.focus({
       preventScroll: true,
     });
@@ -53,7 +56,8 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
   return (
     <div class={hasPanels() ? 'board with-panels' : 'board'}>
       <div class="tools">
-        <Action command="next" class="primary" disabled={next === null} title={`${next ?? 'No event is pending'} (n)`}>
+        <Play />
+        <Action command="next" disabled={next === null} title={`${next ?? 'No event is pending'} (n)`}>
           Next event
         </Action>
         <Action command="flush" title="Deliver messages, including new ones, until none is in flight (a)">
@@ -63,10 +67,15 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
         <Action command="wait 100ms" title="Run all events that are due within 100 ms, in their usual order">
           Run 100 ms
         </Action>
-        <button type="button" title="Undo (u)" aria-disabled={commands.length === 0} onClick={undo}>
+        <button type="button" title="Undo (u)" aria-disabled={commands.length === 0 || isPlaying.value} onClick={undo}>
           Undo
         </button>
-        <button type="button" title="Redo (r)" aria-disabled={undone.value.length === 0} onClick={redo}>
+        <button
+          type="button"
+          title="Redo (r)"
+          aria-disabled={undone.value.length === 0 || isPlaying.value}
+          onClick={redo}
+        >
           Redo
         </button>
         <label title="If this is on, a write is durable only after you complete the sync in the node's menu">
@@ -91,18 +100,48 @@ export function Board({ children }: { readonly children?: ComponentChildren }) {
           In flight{' '}
           <small>{inFlight > messages.length ? `the first ${messages.length} of ${inFlight}` : inFlight}</small>
         </h2>
-        {inFlight === 0 && (
+        {inFlight === 0 && !isPlaying.value && (
           <p class="empty">No message is in flight. Select a node to fire a timer, or a client to send a request.</p>
         )}
-        <Messages steered={shown} />
+        {isPlaying.value ? <p class="empty">Pause to act on single messages.</p> : <Messages steered={shown} />}
       </section>
       <Steps />
     </div>
   );
 }
 
+const SPEEDS = { '1/20 speed': 0.05, '1/5 speed': 0.2, 'real time': 1 };
+
+function Play() {
+  return (
+    <>
+      <button
+        type="button"
+        class="primary live"
+        title="Keep the cluster running while you act on it (p)"
+        onClick={togglePlay}
+      >
+        {isPlaying.value ? 'Pause' : 'Play'}
+      </button>
+      <select
+        aria-label="Speed"
+        value={speed.value}
+        onChange={({ currentTarget }) => {
+          speed.value = Number(currentTarget.value);
+        }}
+      >
+        {Object.entries(SPEEDS).map(([name, factor]) => (
+          <option key={name} value={factor}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </>
+  );
+}
+
 /** Shows the result of the property checks, and what the last command did. */
-function Outcome({ steered: { animation, effects, position, takeover } }: { readonly steered: Steered }) {
+function Outcome({ steered: { animation, effects, position, takeover, caption } }: { readonly steered: Steered }) {
   const { violations, verdict, reasons } = animation;
   const last = session.value!.commands.at(-1);
   const said = effects
@@ -110,7 +149,7 @@ function Outcome({ steered: { animation, effects, position, takeover } }: { read
     .join(' · ');
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the region scrolls, so keyboard users must be able to focus it
-    <div class={`outcome ${verdict}`} role="status" tabIndex={0}>
+    <div class={`outcome ${verdict ?? ''}`} role="status" tabIndex={0}>
       {refusal.value !== null && <p class="fail">{refusal.value}</p>}
       {violations.toReversed().map(({ property, message, timeUs }) => (
         <p key={property}>
@@ -123,8 +162,17 @@ function Outcome({ steered: { animation, effects, position, takeover } }: { read
       <p>
         {verdict === 'pass' && <strong>✔ No safety property is violated. </strong>}
         {verdict === 'inconclusive' && <strong>◌ Not checked: {reasons.join('; ')}. </strong>}
-        {last === undefined ? 'Select a node or a message to act on it.' : <code>{last}</code>}{' '}
-        {last !== undefined && said}
+        {verdict === null ? (
+          <>
+            <strong>{caption ?? 'Playing'}.</strong> Select a node to crash it or to cut its links.
+          </>
+        ) : last === undefined ? (
+          'Select a node or a message to act on it.'
+        ) : (
+          <>
+            <code>{last}</code> {last.startsWith('play ') ? caption : said}
+          </>
+        )}
       </p>
       {position.caveats.map((caveat) => (
         <p key={caveat}>{caveat}</p>
@@ -168,11 +216,19 @@ function Steps() {
 
 /** Downloads the session as an artifact that `splitbrain replay` plays. */
 export function SaveSchedule() {
-  const save = () => {
-    const { artifact, animation } = steered.value!;
+  const isWanted = useSignal(false);
+  const { artifact = null, animation } = steered.value ?? {};
+  // A cluster that is playing has a schedule only after it has paused.
+  useEffect(() => {
+    if (!isWanted.value || artifact === null) return;
+    isWanted.value = false;
     const href = URL.createObjectURL(new Blob([artifact], { type: 'application/json' }));
-    Object.assign(document.createElement('a'), { href, download: `${animation.title}-by-hand.json` }).click();
+    Object.assign(document.createElement('a'), { href, download: `${animation!.title}-by-hand.json` }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  }, [isWanted.value, artifact]);
+  const save = () => {
+    pause();
+    isWanted.value = true;
   };
   return (
     <button type="button" title="Play the file with: splitbrain replay FILE" onClick={save}>

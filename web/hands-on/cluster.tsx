@@ -5,6 +5,7 @@ import { drawStage, places } from '../player/pictures/stage.js';
 import { colourOf, theme } from '../player/pictures/theme.js';
 import { arrowOf, type Box, chipOn } from './layout.js';
 import { openMenu } from './menu.js';
+import { isPlaying } from './session.js';
 import type { Steered } from './steered.js';
 
 /** The estimated width of one character of a chip's label, and the space around the label. */
@@ -84,6 +85,7 @@ export function Cluster({ steered }: { readonly steered: Steered }) {
           key={key}
           type="button"
           class="chip"
+          inert={isPlaying.value}
           style={{ left: `${box.x}px`, top: `${box.y}px`, minWidth: `${box.height}px`, borderColor: colour }}
           title={`${text} from ${from} to ${to}`}
           aria-label={`${box.width > box.height ? '' : `${count} in flight: `}${text} from ${from} to ${to}`}

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
 import { Board, SaveSchedule } from './board.js';
-import { isBusy, leave, linkToSession, plant, session, steered } from './session.js';
+import { isBusy, isPlaying, leave, linkToSession, plant, session, steered } from './session.js';
 
 const seconds = (us: number) => `${(us / 1e6).toFixed(3)} s`;
 
@@ -22,7 +22,11 @@ export function HandsOn() {
         {shown !== null && shown.animation.bugs.length > 0 && shown.animation.bug === order.bug && (
           <label title="Play the same steps with a different planted bug">
             Planted bug{' '}
-            <select value={order.bug ?? ''} onChange={({ currentTarget }) => plant(currentTarget.value || null)}>
+            <select
+              disabled={isPlaying.value}
+              value={order.bug ?? ''}
+              onChange={({ currentTarget }) => plant(currentTarget.value || null)}
+            >
               <option value="">none</option>
               {shown.animation.bugs.map(({ name }) => (
                 <option key={name}>{name}</option>

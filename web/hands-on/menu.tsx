@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Position } from '../../src/explorer/interactive/position.js';
 import { inWords, span } from '../words.js';
 import { Action, Faults, Messages } from './actions.js';
+import { isPlaying } from './session.js';
 import type { Steered } from './steered.js';
 
 type Subject = { readonly node: string } | { readonly from: string; readonly to: string };
@@ -59,7 +60,8 @@ function NodeMenu({ steered, name }: { readonly steered: Steered; readonly name:
   const peers = nodes.filter(
     (peer) => peer.isServer && peer.name !== name && !(isCut(name, peer.name) && isCut(peer.name, name)),
   );
-  const own = events.filter(({ node }) => node === name);
+  // While the cluster plays, these buttons would keep moving the others.
+  const own = isPlaying.value ? [] : events.filter(({ node }) => node === name);
   return (
     <>
       <h2>

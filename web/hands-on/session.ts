@@ -16,6 +16,16 @@ export const isBusy = signal(false);
 /** The reason why the last command was not played. */
 export const refusal = signal<string | null>(null);
 
+/** True while the cluster runs by itself. */
+export const isPlaying = signal(false);
+/** The virtual time that passes per unit of real time while the cluster plays. */
+export const speed = signal(0.2);
+/** The real time between two pictures while the cluster plays. */
+const TICK_MS = 100;
+let ticker: ReturnType<typeof setInterval> | undefined;
+/** The user's commands that wait for the next tick. */
+let queued: string[] = [];
+
 /** The player's run and position, which are restored when the user leaves. */
 let saved: { readonly animation: Animation | null; readonly moment: state.Moment } | null = null;
 /** The session has its own worker, so that the player's worker keeps its run. */
@@ -35,7 +45,10 @@ export function takeOver(request: SteerRequest): void {
 /** Returns to the run that was taken over. */
 export function leave(): void {
   if (isBusy.value) stopWorker();
+  clearInterval(ticker);
+  queued = [];
   batch(() => {
+    isPlaying.value = false;
     if (saved !== null) [state.animation.value, state.moment.value] = [saved.animation, saved.moment];
     saved = null;
     session.value = null;
@@ -60,10 +73,37 @@ function stopWorker(): void {
  * it based on an outdated state.
  */
 function change(part: Partial<SteerRequest>, thenUndone: readonly string[]): void {
-  if (session.value !== null && !isBusy.value) play({ ...session.value, ...part }, thenUndone);
+  if (session.value !== null && !isBusy.value && !isPlaying.value) play({ ...session.value, ...part }, thenUndone);
 }
 
-export const act = (command: string) => change({ commands: [...session.value!.commands, command] }, []);
+export function act(command: string): void {
+  if (isPlaying.value) queued.push(command);
+  else change({ commands: [...session.value!.commands, command] }, []);
+}
+
+export function togglePlay(): void {
+  if (isPlaying.value) pause();
+  else if (steered.value !== null) {
+    isPlaying.value = true;
+    ticker = setInterval(tick, TICK_MS);
+  }
+}
+
+/** A slow machine skips ticks, so the cluster runs more slowly but takes the same steps. */
+function tick(): void {
+  if (isBusy.value || document.hidden) return;
+  play({ ...session.value!, next: queued.shift() ?? `play ${Math.round(TICK_MS * speed.value)}ms` }, []);
+}
+
+/** Stops the cluster and finishes its run, which checks the history and makes the schedule available. */
+export function pause(): void {
+  clearInterval(ticker);
+  isPlaying.value = false;
+  // If a request is in flight, `show` calls this function again.
+  if (isBusy.value || (steered.value?.artifact !== null && queued.length === 0)) return;
+  change({ commands: [...session.value!.commands, ...queued.splice(0)] }, []);
+}
+
 export const plant = (bug: string | null) => change({ order: { ...session.value!.order, bug } }, undone.value);
 
 /** Undoes or redoes commands until `count` of them are played. */
@@ -82,7 +122,10 @@ async function play(request: SteerRequest, thenUndone: readonly string[]): Promi
     batch(() => {
       isBusy.value = false;
       if (data.kind === 'steered') show(request, data.steered, thenUndone);
-      else if (data.kind === 'problems') refusal.value = data.problems.join('\n');
+      else if (data.kind === 'problems') {
+        refusal.value = data.problems.join('\n');
+        if (isPlaying.value) pause();
+      }
     });
   };
   port.postMessage({ steer: request });
@@ -90,16 +133,19 @@ async function play(request: SteerRequest, thenUndone: readonly string[]): Promi
 
 function show(request: SteerRequest, result: Steered, thenUndone: readonly string[]): void {
   const { animation, takeover, played } = result;
-  session.value = { ...request, from: takeover, commands: request.commands.slice(0, played) };
+  const known = steered.value?.animation.violations.map(({ property }) => property) ?? [];
+  const isViolated = animation.violations.some(({ property }) => !known.includes(property));
+  session.value = { ...request, from: takeover, commands: played, next: undefined };
   // A different bug or an outdated link can make a command in a sequence impossible. Keep the unplayed commands in the
   // redo list, so that the user can still inspect them.
-  const rest = request.commands.slice(played);
+  const rest = request.commands.slice(played.length);
   undone.value = rest.length > 1 ? [...rest, ...thenUndone] : thenUndone;
   steered.value = result;
   refusal.value = result.refusal;
   state.animation.value = animation;
   state.horizonUs.value = Number.POSITIVE_INFINITY;
   state.moment.value = { timeUs: animation.untilUs, row: animation.time.length };
+  if (!isPlaying.value || isViolated || result.refusal !== null) pause();
 }
 
 /** Returns a URL that opens this page with the same commands played. */

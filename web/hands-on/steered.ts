@@ -12,13 +12,18 @@ export interface SteerRequest {
   /** A puzzle's commands, which come first and cannot be undone. */
   readonly setup: readonly string[];
   readonly commands: readonly string[];
+  /**
+   * While the cluster plays, the command that follows `commands`. The worker then keeps the run open for the next
+   * request, so the checks at the end of a run are not made.
+   */
+  readonly next?: string | undefined;
 }
 
 /** The state of a run after a user's commands. */
 export interface Steered {
   readonly takeover: Takeover;
-  /** The number of commands that were played. */
-  readonly played: number;
+  /** The commands that were played. */
+  readonly played: readonly string[];
   /** The reason why the next command is impossible, or null if all were played. */
   readonly refusal: string | null;
   readonly animation: Animation;
@@ -29,6 +34,8 @@ export interface Steered {
   readonly faults: readonly string[];
   /** The notable events that the last command caused. */
   readonly effects: readonly TimelineRow[];
-  /** The JSON text of the artifact that `replay` plays. */
-  readonly artifact: string;
+  /** The JSON text of the artifact that `replay` plays, or null while the run is open. */
+  readonly artifact: string | null;
+  /** The latest key moment. */
+  readonly caption: string | null;
 }

@@ -4,7 +4,7 @@ import { type Lesson, type Step, solved } from '../../src/lessons/lesson.js';
 import type { Animation } from '../animation.js';
 import { leave as leaveHandsOn, takeOver } from '../hands-on/session.js';
 import { orderOf, seedIn } from '../player/order.js';
-import { playTo } from '../player/playback.js';
+import { arrive, forgetDestination, hasDestination, playTo } from '../player/playback.js';
 import { runFor, stop } from '../player/simulator.js';
 import * as state from '../player/state.js';
 
@@ -75,6 +75,7 @@ let whole: { readonly animation: Animation; readonly text: string } | null = nul
 
 export function show(index: number): void {
   leaveHandsOn();
+  forgetDestination();
   // Cancel any running simulation, so that the previous step's run is not displayed after this step has opened.
   if (state.progress.value !== null) stop();
   batch(() => {
@@ -165,6 +166,12 @@ function open(): void {
   batch(() => {
     reveal(isAsked ? questionUs : nextQuestionUs());
     state.lessonTimesUs.value = [...asked, ...answered].sort((a, b) => a - b);
+    state.lessonSubjects.value = new Map(
+      momentsIn([...before, ...after]).map(({ index, says }) => [
+        timeOf(index),
+        animation.actors.findIndex(({ name }) => says.startsWith(`${name} `)),
+      ]),
+    );
     // Zoom so that the diagram shows this step's events. Include recent events of the previous step, because this step
     // may refer to them.
     const previous = lesson.value!.steps[at.value - 1];
@@ -177,13 +184,27 @@ function open(): void {
   });
   // The student answered before the run was ready, or left during playback.
   if (isAsked && answers.value[at.value] !== undefined) playAnswer();
-  else playTo(questionUs);
+  else playTo(isAsked ? questionUs : Math.max(questionUs, ...answered));
 }
 
 /** Records a choice and plays the run to reveal the answer. */
 export function answer(choice: number): void {
   keep(choice);
   if (whole !== null) playAnswer();
+}
+
+/** Moves on, as a presentation remote does: to the end of the playback, to the answer, and then to the next step. */
+export function forward(): void {
+  const index = at.value;
+  if (hasDestination()) arrive();
+  else if (revealed.value.has(index)) {
+    if (index + 1 < lesson.value!.steps.length) show(index + 1);
+  } else if (step().question === null) revealed.value = new Set([...revealed.value, index]);
+  else if (whole !== null) playAnswer();
+}
+
+export function back(): void {
+  show(Math.max(0, at.value - 1));
 }
 
 function playAnswer(): void {

@@ -6,9 +6,32 @@ import { arrive } from '../player/playback.js';
 import { examine } from '../player/simulator.js';
 import * as state from '../player/state.js';
 import { Preformatted } from '../preformatted.js';
-import { answer, answers, at, lesson, ownProtocol, revealed, show, showSeed, solve, step } from './course.js';
+import {
+  answer,
+  answers,
+  at,
+  back,
+  forward,
+  lesson,
+  ownProtocol,
+  revealed,
+  show,
+  showSeed,
+  solve,
+  step,
+} from './course.js';
 import { Prose, wordsOf } from './prose.js';
 import { PuzzleTask } from './puzzle.js';
+
+/** A presentation remote sends PageDown and PageUp. */
+function onRemote(event: KeyboardEvent): void {
+  const move = { PageDown: forward, PageUp: back }[event.key];
+  if (move === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+  event.preventDefault();
+  // The player would otherwise jump to its next key moment.
+  event.stopPropagation();
+  move();
+}
 
 /** Shows the text of a lesson, one step at a time. */
 export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null }) {
@@ -19,6 +42,10 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
   const isOpen = revealed.value.has(index);
   const isLast = index === steps.length - 1;
   const change = run === null || exercise !== null ? null : runs[run]!.change;
+  useEffect(() => {
+    document.addEventListener('keydown', onRemote);
+    return () => document.removeEventListener('keydown', onRemote);
+  }, []);
   // Move the focus so that screen readers announce the new step.
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
@@ -26,8 +53,10 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
     scrollTo(0, 0);
   }, [index]);
   useEffect(() => {
-    // On a phone, the explanation would be off-screen, so scroll to it.
-    if (isOpen && innerWidth <= 900) document.querySelector('.options')?.scrollIntoView({ block: 'start' });
+    // The explanation may be off-screen, so scroll to it.
+    if (!isOpen) return;
+    if (innerWidth <= 900) document.querySelector('.options')?.scrollIntoView({ block: 'start' });
+    else document.querySelector('article > .go')?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   return (
     <article>
@@ -96,8 +125,8 @@ function Question({ options }: { readonly options: readonly Option[] }) {
             <button
               type="button"
               class={look}
-              aria-disabled={choice !== undefined}
-              onClick={() => choice === undefined && answer(index)}
+              aria-disabled={choice !== undefined || isRevealed}
+              onClick={() => choice === undefined && !isRevealed && answer(index)}
             >
               {look === 'right' && <i>✔</i>}
               {look === 'wrong' && <i>✖</i>}

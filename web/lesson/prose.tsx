@@ -84,14 +84,23 @@ export function wordsOf(part: Part): JSX.Element | string {
 function MomentLink({ index, text }: { readonly index: number; readonly text: string }) {
   const timeUs = timeOf(index);
   const isNow = Math.abs(state.moment.value.timeUs - timeUs) < 500;
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    event.stopPropagation();
+    state.show(timeUs);
+  };
   return (
-    <button
-      type="button"
+    // biome-ignore lint/a11y/useSemanticElements: a button element cannot wrap with the text around it
+    <span
+      role="button"
+      tabIndex={0}
       class={`moment ${isNow ? 'now' : ''}`}
       title={`Show this moment: ${(timeUs / 1e6).toFixed(3)} s`}
       onClick={() => state.show(timeUs)}
+      onKeyDown={onKeyDown}
     >
       {text}
-    </button>
+    </span>
   );
 }

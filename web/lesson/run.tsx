@@ -1,32 +1,36 @@
 import { signal } from '@preact/signals';
+import { describeCommand } from '../../src/protocols/kit/picture-labels.js';
 import { countUpTo, valueAt } from '../animation.js';
 import { Caption } from '../player/caption.js';
+import { Position } from '../player/controls.js';
 import { Icon } from '../player/icon.js';
 import { Panels } from '../player/panels.js';
 import { Picture } from '../player/pictures/canvas.js';
 import { drawLanes } from '../player/pictures/lanes.js';
-import { drawOverview } from '../player/pictures/overview.js';
 import { drawStage } from '../player/pictures/stage.js';
 import { hasTable } from '../player/pictures/table.js';
 import { toggle } from '../player/playback.js';
-import { pickEvent, scrub, zoom } from '../player/pointing.js';
+import { pickEvent, zoom } from '../player/pointing.js';
 import * as state from '../player/state.js';
-import { lesson } from './course.js';
+import { step } from './course.js';
 
 const { animation, moment, playing } = state;
 
-/** The student's choice, which overrides that of each lesson. */
+/** The student's choice, which overrides that of each step. */
 const wantsTimelines = signal<boolean | null>(null);
 
 /** Shows the run next to the lesson text. */
 export function Run() {
   const shown = animation.value;
   if (shown === null) return <section class="run empty">{state.problems.value.join('\n') || 'Simulating …'}</section>;
-  // Hide the logs if they are nearly empty, to leave more room for the other panels.
+  // Hide the logs if they hold no more than a new leader's no-op, to leave more room for the other panels.
   const last = countUpTo(shown.time, state.lessonTimesUs.value?.at(-1) ?? shown.endUs);
-  const hasLogs = shown.actors.some(({ log }) => log !== null && (valueAt(log.length, last) ?? 0) > 1);
+  const entries = shown.actors.flatMap(
+    ({ log }) => log?.cells.flatMap((cell) => log.entries[valueAt(cell ?? undefined, last) ?? -1] ?? []) ?? [],
+  );
+  const hasLogs = entries.length > 1 || entries.some(({ title }) => title !== describeCommand(null));
   const hasPanels = hasLogs || hasTable(shown);
-  const hasTimelines = wantsTimelines.value ?? lesson.value?.hidesTimelines !== true;
+  const hasTimelines = wantsTimelines.value ?? step().showsTimelines === true;
   return (
     <section
       class={`run ${hasPanels ? 'logs' : ''} ${hasTimelines ? '' : 'no-timelines'} ${playing.value ? 'plays' : ''}`}
@@ -39,9 +43,6 @@ export function Run() {
       {hasPanels && <Panels />}
       <div class="lanes">
         <Picture label="Messages over time" draw={drawLanes} onPoint={pickEvent} onWheel={zoom} />
-      </div>
-      <div class="overview">
-        <Picture label="Overview of the run: drag to seek" draw={drawOverview} onPoint={scrub} drags />
       </div>
       <div class="controls" role="toolbar" aria-label="Player">
         <button
@@ -62,6 +63,7 @@ export function Run() {
           ›
         </button>
         <output>{(moment.value.timeUs / 1e6).toFixed(3)} s</output>
+        <Position />
         <button
           type="button"
           class="timelines"
@@ -70,7 +72,7 @@ export function Run() {
             wantsTimelines.value = !hasTimelines;
           }}
         >
-          Timelines
+          Timeline
         </button>
       </div>
     </section>

@@ -18,7 +18,7 @@ export function Caption() {
       </strong>
       <span>{now === null ? animation.value!.about : now.note}</span>
       <small>
-        {now !== null && <span>{span(timeUs - now.timeUs)} ago</span>}
+        {now !== null && timeUs > now.timeUs && <span>{span(timeUs - now.timeUs)} ago</span>}
         {next !== null && (
           <button type="button" onClick={() => state.jump(1)}>
             next in {span(next.timeUs - timeUs)} ›

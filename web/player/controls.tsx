@@ -51,7 +51,7 @@ export function Controls({ isSimple }: { readonly isSimple: boolean }) {
   );
 }
 
-function Position() {
+export function Position() {
   return (
     <input
       type="range"

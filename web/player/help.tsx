@@ -8,6 +8,7 @@ export function Help() {
     ['← →', 'previous or next event'],
     ['enter', "highlight this event's causes (blue) and effects (green)"],
     ['p n', 'previous or next key moment'],
+    ['PgUp PgDn', 'the same, from a presentation remote'],
     ['e f v', 'next election, fault or violation'],
     ['+ −', 'zoom the diagram (or use the mouse wheel)'],
     ['d', 'show or hide the details'],

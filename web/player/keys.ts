@@ -20,6 +20,8 @@ const keys: Readonly<Record<string, () => void>> = {
   Enter: () => pick(Math.max(0, state.stepOf(moment.value.row))),
   n: () => state.jump(1),
   p: () => state.jump(-1),
+  PageDown: () => state.jump(1),
+  PageUp: () => state.jump(-1),
   e: () => state.jump(1, 'election'),
   f: () => state.jump(1, 'fault'),
   v: () => state.jump(1, 'violation'),
@@ -54,6 +56,8 @@ export function onKey(event: KeyboardEvent): void {
   // If the focused control is activated by this key, do not treat the key as a shortcut.
   if (action === undefined || (key === 'Enter' && isIn('a[href]'))) return;
   if ((key === ' ' || key === 'Enter') && isIn('button, summary')) return;
+  // Outside a presentation, these keys scroll the panels.
+  if (key.startsWith('Page') && state.showsPanels.value && !presenting.value) return;
   event.preventDefault();
   action();
 }

@@ -13,6 +13,13 @@ export function playTo(timeUs: number, arrived: () => void = () => {}): void {
   else playing.value = true;
 }
 
+/** Returns true until playback has reached the time that was passed to `playTo`. */
+export const hasDestination = (): boolean => destination !== null;
+
+export function forgetDestination(): void {
+  destination = null;
+}
+
 /** Skips to the time at which playback would stop. */
 export function arrive(): void {
   const reached = destination;

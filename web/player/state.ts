@@ -21,6 +21,8 @@ export interface Moment {
 export const mark = signal<Mark | null>(null);
 /** The times of the events that a lesson describes, or null to use the run's own chapters. */
 export const lessonTimesUs = signal<readonly number[] | null>(null);
+/** The actor that each of those events is about, by time. */
+export const lessonSubjects = signal<ReadonlyMap<number, number>>(new Map());
 export const animation = signal<Animation | null>(null);
 /** Events after this time are hidden while a student predicts them. */
 export const horizonUs = signal(Number.POSITIVE_INFINITY);
@@ -95,9 +97,25 @@ const landmarks = computed<readonly Chapter[]>(() => {
 const landmarkTimes = computed(() => landmarks.value.map(({ timeUs }) => timeUs));
 
 /** The most recent key moment (chapter) at the current playback time. */
-export const chapter = computed<Chapter | null>(() =>
-  captionAfter(landmarks.value, countUpTo(landmarkTimes.value, moment.value.timeUs)),
-);
+export const chapter = computed<Chapter | null>(() => {
+  const { timeUs } = moment.value;
+  const latest = captionAfter(landmarks.value, countUpTo(landmarkTimes.value, timeUs));
+  const linked = linkedChapter(timeUs);
+  if (linked !== null && linked.weight >= (latest?.weight ?? 0)) return linked;
+  // A later step replaces an earlier one even if it is a detail, because the picture has moved on.
+  const step = latest?.kind === 'step' ? normalSteps.value.findLast((each) => each.timeUs <= timeUs) : undefined;
+  return step !== undefined && step.timeUs > latest!.timeUs && !landmarks.value.includes(step) ? step : latest;
+});
+const normalSteps = computed(() => animation.value?.chapters.filter(({ kind }) => kind === 'step') ?? []);
+
+/** Several nodes can act at the same instant. Returns the caption of the node that the lesson's text is about. */
+function linkedChapter(timeUs: number): Chapter | null {
+  const subject = lessonTimesUs.value === null ? undefined : lessonSubjects.value.get(timeUs);
+  if (subject === undefined) return null;
+  const own = landmarks.value.filter((each) => each.timeUs === timeUs && each.nodes.includes(subject));
+  return captionAfter(own, own.length);
+}
+
 export const nextChapter = computed<Chapter | null>(() => {
   return landmarks.value[countUpTo(landmarkTimes.value, moment.value.timeUs)] ?? null;
 });

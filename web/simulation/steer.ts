@@ -1,4 +1,5 @@
 import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/interactive/hands-on.js';
+import { withCommand } from '../../src/explorer/interactive/play-command.js';
 import { artifactOf } from '../../src/platform/formats/artifact-document.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';
@@ -8,7 +9,7 @@ import { inNotation } from '../../src/report/hands-on.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { resultOfSeed } from '../../src/runner/sweep/sweep.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
-import type { Animation } from '../animation.js';
+import { type Animation, captionAfter } from '../animation.js';
 import type { Steered, SteerRequest } from '../hands-on/steered.js';
 import { Recorder } from './record.js';
 import { detailsOf, type Kept } from './timeline.js';
@@ -16,56 +17,91 @@ import { detailsOf, type Kept } from './timeline.js';
 /** The number of events that are described after a command. */
 const MAX_EFFECTS = 8;
 
-/**
- * Plays a hands-on session from the start of its run. Nothing is kept between calls, because the checks at the end of a
- * run can be made only once, and because an undo must start again anyway.
- */
-export function steer(scenario: Scenario, { order, from, setup, commands }: SteerRequest): Steered {
-  const { seed, strict, file, text } = order;
-  const at = { seed, strict, atUs: from.atUs };
-  const takeover = 'rows' in from ? takeoverAt(scenario, at, from.rows) : { ...at, events: from.events };
-  const session = new HandsOnSession(scenario, takeover);
-  const { player } = session;
-  const recorder = new Recorder(session.scenario, seed, strict, [], player.run);
-  player.onEvent = () => recorder.follow();
-  player.start();
-  for (const command of setup) session.execute(command);
-  let [played, firstRow] = [0, recorder.seen];
-  let refusal: string | null = null;
-  for (const command of commands) {
-    const before = recorder.seen;
+/** A session, and the commands that it has played. */
+class OpenRun {
+  readonly takeover: Steered['takeover'];
+  readonly session: HandsOnSession;
+  readonly recorder: Recorder;
+  played: readonly string[] = [];
+  /** The first trace row of the last command. */
+  firstRow: number;
+  refusal: string | null = null;
+
+  constructor(scenario: Scenario, { order: { seed, strict }, from, setup, commands }: SteerRequest) {
+    const at = { seed, strict, atUs: from.atUs };
+    this.takeover = 'rows' in from ? takeoverAt(scenario, at, from.rows) : { ...at, events: from.events };
+    this.session = new HandsOnSession(scenario, this.takeover);
+    const { player } = this.session;
+    this.recorder = new Recorder(this.session.scenario, seed, strict, [], player.run);
+    player.onEvent = () => this.recorder.follow();
+    player.start();
+    for (const command of setup) this.session.execute(command);
+    this.firstRow = this.recorder.seen;
+    for (const command of commands) {
+      if (!this.execute(command)) break;
+      this.played = [...this.played, command];
+    }
+  }
+
+  /** Returns false if the command is impossible. */
+  execute(command: string): boolean {
+    const before = this.recorder.seen;
     try {
-      session.execute(command);
+      this.session.execute(command);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      refusal = `Cannot ${command}. ${error.message}`;
-      break;
+      this.refusal = `Cannot ${command}. ${error.message}`;
+      return false;
     }
-    [played, firstRow] = [played + 1, before];
+    this.firstRow = before;
+    return true;
   }
+}
+
+/** The run of the previous request, while the cluster plays. */
+let open: OpenRun | null = null;
+
+/**
+ * Plays a hands-on session. Unless the cluster is playing, each call starts from the beginning, because the checks at
+ * the end of a run can be made only once, and because an undo must start again anyway.
+ */
+export function steer(scenario: Scenario, request: SteerRequest): Steered {
+  const {
+    next,
+    order: { strict, file, text },
+  } = request;
+  const run = (next === undefined ? null : open) ?? new OpenRun(scenario, request);
+  const { session, recorder, takeover } = run;
+  const { player } = session;
+  const isExecuted = next !== undefined && run.execute(next);
+  if (isExecuted) run.played = withCommand(run.played, next);
+  open = isExecuted ? run : null;
   const plain = session.position();
   const position = inNotation(plain, notationOf(scenario));
-  player.finish();
+  if (open === null) player.finish();
   const result = player.run.result();
   const { animation, kept } = recorder.develop({ endUs: player.now, isWhole: false });
-  const artifact = {
+  const artifact = open === null && {
     ...artifactOf(scenario, { file, text }, result, strict),
     kind: 'schedule',
     schedule: session.schedule,
   };
+  const outcome = open === null && outcomeOfSchedule(result, resultOfSeed(session.scenario, result));
+  const moments = animation.chapters.filter(({ weight }) => weight > 1);
   return {
     takeover,
-    played,
-    refusal,
-    animation: { ...stillOf(animation), ...outcomeOfSchedule(result, resultOfSeed(session.scenario, result)) },
+    played: run.played,
+    refusal: run.refusal,
+    caption: captionAfter(moments, moments.length)?.text ?? null,
+    animation: { ...stillOf(animation), ...outcome },
     position,
     labels: position.messages.map(({ content }, index) => ({
       ...recorder.cluster.painter.message(plain.messages[index]!.content as PicturedMessage),
       fields: contentOf({ message: content }) ?? '',
     })),
     faults: position.faults.map(({ verb, nodes, cut }) => hitInWords(verb, nodes, cut)),
-    effects: effectsOf(kept, firstRow),
-    artifact: `${JSON.stringify(artifact, null, 2)}\n`,
+    effects: open === null ? effectsOf(kept, run.firstRow) : [],
+    artifact: artifact ? `${JSON.stringify(artifact, null, 2)}\n` : null,
   };
 }
 

@@ -1,7 +1,7 @@
+import { Recording } from '../../src/picture/recording.js';
 import { fileRecordOf, undoneIn } from '../../src/report/counterexample/file-records.js';
 import type { TraceRow } from '../../src/runner/result.js';
 import type { Actor } from '../animation.js';
-import { Recording } from './recording.js';
 
 /** An unsynced write, and how to reverse it. */
 interface Write {

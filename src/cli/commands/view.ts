@@ -13,6 +13,8 @@ import type { SeedRun } from '../../runner/run.js';
 import { loadScenarios } from '../../scenario/load.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { countSeeds } from '../../scenario/sections/seeds.js';
+import { printable } from '../../text/display.js';
 import { commonOptions, type GlobalFlags } from '../common-options.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { checkWritable, STANDARD_OUTPUT, writeOutput } from '../outputs.js';
@@ -48,8 +50,21 @@ export async function viewCommand(file: string, options: ViewOptions): Promise<E
   const demonstration = chosen && isEditable(order) ? demonstrationOf(chosen.subject.scenario, order) : null;
   await writeOutput(output, [pageOf(playerPage(), { order, around, demonstration })]);
   if (output !== STANDARD_OUTPUT) print(`Wrote ${output}. Open it in a browser. The file is self-contained.`);
+  const choice = chosen && describeChoice(chosen, options);
+  if (choice !== null) (output === STANDARD_OUTPUT ? warn : print)(choice);
   if (options.open) await (await import('../open-file.js')).openFile(output);
   return exitCode.pass;
+}
+
+/** Names the seed and the variant that were chosen for the user, if the scenario has others. */
+function describeChoice({ subject: { scenario }, seed, artifact }: OneRun, options: ViewOptions): string | null {
+  if (artifact !== null) return null;
+  const choices = new Map<string, string>();
+  if (options.seed === undefined && countSeeds(scenario.run.seeds) > 1) choices.set('--seed', `seed ${seed}`);
+  if (scenario.variant !== null && scenario.variant !== options.variant)
+    choices.set('--variant', `the variant '${printable(scenario.variant)}'`);
+  if (choices.size === 0) return null;
+  return `The page opens with ${[...choices.values()].join(' of ')}. To choose another, pass ${[...choices.keys()].join(' or ')}.`;
 }
 
 async function record(chosen: OneRun, options: ViewOptions): Promise<SeedRun> {

@@ -124,11 +124,11 @@ class Teacher {
       .filter(({ timeUs }) => timeUs > from && timeUs <= until)
       .map((line) => {
         const isHighlighted = highlighted.some(
-          ({ says, index }) => times[index] === line.timeUs && saysSo(line.text, says),
+          ({ says, index }) => line === lines.find(({ timeUs, text }) => timeUs === times[index] && saysSo(text, says)),
         );
         return { ...line, isHighlighted, more: 0 };
       })
-      .filter(({ isHighlighted, text }) => isHighlighted || !ROUTINE.test(text))
+      .filter(({ isHighlighted, isCaption, text }) => isHighlighted || (!isCaption && !ROUTINE.test(text)))
       .map((row) => ({ ...row, text: row.shown }));
     for (const { timeUs, text, isHighlighted, more } of drawnTogether(rows)) {
       const row = `${(timeUs / 1e6).toFixed(3)} s  ${text}`;

@@ -50,7 +50,7 @@ export function addView(program: Command, answer: Answer): void {
     .command('view')
     .description('Write a self-contained HTML page that replays one seed in a browser.')
     .argument('<scenario>', 'a scenario file, a saved seed or schedule (.json), or a trace (.ndjson)')
-    .option('--seed <n>', 'seed to show (not needed for an artifact or a one-seed scenario)');
+    .option('--seed <n>', 'seed to show (default: the first seed of the scenario)');
   addScenarioOptions(command)
     .option('-o, --output <file>', 'output file, or - for standard output (default: NAME-SEED.html)')
     .option('--around <moment>', 'start at this virtual time, or at the first violation (--around violation)')

@@ -13,6 +13,7 @@ import { takenOverScenario } from '../explored-scenario.js';
 import { SchedulePlayer } from '../replay/play.js';
 import type { Schedule, ScheduledStep, Takeover } from '../replay/schedule.js';
 import { dueUsOf } from '../replay/scheduled-queue.js';
+import { LONGEST_PLAY_MS, PLAY_SLICE_MS } from './play-command.js';
 import type { Position } from './position.js';
 
 /** Thrown if a command is malformed or impossible in the current state. The state is then unchanged. */
@@ -38,6 +39,7 @@ export const COMMANDS = {
   request: 'CLIENT SERVER OPERATION [KEY]',
   next: '',
   wait: 'DURATION',
+  play: 'DURATION',
   disks: 'manual|auto',
   sync: 'NODE',
   handle: 'NODE EVENT [N]',
@@ -87,7 +89,8 @@ export class HandsOnSession {
     const allowed = /\.\.\.|KEY/.test(syntax) ? words.length : syntax.split(' ').filter(Boolean).length;
     if (words.length < required || words.length > allowed) throw usage(verb as Verb);
     this.commands[verb as Verb](words);
-    if (this.syncsAutomatically) this.takeWhile(({ kind }) => kind === SYNC);
+    // While the cluster plays, syncs take their usual time.
+    if (this.syncsAutomatically && verb !== 'play') this.takeWhile(({ kind }) => kind === SYNC);
   }
 
   private readonly commands: Readonly<Record<Verb, (words: readonly string[]) => void>> = {
@@ -158,19 +161,26 @@ export class HandsOnSession {
       if (event === undefined) throw new CommandError('No event is pending.');
       this.take(this.player.stepFor(event));
     },
-    wait: ([duration]) => {
-      const [, amount, unit] = /^(\d{1,6}(?:\.\d+)?)(ms|s)$/.exec(duration!) ?? [];
-      if (amount === undefined) throw new CommandError(`Invalid duration '${duration}'. For example: wait 50ms`);
-      const untilUs = this.player.now + Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
-      const isDue = (event: SimulationEvent) => dueUsOf(event) <= untilUs;
-      this.takeWhile(isDue);
-      if (!this.player.pending().some(isDue)) this.take({ until: untilUs });
+    wait: ([duration]) => this.wait(microsecondsOf(duration!)),
+    play: ([duration]) => {
+      const totalMs = microsecondsOf(duration!) / 1_000;
+      if (totalMs % PLAY_SLICE_MS !== 0 || totalMs > LONGEST_PLAY_MS) {
+        throw new CommandError(`Expected a multiple of ${PLAY_SLICE_MS}ms, up to ${LONGEST_PLAY_MS / 1_000}s.`);
+      }
+      for (let playedMs = 0; playedMs < totalMs; playedMs += PLAY_SLICE_MS) this.wait(PLAY_SLICE_MS * 1_000);
     },
     disks: ([mode]) => {
       if (mode !== 'manual' && mode !== 'auto') throw usage('disks');
       this.syncsAutomatically = mode === 'auto';
     },
   };
+
+  private wait(durationUs: number): void {
+    const untilUs = this.player.now + durationUs;
+    const isDue = (event: SimulationEvent) => dueUsOf(event) <= untilUs;
+    this.takeWhile(isDue);
+    if (!this.player.pending().some(isDue)) this.take({ until: untilUs });
+  }
 
   private take(step: ScheduledStep): void {
     this.player.take(step);
@@ -347,6 +357,12 @@ function caveatsOf(scenario: Scenario): readonly string[] {
       ? []
       : ['This protocol is not designed to tolerate lost, delayed or duplicated messages.']),
   ];
+}
+
+function microsecondsOf(duration: string): number {
+  const [, amount, unit] = /^(\d{1,6}(?:\.\d+)?)(ms|s)$/.exec(duration) ?? [];
+  if (amount === undefined) throw new CommandError(`Invalid duration '${duration}'. For example: wait 50ms`);
+  return Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
 }
 
 function usage(verb: Verb): CommandError {

@@ -32,8 +32,11 @@ export async function chooseRun(input: ScenarioInput, options: SeedChoice, comma
   const given = pathOrSource(input);
   if (typeof given === 'string' && /\.json$/i.test(given)) return runOfArtifact(given, options, command);
   const asked = options.seed === undefined ? null : parseInteger(String(options.seed), '--seed');
-  const subject = onlySubject(await selectScenarios(given, parseChanges(options), options), command);
-  const seed = asked ?? onlySeedOf(subject.scenario);
+  const selection = await selectScenarios(given, parseChanges(options), options);
+  // The page can switch to any other seed or variant, so `view` starts with the first.
+  const takesFirst = command === 'view' && selection.sources.length === 1;
+  const subject = (takesFirst ? selection.subjects[0] : undefined) ?? onlySubject(selection, command);
+  const seed = asked ?? (takesFirst ? subject.scenario.run.seeds[0]!.first : onlySeedOf(subject.scenario));
   if (seed === null) {
     const example = `For example: splitbrain ${command} ${subject.source.file} --seed 17`;
     throw new UsageError(`${command} requires a seed.`, example);

@@ -50,7 +50,7 @@ export function layoutOf(shown: Animation, width: number, height: number, nowUs:
   const timeUs = Math.max(nowUs, Math.min(nowUs + 2 * latencyUs, horizonUs));
   const { sinceUs } = sidesAt(shown, timeUs);
   const to = arrange(shown, width, height, timeUs, nowUs);
-  const moved = (timeUs - sinceUs) / (2 * latencyUs);
+  const moved = (nowUs + 2 * latencyUs - sinceUs) / (2 * latencyUs);
   if (moved >= 1) return to;
   const from = arrange(shown, width, height, sinceUs - 1, nowUs);
   const places = to.places.map((place, index) => {

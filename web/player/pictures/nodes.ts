@@ -1,3 +1,4 @@
+import { NOT_SYNCED } from '../../../src/protocols/kit/picture-labels.js';
 import { cut, wrap } from '../../../src/report/terminal/text.js';
 import { type Actor, type Animation, countUpTo, latestFields, valueAt } from '../../animation.js';
 import { inWords, short, span } from '../../words.js';
@@ -139,14 +140,18 @@ export function labelOfServer(scene: Scene, index: number, isOfInterest: boolean
 const FIELD_WIDTH = 30;
 
 /** If the protocol does not label its nodes, shows the values that a node stored last, and then its status. */
-function ownFields({ stored, status }: Actor, row: number): readonly string[] {
+function ownFields({ stored, status, atRisk }: Actor, row: number): readonly string[] {
   if (stored === undefined) return [];
   const reported = Object.entries(status).filter(
     ([name, track]) => name !== 'role' && valueAt(track, row) !== undefined,
   );
   // A field takes at most two lines.
   return [...latestFields(stored, row).slice(0, 2), ...reported.slice(0, 2)].flatMap(([name, track]) => {
-    const [first = '', ...rest] = wrap(`${name} ${inWords(valueAt(track, row))}`, FIELD_WIDTH);
+    const isUnsynced = valueAt(atRisk, row)?.some((write) => write.startsWith(`${name}:`));
+    const [first = '', ...rest] = wrap(
+      `${isUnsynced ? `${NOT_SYNCED} ` : ''}${name} ${inWords(valueAt(track, row))}`,
+      FIELD_WIDTH,
+    );
     return rest.length === 0 ? [first] : [first, cut(rest.join(' '), FIELD_WIDTH)];
   });
 }

@@ -1,18 +1,18 @@
-import type { EntryLabel, NodeLabel, PicturedNode } from '../../src/protocols/kit/picture.js';
-import type { NodeNames } from '../../src/runner/recording/node-names.js';
-import type { TraceRow } from '../../src/runner/result.js';
-import type { StoredHandle } from '../../src/sim/disk/journal.js';
-import { StoredCell } from '../../src/sim/disk/stored-cell.js';
-import { StoredLog } from '../../src/sim/disk/stored-log.js';
-import { StoredMap } from '../../src/sim/disk/stored-map.js';
-import type { NodeId } from '../../src/sim/message.js';
-import { isEqual } from '../../src/sim/plain-data.js';
-import type { Simulation } from '../../src/sim/simulation.js';
-import type { Status } from '../../src/sim/world.js';
-import type { Actor } from '../animation.js';
-import { inWords } from '../words.js';
+import type { EntryLabel, NodeLabel, PicturedNode } from '../protocols/kit/picture.js';
+import { valueInWords } from '../report/counterexample/states.js';
+import type { NodeNames } from '../runner/recording/node-names.js';
+import type { TraceRow } from '../runner/result.js';
+import type { StoredHandle } from '../sim/disk/journal.js';
+import { StoredCell } from '../sim/disk/stored-cell.js';
+import { StoredLog } from '../sim/disk/stored-log.js';
+import { StoredMap } from '../sim/disk/stored-map.js';
+import type { NodeId } from '../sim/message.js';
+import { isEqual } from '../sim/plain-data.js';
+import type { Simulation } from '../sim/simulation.js';
+import type { Status } from '../sim/world.js';
 import type { Painter } from './painter.js';
 import { Dictionary, Recording } from './recording.js';
+import type { Actor } from './tracks.js';
 
 type Fields<T> = Record<string, Recording<T>>;
 
@@ -216,7 +216,7 @@ export class Follower {
       // A cell can hold a snapshot of the whole state, which is slow to format and too long to read.
       if (!values.every((value) => countFields(value, SHORT_VALUE) <= SHORT_VALUE))
         return [`${name}: its latest value`];
-      const [now, kept] = values.map((value) => inWords(this.painter.withNotation(this.names.of(name, value))));
+      const [now, kept] = values.map((value) => valueInWords(this.painter.withNotation(this.names.of(name, value))));
       return now === kept ? [] : [`${name}: ${now} reverts to ${kept}`];
     }
     if (!(file instanceof StoredMap)) return [];

@@ -10,8 +10,8 @@ import type {
   PicturedEvent,
   PicturedMessage,
   PicturedNode,
-} from '../../src/protocols/kit/picture.js';
-import type { Status } from '../../src/sim/world.js';
+} from '../protocols/kit/picture.js';
+import type { Status } from '../sim/world.js';
 
 const count = v.pipe(v.number(), v.safeInteger());
 const colour = v.optional(v.union([count, v.picklist(['plain', 'good', 'warn', 'bad', 'accent'])]));

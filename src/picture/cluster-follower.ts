@@ -1,14 +1,14 @@
-import { SuspicionPainter } from '../../src/protocols/detection/shared/picture.js';
-import type { MessageLabel, PictureDefinition, PicturedMessage } from '../../src/protocols/kit/picture.js';
-import { protocols } from '../../src/protocols/registry.js';
-import { NodeNames } from '../../src/runner/recording/node-names.js';
-import type { TraceRow } from '../../src/runner/result.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import type { Simulation } from '../../src/sim/simulation.js';
-import type { Actor, RecordedPicture } from '../animation.js';
+import { SuspicionPainter } from '../protocols/detection/shared/picture.js';
+import type { MessageLabel, PictureDefinition, PicturedMessage } from '../protocols/kit/picture.js';
+import { protocols } from '../protocols/registry.js';
+import { NodeNames } from '../runner/recording/node-names.js';
+import type { TraceRow } from '../runner/result.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { Simulation } from '../sim/simulation.js';
 import { Follower } from './follower.js';
 import { Painter } from './painter.js';
 import { Dictionary, Recording } from './recording.js';
+import type { Actor, RecordedPicture } from './tracks.js';
 
 /** Records the state of all nodes of a simulation, and the picture that their protocol declares. */
 export class ClusterFollower {

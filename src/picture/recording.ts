@@ -1,5 +1,5 @@
-import { isEqual } from '../../src/sim/plain-data.js';
-import type { Track } from '../animation.js';
+import { isEqual } from '../sim/plain-data.js';
+import type { Track } from './tracks.js';
 
 /** A track that is still being recorded. The track is sent to the page as a plain object. */
 export class Recording<T> implements Track<T> {
