@@ -30,7 +30,7 @@ export const leaderRole = defineMetrics(
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: ({ leaderRole, runsPrograms, asyncPrograms, isDetector }) =>
         (leaderRole !== null && !runsPrograms && !asyncPrograms) || isDetector === true,
-      afterFault: { name: 'detection', about: () => 'first suspicion' },
+      afterFault: { name: 'detection', about: () => 'failure noticed' },
     },
     'failover-time': {
       unit: 'ms',

@@ -24,7 +24,7 @@ export function includes({ types, key, client }: Retry, operation: ClientOperati
 }
 
 /** Returns the operation of a group that succeeded last. */
-export function lastSuccess({ observers }: Continuation, group: OperationGroup): ClientOperation | undefined {
+function lastSuccess({ observers }: Continuation, group: OperationGroup): ClientOperation | undefined {
   return observers.history.findLast((each) => each.outcome === 'ok' && includes(group, each));
 }
 

@@ -123,7 +123,8 @@ describe('a diagram', () => {
     disk: ['disk: n1, stall: true', 'disk fault of n1'],
   };
 
-  it.each(faults.map(({ verb }) => verb))('has a row for the fault %s', (verb) => {
+  // Only a native program can run a command.
+  it.each(faults.map(({ verb }) => verb).filter((verb) => verb !== 'exec'))('has a row for the fault %s', (verb) => {
     const [fault, row] = rows[verb]!;
     const entry = fault.startsWith('when') ? fault : `at: 500ms, ${fault}`;
     const { result, diagram } = ran(
