@@ -5,7 +5,8 @@ import { LingeringConnections } from '../../src/os/net/lingering.js';
 import { addressOf, ipOf, resolveHost } from '../../src/os/net/names.js';
 import { orphansMessage, type Segment } from '../../src/os/net/segment.js';
 import { NetStack } from '../../src/os/net/stack.js';
-import { type Connection, RECEIVE_BUFFER_BYTES } from '../../src/os/net/tcp.js';
+import type { Connection } from '../../src/os/net/tcp.js';
+import { RECEIVE_BUFFER_BYTES } from '../../src/os/net/tcp-settings.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import { sized } from '../size.js';
 

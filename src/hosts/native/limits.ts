@@ -17,3 +17,5 @@ export const USER_ID = 1000;
 export const LAST_CAPABILITY = 40;
 /** The memory that a node reports. Servers choose the sizes of their caches from it. */
 export const REPORTED_MEMORY_BYTES = 2 * 2 ** 30;
+/** The process ID of init, which adopts orphans. A node has no such process. */
+export const INIT_ID = 1;

@@ -1,10 +1,14 @@
 import { textOf } from '../../os/data.js';
+import { PAGE_BYTES } from '../../os/fs/image.js';
+import * as C from './abi/constants.js';
+import type { Fields, Struct, Values } from './abi/struct.js';
 import { E, reject } from './errno.js';
 import { LIMITS } from './limits.js';
 import type { TracedThread } from './tracer.js';
 
 export const EMPTY: Uint8Array = new Uint8Array(0);
-const PAGE = 4096;
+export const INT_BYTES = 4;
+export const LONG_BYTES = 8;
 const LONGEST_STRING = 131_072;
 
 /** The buffers of a call such as readv. */
@@ -16,6 +20,24 @@ export function viewOf(bytes: Uint8Array): DataView {
 
 export function int64(view: DataView, at: number): number {
   return view.getUint32(at, true) + view.getInt32(at + 4, true) * 2 ** 32;
+}
+
+/** Reads a 32-bit integer. Missing bytes count as zero. */
+export function intIn(bytes: Uint8Array, at = 0): number {
+  return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
+}
+
+/** Returns a set of 64 signals or processors as bytes. */
+export function bytesOfSet(set: bigint): Uint8Array {
+  return new Uint8Array(BigUint64Array.of(set).buffer);
+}
+
+export function aligned(length: number, unit: number): number {
+  return Math.ceil(length / unit) * unit;
+}
+
+export function hasAll(flags: number, wanted: number): boolean {
+  return (flags & wanted) === wanted;
 }
 
 /** Returns 32-bit integers as bytes. */
@@ -85,6 +107,10 @@ export class Memory {
     return this.peek(address, length).slice();
   }
 
+  struct<Of extends Fields>(struct: Struct<Of>, address: number): Values<Of> {
+    return struct.decode(this.peek(address, struct.size));
+  }
+
   int(address: number): number {
     return this.view(address, 4).getInt32(0, true);
   }
@@ -96,7 +122,7 @@ export class Memory {
   text(address: number): string {
     for (let text = ''; text.length < LONGEST_STRING; ) {
       const at = address + text.length;
-      const chunk = this.peek(at, Math.min(256 + text.length, PAGE - (at % PAGE)));
+      const chunk = this.peek(at, Math.min(256 + text.length, PAGE_BYTES - (at % PAGE_BYTES)));
       const end = chunk.indexOf(0);
       if (end >= 0) return text + textOf(chunk.subarray(0, end));
       text += textOf(chunk);
@@ -112,7 +138,7 @@ export class Memory {
   }
 
   vector(address: number, count: number): Vector {
-    if (count < 0 || count > 1024) reject(E.EINVAL);
+    if (count < 0 || count > C.IOV_MAX) reject(E.EINVAL);
     const view = this.view(address, 16 * count);
     return Array.from({ length: count }, (_, index) => [int64(view, 16 * index), int64(view, 16 * index + 8)]);
   }

@@ -9,18 +9,22 @@ import { warnOfUnreadAssertions } from '../servers/events/events-file.js';
 import type { Guest, GuestContext, ProcessRequest, ServerProgram } from '../servers/guest.js';
 import { GuestExit, NotSimulatedError } from '../shared/errors.js';
 import type { Gaps } from '../shared/gaps.js';
+import * as C from './abi/constants.js';
+import { exitCodeOf, fatalSignalOf } from './abi/wait-status.js';
 import { launch, threadNameOf } from './calls/exec.js';
 import { handlerOf } from './calls/table.js';
-import { Description, O, OUT, TYPE } from './descriptions/description.js';
+import { Description } from './descriptions/description.js';
 import { attempt, E } from './errno.js';
 import { HOME } from './files/paths.js';
 import { Device } from './files/special-files.js';
 import type { Survived } from './kernel/gaps.js';
 import { Kernel } from './kernel/kernel.js';
 import { NEVER } from './kernel/scheduler.js';
-import { continueAfterStop, SIG, SOURCE } from './kernel/signals.js';
+import { Segments } from './kernel/segments.js';
+import { continueAfterStop } from './kernel/signals.js';
 import type { Process, Thread } from './kernel/tasks.js';
 import { BOOT_NS } from './kernel/time.js';
+import { INIT_ID } from './limits.js';
 import { framesAtFailure, waitsOf } from './stacks.js';
 import type { Software, Tracer } from './tracer.js';
 
@@ -36,8 +40,8 @@ type Output = Pick<ProcessRequest, 'write'>;
 
 /** Standard output and standard error. */
 class Log extends Description {
-  override mode = TYPE.fifo | 0o600;
-  override flags: number = O.writeOnly;
+  override mode = C.S_IFIFO | 0o600;
+  override flags: number = C.O_WRONLY;
   readonly label = 'the log';
   private readonly output: Output;
 
@@ -47,7 +51,7 @@ class Log extends Description {
   }
 
   override events(): number {
-    return OUT;
+    return C.POLLOUT;
   }
 
   override write(bytes: Uint8Array): number {
@@ -75,7 +79,7 @@ class NativeGuest implements Guest {
   /** The wait status of the node. */
   private status: number | null = null;
 
-  constructor(context: GuestContext, program: NativeProgram, survived: Survived) {
+  constructor(context: GuestContext, program: NativeProgram, survived: Survived, segments: Segments) {
     const { name, options, random, sockets, machine, processId } = context;
     this.context = context;
     this.program = program;
@@ -88,6 +92,7 @@ class NativeGuest implements Guest {
         random,
         sockets,
         survived,
+        segments,
       },
       ...{ storage: machine.storage, software: program.software, tracer: program.tracer(), handlerOf },
       continues: () => this.continues(),
@@ -131,7 +136,7 @@ class NativeGuest implements Guest {
     const { context, kernel } = this;
     context.flush();
     while (this.victims.length > 0) {
-      kernel.signal(this.victims.shift()!, { number: SIG.KILL, code: SOURCE.user, sender: 1 });
+      kernel.signal(this.victims.shift()!, { number: C.SIGKILL, code: C.SI_USER, sender: INIT_ID });
       context.flush();
     }
     if (context.deliverLoopback()) kernel.scheduler.hasChanged = true;
@@ -145,8 +150,8 @@ class NativeGuest implements Guest {
 
   /** Processes may give up when a fault kills their parent, but a crash of their own is still a failure. */
   private statusAfter({ status }: Process): number | null {
-    const hasCrashed = ![0, SIG.PIPE, SIG.TERM].includes(status! & 0x7f);
-    return this.isFirstKilled && !hasCrashed ? SIG.KILL : status;
+    const hasCrashed = ![0, C.SIGPIPE, C.SIGTERM].includes(fatalSignalOf(status!));
+    return this.isFirstKilled && !hasCrashed ? C.SIGKILL : status;
   }
 
   run(nowUs: Microseconds): Microseconds | null {
@@ -190,7 +195,7 @@ class NativeGuest implements Guest {
     const { kernel, first } = this;
     const targets =
       first!.status === null ? [first!] : [...kernel.processes.values()].filter(({ parent }) => parent === null);
-    for (const process of targets) kernel.signal(process, { number, code: SOURCE.user, sender: 1 });
+    for (const process of targets) kernel.signal(process, { number, code: C.SI_USER, sender: INIT_ID });
     return true;
   }
 
@@ -227,7 +232,7 @@ class NativeGuest implements Guest {
     const { tracer, software } = this.kernel.parts;
     return this.processes.map((threads) => {
       const { id, status, threads: all } = threads[0]!.process;
-      const dump = tracer.coreDump({ id, name: all[0]!.name, signal: (status ?? 0) & 0x7f, threads });
+      const dump = tracer.coreDump({ id, name: all[0]!.name, signal: fatalSignalOf(status ?? 0), threads });
       // A debugger looks for a library at the path by which the program knows it.
       return { ...dump, libraries: dump.libraries.filter((path) => software.visiblePath(path) !== path) };
     });
@@ -235,7 +240,7 @@ class NativeGuest implements Guest {
 
   framesAtExit(): readonly string[] {
     const [thread] = this.kernel.failed;
-    return thread === undefined ? [] : framesAtFailure(thread, (this.status! & 0x7f) !== 0);
+    return thread === undefined ? [] : framesAtFailure(thread, fatalSignalOf(this.status!) !== 0);
   }
 
   release(): void {
@@ -244,7 +249,7 @@ class NativeGuest implements Guest {
 }
 
 function exitOf(status: number): GuestExit {
-  return new GuestExit(status >> 8, status & 0x7f || null);
+  return new GuestExit(exitCodeOf(status), fatalSignalOf(status) || null);
 }
 
 /** The directories that programs expect on Linux. */
@@ -262,6 +267,8 @@ function usualDirectories(): DirectoryImage {
 export function nativeServer(program: NativeProgram): ServerProgram {
   // The storage identifies a node within one run, because it outlives both processes and crashes.
   const survivedOn = new WeakMap<Storage, Survived>();
+  // A machine outlives its processes, but each boot has a new one.
+  const segmentsOn = new WeakMap<GuestContext['machine'], Segments>();
   return {
     // Without TZ, runtimes search thousands of files for the time zone. Python would try to write into its installation.
     variables: {
@@ -275,9 +282,11 @@ export function nativeServer(program: NativeProgram): ServerProgram {
     image: usualDirectories(),
     resolvesRoles: true,
     start(context) {
-      const { storage } = context.machine;
+      const { machine } = context;
+      const { storage } = machine;
+      if (!segmentsOn.has(machine)) segmentsOn.set(machine, new Segments(program.tracer().memoryFiles));
       if (!survivedOn.has(storage)) survivedOn.set(storage, new Map());
-      return new NativeGuest(context, program, survivedOn.get(storage)!);
+      return new NativeGuest(context, program, survivedOn.get(storage)!, segmentsOn.get(machine)!);
     },
   };
 }

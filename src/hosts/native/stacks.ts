@@ -5,8 +5,9 @@
 import { LimitExceeded } from '../../os/errno.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
+import * as C from './abi/constants.js';
 import { nameOfCall } from './calls/table.js';
-import { infoOf, SOURCE } from './kernel/signals.js';
+import { infoOf } from './kernel/signals.js';
 import type { Thread } from './kernel/tasks.js';
 import { type Delivery, type NativeFrame, STOP, type TracedThread } from './tracer.js';
 
@@ -15,7 +16,7 @@ const WAITS_ON_DESCRIPTOR = /^(p?read|p?write|accept|connect|send|recv|epoll_p?w
 /** CPython's fault handler uses this function, which needs no lock. */
 const PYTHON_DUMP = '_Py_DumpTracebackThreads';
 /** Go prints all its goroutines for SIGSTKFLT, and a program cannot catch that signal. */
-const GO_DUMP = 16;
+const GO_DUMP = C.SIGSTKFLT;
 const STANDARD_ERROR = 2;
 const MOST_CALLS = 1_000_000;
 const FRAMES_OF_PLACE = 4;
@@ -87,7 +88,7 @@ function pythonStacksOf(thread: Thread): ReadonlyMap<number, readonly string[]> 
 function goroutinesOf(thread: Thread): readonly Wait[] {
   const action = thread.process.actions.get(GO_DUMP);
   if (action === undefined || thread.real.find('.gopclntab') === null) return [];
-  const info = infoOf({ number: GO_DUMP, code: SOURCE.user, sender: 1 });
+  const info = infoOf({ number: GO_DUMP, code: C.SI_USER, sender: 1 });
   return goroutinesIn(outputOfFork(thread, () => ({ signal: GO_DUMP, action: action.bytes, info, mask: 0n })));
 }
 

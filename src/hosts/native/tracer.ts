@@ -109,6 +109,8 @@ export interface TracedThread {
   /** Returns the address, or a negative error number. */
   map(mapping: Mapping): number;
   unmap(address: number, length: number): void;
+  /** Whether every page of a range belongs to a mapping. */
+  isMapped(address: number, length: number): boolean;
   /** Returns the text of /proc/self/maps. */
   memoryMap(): string;
   /** Creates a thread or a process, as clone(2) does. The new thread is stopped. */

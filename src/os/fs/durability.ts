@@ -4,8 +4,9 @@
  */
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import { assert } from '../assert.js';
 import { FailedPages } from './failed-pages.js';
-import { type DataChange, undoDataChanges } from './file-crash.js';
+import { type ByteRange, type DataChange, isSynced, pagesOf, undoDataChanges } from './file-crash.js';
 import type { Directory, Inode, RegularFile } from './inodes.js';
 
 /**
@@ -74,6 +75,7 @@ export class Unsynced {
     }
     const changes = this.data.get(file) ?? [];
     for (const write of this.failed.redirty(file, change)) changes.push(write);
+    assert((changes.at(-1)?.sequence ?? 0) <= change.sequence, 'the changes to a file are in order');
     changes.push(change);
     this.data.set(file, changes);
   }
@@ -81,7 +83,7 @@ export class Unsynced {
   /** Returns the files that have dirty pages, or only `inode` if it is one of them. */
   dirtyFiles(inode: Inode | null): RegularFile[] {
     const files = inode === null ? [...this.data.keys()] : inode.type === 'file' ? [inode] : [];
-    return files.filter((file) => this.data.get(file)?.some(({ length }) => length !== null));
+    return files.filter((file) => this.data.get(file)?.some((change) => change.length !== null && !isSynced(change)));
   }
 
   /** Fails to write the dirty pages of a file. Its size still becomes durable. */
@@ -140,6 +142,27 @@ export class Unsynced {
         if (!dataOnly || at + (length ?? 0) > sizeBefore) needed.push(after);
       this.commit(needed);
     }
+    this.dropDurable();
+  }
+
+  /** Completes a sync of some pages. It includes every truncation, because that is metadata on which reading depends. */
+  syncRange(file: RegularFile, sequence: number, dataOnly: boolean, range: ByteRange): void {
+    const changes = this.data.get(file) ?? [];
+    const wanted = pagesOf(range);
+    const needed = [this.touching.get(file)?.findLast((each) => each.sequence <= sequence)];
+    for (const change of changes) {
+      if (change.sequence > sequence) break;
+      const { first, end } = pagesOf(change);
+      const [from, to] = [Math.max(first, wanted.first), Math.min(end, wanted.end)];
+      if (change.length !== null && from >= to) continue;
+      change.syncedPages ??= new Set();
+      for (let page = from; page < to; page += 1) change.syncedPages.add(page);
+      if (!dataOnly || change.at + (change.length ?? 0) > change.sizeBefore) needed.push(change.after);
+    }
+    const firstUnsynced = changes.findIndex((change) => !isSynced(change));
+    if (firstUnsynced < 0) this.data.delete(file);
+    else changes.splice(0, firstUnsynced);
+    this.commit(needed);
     this.dropDurable();
   }
 

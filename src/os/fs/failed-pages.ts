@@ -15,16 +15,18 @@ export class FailedPages {
     const pages = this.onDisk.get(file) ?? new Map<number, Uint8Array>();
     // A truncation is part of the metadata, which does not fail. The bytes that it has removed stay removed.
     let end = file.size;
-    for (const { at, length, before } of [...changes].reverse()) {
+    for (const { at, length, before, syncedPages } of [...changes].reverse()) {
       if (length === null) end = Math.min(end, at);
       const last = Math.min(at + (length ?? 0), end);
       for (let from = at; from < last; ) {
         const start = from - (from % PAGE_BYTES);
         const to = Math.min(last, start + PAGE_BYTES);
-        const page = pages.get(start) ?? file.slice(start, PAGE_BYTES);
-        page.fill(0, from - start, to - start);
-        page.set(before[0]?.[1].subarray(from - at, to - at) ?? [], from - start);
-        pages.set(start, page);
+        if (!syncedPages?.has(start / PAGE_BYTES)) {
+          const page = pages.get(start) ?? file.slice(start, PAGE_BYTES);
+          page.fill(0, from - start, to - start);
+          page.set(before[0]?.[1].subarray(from - at, to - at) ?? [], from - start);
+          pages.set(start, page);
+        }
         from = to;
       }
     }

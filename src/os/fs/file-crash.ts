@@ -3,6 +3,7 @@
  * block independently gets one of the contents that it has had.
  */
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
+import { assert } from '../assert.js';
 import type { Step, Transaction } from './durability.js';
 import { PAGE_BYTES } from './image.js';
 import type { RegularFile } from './inodes.js';
@@ -19,6 +20,25 @@ export interface DataChange extends Step {
   /** On ext4, the transaction of a truncation, and the transaction that precedes a write. */
   transaction?: Transaction;
   after?: Transaction | undefined;
+  /** Set once the sync of a range has included the change. For a write, it has the numbers of the durable pages. */
+  syncedPages?: Set<number>;
+}
+
+export interface ByteRange {
+  readonly at: number;
+  readonly length: number;
+}
+
+/** Returns the numbers of the first page of a range and of the page after it. */
+export function pagesOf({ at, length }: Pick<DataChange, 'at' | 'length'>): { first: number; end: number } {
+  const first = Math.floor(at / PAGE_BYTES);
+  return { first, end: length ? Math.ceil((at + length) / PAGE_BYTES) : first };
+}
+
+/** Whether syncs of ranges have made all of a change durable. */
+export function isSynced(change: DataChange): boolean {
+  const { first, end } = pagesOf(change);
+  return change.syncedPages?.size === end - first;
 }
 
 interface Choices {
@@ -36,19 +56,22 @@ export function undoDataChanges(
 ): DataChange[] {
   const written = new Map<DataChange, Uint8Array>();
   for (const change of [...changes].reverse()) {
-    if (choices?.random && change.length !== null) written.set(change, file.slice(change.at, change.length));
+    if ((choices?.random || change.syncedPages) && change.length !== null)
+      written.set(change, file.slice(change.at, change.length));
     for (const [at, bytes] of change.before) file.write(at, bytes);
     file.resize(change.sizeBefore);
   }
   if (choices === null) return [];
   const { random, writesDataFirst } = choices;
   // The size is the one after the first `count` changes.
-  const least = changes.findLastIndex(({ transaction }) => transaction?.isDurable) + 1;
+  const least =
+    changes.findLastIndex((each) => each.length === null && (each.transaction?.isDurable || isSynced(each))) + 1;
   const firstLost = changes.findIndex(({ transaction }) => transaction?.isDurable === false);
   const most = firstLost < 0 ? changes.length : firstLost;
+  assert(least <= most, 'truncations become durable in order');
   const count = random === null ? least : random() < 0.25 ? most : least + drawIndex(random, most - least + 1);
   const blockBytes = random !== null && random() < 0.5 ? SECTOR_BYTES : PAGE_BYTES;
-  const size = drawSize(changes, count, file.size, blockBytes, random);
+  let size = drawSize(changes, count, file.size, blockBytes, random);
   const blocksOf = ({ at, length }: DataChange) => {
     const first = Math.floor(at / blockBytes);
     return Array.from(
@@ -72,6 +95,16 @@ export function undoDataChanges(
       if ((block + 1) * blockBytes > barrier) break;
       const isCovered = Math.min((block + 1) * blockBytes, change.at + change.length!) > change.sizeBefore;
       if ((extendsFile && isCovered && index <= count) || random() < keepRate) lastKept.set(block, index);
+    }
+  }
+
+  // A synced page survives, and the file is long enough to contain it.
+  for (const [index, change] of changes.entries()) {
+    if (change.syncedPages === undefined) continue;
+    for (const block of blocksOf(change)) {
+      if (!change.syncedPages.has(Math.floor((block * blockBytes) / PAGE_BYTES))) continue;
+      lastKept.set(block, Math.max(index, lastKept.get(block) ?? index));
+      if (index > lastTruncation) size = Math.max(size, Math.min(change.at + change.length!, (block + 1) * blockBytes));
     }
   }
 

@@ -121,7 +121,7 @@ export class FileSystem {
     if (inode.nameCount === 0 && !(inode.type === 'file' && inode.awaitsName)) fail('ENOENT');
     const to = this.resolve(toBase, toPath, false);
     if (to.inode !== undefined) fail('EEXIST');
-    if (inode.isVolatile !== to.directory.isVolatile) fail('EXDEV');
+    if (inode.volume !== to.directory.volume) fail('EXDEV');
     if (inode.type === 'directory') fail('EPERM');
     this.storage.link(this.changeable(to), inode);
     if (inode.type === 'file') inode.awaitsName = false;
@@ -145,7 +145,7 @@ export class FileSystem {
 
   rename(fromBase: Directory, fromPath: string, toBase: Directory, toPath: string, { noReplace = false } = {}): void {
     const [from, to] = [this.resolve(fromBase, fromPath, false), this.resolve(toBase, toPath, false)];
-    if (from.directory.isVolatile !== to.directory.isVolatile) fail('EXDEV');
+    if (from.directory.volume !== to.directory.volume) fail('EXDEV');
     if ([from.name, to.name].some((name) => name === '.' || name === '..')) fail('EBUSY');
     const inode = existing(from, fromPath);
     if (to.inode !== undefined && noReplace) fail('EEXIST');
@@ -172,6 +172,8 @@ export class FileSystem {
   private changeable(place: Place): Place {
     if (place.directory.nameCount === 0) fail('ENOENT');
     this.requireAccess(place.directory, WRITE);
+    // A mount point can be neither removed nor renamed.
+    if (place.inode !== undefined && place.inode.volume !== place.directory.volume) fail('EBUSY');
     return place;
   }
 }

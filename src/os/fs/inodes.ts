@@ -1,4 +1,5 @@
 /** The files and directories of a node, as its page cache holds them. Only `Storage` may change them. */
+import { assert } from '../assert.js';
 import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES, type SpecialImage } from './image.js';
 
 export type Inode = RegularFile | Directory | SymbolicLink | SpecialFile;
@@ -45,6 +46,11 @@ abstract class BaseInode {
     return this.nameCount;
   }
 
+  /** The root of the tmpfs that has the inode, or null for the disk. */
+  get volume(): BaseInode | null {
+    return this.isVolatile ? (this.parent?.volume ?? this) : null;
+  }
+
   get path(): string {
     return this.parent === null ? '/' : this.parent.pathOf(this.name);
   }
@@ -75,15 +81,24 @@ export class RegularFile extends BaseInode {
     return this.#size ?? this.#image.size;
   }
 
-  get allocatedBytes(): number {
+  /** The size of the pages that have contents. */
+  get dataBytes(): number {
     return (this.#pages ?? this.#image.pages).size * PAGE_BYTES;
   }
 
-  /** Returns how many bytes of a range can be written before the file needs more space. */
-  roomAt(at: number, length: number): number {
+  get allocatedBytes(): number {
+    return Math.max(this.dataBytes, Math.ceil(this.reservedBytes / PAGE_BYTES) * PAGE_BYTES);
+  }
+
+  /** Returns how many bytes of a range can be written if the disk has this much free space. */
+  roomAt(at: number, length: number, freeBytes: number): number {
+    if (freeBytes === Number.POSITIVE_INFINITY) return length;
     const pages = this.#pages ?? this.#image.pages;
     let page = Math.floor(at / PAGE_BYTES);
-    while (page * PAGE_BYTES < at + length && (pages.has(page) || page * PAGE_BYTES < this.reservedBytes)) page += 1;
+    for (let neededBytes = 0; page * PAGE_BYTES < at + length; page += 1) {
+      if (!pages.has(page) && page * PAGE_BYTES >= this.reservedBytes) neededBytes += PAGE_BYTES;
+      if (neededBytes > freeBytes) break;
+    }
     return Math.max(0, Math.min(length, page * PAGE_BYTES - at));
   }
 
@@ -197,6 +212,7 @@ export class Directory extends BaseInode {
   set(name: string, inode: Inode | undefined): void {
     const replaced = this.get(name);
     if (replaced !== undefined) replaced.nameCount -= 1;
+    assert((replaced?.nameCount ?? 0) >= 0, 'an inode loses only names that it has');
     if (inode !== undefined) this.#link(name, inode);
     else if (this.#image.entries.get(name) === undefined) this.#entries.delete(name);
     else this.#entries.set(name, null);

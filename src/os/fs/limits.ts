@@ -6,6 +6,8 @@ export const FILE_LIMITS = {
   changesAtOnce: 50_000,
   /** The changes that a node may make without any sync. */
   unsyncedChanges: 5_000_000,
+  /** The data in all files, beyond the size that the scenario gives the disk. */
+  totalBytes: 2 ** 30,
   /** The size of one file, including holes. */
   size: 2 ** 40,
   /** The size of a file in the project that an async program reads. */

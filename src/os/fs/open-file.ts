@@ -66,7 +66,7 @@ export class OpenFile implements Description {
     }
     const at = this.mode.append ? this.inode.size : (offset ?? this.position);
     if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
-    const count = this.storage.isFullFor(this.file) ? this.file.roomAt(at, bytes.length) : bytes.length;
+    const count = this.file.roomAt(at, bytes.length, this.storage.freeBytesFor(this.file));
     if (count === 0) this.storage.failForSpace(this.file.path, this.file);
     this.storage.write(this.file, at, count < bytes.length ? bytes.subarray(0, count) : bytes);
     if (offset === null) this.position = at + count;
@@ -76,8 +76,9 @@ export class OpenFile implements Description {
   /** Reserves the space up to the end of a range, so that writes to it succeed on a full disk. */
   reserve(at: number, length: number): void {
     const { file, storage } = this;
-    if (storage.isFullFor(file) && file.roomAt(at, length) < length) storage.failForSpace(file.path, file);
+    if (file.roomAt(at, length, storage.freeBytesFor(file)) < length) storage.failForSpace(file.path, file);
     file.reservedBytes = Math.max(file.reservedBytes, at + length);
+    storage.space.update(file);
   }
 
   /** @param whence 0 for the start of the file, 1 for the current position and 2 for the end */
@@ -99,6 +100,7 @@ export class OpenFile implements Description {
     const sync = this.storage.sync(inode, {
       dataOnly: options.dataOnly,
       blocks: options.blocks,
+      range: options.range,
       reportedFailures: this.reportedFailures,
     });
     if (inode.type === 'file') this.reportedFailures = inode.failures.count;

@@ -5,9 +5,12 @@
 import type { Corruption, DiskDamage, FileFault } from '../../sim/disk/disk-health.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream, randomStream } from '../../sim/random/random.js';
+import { assert } from '../assert.js';
 import { textOf } from '../data.js';
 import { fail, LimitExceeded } from '../errno.js';
+import { DiskSpace } from './disk-space.js';
 import { type Durability, type NameChange, type Step, Unsynced } from './durability.js';
+import type { ByteRange } from './file-crash.js';
 import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES } from './image.js';
 import { Directory, type Inode, imageOf, RegularFile, SpecialFile, SymbolicLink } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
@@ -36,6 +39,8 @@ export interface Sync {
 
 export interface SyncOptions {
   readonly dataOnly?: boolean;
+  /** Limits the sync of a file to the pages that contain these bytes. */
+  readonly range?: ByteRange;
   /** Says that the caller continues at once, but would in reality have waited for the sync. */
   readonly blocks?: boolean;
   /** How many of the file's failures the caller has seen. Default: those that any sync has reported. */
@@ -49,10 +54,13 @@ interface StartedSync {
   readonly inode: Inode | null;
   readonly dataOnly: boolean;
   readonly blocks: boolean;
+  readonly range: ByteRange | undefined;
 }
 
 export interface StorageOptions {
   readonly durability: Durability;
+  /** The size of the disk. Without one, the disk is never full. */
+  readonly sizeBytes?: number | undefined;
   /** Returns the files that exist before the run. */
   image(): DirectoryImage;
   /** The time of files whose image has none. */
@@ -81,6 +89,9 @@ export class Storage implements FileStore {
   /** The paths of the real files that have been copied to this disk. The originals are no longer visible. */
   readonly copiedPaths = new Set<string>();
   user!: StorageUser;
+  space!: DiskSpace;
+  /** How often the node has lost power. */
+  crashes = 0;
   discardedRecords = 0;
   private readonly device: DiskDevice;
   private readonly options: StorageOptions;
@@ -122,9 +133,13 @@ export class Storage implements FileStore {
     const { length } = bytes;
     if (length === 0) return;
     this.collect(file);
+    assert(Number.isSafeInteger(at) && at >= 0, 'a write has a valid offset');
     const step = this.begin(length);
+    // Stores to a mapping are also collected at the end of a process, which must not fail.
+    if (!this.isCollecting) this.space.requireMemory();
     const [sizeBefore, before] = [file.size, at < file.size ? [[at, file.slice(at, length)] as const] : []];
     file.write(at, bytes);
+    this.space.update(file);
     this.touch(file, at, at + length);
     if (file.isVolatile) return;
     this.unsynced.addData(file, { sequence: step.sequence, timeUs: step.timeUs, at, length, sizeBefore, before });
@@ -138,6 +153,7 @@ export class Storage implements FileStore {
     const sizeBefore = file.size;
     const step = size === sizeBefore ? null : this.begin();
     const before = file.resize(size);
+    this.space.update(file);
     this.touch(file, Math.min(size, sizeBefore), Math.max(size, sizeBefore));
     if (step === null || file.isVolatile) return;
     this.unsynced.addData(file, { ...step, at: size, length: null, sizeBefore, before });
@@ -149,16 +165,18 @@ export class Storage implements FileStore {
     const page = new Uint8Array(PAGE_BYTES);
     for (let done = 0; done < Math.min(bytes.length, file.size - at); done += PAGE_BYTES) {
       const stored = bytes.subarray(done, done + file.read(at + done, page));
-      if (stored.some((byte, index) => byte !== page[index])) this.write(file, at + done, stored);
+      if (!startsWith(page, stored)) this.write(file, at + done, stored);
     }
   }
 
   /** Notes that a file may be mapped, so that its mappings are collected when the process ends. */
   noteOpen(file: RegularFile): void {
     this.mapped.add(file);
+    this.space.update(file, 1);
   }
 
   noteClosed(file: RegularFile): void {
+    this.space.update(file, -1);
     if (!this.device.isEnding()) this.unsynced.addClose({ sequence: this.sequence, timeUs: this.device.now() }, file);
     if (file.mappings.size === 0 && file.nameCount === 0) this.mapped.delete(file);
   }
@@ -246,6 +264,7 @@ export class Storage implements FileStore {
         this.lastWrites.delete(before);
       return { directory, name, ...(before && { before }) };
     });
+    for (const { before } of entries) if (before?.type === 'file') this.space.update(before);
     inode.ctimeUs = this.user.dateUs();
     if (entries[0]!.directory.isVolatile) return;
     this.unsynced.addNames(step, { op, inode, entries });
@@ -277,7 +296,7 @@ export class Storage implements FileStore {
   // --- Syncs ---
 
   /** Starts a sync of a file, of a directory or, with null, of everything. */
-  sync(inode: Inode | null, { dataOnly = false, blocks = false, reportedFailures }: SyncOptions = {}): Sync {
+  sync(inode: Inode | null, { dataOnly = false, blocks = false, range, reportedFailures }: SyncOptions = {}): Sync {
     for (const file of inode === null ? this.mapped : inode.type === 'file' ? [inode] : []) this.collect(file);
     if (inode?.isVolatile) return { isDone: true, error: null };
     const { journal } = this.device;
@@ -289,7 +308,7 @@ export class Storage implements FileStore {
       failures.reported = failures.count;
     }
     const record = this.firstUnreal === null ? journal.written + 1 : Number.POSITIVE_INFINITY;
-    const sync = { record, sequence, inode, dataOnly, blocks };
+    const sync = { record, sequence, inode, dataOnly, blocks, range };
     this.syncs = [...this.syncs.filter((each) => each.record > journal.durable), sync];
     const what = hasFailed ? ({ op: 'fail', code: 'EIO' } as const) : ({ op: 'sync' } as const);
     this.record(() => ({ ...what, path: inode?.path ?? '/', inode: inode?.number ?? 0 }), sync);
@@ -304,8 +323,12 @@ export class Storage implements FileStore {
     return !file.isVolatile && this.firstUnreal === null && this.device.health.errors.some(applies);
   }
 
+  freeBytesFor(file: Pick<Inode, 'path' | 'isVolatile'>): number {
+    return this.device.health.errors.length > 0 && this.hasFault('ENOSPC', file) ? 0 : this.space.freeBytesFor(file);
+  }
+
   isFullFor(file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
-    return this.device.health.errors.length > 0 && this.hasFault('ENOSPC', file);
+    return this.freeBytesFor(file) < PAGE_BYTES;
   }
 
   failForSpace(path: string, { number: inode }: Inode): never {
@@ -384,7 +407,10 @@ export class Storage implements FileStore {
 
   settle(data: unknown): void {
     const sync = data as StartedSync | null;
-    if (sync !== null) this.unsynced.sync(sync.inode, sync.sequence, sync.dataOnly);
+    if (sync === null) return;
+    const { inode, sequence, dataOnly, range } = sync;
+    if (range !== undefined && inode?.type === 'file') this.unsynced.syncRange(inode, sequence, dataOnly, range);
+    else this.unsynced.sync(inode, sequence, dataOnly);
   }
 
   undo(): void {
@@ -412,11 +438,19 @@ export class Storage implements FileStore {
     this.mapped.clear();
     if (this.firstUnreal !== null) this.unsynced.revert(this.firstUnreal);
     this.firstUnreal = null;
+    this.space.recount({ hasCrashed: false });
   }
 
   crash(kept: number, isTorn: boolean): readonly UndoneChange[] {
-    const { journal } = this.device;
+    this.crashes += 1;
     for (const directory of this.volatileRoots) directory.reset();
+    const undone = this.loseUnsynced(kept, isTorn);
+    this.space.recount({ hasCrashed: true });
+    return undone;
+  }
+
+  private loseUnsynced(kept: number, isTorn: boolean): readonly UndoneChange[] {
+    const { journal } = this.device;
     if (this.seed === null) return [];
     const random = randomStream(String(this.seed), FILES);
     this.seed = null;
@@ -466,6 +500,7 @@ export class Storage implements FileStore {
     [this.installed, this.volatileRoots] = [new Map(), []];
     this.lastWrites.clear();
     this.copiedPaths.clear();
+    this.space = new DiskSpace(this.options.sizeBytes);
     this.root = this.inodeOf(1, (copy as Image | undefined) ?? this.options.image(), this.options.epochUs) as Directory;
     this.root.nameCount = 1;
   }
@@ -488,4 +523,9 @@ class SyncProgress implements Sync {
   get isDone(): boolean {
     return this.journal.durable >= this.record;
   }
+}
+
+function startsWith(bytes: Uint8Array, prefix: Uint8Array): boolean {
+  for (let at = 0; at < prefix.length; at += 1) if (bytes[at] !== prefix[at]) return false;
+  return true;
 }

@@ -7,7 +7,8 @@ import { type Address, ANY_IP, ipOf, isLoopbackIp, LOOPBACK_IP, resolveHost, res
 import type { Binding, Ports } from './ports.js';
 import { MAX_DATAGRAM_BYTES, type OrphanedConnection, orphansIn, type Segment, type Service } from './segment.js';
 import type { Acceptor, DatagramListener, Listener, NetStack } from './stack.js';
-import { Connection, type ConnectionListener, type ConnectionOwner } from './tcp.js';
+import { Connection } from './tcp.js';
+import type { ConnectionListener, ConnectionOwner } from './tcp-interfaces.js';
 
 /** What the network stack needs from a program that uses it. */
 export interface NetProgram {
@@ -24,6 +25,11 @@ export interface NetProgram {
   send(to: number, segment: Segment): void;
   /** Calls `input`, which may call the listeners of the program's sockets, and then lets the program run. */
   enter(input: () => void): void;
+}
+
+interface BindOptions extends Reuse {
+  /** Whether the address may be one that the node does not have. */
+  readonly bindsFreely?: boolean;
 }
 
 /** Node.js and Go set SO_REUSEADDR on every listening socket. */
@@ -90,31 +96,40 @@ export class Endpoint implements ConnectionOwner {
 
   // --- Binding ---
 
-  bindTcp({ ip, port }: Address, receiver: Acceptor | null, reuse: Reuse = LISTENER_DEFAULTS): Binding<Acceptor> {
+  bindTcp({ ip, port }: Address, receiver: Acceptor | null, reuse: BindOptions = LISTENER_DEFAULTS): Binding<Acceptor> {
     const stack = this.#stack;
     const { reusesAddress, reusesPort } = reuse;
     const isOccupied = (wanted: number) => stack.isOccupied({ ip, port: wanted, reusesAddress, reusesPort });
-    return this.#bind(stack.tcp, { ip, port }, receiver, reusesPort, isOccupied);
+    return this.#bind(stack.tcp, { ip, port }, receiver, reuse, isOccupied);
   }
 
-  bindUdp(address: Address, receiver: DatagramListener, isShared = false): Binding<DatagramListener> {
-    return this.#bind(this.#stack.udp, address, receiver, isShared);
+  bindUdp(
+    address: Address,
+    receiver: DatagramListener,
+    isShared = false,
+    bindsFreely = false,
+  ): Binding<DatagramListener> {
+    return this.#bind(this.#stack.udp, address, receiver, { reusesAddress: false, reusesPort: isShared, bindsFreely });
   }
 
   #bind<Receiver>(
     ports: Ports<Receiver>,
     { ip, port }: Address,
     receiver: Receiver | null,
-    isShared: boolean,
+    { reusesAddress, reusesPort, bindsFreely }: BindOptions,
     isOccupied?: (port: number) => boolean,
   ) {
-    if (ip !== ANY_IP && ip !== this.ip && !isLoopbackIp(ip)) fail('EADDRNOTAVAIL');
+    if (!bindsFreely && ip !== ANY_IP && ip !== this.ip && !isLoopbackIp(ip)) fail('EADDRNOTAVAIL');
     if (port !== 0 && isOccupied?.(port)) fail('EADDRINUSE');
     const chosen =
       port || this.#stack.ephemeralPorts.next({ has: (each) => ports.has(each) || isOccupied?.(each) === true });
-    const binding = ports.add({ ip, port: chosen, owner: this, isShared, receiver });
+    const binding = ports.add({ ip, port: chosen, owner: this, isShared: reusesPort, reusesAddress, receiver });
     this.#bound.set(binding, ports);
     return binding;
+  }
+
+  requireSoleListener(binding: Binding<Acceptor>): void {
+    this.#stack.tcp.requireFree(binding);
   }
 
   unbind(binding: Binding<unknown>): void {

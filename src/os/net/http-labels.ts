@@ -1,4 +1,4 @@
-import type { Labeller } from './tcp.js';
+import type { Labeller } from './tcp-interfaces.js';
 
 const REQUEST_LINE = /^([A-Z-]{3,12}) (\S+) HTTP\/1\.[01]\r\n/;
 const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})[ \r]/;

@@ -9,6 +9,8 @@ export interface Binding<Receiver> extends Address {
   readonly owner: Endpoint;
   /** Sockets can share an address if all of them set this flag. */
   readonly isShared: boolean;
+  /** TCP sockets that all have SO_REUSEADDR can share an address until one of them listens. */
+  readonly reusesAddress: boolean;
   /** Null while a TCP socket is bound but does not listen. */
   receiver: Receiver | null;
   /** The argument of listen(2). If it is absent, any number of connections may wait to be accepted. */
@@ -23,11 +25,18 @@ export class Ports<Receiver> {
     return this.#byPort.has(port);
   }
 
+  /** Fails if another socket keeps this one from binding to its address, or from listening there. */
+  requireFree(binding: Binding<Receiver>): void {
+    for (const other of this.#byPort.get(binding.port) ?? []) {
+      const isOnlyReserved = other.reusesAddress && binding.reusesAddress && other.receiver === null;
+      if (other === binding || isOnlyReserved || (other.isShared && binding.isShared)) continue;
+      if (overlap(other.ip, binding.ip)) fail('EADDRINUSE');
+    }
+  }
+
   add(binding: Binding<Receiver>): Binding<Receiver> {
-    const others = this.#byPort.get(binding.port) ?? [];
-    if (others.some((other) => overlap(other.ip, binding.ip) && !(other.isShared && binding.isShared)))
-      fail('EADDRINUSE');
-    this.#byPort.set(binding.port, [...others, binding]);
+    this.requireFree(binding);
+    this.#byPort.set(binding.port, [...(this.#byPort.get(binding.port) ?? []), binding]);
     return binding;
   }
 

@@ -1,4 +1,5 @@
 /** Non-blocking BSD sockets. Operations report errors by throwing a SystemError. */
+import { assert } from '../assert.js';
 import type { Description } from '../descriptors.js';
 import { type ErrorCode, fail } from '../errno.js';
 import type { Endpoint } from './endpoint.js';
@@ -6,13 +7,9 @@ import { HttpLabeller } from './http-labels.js';
 import { type Address, ANY_IP, LOOPBACK_IP } from './names.js';
 import type { Binding } from './ports.js';
 import type { Acceptor, DatagramListener } from './stack.js';
-import {
-  type Connection,
-  type ConnectionListener,
-  DEFAULT_KEEP_ALIVE,
-  DEFAULT_TIMEOUTS,
-  type KeepAlive,
-} from './tcp.js';
+import type { Connection } from './tcp.js';
+import type { ConnectionListener } from './tcp-interfaces.js';
+import { DEFAULT_KEEP_ALIVE, DEFAULT_TIMEOUTS, type KeepAlive } from './tcp-settings.js';
 
 /** A description for which a program can wait. */
 export interface Pollable extends Description {
@@ -52,6 +49,8 @@ abstract class Socket {
   /** SO_REUSEADDR and SO_REUSEPORT. */
   reusesAddress = false;
   reusesPort = false;
+  /** IP_FREEBIND. */
+  bindsFreely = false;
   /** Advances whenever data, a connection or an error arrives, which an edge-triggered poll must report. */
   arrivals = 0;
   protected readonly sockets: Sockets;
@@ -73,7 +72,7 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
   private binding: Binding<Acceptor> | null = null;
   private keepAlive = { ...DEFAULT_KEEP_ALIVE, isOn: false };
   /** Linux reports the failure of a connection once. Reads then find the end of the stream, and writes get EPIPE. */
-  private hasReportedError = false;
+  pendingError: ErrorCode | null = null;
 
   bind(address: Address): void {
     if (this.local.port !== 0) fail('EINVAL');
@@ -85,6 +84,7 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
   listen(backlog?: number): void {
     if (this.connection !== null) fail('EINVAL');
     if (this.binding === null) this.bind(this.local);
+    if (this.backlog === null) this.sockets.net.requireSoleListener(this.binding!);
     this.backlog ??= [];
     if (backlog !== undefined) this.binding!.backlog = backlog;
     this.binding!.receiver = (connection) => {
@@ -116,11 +116,37 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
     // A port that the stack has chosen for an outgoing connection is not tracked, and never prevents a bind.
     if (this.binding !== null) this.connection!.socket = this;
     this.isConnecting = true;
+    this.pendingError = null;
     if (this.keepAlive.isOn) this.setKeepAlive({});
     fail('EINPROGRESS');
   }
 
+  /** Stops listening, or aborts the connection. The socket keeps the address to which it was bound, and is usable again. */
+  disconnect(): void {
+    const { connection, binding } = this;
+    if (connection !== null) {
+      if (!connection.isClosed) this.pendingError = 'ECONNRESET';
+      connection.listener = null;
+      connection.flush();
+      connection.reset();
+    }
+    for (const waiting of this.backlog ?? []) waiting.connection!.reset();
+    if (binding !== null) binding.receiver = null;
+    this.backlog = this.connection = this.remote = this.error = null;
+    this.isConnecting = this.isShut.reading = this.isShut.writing = false;
+    this.local = { ip: binding?.ip ?? ANY_IP, port: binding?.port ?? 0 };
+  }
+
+  get backlogLimit(): number | undefined {
+    return this.binding?.backlog;
+  }
+
+  get segmentBytes(): number {
+    return this.sockets.net.segmentBytes;
+  }
+
   private attach(connection: Connection): void {
+    assert(this.connection === null && this.backlog === null, 'a socket has one connection, or listens');
     this.connection = connection;
     this.local = { ip: connection.localIp, port: connection.localPort as number };
     this.remote = { ip: connection.remoteIp, port: connection.remotePort as number };
@@ -139,14 +165,15 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
 
   onError(code: ErrorCode): void {
     this.error = code;
+    this.pendingError = code;
     this.isConnecting = false;
     this.arrivals += 1;
   }
 
   /** Returns the error that has not been reported yet, as SO_ERROR does. `error` stays set. */
   takeError(): ErrorCode | null {
-    const error = this.hasReportedError ? null : this.error;
-    this.hasReportedError = this.error !== null;
+    const error = this.pendingError;
+    this.pendingError = null;
     return error;
   }
 
@@ -176,7 +203,9 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
   read(into: Uint8Array, peeks = false): number {
     const connection = this.connection ?? fail('ENOTCONN');
     if (connection.unreadBytes === 0)
-      return this.isAtEnd || this.hasReportedError ? 0 : fail(this.takeError() ?? 'EAGAIN');
+      return this.isAtEnd || (this.error !== null && this.pendingError === null)
+        ? 0
+        : fail(this.takeError() ?? 'EAGAIN');
     const bytes = peeks ? connection.peek().subarray(0, into.length) : connection.read(into.length);
     into.set(bytes);
     return bytes.length;
@@ -215,7 +244,7 @@ export class UdpSocket extends Socket implements Pollable {
   bind(address: Address): void {
     if (this.binding !== null) fail('EINVAL');
     const receiver: DatagramListener = (bytes, from) => this.deliver(bytes, from);
-    this.binding = this.sockets.net.bindUdp(address, receiver, this.reusesAddress || this.reusesPort);
+    this.binding = this.sockets.net.bindUdp(address, receiver, this.reusesAddress || this.reusesPort, this.bindsFreely);
     this.local = { ip: this.binding.ip, port: this.binding.port };
   }
 
@@ -254,6 +283,10 @@ export class UdpSocket extends Socket implements Pollable {
 
   private throwError(): void {
     if (this.error !== null) fail(this.takeError()!);
+  }
+
+  get hasDatagram(): boolean {
+    return this.inbox.length > 0;
   }
 
   /** The length of the next datagram. */

@@ -4,7 +4,8 @@ import type { LingeringConnections, Reuse } from './lingering.js';
 import { type Address, ipOf, LOOPBACK_IP } from './names.js';
 import { type Binding, EphemeralPorts, Ports } from './ports.js';
 import type { OrphanedConnection, Segment, Service } from './segment.js';
-import { type Connection, HTTP_PORT } from './tcp.js';
+import type { Connection } from './tcp.js';
+import { HTTP_PORT } from './tcp-settings.js';
 
 /** What the network stack needs from its node. */
 export interface NetEnvironment {

@@ -5,79 +5,18 @@ import { LINGER_US, type Occupation, type Reuse } from './lingering.js';
 import type { Address } from './names.js';
 import { RoundTrips } from './round-trips.js';
 import type { OrphanedConnection, Segment, Service } from './segment.js';
-
-// The Linux defaults: the initial retransmission timeouts for SYN and data segments, the maximum timeout, and the retry
-// counts.
-const OPEN = { waitUs: 1_000_000, retries: 6 };
-const DATA = { waitUs: 200_000, retries: 15 };
-const LONGEST_WAIT_US = 120_000_000;
-/** The number of unacknowledged segments at which a sender waits. With Ethernet's segment size, this is 64 KB. */
-const WINDOW_SEGMENTS = 44;
-/** The amount of unread data at which a receiver closes its window. */
-export const RECEIVE_BUFFER_BYTES = 256 * 1024;
-
-export const HTTP_PORT = 80;
-
-/** A reset that follows the peer's end of stream is EPIPE, which Linux reports to the next write. */
-export type TcpErrorCode = 'ECONNREFUSED' | 'ECONNRESET' | 'EPIPE' | 'ETIMEDOUT';
-
-/** The application's end of a connection. */
-export interface ConnectionListener {
-  onOpen?(): void;
-  /** Called when bytes or the end of the stream have arrived. */
-  onReadable?(): void;
-  /** Receives a value that the peer passed to `send`. The listener must copy it with `copyToProgram`. */
-  onValue?(value: unknown): void;
-  /** Called when the peer has acknowledged a segment or has reopened its window. */
-  onWritable?(): void;
-  onError(code: TcpErrorCode): void;
-}
-
-/** Names the segments of an application protocol in traces and triggers. */
-export interface Labeller {
-  /** Called with the data of each incoming segment, in order. */
-  received(bytes: Uint8Array): void;
-  /** Called with the data of each new outgoing segment, in order. Returns null for a segment that starts no message. */
-  label(bytes: Uint8Array): { readonly type: string; readonly summary: string } | null;
-}
-
-export interface KeepAlive {
-  readonly idleUs: Microseconds;
-  readonly intervalUs: Microseconds;
-  readonly probes: number;
-}
-
-/** The Linux defaults: tcp_keepalive_time, tcp_keepalive_intvl and tcp_keepalive_probes. */
-export const DEFAULT_KEEP_ALIVE: KeepAlive = { idleUs: 7_200_000_000, intervalUs: 75_000_000, probes: 9 };
-
-/** When a connection gives up. */
-export interface Timeouts {
-  /** TCP_USER_TIMEOUT: how long data may wait for its acknowledgement. 0 leaves that to the retry counts. */
-  readonly userUs: Microseconds;
-  /** TCP_SYNCNT. */
-  readonly openRetries: number;
-}
-
-export const DEFAULT_TIMEOUTS: Timeouts = { userUs: 0, openRetries: OPEN.retries };
-
-/** What a connection needs from its stack. */
-export interface ConnectionOwner {
-  readonly segmentBytes: number;
-  readonly sendBufferBytes: number;
-  now(): Microseconds;
-  send(to: number, segment: Segment): void;
-  /** See `Host.departureTime`. */
-  departureTime(to: number): Microseconds | null;
-  /** Starts a timer and returns its ID. */
-  startTimer(delayUs: Microseconds, callback: () => void): number;
-  stopTimer(id: number): void;
-  /** Calls a function that calls the listener: at once, or when a paused program has resumed. */
-  notify(callListener: () => void): void;
-  accept(connection: Connection): void;
-  hasConnection(id: number): boolean;
-  forget(connection: Connection, peerId: number | undefined): void;
-  linger(occupation: Occupation | null): void;
-}
+import type { ConnectionListener, ConnectionOwner, Labeller, TcpErrorCode } from './tcp-interfaces.js';
+import { Prober } from './tcp-probes.js';
+import {
+  DATA_RETRIES,
+  DEFAULT_TIMEOUTS,
+  doubled,
+  HTTP_PORT,
+  type KeepAlive,
+  OPEN_RETRIES,
+  RECEIVE_BUFFER_BYTES,
+  WINDOW_SEGMENTS,
+} from './tcp-settings.js';
 
 type Outgoing = Omit<Segment, '$to' | '$from'>;
 
@@ -102,6 +41,8 @@ export class Connection {
   isQueued = false;
   /** The options of the socket, if the connection keeps other sockets from binding to its local address. */
   socket: (Reuse & { readonly resetsOnClose: boolean }) | null = null;
+  /** Whether new data causes a reset, because the program has closed the socket or shut down both directions. */
+  refusesData = false;
   timeouts = DEFAULT_TIMEOUTS;
   readonly #owner: ConnectionOwner;
   #labeller: Labeller | null = null;
@@ -130,7 +71,7 @@ export class Connection {
   #hasPeerEnded = false;
 
   #keepAlive: KeepAlive | null = null;
-  #probeTimer: number | null = null;
+  #prober: Prober | null = null;
   /** When the user timeout began: at the handshake, a retransmission, or a probe of a closed window with data waiting. */
   #stalledSinceUs: Microseconds | null = null;
 
@@ -175,6 +116,18 @@ export class Connection {
     return count;
   }
 
+  get unacknowledgedSegments(): number {
+    return this.#unacked.size;
+  }
+
+  get hasReceivedEnd(): boolean {
+    return this.#hasReceivedEnd;
+  }
+
+  get isClosed(): boolean {
+    return this.#state === 'closed';
+  }
+
   get isHalfOpen(): boolean {
     return this.#state === 'half-open';
   }
@@ -202,7 +155,7 @@ export class Connection {
     this.#transmit(
       0,
       { type: 'TcpOpen', $port: this.localPort as number, port: this.remotePort, $tcp, ...addresses },
-      OPEN,
+      OPEN_RETRIES,
     );
   }
 
@@ -266,6 +219,7 @@ export class Connection {
    */
   close(): void {
     this.listener = null;
+    this.refusesData = true;
     this.#closedByProgramUs ??= this.#owner.now();
     if (this.#state === 'open' && this.#inbox.length === 0) this.end();
     else this.reset();
@@ -281,7 +235,7 @@ export class Connection {
     this.#state = 'closed';
     for (const { timer } of this.#unacked.values()) this.#owner.stopTimer(timer);
     this.#unacked.clear();
-    this.#stopProbing();
+    this.#prober?.stop();
     this.#owner.forget(this, this.#peerId);
   }
 
@@ -394,10 +348,11 @@ export class Connection {
       if (!this.#owner.hasConnection(this.id)) return false;
     }
     const isRefused =
-      this.#closedByProgramUs !== null &&
-      segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
-    if (isRefused) this.reset();
-    return !isRefused;
+      this.refusesData && segments.some(({ $seq, data }) => $seq! > this.#received && data !== undefined);
+    if (!isRefused) return true;
+    this.reset();
+    if (this.listener !== null) this.#owner.notify(() => this.listener?.onError('ECONNRESET'));
+    return false;
   }
 
   /** Delivers the segments that are next in order. Returns true if they add to the byte stream or end it. */
@@ -425,11 +380,11 @@ export class Connection {
 
   #sendNext(segment: Outgoing): void {
     this.#isSending = true;
-    this.#transmit(++this.#sent, segment, DATA);
+    this.#transmit(++this.#sent, segment, DATA_RETRIES);
     this.#isSending = false;
   }
 
-  #transmit(sequence: number, segment: Outgoing, { waitUs, retries }: typeof DATA): void {
+  #transmit(sequence: number, segment: Outgoing, { waitUs, retries }: typeof DATA_RETRIES): void {
     this.#post(segment);
     const onTimeout = () => {
       const remainingUs = this.#remainingWait(sent, waitUs);
@@ -460,7 +415,9 @@ export class Connection {
   #givesUp(retriesLeft: number): boolean {
     const { userUs, openRetries } = this.timeouts;
     if (this.#patienceUs() <= 0) return true;
-    return this.#state === 'connecting' ? OPEN.retries - retriesLeft >= openRetries : userUs === 0 && retriesLeft <= 0;
+    return this.#state === 'connecting'
+      ? OPEN_RETRIES.retries - retriesLeft >= openRetries
+      : userUs === 0 && retriesLeft <= 0;
   }
 
   #backOff(waitUs: Microseconds): Microseconds {
@@ -484,49 +441,23 @@ export class Connection {
 
   /** A closed window is probed too, because the acknowledgement that reopens it may be lost. */
   #restartProbing(): void {
-    this.#stopProbing();
+    this.#prober?.stop();
     if (this.#state !== 'open') return;
-    if (this.#peerBuffer.full > this.#peerBuffer.drained) this.#probeWindow(DATA.waitUs, DATA.retries);
-    else if (this.#keepAlive !== null) this.#probeIdlePeer(this.#keepAlive, 0);
+    if (this.#peerBuffer.full > this.#peerBuffer.drained) this.#requireProber().probeWindow();
+    else if (this.#keepAlive !== null) this.#requireProber().probeIdlePeer(this.#keepAlive);
   }
 
-  /** The user timeout ends a connection whose data waits for the window, even if the peer answers every probe. */
-  #probeWindow(waitUs: Microseconds, retries: number): void {
-    this.#probeAfter(waitUs, () => {
-      const isWaiting = this.#outbox.length > 0;
-      if (retries === 0 || (isWaiting && this.#patienceUs() <= 0)) return null;
-      return () => this.#probeWindow(isWaiting ? this.#backOff(waitUs) : doubled(waitUs), retries - 1);
+  /** Most connections never need a prober. */
+  #requireProber(): Prober {
+    this.#prober ??= new Prober(this.#owner, {
+      hasUnacknowledgedData: () => this.#unacked.size > 0,
+      hasUnsentData: () => this.#outbox.length > 0,
+      userTimeoutUs: () => this.timeouts.userUs,
+      patienceUs: () => this.#patienceUs(),
+      sendProbe: () => this.#post({ type: 'TcpProbe' }),
+      timeOut: () => this.#fail('ETIMEDOUT'),
     });
-  }
-
-  /** After one unanswered probe, the user timeout replaces the number of probes. */
-  #probeIdlePeer(settings: KeepAlive, sent: number): void {
-    const { idleUs, intervalUs, probes } = settings;
-    this.#probeAfter(sent === 0 ? idleUs : intervalUs, () => {
-      const { userUs } = this.timeouts;
-      const givesUp = userUs === 0 ? sent >= probes : sent > 0 && idleUs + sent * intervalUs >= userUs;
-      return givesUp ? null : () => this.#probeIdlePeer(settings, sent + 1);
-    });
-  }
-
-  /** @param decide returns what follows the probe, or null to fail the connection instead of probing */
-  #probeAfter(waitUs: Microseconds, decide: () => (() => void) | null): void {
-    this.#probeTimer = this.#owner.startTimer(waitUs, () => {
-      this.#probeTimer = null;
-      // While data is unacknowledged, its retransmissions decide when the connection fails.
-      if (this.#unacked.size > 0) return;
-      const next = decide();
-      if (next === null) this.#fail('ETIMEDOUT');
-      else {
-        this.#post({ type: 'TcpProbe' });
-        next();
-      }
-    });
-  }
-
-  #stopProbing(): void {
-    if (this.#probeTimer !== null) this.#owner.stopTimer(this.#probeTimer);
-    this.#probeTimer = null;
+    return this.#prober;
   }
 
   #post(segment: Outgoing): void {
@@ -541,8 +472,4 @@ export class Connection {
 
 function bytesIn(data: unknown): Uint8Array | null {
   return typeof data === 'object' && data !== null && '$bytes' in data ? (copyToProgram(data) as Uint8Array) : null;
-}
-
-function doubled(waitUs: Microseconds): Microseconds {
-  return Math.min(2 * waitUs, LONGEST_WAIT_US);
 }

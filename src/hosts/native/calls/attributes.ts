@@ -1,79 +1,131 @@
 /** The calls that read and change what is known about a file. */
+
+import { PAGE_BYTES } from '../../../os/fs/image.js';
 import type { Storage } from '../../../os/fs/storage.js';
-import { TYPE } from '../descriptions/description.js';
-import { E, reject } from '../errno.js';
-import { anonymousStatus, type FileNode, modeOf, type Status, statusOf } from '../files/nodes.js';
+import * as C from '../abi/constants.js';
+import { Stat, Statfs, Statx, Timespec, Utimbuf } from '../abi/structs.js';
+import { E } from '../errno.js';
+import { mountOf } from '../files/mounts.js';
+import { anonymousStatus, type FileNode, modeOf, type Status, statusOf, typeOf } from '../files/nodes.js';
 import { FileDescription } from '../files/open-files.js';
 import type { Call, Thread } from '../kernel/tasks.js';
-import { timeOf } from '../kernel/time.js';
-import { USER_ID } from '../limits.js';
-import { ints, joined, longs } from '../memory.js';
-import { AT, CWD, inWorkingDirectory, nodeAt } from './paths.js';
+import { MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.js';
+import {
+  type Argument,
+  allFlags,
+  anyOf,
+  type Declarations,
+  int,
+  pointer,
+  syscall,
+  uint,
+  unused,
+} from './declaration.js';
+import { keepsUser } from './identity.js';
+import { inWorkingDirectory, nodeAt } from './paths.js';
 
 type Attributes = Parameters<Storage['setAttributes']>[1];
 
-const BLOCK = 4096;
-/** The size that a node's disk reports. */
-const DISK_BLOCKS = 2 ** 26;
-const [EXT4, PROC] = [0xef53, 0x9fa0];
-const [NOW, OMIT] = [2 ** 30 - 1, 2 ** 30 - 2];
+/** The unit of `st_blocks`. */
+const BLOCK_BYTES = 512;
+const REPORTED_INODES = 2 ** 24;
+/** Tells the C library that `f_flags` is filled in. No public header defines it. */
+const ST_VALID = 0x20;
+/** The position of the owner's permissions in a mode. */
+const OWNER_SHIFT = 6;
 
-const timespecOf = (us: number) => timeOf((us % 1e6) * 1000, 1, Math.floor(us / 1e6));
+const timespecOf = (us: number) => timeOf((us % 1e6) * 1000, NANOSECONDS, Math.floor(us / 1e6));
 
-function statusAt(thread: Thread, base: number, address: number, flags: number): Status {
-  const isOfDescriptor =
-    flags & AT.emptyPath && (base | 0) !== CWD && (address === 0 || thread.memory.peek(address, 1)[0] === 0);
-  if (!isOfDescriptor) return statusOf(nodeAt(thread, base, address, flags));
-  const description = thread.at(base);
+function statusOfDescriptor(thread: Thread, fd: number): Status {
+  const description = thread.at(fd);
   if (!(description instanceof FileDescription))
     return anonymousStatus(description.mode, thread.kernel.files.numberOf(description));
   thread.kernel.scheduler.isLoading = description.node.type === 'virtual';
   return statusOf(description.node);
 }
 
-const stat: Call = (thread, base, address, at, flags) => {
-  const { device, inode, links, mode, owner, size, allocatedBytes, times } = statusAt(thread, base, address, flags);
-  const sizes = longs(0, size, BLOCK, Math.ceil(allocatedBytes / 512));
-  return thread.memory.put(
-    at,
-    joined([longs(device, inode, links), ints(mode, owner, owner, 0), sizes, ...times.map(timespecOf)], 144),
-  );
-};
-
-const statx: Call = (thread, base, address, flags, _wanted, at) => {
-  const { device, inode, links, mode, owner, size, allocatedBytes, times } = statusAt(thread, base, address, flags);
-  const [accessed, modified, changed] = times.map(timespecOf);
-  const head = [
-    ints(0x7ff, BLOCK, 0, 0, links, owner, owner, mode),
-    longs(inode, size, Math.ceil(allocatedBytes / 512), 0),
-  ];
-  return thread.memory.put(
-    at,
-    joined([...head, accessed!, longs(0, 0), changed!, modified!, ints(0, 0, 0, device)], 256),
-  );
-};
-
-function putFileSystem({ memory, kernel }: Thread, node: FileNode | null, at: number): number {
-  const isFull = node !== null && node.type !== 'virtual' && kernel.parts.storage.isFullFor(node);
-  const free = isFull ? 0 : (3 * DISK_BLOCKS) / 4;
-  const type = node?.path.startsWith('/proc') ? PROC : EXT4;
-  return memory.put(
-    at,
-    joined([longs(type, BLOCK, DISK_BLOCKS, free, free, 2 ** 24, 2 ** 23, 0, 255, BLOCK, 0x20)], 120),
-  );
+function statusAt(thread: Thread, dirfd: number, path: number, flags: number): Status {
+  const isOfDescriptor =
+    flags & C.AT_EMPTY_PATH && dirfd !== C.AT_FDCWD && (path === 0 || thread.memory.peek(path, 1)[0] === 0);
+  return isOfDescriptor ? statusOfDescriptor(thread, dirfd) : statusOf(nodeAt(thread, dirfd, path, flags));
 }
 
-const access: Call = (thread, base, address, wanted, flags) => {
-  const node = nodeAt(thread, base, address, flags);
-  if (wanted & 2 && node.type === 'virtual' && (node.mode & TYPE.mask) !== TYPE.device) return E.EROFS;
+function putStat({ memory }: Thread, status: Status, buf: number): number {
+  const [accessed, modified, changed] = status.times.map(timespecOf);
+  const stat = Stat.encode({
+    st_dev: status.device,
+    st_ino: status.inode,
+    st_nlink: status.links,
+    st_mode: status.mode,
+    st_uid: status.owner,
+    st_gid: status.owner,
+    st_size: status.size,
+    st_blksize: PAGE_BYTES,
+    st_blocks: Math.ceil(status.allocatedBytes / BLOCK_BYTES),
+    st_atim: accessed,
+    st_mtim: modified,
+    st_ctim: changed,
+  });
+  return memory.put(buf, stat);
+}
+
+function putStatx({ memory }: Thread, status: Status, buf: number): number {
+  const [accessed, modified, changed] = status.times.map(timespecOf);
+  const statx = Statx.encode({
+    stx_mask: C.STATX_BASIC_STATS,
+    stx_blksize: PAGE_BYTES,
+    stx_nlink: status.links,
+    stx_uid: status.owner,
+    stx_gid: status.owner,
+    stx_mode: status.mode,
+    stx_ino: status.inode,
+    stx_size: status.size,
+    stx_blocks: Math.ceil(status.allocatedBytes / BLOCK_BYTES),
+    stx_atime: accessed,
+    stx_ctime: changed,
+    stx_mtime: modified,
+    stx_dev_minor: status.device,
+  });
+  return memory.put(buf, statx);
+}
+
+function putStatfs({ memory, kernel }: Thread, node: FileNode | null, buf: number): number {
+  const { storage } = kernel.parts;
+  const own = node?.type === 'virtual' ? null : node;
+  const { totalBytes, freeBytes } = storage.space.reportFor(own);
+  const free = own !== null && storage.isFullFor(own) ? 0 : Math.floor(freeBytes / PAGE_BYTES);
+  const statfs = Statfs.encode({
+    f_type: node === null ? C.ANON_INODE_FS_MAGIC : mountOf(node).magic,
+    f_bsize: PAGE_BYTES,
+    f_blocks: Math.floor(totalBytes / PAGE_BYTES),
+    f_bfree: free,
+    f_bavail: free,
+    f_files: REPORTED_INODES,
+    f_ffree: REPORTED_INODES / 2,
+    f_namelen: C.NAME_MAX,
+    f_frsize: PAGE_BYTES,
+    f_flags: ST_VALID,
+  });
+  return memory.put(buf, statfs);
+}
+
+function isReadOnly(node: FileNode): boolean {
+  return node.type === 'virtual' && typeOf(node) !== C.S_IFCHR;
+}
+
+function access(thread: Thread, dirfd: number, path: number, mode: number, flags: number): number {
+  const node = nodeAt(thread, dirfd, path, flags);
+  if (mode & C.W_OK && isReadOnly(node)) return E.EROFS;
   // Installed files belong to another user on the real machine, and the supervisor reads them for the program.
-  return wanted & 7 & ~(modeOf(node) >> 6) ? E.EACCES : 0;
-};
+  return mode & ~(modeOf(node) >> OWNER_SHIFT) ? E.EACCES : 0;
+}
 
 function change(thread: Thread, node: FileNode | null, attributes: Attributes): number {
-  if (node?.type === 'virtual' && (node.mode & TYPE.mask) !== TYPE.device)
-    thread.kernel.files.refuseChange(thread, node.path);
-  if (node !== null && node.type !== 'virtual') thread.kernel.parts.storage.setAttributes(node, attributes);
+  const { files, parts } = thread.kernel;
+  if (node !== null && isReadOnly(node)) files.refuseChange(thread, node.path);
+  if (node === null || node.type === 'virtual') return 0;
+  parts.storage.setAttributes(node, attributes);
+  files.watches.notify({ directory: node.parent ?? node, name: node.name, node }, C.IN_ATTRIB);
   return 0;
 }
 
@@ -82,64 +134,142 @@ function fileOrNull(thread: Thread, fd: number): FileNode | null {
   return description instanceof FileDescription ? description.node : null;
 }
 
-const chmod: Call = (thread, base, address, mode) =>
-  change(thread, nodeAt(thread, base, address), { mode: mode & 0o7777 });
+function chmod(thread: Thread, node: FileNode | null, mode: number): number {
+  return change(thread, node, { mode: mode & C.ALLPERMS });
+}
 
-function chown({ kernel, process }: Thread, _node: FileNode | null, user: number, group: number): number {
-  return [user, group].every((id) => (id | 0) === USER_ID || (id | 0) === -1)
+function chown({ kernel, process }: Thread, _node: FileNode | null, owner: number, group: number): number {
+  return keepsUser(owner) && keepsUser(group)
     ? 0
     : kernel.gaps.refuseProbe(process, 'giving a file to another user', E.EPERM);
 }
 
-/** @param unit the nanoseconds in the second field of each time, or 0 if there is no such field */
-function setTimes(thread: Thread, node: FileNode | null, at: number, unit: number): number {
+/** @param times the address of two `timespec` or `timeval` structures, or null for the current time */
+function setTimes(thread: Thread, node: FileNode | null, times: number, unit: number): number {
   const { memory, kernel } = thread;
   const nowUs = kernel.clock.wallOffsetUs + Math.floor(kernel.clock.ns / 1000);
-  const [atimeUs, mtimeUs] = [0, 1].map((index) => {
-    if (at === 0) return nowUs;
-    if (unit === 0) return 1e6 * memory.long(at + 8 * index);
-    const part = memory.long(at + 16 * index + 8);
-    return part === OMIT
-      ? undefined
-      : part === NOW
-        ? nowUs
-        : 1e6 * memory.long(at + 16 * index) + Math.floor((part * unit) / 1000);
-  });
-  return change(thread, node, { ...(atimeUs !== undefined && { atimeUs }), ...(mtimeUs !== undefined && { mtimeUs }) });
+  if (times === 0) return change(thread, node, { atimeUs: nowUs, mtimeUs: nowUs });
+  const attributes: Attributes = {};
+  for (const [index, field] of (['atimeUs', 'mtimeUs'] as const).entries()) {
+    const { tv_sec, tv_nsec } = memory.struct(Timespec, times + index * Timespec.size);
+    if (tv_nsec === C.UTIME_OMIT) continue;
+    attributes[field] = tv_nsec === C.UTIME_NOW ? nowUs : 1e6 * tv_sec + Math.floor((tv_nsec * unit) / 1000);
+  }
+  return change(thread, node, attributes);
 }
 
-/** Many real file systems have no extended attributes either, but a few servers need them. */
-const noExtendedAttributes: Call = ({ kernel, process }) =>
-  kernel.gaps.refuseProbe(process, 'extended attributes', E.EOPNOTSUPP);
-const forms = (name: string, call: Call) =>
-  Object.fromEntries(['', 'l', 'f'].map((prefix) => [`${prefix}${name}xattr`, call]));
+function utime(thread: Thread, path: number, times: number): number {
+  const node = nodeAt(thread, C.AT_FDCWD, path);
+  if (times === 0) return setTimes(thread, node, times, NANOSECONDS);
+  const { actime, modtime } = thread.memory.struct(Utimbuf, times);
+  return change(thread, node, { atimeUs: 1e6 * actime, mtimeUs: 1e6 * modtime });
+}
 
-export const ATTRIBUTE_CALLS: Readonly<Record<string, Call>> = {
-  newfstatat: stat,
-  stat: (thread, address, at) => stat(thread, CWD, address, at, 0, 0, 0),
-  lstat: (thread, address, at) => stat(thread, CWD, address, at, AT.noFollow, 0, 0),
-  fstat: (thread, fd, at) => ((fd | 0) < 0 ? reject(E.EBADF) : stat(thread, fd, 0, at, AT.emptyPath, 0, 0)),
-  statx,
-  statfs: (thread, address, at) => putFileSystem(thread, nodeAt(thread, CWD, address), at),
-  fstatfs: (thread, fd, at) => putFileSystem(thread, fileOrNull(thread, fd), at),
-  faccessat2: access,
-  faccessat: (thread, base, address, wanted) => access(thread, base, address, wanted, 0, 0, 0),
-  access: (thread, address, wanted) => access(thread, CWD, address, wanted, 0, 0, 0),
-  fchmodat: chmod,
-  chmod: inWorkingDirectory(chmod),
-  fchmod: (thread, fd, mode) => change(thread, fileOrNull(thread, fd), { mode: mode & 0o7777 }),
-  fchownat: (thread, base, address, user, group, flags) =>
-    chown(thread, nodeAt(thread, base, address, flags), user, group),
-  chown: (thread, address, user, group) => chown(thread, nodeAt(thread, CWD, address), user, group),
-  lchown: (thread, address, user, group) => chown(thread, nodeAt(thread, CWD, address, AT.noFollow), user, group),
-  fchown: (thread, fd, user, group) => chown(thread, fileOrNull(thread, fd), user, group),
-  utimensat: (thread, base, address, at, flags) =>
-    setTimes(thread, address === 0 ? fileOrNull(thread, base) : nodeAt(thread, base, address, flags), at, 1),
-  futimesat: (thread, base, address, at) => setTimes(thread, nodeAt(thread, base, address), at, 1000),
-  utimes: (thread, address, at) => setTimes(thread, nodeAt(thread, CWD, address), at, 1000),
-  utime: (thread, address, at) => setTimes(thread, nodeAt(thread, CWD, address), at, 0),
-  ...forms('get', () => E.ENODATA),
-  ...forms('list', () => 0),
-  ...forms('remove', () => E.ENODATA),
-  ...forms('set', noExtendedAttributes),
+/** Declares the three forms of a call on extended attributes. The file must exist, but it never has any. */
+function xattrCalls(name: string, note: string, answer: (thread: Thread) => number): Declarations {
+  const form = (file: Argument, find: (thread: Thread, file: number) => unknown) => {
+    const handler: Call = (thread, given) => {
+      find(thread, given);
+      return answer(thread);
+    };
+    return syscall({ file }, handler, note);
+  };
+  return {
+    [name]: form(pointer, (thread, path) => nodeAt(thread, C.AT_FDCWD, path)),
+    [`l${name}`]: form(pointer, (thread, path) => nodeAt(thread, C.AT_FDCWD, path, C.AT_SYMLINK_NOFOLLOW)),
+    [`f${name}`]: form(int, fileOrNull),
+  };
+}
+
+const NO_XATTRS = 'No file has extended attributes.';
+const ONE_OWNER = 'Any other owner is a gap.';
+const LOOKUP = allFlags('AT_SYMLINK_NOFOLLOW', 'AT_EMPTY_PATH');
+const ACCESS_MODE = allFlags('R_OK', 'W_OK', 'X_OK');
+const ACCESS_FLAGS = anyOf({
+  implemented: ['AT_SYMLINK_NOFOLLOW', 'AT_EMPTY_PATH'],
+  ignored: { AT_EACCESS: 'the real and the effective user are the same' },
+  others: 'invalid',
+});
+const STAT_FLAGS = anyOf({
+  implemented: ['AT_SYMLINK_NOFOLLOW', 'AT_EMPTY_PATH'],
+  ignored: { AT_NO_AUTOMOUNT: 'nothing is mounted on demand', AT_STATX_SYNC_TYPE: 'every file system is local' },
+  others: 'invalid',
+});
+
+export const ATTRIBUTE_CALLS: Declarations = {
+  newfstatat: syscall(
+    { dirfd: int, path: pointer, buf: pointer, flags: STAT_FLAGS },
+    (thread, dirfd, path, buf, flags) => putStat(thread, statusAt(thread, dirfd, path, flags), buf),
+  ),
+  stat: syscall({ path: pointer, buf: pointer }, (thread, path, buf) =>
+    putStat(thread, statusAt(thread, C.AT_FDCWD, path, 0), buf),
+  ),
+  lstat: syscall({ path: pointer, buf: pointer }, (thread, path, buf) =>
+    putStat(thread, statusAt(thread, C.AT_FDCWD, path, C.AT_SYMLINK_NOFOLLOW), buf),
+  ),
+  fstat: syscall({ fd: int, buf: pointer }, (thread, fd, buf) => putStat(thread, statusOfDescriptor(thread, fd), buf)),
+  statx: syscall(
+    { dirfd: int, path: pointer, flags: STAT_FLAGS, mask: unused('the result says which fields it has'), buf: pointer },
+    (thread, dirfd, path, flags, _mask, buf) => putStatx(thread, statusAt(thread, dirfd, path, flags), buf),
+  ),
+  statfs: syscall({ path: pointer, buf: pointer }, (thread, path, buf) =>
+    putStatfs(thread, nodeAt(thread, C.AT_FDCWD, path), buf),
+  ),
+  fstatfs: syscall({ fd: int, buf: pointer }, (thread, fd, buf) => putStatfs(thread, fileOrNull(thread, fd), buf)),
+
+  faccessat2: syscall({ dirfd: int, path: pointer, mode: ACCESS_MODE, flags: ACCESS_FLAGS }, access),
+  faccessat: syscall({ dirfd: int, path: pointer, mode: ACCESS_MODE }, access),
+  access: syscall({ path: pointer, mode: ACCESS_MODE }, inWorkingDirectory(access)),
+
+  fchmodat: syscall({ dirfd: int, path: pointer, mode: uint }, (thread, dirfd, path, mode) =>
+    chmod(thread, nodeAt(thread, dirfd, path), mode),
+  ),
+  chmod: syscall({ path: pointer, mode: uint }, (thread, path, mode) =>
+    chmod(thread, nodeAt(thread, C.AT_FDCWD, path), mode),
+  ),
+  fchmod: syscall({ fd: int, mode: uint }, (thread, fd, mode) => chmod(thread, fileOrNull(thread, fd), mode)),
+
+  fchownat: syscall(
+    { dirfd: int, path: pointer, owner: int, group: int, flags: LOOKUP },
+    (thread, dirfd, path, owner, group, flags) => chown(thread, nodeAt(thread, dirfd, path, flags), owner, group),
+    ONE_OWNER,
+  ),
+  chown: syscall(
+    { path: pointer, owner: int, group: int },
+    (thread, path, owner, group) => chown(thread, nodeAt(thread, C.AT_FDCWD, path), owner, group),
+    ONE_OWNER,
+  ),
+  lchown: syscall(
+    { path: pointer, owner: int, group: int },
+    (thread, path, owner, group) =>
+      chown(thread, nodeAt(thread, C.AT_FDCWD, path, C.AT_SYMLINK_NOFOLLOW), owner, group),
+    ONE_OWNER,
+  ),
+  fchown: syscall(
+    { fd: int, owner: int, group: int },
+    (thread, fd, owner, group) => chown(thread, fileOrNull(thread, fd), owner, group),
+    ONE_OWNER,
+  ),
+
+  utimensat: syscall(
+    { dirfd: int, path: pointer, times: pointer, flags: LOOKUP },
+    (thread, dirfd, path, times, flags) =>
+      setTimes(thread, path === 0 ? fileOrNull(thread, dirfd) : nodeAt(thread, dirfd, path, flags), times, NANOSECONDS),
+    'Times are rounded down to microseconds.',
+  ),
+  futimesat: syscall({ dirfd: int, path: pointer, times: pointer }, (thread, dirfd, path, times) =>
+    setTimes(thread, nodeAt(thread, dirfd, path), times, MICROSECONDS),
+  ),
+  utimes: syscall({ path: pointer, times: pointer }, (thread, path, times) =>
+    setTimes(thread, nodeAt(thread, C.AT_FDCWD, path), times, MICROSECONDS),
+  ),
+  utime: syscall({ path: pointer, times: pointer }, utime),
+
+  ...xattrCalls('getxattr', NO_XATTRS, () => E.ENODATA),
+  ...xattrCalls('listxattr', NO_XATTRS, () => 0),
+  ...xattrCalls('removexattr', NO_XATTRS, () => E.ENODATA),
+  // Many real file systems have no extended attributes either, but a few servers need them.
+  ...xattrCalls('setxattr', 'Extended attributes are a gap.', ({ kernel, process }) =>
+    kernel.gaps.refuseProbe(process, 'extended attributes', E.EOPNOTSUPP),
+  ),
 };

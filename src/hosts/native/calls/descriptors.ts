@@ -1,24 +1,27 @@
-import { ipOf } from '../../../os/net/names.js';
-import { type Description, O } from '../descriptions/description.js';
-import { bytesOfIp, interfacesOf } from '../descriptions/netlink.js';
+import { PAGE_BYTES } from '../../../os/fs/image.js';
+import * as C from '../abi/constants.js';
+import type { Description } from '../descriptions/description.js';
 import { EventCounter } from '../descriptions/notifications.js';
 import { Pipe, PipeEnd } from '../descriptions/pipe.js';
-import { FAMILY, Socket } from '../descriptions/socket.js';
+import { Socket } from '../descriptions/socket.js';
 import { E } from '../errno.js';
 import { FileDescription } from '../files/open-files.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { bytesOf, ints, joined } from '../memory.js';
+import type { Thread } from '../kernel/tasks.js';
+import { ints } from '../memory.js';
+import { allFlags, anyOf, type Declarations, int, long, oneOf, pointer, syscall, uint } from './declaration.js';
+import { IOCTL } from './ioctl.js';
 import { lockRecord } from './locks.js';
 
-const CHANGEABLE_FLAGS = O.nonBlocking | O.append | O.direct;
-/** The types of the ioctls for the flags and extents of files, such as FS_IOC_GETFLAGS and FS_IOC_FSGETXATTR. */
-const FILE_SYSTEM_REQUESTS = [0x66, 0x58];
+const CHANGEABLE_FLAGS = C.O_NONBLOCK | C.O_APPEND | C.O_DIRECT;
+/** Linux sets this flag on every file of a 64-bit process. The C library defines O_LARGEFILE as 0. */
 const LARGE_FILE = 0x8000;
+/** The default of /proc/sys/fs/pipe-max-size. */
+const LARGEST_PIPE = 2 ** 20;
 
 /** @param flags may contain O_NONBLOCK and O_CLOEXEC */
 export function addDescriptor({ process }: Thread, description: Description, flags: number): number {
-  description.flags |= flags & O.nonBlocking;
-  return process.descriptors.add(description, { closesOnExec: (flags & O.closeOnExec) !== 0 });
+  description.flags |= flags & C.O_NONBLOCK;
+  return process.descriptors.add(description, { closesOnExec: (flags & C.O_CLOEXEC) !== 0 });
 }
 
 function close(thread: Thread, fd: number): number {
@@ -28,19 +31,19 @@ function close(thread: Thread, fd: number): number {
   if (description instanceof FileDescription) kernel.locks.release(process, description.node);
   if (description instanceof FileDescription && description.node.type === 'virtual') kernel.scheduler.isLoading = true;
   else kernel.scheduler.hasChanged = true;
-  process.descriptors.close(fd | 0);
+  process.descriptors.close(fd);
   return 0;
 }
 
 /** With SO_LINGER, closing the last descriptor of a socket waits until the peer has acknowledged its data. */
-const closeAndLinger: Call = (thread, fd) => {
+function closeAndLinger(thread: Thread, fd: number): number {
   const socket = thread.at(fd);
   close(thread, fd);
   if (!(socket instanceof Socket) || socket.lingerNs === 0 || socket.references > 0) return 0;
   const { scheduler, clock } = thread.kernel;
   const poll = () => (socket.unsentBytes === 0 ? 0 : undefined);
   return scheduler.block(thread, { poll, deadline: clock.ns + socket.lingerNs, interrupted: 0 });
-};
+}
 
 function duplicate(thread: Thread, from: number, to: number, closesOnExec: boolean): number {
   const { descriptors } = thread.process;
@@ -52,131 +55,122 @@ function duplicate(thread: Thread, from: number, to: number, closesOnExec: boole
   return to;
 }
 
-const pipe: Call = (thread, at, flags) => {
-  const buffer = new Pipe();
-  return thread.memory.put(
-    at,
-    ints(...[0, O.writeOnly].map((access) => addDescriptor(thread, new PipeEnd(buffer, access), flags))),
-  );
-};
-
-const fcntl: Call = (thread, given, command, argument) => {
-  const [fd, description, { descriptors }] = [given | 0, thread.at(given), thread.process];
-  switch (command | 0) {
-    case 0: // F_DUPFD
-    case 1030: // F_DUPFD_CLOEXEC
-      if (argument >>> 0 >= descriptors.limit) return E.EINVAL;
-      return descriptors.add(description, { lowest: argument | 0, closesOnExec: (command | 0) !== 0 });
-    case 1: // F_GETFD
-      return Number(descriptors.closesOnExec(fd));
-    case 2: // F_SETFD
-      descriptors.setClosesOnExec(fd, (argument & 1) !== 0);
-      return 0;
-    case 3: // F_GETFL
-      return description.flags | (description instanceof FileDescription ? LARGE_FILE : 0);
-    case 4: // F_SETFL
-      description.flags = (description.flags & ~CHANGEABLE_FLAGS) | (argument & CHANGEABLE_FLAGS);
-      return 0;
-    case 5: // F_GETLK, F_SETLK and F_SETLKW, and their forms for open file descriptions
-    case 6:
-    case 7:
-    case 36:
-    case 37:
-    case 38:
-      return lockRecord(thread, description, command | 0, argument);
-    case 8: // F_SETOWN
-      return thread.kernel.gaps.refuseProbe(thread.process, 'SIGIO', 0);
-    case 1031: // F_SETPIPE_SZ
-    case 1032: // F_GETPIPE_SZ
-      if (!(description instanceof PipeEnd)) return E.EBADF;
-      if ((command | 0) === 1031)
-        description.pipe.capacity = Math.max(4096, 1 << (32 - Math.clz32((argument | 0) - 1)));
-      return description.pipe.capacity;
-    case 1036: // F_SET_RW_HINT
-      return 0;
-    default:
-      return thread.kernel.gaps.refuseProbe(thread.process, `the fcntl command ${command | 0}`, E.EINVAL);
-  }
-};
-
-/** Answers the requests of netdevice(7). */
-function describeInterface({ memory, kernel, process }: Thread, request: number, at: number): number {
-  const interfaces = interfacesOf(ipOf(kernel.parts.sockets.net.id));
-  const address = (ip: number) => joined([ints(FAMILY.inet), bytesOfIp(ip)], 16);
-  const label = (name: string) => joined([bytesOf(name)], 16);
-  if (request === 0x8912) {
-    const records = joined(interfaces.map(({ name, ip }) => joined([label(name), address(ip)], 40)));
-    return memory.offer(memory.long(at + 8), records) + memory.put(at, ints(records.length));
-  }
-  const found = interfaces.find(({ name, index }) =>
-    request === 0x8910 ? index === memory.int(at + 16) : name === memory.text(at),
-  );
-  if (found === undefined) return E.ENODEV;
-  if (request === 0x8910) return memory.put(at, label(found.name));
-  const answers: Readonly<Record<number, Uint8Array>> = {
-    35091: ints(found.flags),
-    35093: address(found.ip),
-    35097: address(found.ip | 0xffffff),
-    35099: address(0xff000000),
-    35105: ints(found.mtu),
-    35111: joined([ints(found.hardwareType).subarray(0, 2), found.hardwareAddress], 16),
-    35123: ints(found.index),
-  };
-  const answer = answers[request];
-  return answer
-    ? memory.put(at + 16, answer)
-    : kernel.gaps.refuseProbe(process, `the ioctl 0x${request.toString(16)}`, E.EINVAL);
+/** Adds two descriptors or none, and stores their numbers in the program's array. */
+export function addPair(thread: Thread, first: Description, second: Description, flags: number, array: number): number {
+  const { descriptors } = thread.process;
+  descriptors.lowestFree(descriptors.lowestFree() + 1);
+  return thread.memory.put(array, ints(addDescriptor(thread, first, flags), addDescriptor(thread, second, flags)));
 }
 
-const ioctl: Call = (thread, fd, given, at) => {
-  const { memory, process, kernel } = thread;
-  const [description, request] = [thread.at(fd), given >>> 0];
-  switch (request) {
-    case 0x5421: // FIONBIO
-      description.flags = (description.flags & ~O.nonBlocking) | (memory.int(at) ? O.nonBlocking : 0);
-      return 0;
-    case 0x5450: // FIONCLEX
-    case 0x5451: // FIOCLEX
-      process.descriptors.setClosesOnExec(fd | 0, request === 0x5451);
-      return 0;
-    case 0x5452: // FIOASYNC
-      return kernel.gaps.refuseProbe(process, 'SIGIO', 0);
-    case 0x541b: // FIONREAD
-      return description.unreadBytes === null ? E.ENOTTY : memory.put(at, ints(description.unreadBytes));
-    default:
-      if (description instanceof FileDescription && FILE_SYSTEM_REQUESTS.includes((request >> 8) & 0xff))
-        return kernel.gaps.refuseProbe(process, `the ioctl 0x${request.toString(16)}`, E.ENOTTY);
-      if (!(description instanceof Socket)) return E.ENOTTY;
-      if (request === 0x5411) return memory.put(at, ints(description.unsentBytes)); // SIOCOUTQ
-      // SIOCATMARK is never true, because urgent data is refused.
-      if (request === 0x8905) return memory.put(at, ints(0));
-      if (request >> 8 !== 0x89) return E.ENOTTY;
-      // The other requests of this type, such as SIOCGSTAMP and SIOCOUTQNSD, have no `ifreq`.
-      return request >= 0x8910 && request !== 0x894b
-        ? describeInterface(thread, request, at)
-        : kernel.gaps.refuse(process, `the ioctl 0x${request.toString(16)}`, E.ENOTTY);
-  }
-};
+function pipe(thread: Thread, pipefd: number, flags: number): number {
+  const buffer = new Pipe();
+  return addPair(thread, new PipeEnd(buffer, C.O_RDONLY), new PipeEnd(buffer, C.O_WRONLY), flags, pipefd);
+}
 
-export const DESCRIPTOR_CALLS: Readonly<Record<string, Call>> = {
-  close: closeAndLinger,
-  close_range: (thread, first, last, flags) => {
-    const { descriptors } = thread.process;
-    for (const [fd] of descriptors.entries()) {
-      if (fd < first >>> 0 || fd > last >>> 0) continue;
-      if (flags & 4) descriptors.setClosesOnExec(fd, true);
-      else close(thread, fd);
-    }
-    return 0;
-  },
-  dup: (thread, fd) => thread.process.descriptors.add(thread.at(fd)),
-  dup2: (thread, from, to) => duplicate(thread, from | 0, to | 0, false),
-  dup3: (thread, from, to, flags) =>
-    (from | 0) === (to | 0) ? E.EINVAL : duplicate(thread, from | 0, to | 0, (flags & O.closeOnExec) !== 0),
-  pipe: (thread, at) => pipe(thread, at, 0, 0, 0, 0, 0),
-  pipe2: pipe,
-  eventfd: (thread, value) => addDescriptor(thread, new EventCounter(value >>> 0, false), 0),
-  eventfd2: (thread, value, flags) => addDescriptor(thread, new EventCounter(value >>> 0, (flags & 1) !== 0), flags),
-  fcntl,
-  ioctl,
+function eventfd(thread: Thread, initval: number, flags: number): number {
+  return addDescriptor(thread, new EventCounter(initval, (flags & C.EFD_SEMAPHORE) !== 0), flags);
+}
+
+function closeRange(thread: Thread, first: number, last: number, flags: number): number {
+  const { descriptors, threads } = thread.process;
+  if (first > last) return E.EINVAL;
+  if (flags & C.CLOSE_RANGE_UNSHARE && threads.length > 1)
+    return thread.kernel.gaps.refuse(thread.process, 'a thread with its own descriptors', E.EINVAL);
+  for (const [fd] of descriptors.entries()) {
+    if (fd < first || fd > last) continue;
+    if (flags & C.CLOSE_RANGE_CLOEXEC) descriptors.setClosesOnExec(fd, true);
+    else close(thread, fd);
+  }
+  return 0;
+}
+
+function setStatusFlags({ kernel, process }: Thread, description: Description, flags: number): number {
+  if (flags & C.O_DIRECT && description instanceof PipeEnd)
+    return kernel.gaps.refuse(process, 'a pipe with O_DIRECT', E.EINVAL);
+  if (flags & C.O_ASYNC) kernel.gaps.refuseProbe(process, 'SIGIO', 0);
+  description.flags = (description.flags & ~CHANGEABLE_FLAGS) | (flags & CHANGEABLE_FLAGS);
+  return 0;
+}
+
+/** Linux rounds the size up to a power of two. */
+function resizePipe(buffer: Pipe, size: number): number {
+  if (size > LARGEST_PIPE) return E.EPERM;
+  let capacity = PAGE_BYTES;
+  while (capacity < size) capacity *= 2;
+  if (capacity < buffer.length) return E.EBUSY;
+  buffer.capacity = capacity;
+  return capacity;
+}
+
+function fcntl(thread: Thread, fd: number, cmd: number, arg: number): number {
+  const { descriptors } = thread.process;
+  const description = thread.at(fd);
+  // The argument is a pointer for the commands on locks, and a 32-bit integer for all others.
+  const value = arg >>> 0;
+  switch (cmd) {
+    case C.F_DUPFD:
+    case C.F_DUPFD_CLOEXEC:
+      if (value >= descriptors.limit) return E.EINVAL;
+      return descriptors.add(description, { lowest: value, closesOnExec: cmd === C.F_DUPFD_CLOEXEC });
+    case C.F_GETFD:
+      return descriptors.closesOnExec(fd) ? C.FD_CLOEXEC : 0;
+    case C.F_SETFD:
+      descriptors.setClosesOnExec(fd, (value & C.FD_CLOEXEC) !== 0);
+      return 0;
+    case C.F_GETFL:
+      return description.flags | (description instanceof FileDescription ? LARGE_FILE : 0);
+    case C.F_SETFL:
+      return setStatusFlags(thread, description, value);
+    case C.F_GETPIPE_SZ:
+      return description instanceof PipeEnd ? description.pipe.capacity : E.EBADF;
+    case C.F_SETPIPE_SZ:
+      return description instanceof PipeEnd ? resizePipe(description.pipe, value) : E.EBADF;
+    case C.F_SETOWN:
+    case C.F_SET_RW_HINT:
+      return 0;
+    default:
+      return lockRecord(thread, description, cmd, arg);
+  }
+}
+
+const FCNTL_COMMAND = oneOf({
+  implemented: [
+    'F_DUPFD',
+    'F_DUPFD_CLOEXEC',
+    'F_GETFD',
+    'F_SETFD',
+    'F_GETFL',
+    'F_SETFL',
+    'F_GETPIPE_SZ',
+    'F_SETPIPE_SZ',
+    'F_GETLK',
+    'F_SETLK',
+    'F_SETLKW',
+    'F_OFD_GETLK',
+    'F_OFD_SETLK',
+    'F_OFD_SETLKW',
+  ],
+  ignored: { F_SETOWN: 'it needs O_ASYNC, which is a gap', F_SET_RW_HINT: 'it only affects performance' },
+  missing: ['F_NOTIFY', 'F_SETLEASE', 'F_ADD_SEALS'],
+  isProbed: true,
+});
+const PIPE_FLAGS = anyOf({ implemented: ['O_CLOEXEC', 'O_NONBLOCK'], missing: ['O_DIRECT'], others: 'invalid' });
+
+export const DESCRIPTOR_CALLS: Declarations = {
+  close: syscall({ fd: int }, closeAndLinger),
+  close_range: syscall(
+    { first: uint, last: uint, flags: allFlags('CLOSE_RANGE_CLOEXEC', 'CLOSE_RANGE_UNSHARE') },
+    closeRange,
+  ),
+  dup: syscall({ oldfd: int }, (thread, oldfd) => thread.process.descriptors.add(thread.at(oldfd))),
+  dup2: syscall({ oldfd: int, newfd: int }, (thread, oldfd, newfd) => duplicate(thread, oldfd, newfd, false)),
+  dup3: syscall({ oldfd: int, newfd: int, flags: allFlags('O_CLOEXEC') }, (thread, oldfd, newfd, flags) =>
+    oldfd === newfd ? E.EINVAL : duplicate(thread, oldfd, newfd, flags === C.O_CLOEXEC),
+  ),
+  pipe: syscall({ pipefd: pointer }, pipe),
+  pipe2: syscall({ pipefd: pointer, flags: PIPE_FLAGS }, pipe),
+  eventfd: syscall({ initval: uint }, eventfd),
+  eventfd2: syscall({ initval: uint, flags: allFlags('EFD_CLOEXEC', 'EFD_NONBLOCK', 'EFD_SEMAPHORE') }, eventfd),
+  fcntl: syscall({ fd: int, cmd: FCNTL_COMMAND, arg: long }, fcntl),
+  ioctl: IOCTL,
 };

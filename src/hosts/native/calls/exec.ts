@@ -1,17 +1,19 @@
 import { textOf } from '../../../os/data.js';
-import { TYPE } from '../descriptions/description.js';
+import * as C from '../abi/constants.js';
+import { ElfHeader } from '../abi/structs.js';
 import { E, reject } from '../errno.js';
 import { type FileNode, modeOf, typeOf } from '../files/nodes.js';
 import type { Kernel } from '../kernel/kernel.js';
 import { endProgram } from '../kernel/lifecycle.js';
 import { NEVER } from '../kernel/scheduler.js';
-import { IGNORE } from '../kernel/signals.js';
 import type { Caller, Process, Thread } from '../kernel/tasks.js';
-import { Memory } from '../memory.js';
+import { bytesOf, Memory } from '../memory.js';
 import type { TracedThread } from '../tracer.js';
+import { NAME_BYTES } from './prctl.js';
 
 /** Linux reads this much of a script's first line, and follows this many interpreters. */
 const [HEADER_BYTES, MOST_INTERPRETERS] = [256, 4];
+const AT_RANDOM_BYTES = 16;
 
 export interface Command {
   readonly node: FileNode;
@@ -22,7 +24,7 @@ export interface Command {
 }
 
 function headerOf({ parts }: Kernel, node: FileNode): string {
-  if (typeOf(node) !== TYPE.file || !(modeOf(node) & 0o111)) reject(E.EACCES);
+  if (typeOf(node) !== C.S_IFREG || !(modeOf(node) & (C.S_IXUSR | C.S_IXGRP | C.S_IXOTH))) reject(E.EACCES);
   if (node.type === 'virtual') return textOf(parts.software.read(node.path, 0, HEADER_BYTES));
   const bytes = new Uint8Array(HEADER_BYTES);
   return node.type === 'file' ? textOf(bytes.subarray(0, parts.storage.read(node, 0, bytes))) : '';
@@ -42,7 +44,8 @@ export function launch(caller: Caller, command: Command, depth = 0): TracedThrea
     return launch(caller, { node: found, path: interpreter, args: words, variables }, depth + 1);
   }
   if (!header.startsWith('\x7fELF')) reject(E.ENOEXEC);
-  if (header[4] !== '\x02' || header[18] !== '\x3e')
+  const { e_ident, e_machine } = ElfHeader.decode(bytesOf(header));
+  if (e_ident[C.EI_CLASS] !== C.ELFCLASS64 || e_machine !== C.EM_X86_64)
     reject(kernel.gaps.refuse(process, `${path}, which is not an x86-64 program`, E.ENOEXEC));
   const executable =
     node.type === 'file' ? kernel.mappings.mirror(node, false) : (node as { realPath: string }).realPath;
@@ -50,7 +53,7 @@ export function launch(caller: Caller, command: Command, depth = 0): TracedThrea
     executable,
     args: args.length > 0 ? args : [''],
     variables,
-    random: kernel.randomBytes(16),
+    random: kernel.randomBytes(AT_RANDOM_BYTES),
   });
   if (typeof real === 'number') return reject(real);
   Object.assign(process, { executable: node, args, variables, execs: process.execs + 1 } satisfies Partial<Process>);
@@ -58,7 +61,7 @@ export function launch(caller: Caller, command: Command, depth = 0): TracedThrea
 }
 
 export function threadNameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1).slice(0, 15);
+  return path.slice(path.lastIndexOf('/') + 1).slice(0, NAME_BYTES - 1);
 }
 
 /** The new program gets a new real process, which also ends the sharing of memory that vfork has begun. */
@@ -75,7 +78,7 @@ export function exec(thread: Thread, node: FileNode, path: string, argv: number,
     name: threadNameOf(path),
     clearsAt: 0,
   } satisfies Partial<Thread>);
-  process.actions = new Map([...process.actions].filter(([, { handler }]) => handler === IGNORE));
+  process.actions = new Map([...process.actions].filter(([, { handler }]) => handler === C.SIG_IGN));
   for (const [id, timer] of process.timers)
     if (id >= 0 && process.timers.delete(id)) kernel.scheduler.setTimer(timer, NEVER, 0);
   process.descriptors.exec();

@@ -1,101 +1,200 @@
 /** What a program learns about its user and its machine. Every process belongs to the same unprivileged user. */
-import { E } from '../errno.js';
+
+import { CONSTANTS } from '../abi/by-name.js';
+import * as C from '../abi/constants.js';
+import { CapabilityData, Rlimit, Sysinfo, Utsname } from '../abi/structs.js';
+import { E, reject } from '../errno.js';
 import { KERNEL_RELEASE } from '../files/special-files.js';
-import { type Call, type Process, RESOURCE, type Thread } from '../kernel/tasks.js';
+import type { Thread } from '../kernel/tasks.js';
 import { LIMITS, REPORTED_MEMORY_BYTES, USER_ID } from '../limits.js';
-import { bytesOf, ints, joined, longs } from '../memory.js';
+import { bytesOf, ints, lengthOf } from '../memory.js';
+import {
+  allFlags,
+  type Declaration,
+  type Declarations,
+  int,
+  long,
+  pointer,
+  syscall,
+  uint,
+  unused,
+} from './declaration.js';
 import { processWithId } from './processes.js';
 
-const UNLIMITED = -1;
 /** The limits whose values have no effect. The remaining ones concern features that a node does not have. */
-const NOT_ENFORCED: Readonly<Record<number, string>> = {
-  0: 'CPU',
-  2: 'DATA',
-  3: 'STACK',
-  6: 'NPROC',
-  9: 'AS',
-  11: 'SIGPENDING',
-};
+const NOT_ENFORCED = [
+  'RLIMIT_CPU',
+  'RLIMIT_DATA',
+  'RLIMIT_STACK',
+  'RLIMIT_NPROC',
+  'RLIMIT_AS',
+  'RLIMIT_SIGPENDING',
+] as const;
 
-function changeLimit(
-  { memory, kernel, process: caller }: Thread,
-  process: Process,
-  resource: number,
-  at: number,
-  oldAt: number,
-): number {
-  const [soft, hard] = process.limits.get(resource) ?? [UNLIMITED, UNLIMITED];
-  if (at !== 0) {
-    const wanted = [memory.long(at), memory.long(at + 8)] as const;
-    const exceeds = (a: number, b: number) => b !== UNLIMITED && (a === UNLIMITED || a > b);
-    if (exceeds(wanted[0], wanted[1])) return E.EINVAL;
+function exceeds(value: number, limit: number): boolean {
+  return limit !== C.RLIM_INFINITY && (value === C.RLIM_INFINITY || value > limit);
+}
+
+function prlimit(thread: Thread, pid: number, resource: number, newLimit: number, oldLimit: number): number {
+  const { memory, kernel } = thread;
+  const process = processWithId(thread, pid);
+  if (resource >= C.RLIM_NLIMITS) return E.EINVAL;
+  const [soft, hard] = process.limits.get(resource) ?? [C.RLIM_INFINITY, C.RLIM_INFINITY];
+  if (newLimit !== 0) {
+    const { rlim_cur, rlim_max } = memory.struct(Rlimit, newLimit);
+    if (exceeds(rlim_cur, rlim_max)) return E.EINVAL;
     // The hard limit on open files is lower than on most real machines.
-    if (exceeds(wanted[1], hard) && hard === LIMITS.descriptors && resource === RESOURCE.files)
-      return kernel.gaps.refuseProbe(caller, `more than ${LIMITS.descriptors} open descriptors`, E.EPERM);
-    if (exceeds(wanted[1], hard)) return E.EPERM;
-    const ignored = NOT_ENFORCED[resource];
-    if (ignored !== undefined && exceeds(soft, wanted[0])) kernel.gaps.refuse(process, `a lower RLIMIT_${ignored}`, 0);
-    else if (resource === RESOURCE.stack && wanted[0] !== soft)
+    if (exceeds(rlim_max, hard) && hard === LIMITS.descriptors && resource === C.RLIMIT_NOFILE)
+      return kernel.gaps.refuseProbe(thread.process, `more than ${LIMITS.descriptors} open descriptors`, E.EPERM);
+    if (exceeds(rlim_max, hard)) return E.EPERM;
+    const ignored = NOT_ENFORCED.find((name) => CONSTANTS[name] === resource);
+    if (ignored !== undefined && exceeds(soft, rlim_cur)) kernel.gaps.refuse(process, `a lower ${ignored}`, 0);
+    else if (resource === C.RLIMIT_STACK && rlim_cur !== soft)
       kernel.gaps.refuseProbe(process, 'a higher RLIMIT_STACK', 0);
-    process.limits.set(resource, wanted);
-    if (resource === RESOURCE.files) process.descriptors.limit = wanted[0];
+    process.limits.set(resource, [rlim_cur, rlim_max]);
+    if (resource === C.RLIMIT_NOFILE) process.descriptors.limit = rlim_cur;
   }
-  return memory.offer(oldAt, longs(soft, hard));
+  return memory.offer(oldLimit, Rlimit.encode({ rlim_cur: soft, rlim_max: hard }));
 }
 
-function setIds(count: number): Call {
-  return ({ kernel, process }, ...ids) =>
-    ids.slice(0, count).every((id) => (id | 0) === USER_ID || (id | 0) === -1)
-      ? 0
-      : kernel.gaps.refuse(process, 'running as another user', E.EPERM);
+/** Whether a new user or group ID changes nothing. The value -1 means "unchanged". */
+export function keepsUser(id: number): boolean {
+  return id === USER_ID || id === -1;
 }
 
-const getIds: Call = ({ memory }, real, effective, saved) =>
-  [real, effective, saved].reduce((sum, at) => sum + memory.put(at, ints(USER_ID)), 0);
-const user: Call = () => USER_ID;
-/** A request that has no effect on a node, where threads have no priorities and memory is never swapped. */
-const accepted: Call = () => 0;
-const privileged =
-  (name: string): Call =>
-  ({ kernel, process }) =>
-    kernel.gaps.refuseProbe(process, `the system call ${name}, which needs privileges or namespaces`, E.EPERM);
+function setIds({ kernel, process }: Thread, ...ids: readonly number[]): number {
+  return ids.every(keepsUser) ? 0 : kernel.gaps.refuse(process, 'running as another user', E.EPERM);
+}
+
+function getgroups({ memory }: Thread, size: number, list: number): number {
+  if (size < 0) return E.EINVAL;
+  if (size > 0) memory.put(list, ints(USER_ID));
+  return 1;
+}
+
+/** Returns the size of the capability sets, or null after telling the program which version Linux prefers. */
+function capabilityBytes({ memory }: Thread, header: number): number | null {
+  const version = memory.int(header);
+  if (version === C._LINUX_CAPABILITY_VERSION_1) return C._LINUX_CAPABILITY_U32S_1 * CapabilityData.size;
+  if (version === C._LINUX_CAPABILITY_VERSION_2 || version === C._LINUX_CAPABILITY_VERSION_3)
+    return C._LINUX_CAPABILITY_U32S_3 * CapabilityData.size;
+  memory.put(header, ints(C._LINUX_CAPABILITY_VERSION_3));
+  return null;
+}
+
+function capget(thread: Thread, header: number, data: number): number {
+  const size = capabilityBytes(thread, header);
+  return data === 0 ? 0 : thread.memory.put(data, new Uint8Array(size ?? reject(E.EINVAL)));
+}
+
+function capset(thread: Thread, header: number, data: number): number {
+  const wanted = thread.memory.peek(data, capabilityBytes(thread, header) ?? reject(E.EINVAL));
+  return wanted.some(Boolean) ? thread.kernel.gaps.refuseProbe(thread.process, 'capabilities', E.EPERM) : 0;
+}
+
+function uname({ memory, kernel }: Thread, buf: number): number {
+  const names = Utsname.encode({
+    sysname: bytesOf('Linux'),
+    nodename: bytesOf(kernel.parts.hostName),
+    release: bytesOf(KERNEL_RELEASE),
+    version: bytesOf('#1 SMP'),
+    machine: bytesOf('x86_64'),
+    domainname: bytesOf('(none)'),
+  });
+  return memory.put(buf, names);
+}
+
+function sysinfo({ memory, kernel }: Thread, info: number): number {
+  const figures = Sysinfo.encode({
+    uptime: Math.floor(kernel.clock.ns / 1e9),
+    totalram: REPORTED_MEMORY_BYTES,
+    freeram: REPORTED_MEMORY_BYTES / 2,
+    procs: kernel.processes.size,
+    mem_unit: 1,
+  });
+  return memory.put(info, figures);
+}
+
+/** The value -1 only asks for the current personality. Addresses are never random on a node. */
+function personality({ kernel, process }: Thread, persona: number): number {
+  const isUsual = persona === -1 || (persona & ~C.ADDR_NO_RANDOMIZE) === C.PER_LINUX;
+  return isUsual ? C.PER_LINUX : kernel.gaps.refuse(process, 'another personality', E.EINVAL);
+}
+
+function privileged(name: string): Declaration {
+  const what = `the system call ${name}, which needs privileges or namespaces`;
+  return syscall(
+    {},
+    ({ kernel, process }) => kernel.gaps.refuseProbe(process, what, E.EPERM),
+    'Fails with EPERM, as a gap.',
+  );
+}
+
 const PRIVILEGED = 'setgroups chroot mount umount2 unshare setns sethostname settimeofday clock_settime'.split(' ');
-const each = (call: Call, names: string) => Object.fromEntries(names.split(' ').map((name) => [name, call]));
+const ONE_USER = 'Any other user or group is a gap.';
+const ENFORCED_LIMITS =
+  'Enforces RLIMIT_NOFILE and RLIMIT_FSIZE. A lower limit on memory, CPU time, processes or pending signals, ' +
+  'or another size of the stack, succeeds without effect and is a gap.';
+const GET_ID = syscall({}, () => USER_ID);
+const GET_THREE_IDS = syscall(
+  { real: pointer, effective: pointer, saved: pointer },
+  ({ memory }, real, effective, saved) => {
+    for (const address of [real, effective, saved]) memory.put(address, ints(USER_ID));
+    return 0;
+  },
+);
+const SET_ID = syscall({ id: int }, (thread, id) => setIds(thread, id), ONE_USER);
+const SET_TWO_IDS = syscall(
+  { real: int, effective: int },
+  (thread, real, effective) => setIds(thread, real, effective),
+  ONE_USER,
+);
+const SET_THREE_IDS = syscall(
+  { real: int, effective: int, saved: int },
+  (thread, real, effective, saved) => setIds(thread, real, effective, saved),
+  ONE_USER,
+);
+const SET_FILE_ID = syscall({ id: unused('Linux ignores it too for an unprivileged user') }, () => USER_ID);
 
-export const IDENTITY_CALLS: Readonly<Record<string, Call>> = {
-  ...each(user, 'getuid getgid geteuid getegid setfsuid setfsgid'),
-  ...each(setIds(1), 'setuid setgid'),
-  ...each(setIds(2), 'setreuid setregid'),
-  ...each(setIds(3), 'setresuid setresgid'),
-  ...each(getIds, 'getresuid getresgid'),
-  ...each(accepted, 'setpriority sched_setaffinity sched_setscheduler sched_getscheduler sched_setparam sched_setattr'),
-  ...each(accepted, 'sched_get_priority_max sched_get_priority_min ioprio_set ioprio_get personality capset'),
-  ...each(accepted, 'mlock mlock2 munlock mlockall munlockall'),
+export const IDENTITY_CALLS: Declarations = {
+  getuid: GET_ID,
+  getgid: GET_ID,
+  geteuid: GET_ID,
+  getegid: GET_ID,
+  getresuid: GET_THREE_IDS,
+  getresgid: GET_THREE_IDS,
+  setuid: SET_ID,
+  setgid: SET_ID,
+  setreuid: SET_TWO_IDS,
+  setregid: SET_TWO_IDS,
+  setresuid: SET_THREE_IDS,
+  setresgid: SET_THREE_IDS,
+  setfsuid: SET_FILE_ID,
+  setfsgid: SET_FILE_ID,
+  getgroups: syscall({ size: int, list: pointer }, getgroups),
+  capget: syscall({ header: pointer, data: pointer }, capget),
+  capset: syscall({ header: pointer, data: pointer }, capset, 'Any capability is a gap.'),
   ...Object.fromEntries(PRIVILEGED.map((name) => [name, privileged(name)])),
-  getgroups: ({ memory }, count, at) => ((count | 0) === 0 ? 0 : memory.put(at, ints(USER_ID))) + 1,
-  capget: ({ memory }, headerAt, at) => memory.put(headerAt, ints(0x20080522)) + memory.offer(at, new Uint8Array(24)),
-  getpriority: () => 20,
-  sched_getparam: ({ memory }, _id, at) => memory.put(at, ints(0)),
-  sched_getaffinity: ({ memory, kernel }, _id, _size, at) =>
-    memory.put(at, new Uint8Array(BigUint64Array.of((1n << BigInt(kernel.parts.cpus)) - 1n).buffer)) + 8,
-  getcpu: ({ memory }, cpuAt, nodeAt) => memory.offer(cpuAt, ints(0)) + memory.offer(nodeAt, ints(0)),
-  getrlimit: (thread, resource, at) => changeLimit(thread, thread.process, resource | 0, 0, at),
-  setrlimit: (thread, resource, at) => changeLimit(thread, thread.process, resource | 0, at, 0),
-  prlimit64: (thread, id, resource, at, oldAt) =>
-    changeLimit(thread, processWithId(thread, id), resource | 0, at, oldAt),
-  umask: ({ process }, mask) => {
+
+  getrlimit: syscall({ resource: uint, rlim: pointer }, (thread, resource, rlim) =>
+    prlimit(thread, 0, resource, 0, rlim),
+  ),
+  setrlimit: syscall(
+    { resource: uint, rlim: pointer },
+    (thread, resource, rlim) => prlimit(thread, 0, resource, rlim, 0),
+    ENFORCED_LIMITS,
+  ),
+  prlimit64: syscall({ pid: int, resource: uint, new_limit: pointer, old_limit: pointer }, prlimit, ENFORCED_LIMITS),
+  umask: syscall({ mask: uint }, ({ process }, mask) => {
     const old = process.umask;
-    process.umask = mask & 0o777;
+    process.umask = mask & C.ACCESSPERMS;
     return old;
-  },
-  uname: ({ memory, kernel }, at) => {
-    const fields = ['Linux', kernel.parts.hostName, KERNEL_RELEASE, '#1 SMP', 'x86_64', '(none)'];
-    return memory.put(at, joined(fields.map((field) => joined([bytesOf(field)], 65))));
-  },
-  sysinfo: ({ memory, kernel }, at) => {
-    const [uptime, total] = [Math.floor(kernel.clock.ns / 1e9), REPORTED_MEMORY_BYTES];
-    return memory.put(at, longs(uptime, 0, 0, 0, total, total / 2, 0, 0, 0, 0, kernel.processes.size, 0, 0, 1));
-  },
-  getrandom: ({ memory, kernel }, at, length) =>
-    memory.scatter([[at, length]], kernel.randomBytes(Math.min(length, LIMITS.transferBytes))),
+  }),
+  personality: syscall({ persona: int }, personality, 'Anything but PER_LINUX and ADDR_NO_RANDOMIZE is a gap.'),
+  uname: syscall({ buf: pointer }, uname),
+  sysinfo: syscall({ info: pointer }, sysinfo, 'The load and the free memory are constant.'),
+  getrandom: syscall(
+    { buf: pointer, buflen: long, flags: allFlags('GRND_NONBLOCK', 'GRND_RANDOM', 'GRND_INSECURE') },
+    ({ memory, kernel }, buf, buflen) => memory.scatter([[buf, buflen]], kernel.randomBytes(lengthOf([[buf, buflen]]))),
+  ),
 };

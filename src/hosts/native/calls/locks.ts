@@ -1,59 +1,97 @@
+/** Advisory locks: the record locks of fcntl(2), and flock(2). */
+
+import * as C from '../abi/constants.js';
+import { Flock } from '../abi/structs.js';
 import type { Description } from '../descriptions/description.js';
-import { E } from '../errno.js';
+import { E, reject } from '../errno.js';
 import type { Lock } from '../files/locks.js';
 import { FileDescription } from '../files/open-files.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { int64, ints, joined, longs } from '../memory.js';
+import type { Thread } from '../kernel/tasks.js';
+import { int, oneOf, syscall } from './declaration.js';
 
-const KINDS = ['shared', 'exclusive', 'none'] as const;
+const RECORD_KINDS: Readonly<Record<number, Lock['kind']>> = {
+  [C.F_RDLCK]: 'shared',
+  [C.F_WRLCK]: 'exclusive',
+  [C.F_UNLCK]: 'none',
+};
+const FILE_KINDS: Readonly<Record<number, Lock['kind']>> = {
+  [C.LOCK_SH]: 'shared',
+  [C.LOCK_EX]: 'exclusive',
+  [C.LOCK_UN]: 'none',
+};
+/** These commands are for locks that belong to an open file instead of a process. */
+const OF_DESCRIPTION = [C.F_OFD_GETLK, C.F_OFD_SETLK, C.F_OFD_SETLKW];
 const END = Number.POSITIVE_INFINITY;
-/** The commands from this one on are for locks that belong to a description instead of a process. */
-const FIRST_DESCRIPTION_COMMAND = 36;
 
-function take(thread: Thread, lock: Lock, waits: boolean): number {
+function take(thread: Thread, lock: Lock, blocks: boolean): number {
   const { locks, scheduler } = thread.kernel;
-  const poll = () => (locks.set(lock) ? 0 : undefined);
   scheduler.hasChanged = true;
-  return waits ? scheduler.block(thread, { poll, restarts: true }) : (poll() ?? E.EAGAIN);
+  if (locks.set(lock)) return 0;
+  if (!blocks) return E.EAGAIN;
+  // Linux detects deadlocks only among the locks of processes.
+  if (lock.owner === thread.process && locks.wouldDeadlock(lock)) return E.EDEADLK;
+  locks.awaited.add(lock);
+  return scheduler.block(thread, {
+    poll: () => (locks.set(lock) ? 0 : undefined),
+    restarts: true,
+    onEnd: () => locks.awaited.delete(lock),
+  });
+}
+
+function reportConflict({ memory, kernel }: Thread, wanted: Lock, address: number): number {
+  if (wanted.kind === 'none') return E.EINVAL;
+  const held = kernel.locks.conflictWith(wanted);
+  if (held === undefined)
+    return memory.put(address, Flock.encode({ ...memory.struct(Flock, address), l_type: C.F_UNLCK }));
+  const conflict = Flock.encode({
+    l_type: held.kind === 'shared' ? C.F_RDLCK : C.F_WRLCK,
+    l_whence: C.SEEK_SET,
+    l_start: held.start,
+    l_len: held.end === END ? 0 : held.end - held.start,
+    l_pid: held.processId,
+  });
+  return memory.put(address, conflict);
 }
 
 /** Handles the locking commands of fcntl. */
-export function lockRecord(thread: Thread, file: Description, command: number, at: number): number {
-  const { memory, process, kernel } = thread;
+export function lockRecord(thread: Thread, file: Description, cmd: number, address: number): number {
+  const { memory, process } = thread;
   if (!(file instanceof FileDescription)) return E.EBADF;
-  const view = memory.view(at, 32);
-  const [kind, origin] = [KINDS[view.getInt16(0, true)], [0, file.position, file.size][view.getInt16(2, true)]];
-  if (kind === undefined || origin === undefined) return E.EINVAL;
-  const [from, length] = [origin + int64(view, 8), int64(view, 16)];
-  const [start, end] = length < 0 ? [from + length, from] : [from, length === 0 ? END : from + length];
-  const isOwn = command >= FIRST_DESCRIPTION_COMMAND;
-  const lock = {
+  const { l_type, l_whence, l_start, l_len } = memory.struct(Flock, address);
+  const kind = RECORD_KINDS[l_type] ?? reject(E.EINVAL);
+  const from = file.originOf(l_whence) + l_start;
+  const isOfDescription = OF_DESCRIPTION.includes(cmd);
+  const lock: Lock = {
     node: file.node,
-    owner: isOwn ? file : process,
-    processId: isOwn ? -1 : process.id,
+    owner: isOfDescription ? file : process,
+    processId: isOfDescription ? -1 : process.id,
     isWholeFile: false,
-    start,
-    end,
+    // A negative length covers the bytes before the start, and a length of 0 covers the rest of the file.
+    start: Math.min(from, from + l_len),
+    end: l_len === 0 ? END : Math.max(from, from + l_len),
     kind,
   };
-  const action = command - (isOwn ? FIRST_DESCRIPTION_COMMAND : 5);
-  if (action > 0)
-    return (kind === 'shared' && !file.isReadable) || (kind === 'exclusive' && !file.isWritable)
-      ? E.EBADF
-      : take(thread, lock, action === 2);
-  const held = kernel.locks.conflictWith(lock);
-  if (held === undefined) return memory.put(at, Uint8Array.of(KINDS.indexOf('none'), 0));
-  const range = longs(held.start, held.end === END ? 0 : held.end - held.start);
-  return memory.put(at, joined([ints(KINDS.indexOf(held.kind), 0), range, ints(held.processId)]));
+  if (lock.start < 0) return E.EINVAL;
+  if (cmd === C.F_GETLK || cmd === C.F_OFD_GETLK) return reportConflict(thread, lock, address);
+  if ((kind === 'shared' && !file.isReadable) || (kind === 'exclusive' && !file.isWritable)) return E.EBADF;
+  return take(thread, lock, cmd === C.F_SETLKW || cmd === C.F_OFD_SETLKW);
 }
 
-export const flock: Call = (thread, fd, how) => {
+function flock(thread: Thread, fd: number, operation: number): number {
+  const { locks, gaps } = thread.kernel;
   const file = thread.at(fd);
-  if (!(file instanceof FileDescription)) return 0;
-  const kind = how & 8 ? 'none' : how & 2 ? 'exclusive' : 'shared';
-  return take(
-    thread,
-    { node: file.node, owner: file, processId: -1, isWholeFile: true, start: 0, end: END, kind },
-    !(how & 4),
-  );
-};
+  if (!(file instanceof FileDescription)) return gaps.refuseProbe(thread.process, 'flock on a pipe or device', 0);
+  const kind = FILE_KINDS[operation & ~C.LOCK_NB]!;
+  const lock = { node: file.node, owner: file, processId: -1, isWholeFile: true, start: 0, end: END, kind };
+  // Converting a lock is not atomic: the old one is gone even if the new one is not granted.
+  locks.set({ ...lock, kind: 'none' });
+  return take(thread, lock, !(operation & C.LOCK_NB));
+}
+
+export const FLOCK = syscall(
+  {
+    fd: int,
+    operation: oneOf({ implemented: ['LOCK_SH', 'LOCK_EX', 'LOCK_UN'], modifiers: ['LOCK_NB'], others: 'invalid' }),
+  },
+  flock,
+);

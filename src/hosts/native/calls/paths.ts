@@ -1,6 +1,7 @@
 /** The calls that create, remove and follow names. */
-import { O, TYPE } from '../descriptions/description.js';
-import { CHANGE, Inotify } from '../descriptions/inotify.js';
+
+import * as C from '../abi/constants.js';
+import { Inotify } from '../descriptions/inotify.js';
 import { PipeEnd } from '../descriptions/pipe.js';
 import { E, reject } from '../errno.js';
 import type { OwnPlace } from '../files/files.js';
@@ -8,135 +9,148 @@ import { type FileNode, typeOf, type VirtualNode } from '../files/nodes.js';
 import { FileDescription } from '../files/open-files.js';
 import type { Call, Thread } from '../kernel/tasks.js';
 import { bytesOf } from '../memory.js';
+import { allFlags, anyOf, type Declarations, int, long, pointer, syscall, uint, unused } from './declaration.js';
 import { addDescriptor } from './descriptors.js';
 
-/** AT_FDCWD and the flags of the calls whose names end in `at`. */
-export const CWD = -100;
-export const AT = { noFollow: 0x100, directory: 0x200, follow: 0x400, emptyPath: 0x1000 } as const;
-const NO_REPLACE = 1;
-
 export function nodeOfDescriptor(thread: Thread, fd: number): FileNode {
-  if ((fd | 0) === CWD) return thread.process.directory;
+  if (fd === C.AT_FDCWD) return thread.process.directory;
   const description = thread.at(fd);
   return description instanceof FileDescription ? description.node : reject(E.ENOTDIR);
 }
 
-function pathAt(thread: Thread, base: number, address: number): readonly [base: FileNode, path: string] {
-  const path = thread.memory.text(address);
-  return [nodeOfDescriptor(thread, path.startsWith('/') ? CWD : base), path];
+function pathAt(thread: Thread, dirfd: number, pathname: number): readonly [base: FileNode, path: string] {
+  const path = thread.memory.text(pathname);
+  return [nodeOfDescriptor(thread, path.startsWith('/') ? C.AT_FDCWD : dirfd), path];
 }
 
-export function nodeAt(thread: Thread, base: number, address: number, flags = 0): FileNode {
+export function nodeAt(thread: Thread, dirfd: number, pathname: number, flags = 0): FileNode {
   const { files, scheduler } = thread.kernel;
-  const [directory, path] = pathAt(thread, base, address);
+  const [directory, path] = pathAt(thread, dirfd, pathname);
   // A failed search for a file is a typical part of loading a program.
   scheduler.isLoading = true;
   const node =
-    path === '' && flags & AT.emptyPath ? directory : files.lookUp(thread, directory, path, !(flags & AT.noFollow));
+    path === '' && flags & C.AT_EMPTY_PATH
+      ? directory
+      : files.lookUp(thread, directory, path, !(flags & C.AT_SYMLINK_NOFOLLOW));
   scheduler.isLoading = node.type === 'virtual';
   return node;
 }
 
 /** Returns the place of a name that is about to be removed or replaced. */
-function changed(thread: Thread, base: number, address: number): OwnPlace {
+function changed(thread: Thread, dirfd: number, pathname: number): OwnPlace {
   const { files } = thread.kernel;
-  return files.own(thread, files.place(thread, ...pathAt(thread, base, address), { follows: false, changes: true }));
+  return files.own(thread, files.place(thread, ...pathAt(thread, dirfd, pathname), { follows: false, changes: true }));
 }
 
-function create(thread: Thread, base: number, address: number, make: (place: OwnPlace) => unknown): number {
+function create(thread: Thread, dirfd: number, pathname: number, make: (place: OwnPlace) => unknown): number {
   const { files } = thread.kernel;
-  const place = files.vacant(thread, ...pathAt(thread, base, address));
+  const place = files.vacant(thread, ...pathAt(thread, dirfd, pathname));
   make(place);
-  files.watches.notify({ ...place, node: place.directory.get(place.name) }, CHANGE.create);
+  files.watches.notify({ ...place, node: place.directory.get(place.name) }, C.IN_CREATE);
   return 0;
 }
 
-const open: Call = (thread, base, address, flags, permissions) => {
+function open(thread: Thread, dirfd: number, pathname: number, flags: number, permissions: number): number {
   const { files, scheduler } = thread.kernel;
+  // EMFILE must not create or truncate the file.
+  thread.process.descriptors.lowestFree();
   scheduler.isLoading = true;
-  const description = files.open(thread, ...pathAt(thread, base, address), flags | 0, permissions & 0o7777);
+  const description = files.open(thread, ...pathAt(thread, dirfd, pathname), flags, permissions & C.ALLPERMS);
   scheduler.isLoading = description instanceof FileDescription && description.node.type === 'virtual';
   const isNew = description.references === 0;
-  const fd = addDescriptor(thread, description, isNew ? flags : flags & O.closeOnExec);
-  if (!(description instanceof PipeEnd && isNew) || flags & (O.nonBlocking | O.readWrite)) return fd;
+  const fd = addDescriptor(thread, description, isNew ? flags : flags & C.O_CLOEXEC);
+  if (!(description instanceof PipeEnd && isNew) || flags & (C.O_NONBLOCK | C.O_RDWR)) return fd;
   // Opening a FIFO waits for the other end.
-  const [{ pipe }, other] = [description, flags & O.writeOnly ? 'readers' : 'writers'] as const;
+  const [{ pipe }, other] = [description, flags & C.O_WRONLY ? 'readers' : 'writers'] as const;
   const before = pipe.opened[other];
   return scheduler.block(thread, {
     poll: () => (pipe[other] > 0 || pipe.opened[other] > before ? fd : undefined),
     restarts: 'never',
   });
-};
+}
 
-const remove: Call = (thread, base, address, flags) => {
+function remove(thread: Thread, dirfd: number, pathname: number, flags: number): number {
   const { files } = thread.kernel;
-  const place = changed(thread, base, address);
-  files.systemOf(thread)[flags & AT.directory ? 'removeDirectory' : 'unlink'](place.directory, place.name);
-  files.watches.notify(place, CHANGE.remove);
+  const place = changed(thread, dirfd, pathname);
+  files.systemOf(thread)[flags & C.AT_REMOVEDIR ? 'removeDirectory' : 'unlink'](place.directory, place.name);
+  files.watches.notifyUnlinked(place.node!);
+  files.watches.notify(place, C.IN_DELETE);
   return 0;
-};
+}
 
-const rename: Call = (thread, fromBase, fromAt, toBase, toAt, flags) => {
-  const { files, gaps } = thread.kernel;
-  if (flags & ~NO_REPLACE) return gaps.refuse(thread.process, 'renameat2 with RENAME_EXCHANGE', E.EINVAL);
-  const [from, to] = [changed(thread, fromBase, fromAt), changed(thread, toBase, toAt)];
+function rename(
+  thread: Thread,
+  olddirfd: number,
+  oldpath: number,
+  newdirfd: number,
+  newpath: number,
+  flags: number,
+): number {
+  const { files } = thread.kernel;
+  const [from, to] = [changed(thread, olddirfd, oldpath), changed(thread, newdirfd, newpath)];
   files
     .systemOf(thread)
-    .rename(from.directory, from.name, to.directory, to.name, { noReplace: (flags & NO_REPLACE) !== 0 });
-  files.watches.notify(from, CHANGE.movedFrom);
-  files.watches.notify({ ...to, node: from.node }, CHANGE.movedTo);
+    .rename(from.directory, from.name, to.directory, to.name, { noReplace: (flags & C.RENAME_NOREPLACE) !== 0 });
+  if (from.node === to.node) return 0;
+  files.watches.notify(from, C.IN_MOVED_FROM);
+  files.watches.notify({ ...to, node: from.node }, C.IN_MOVED_TO);
+  if (to.node !== undefined) files.watches.notifyUnlinked(to.node);
   return 0;
-};
+}
 
-const link: Call = (thread, fromBase, fromAt, toBase, toAt, flags) => {
+function link(
+  thread: Thread,
+  olddirfd: number,
+  oldpath: number,
+  newdirfd: number,
+  newpath: number,
+  flags: number,
+): number {
   const { kernel } = thread;
-  const node = nodeAt(thread, fromBase, fromAt, (flags & AT.emptyPath) | (flags & AT.follow ? 0 : AT.noFollow));
+  const node = nodeAt(
+    thread,
+    olddirfd,
+    oldpath,
+    (flags & C.AT_EMPTY_PATH) | (flags & C.AT_SYMLINK_FOLLOW ? 0 : C.AT_SYMLINK_NOFOLLOW),
+  );
   if (node.type === 'virtual') return E.EXDEV;
-  return create(thread, toBase, toAt, ({ directory, name }) =>
+  return create(thread, newdirfd, newpath, ({ directory, name }) =>
     kernel.files.systemOf(thread).linkInode(node, directory, name),
   );
-};
+}
 
-const mkdir: Call = (thread, base, address, permissions) =>
-  create(thread, base, address, ({ directory, name }) =>
-    thread.kernel.files.systemOf(thread).makeDirectory(directory, name, permissions & 0o7777),
+const mkdir: Call = (thread, dirfd, pathname, permissions) =>
+  create(thread, dirfd, pathname, ({ directory, name }) =>
+    thread.kernel.files.systemOf(thread).makeDirectory(directory, name, permissions & C.ALLPERMS),
   );
 
-const symlink: Call = (thread, targetAt, base, address) => {
+function symlink(thread: Thread, targetAt: number, dirfd: number, pathname: number): number {
   const target = thread.memory.text(targetAt);
-  return create(thread, base, address, ({ directory, name }) =>
+  return create(thread, dirfd, pathname, ({ directory, name }) =>
     thread.kernel.files.systemOf(thread).symlink(target, directory, name),
   );
-};
+}
 
-const mknod: Call = (thread, base, address, mode) => {
+function mknod(thread: Thread, dirfd: number, pathname: number, mode: number): number {
   const { files, gaps } = thread.kernel;
   const system = files.systemOf(thread);
-  const [type, permissions] = [mode & TYPE.mask || TYPE.file, mode & 0o7777];
-  return create(thread, base, address, ({ directory, name }) => {
-    if (type === TYPE.file) system.open(directory, name, { create: true, write: true, permissions }).close();
-    else
-      system.makeSpecial(
-        directory,
-        name,
-        type === TYPE.fifo
-          ? 'fifo'
-          : type === TYPE.socket
-            ? 'socket'
-            : reject(gaps.refuseProbe(thread.process, 'creating devices', E.EPERM)),
-        permissions,
-      );
+  const [type, permissions] = [mode & C.S_IFMT || C.S_IFREG, mode & C.ALLPERMS];
+  return create(thread, dirfd, pathname, ({ directory, name }) => {
+    if (type === C.S_IFREG) system.open(directory, name, { create: true, write: true, permissions }).close();
+    else if (type === C.S_IFIFO) system.makeSpecial(directory, name, 'fifo', permissions);
+    else if (type === C.S_IFSOCK) system.makeSpecial(directory, name, 'socket', permissions);
+    else reject(gaps.refuseProbe(thread.process, 'creating devices', E.EPERM));
   });
-};
+}
 
-const readlink: Call = (thread, base, address, at, limit) => {
-  const node = nodeAt(thread, base, address, AT.noFollow | AT.emptyPath);
-  if (typeOf(node) !== TYPE.symlink || (limit | 0) <= 0) return E.EINVAL;
-  return thread.memory.scatter([[at, limit | 0]], bytesOf((node as VirtualNode).target!));
-};
+function readlink(thread: Thread, dirfd: number, pathname: number, at: number, limit: number): number {
+  const node = nodeAt(thread, dirfd, pathname, C.AT_SYMLINK_NOFOLLOW | C.AT_EMPTY_PATH);
+  if (typeOf(node) !== C.S_IFLNK || limit <= 0) return E.EINVAL;
+  return thread.memory.scatter([[at, limit]], bytesOf((node as VirtualNode).target!));
+}
 
 function changeDirectory({ process }: Thread, node: FileNode): number {
-  if (typeOf(node) !== TYPE.directory) return E.ENOTDIR;
+  if (typeOf(node) !== C.S_IFDIR) return E.ENOTDIR;
   process.directory = node;
   return 0;
 }
@@ -148,38 +162,98 @@ function inotifyAt(thread: Thread, fd: number): Inotify {
 
 /** Adapts a call that takes a directory to its older form, which does not. */
 export function inWorkingDirectory(call: Call): Call {
-  return (thread, a, b, c) => call(thread, CWD, a, b, c, 0, 0);
+  return (thread, a, b, c) => call(thread, C.AT_FDCWD, a, b, c, 0, 0);
 }
 
-export const PATH_CALLS: Readonly<Record<string, Call>> = {
-  openat: open,
-  open: inWorkingDirectory(open),
-  creat: (thread, address, permissions) =>
-    open(thread, CWD, address, O.writeOnly | O.create | O.truncate, permissions, 0, 0),
-  unlinkat: remove,
-  unlink: (thread, address) => remove(thread, CWD, address, 0, 0, 0, 0),
-  rmdir: (thread, address) => remove(thread, CWD, address, AT.directory, 0, 0, 0),
-  renameat2: rename,
-  renameat: (thread, fromBase, from, toBase, to) => rename(thread, fromBase, from, toBase, to, 0, 0),
-  rename: (thread, from, to) => rename(thread, CWD, from, CWD, to, 0, 0),
-  linkat: link,
-  link: (thread, from, to) => link(thread, CWD, from, CWD, to, 0, 0),
-  mkdirat: mkdir,
-  mkdir: inWorkingDirectory(mkdir),
-  symlinkat: symlink,
-  symlink: (thread, target, address) => symlink(thread, target, CWD, address, 0, 0, 0),
-  mknodat: mknod,
-  mknod: inWorkingDirectory(mknod),
-  readlinkat: readlink,
-  readlink: inWorkingDirectory(readlink),
-  chdir: (thread, address) => changeDirectory(thread, nodeAt(thread, CWD, address)),
-  fchdir: (thread, fd) => changeDirectory(thread, nodeOfDescriptor(thread, fd)),
-  getcwd: ({ memory, process: { directory } }, at, limit) => {
-    if (directory.type !== 'virtual' && directory.links === 0) return E.ENOENT;
-    return directory.path.length < limit ? memory.scatter([[at, limit]], bytesOf(`${directory.path}\0`)) : E.ERANGE;
-  },
-  inotify_init: (thread) => addDescriptor(thread, thread.kernel.files.watches.create(), 0),
-  inotify_init1: (thread, flags) => addDescriptor(thread, thread.kernel.files.watches.create(), flags),
-  inotify_add_watch: (thread, fd, address, mask) => inotifyAt(thread, fd).watch(nodeAt(thread, CWD, address), mask | 0),
-  inotify_rm_watch: (thread, fd, id) => inotifyAt(thread, fd).unwatch(id | 0),
+function getcwd({ memory, process: { directory } }: Thread, buf: number, size: number): number {
+  if (directory.type !== 'virtual' && directory.links === 0) return E.ENOENT;
+  return directory.path.length < size ? memory.scatter([[buf, size]], bytesOf(`${directory.path}\0`)) : E.ERANGE;
+}
+
+function inotifyInit(thread: Thread, flags: number): number {
+  return addDescriptor(thread, thread.kernel.files.watches.create(), flags);
+}
+
+function inotifyAddWatch(thread: Thread, fd: number, pathname: number, mask: number): number {
+  const inotify = inotifyAt(thread, fd);
+  const node = nodeAt(thread, C.AT_FDCWD, pathname, mask & C.IN_DONT_FOLLOW ? C.AT_SYMLINK_NOFOLLOW : 0);
+  if (mask & C.IN_ONLYDIR && typeOf(node) !== C.S_IFDIR) return E.ENOTDIR;
+  // Many programs ask for all events and need only a few, so the call succeeds.
+  if (mask & (C.IN_ACCESS | C.IN_OPEN | C.IN_CLOSE_NOWRITE))
+    thread.kernel.gaps.refuseProbe(thread.process, 'inotify events for reading a file', 0);
+  return inotify.watch(node, mask);
+}
+
+const OPEN_FLAGS = anyOf({
+  implemented: [
+    'O_ACCMODE',
+    'O_CREAT',
+    'O_EXCL',
+    'O_TRUNC',
+    'O_APPEND',
+    'O_NONBLOCK',
+    'O_DSYNC',
+    'O_SYNC',
+    'O_DIRECT',
+    'O_DIRECTORY',
+    'O_NOFOLLOW',
+    'O_CLOEXEC',
+    'O_PATH',
+    'O_TMPFILE',
+  ],
+  ignored: { O_NOCTTY: 'a node has no terminal', O_NOATIME: 'open(2) lets a file system ignore it' },
+  others: 'ignored',
+});
+const RENAME_FLAGS = anyOf({
+  implemented: ['RENAME_NOREPLACE'],
+  missing: ['RENAME_EXCHANGE', 'RENAME_WHITEOUT'],
+  others: 'invalid',
+});
+const WATCH_MASK = anyOf({
+  implemented: ['IN_ALL_EVENTS', 'IN_DONT_FOLLOW', 'IN_ONLYDIR', 'IN_MASK_ADD', 'IN_MASK_CREATE', 'IN_ONESHOT'],
+  ignored: { IN_EXCL_UNLINK: 'it only saves events' },
+  others: 'ignored',
+});
+const TWO_PATHS = { olddirfd: int, oldpath: pointer, newdirfd: int, newpath: pointer };
+const NO_DEVICE = unused('creating a device is a gap');
+
+export const PATH_CALLS: Declarations = {
+  openat: syscall({ dirfd: int, pathname: pointer, flags: OPEN_FLAGS, mode: uint }, open),
+  open: syscall({ pathname: pointer, flags: OPEN_FLAGS, mode: uint }, inWorkingDirectory(open)),
+  creat: syscall({ pathname: pointer, mode: uint }, (thread, pathname, mode) =>
+    open(thread, C.AT_FDCWD, pathname, C.O_WRONLY | C.O_CREAT | C.O_TRUNC, mode),
+  ),
+  unlinkat: syscall({ dirfd: int, pathname: pointer, flags: allFlags('AT_REMOVEDIR') }, remove),
+  unlink: syscall({ pathname: pointer }, inWorkingDirectory(remove)),
+  rmdir: syscall({ pathname: pointer }, (thread, pathname) => remove(thread, C.AT_FDCWD, pathname, C.AT_REMOVEDIR)),
+  renameat2: syscall({ ...TWO_PATHS, flags: RENAME_FLAGS }, rename),
+  renameat: syscall(TWO_PATHS, rename),
+  rename: syscall({ oldpath: pointer, newpath: pointer }, (thread, oldpath, newpath) =>
+    rename(thread, C.AT_FDCWD, oldpath, C.AT_FDCWD, newpath, 0),
+  ),
+  linkat: syscall({ ...TWO_PATHS, flags: allFlags('AT_SYMLINK_FOLLOW', 'AT_EMPTY_PATH') }, link),
+  link: syscall({ oldpath: pointer, newpath: pointer }, (thread, oldpath, newpath) =>
+    link(thread, C.AT_FDCWD, oldpath, C.AT_FDCWD, newpath, 0),
+  ),
+  mkdirat: syscall({ dirfd: int, pathname: pointer, mode: uint }, mkdir),
+  mkdir: syscall({ pathname: pointer, mode: uint }, inWorkingDirectory(mkdir)),
+  symlinkat: syscall({ target: pointer, newdirfd: int, linkpath: pointer }, symlink),
+  symlink: syscall({ target: pointer, linkpath: pointer }, (thread, target, linkpath) =>
+    symlink(thread, target, C.AT_FDCWD, linkpath),
+  ),
+  mknodat: syscall({ dirfd: int, pathname: pointer, mode: uint, dev: NO_DEVICE }, mknod),
+  mknod: syscall({ pathname: pointer, mode: uint, dev: NO_DEVICE }, inWorkingDirectory(mknod)),
+  readlinkat: syscall({ dirfd: int, pathname: pointer, buf: pointer, bufsiz: int }, readlink),
+  readlink: syscall({ pathname: pointer, buf: pointer, bufsiz: int }, inWorkingDirectory(readlink)),
+  chdir: syscall({ path: pointer }, (thread, path) => changeDirectory(thread, nodeAt(thread, C.AT_FDCWD, path))),
+  fchdir: syscall({ fd: int }, (thread, fd) => changeDirectory(thread, nodeOfDescriptor(thread, fd))),
+  getcwd: syscall({ buf: pointer, size: long }, getcwd),
+  inotify_init: syscall({}, inotifyInit),
+  inotify_init1: syscall({ flags: allFlags('IN_NONBLOCK', 'IN_CLOEXEC') }, inotifyInit),
+  inotify_add_watch: syscall(
+    { fd: int, pathname: pointer, mask: WATCH_MASK },
+    inotifyAddWatch,
+    'IN_ACCESS, IN_OPEN and IN_CLOSE_NOWRITE are never reported, and are a gap.',
+  ),
+  inotify_rm_watch: syscall({ fd: int, wd: int }, (thread, fd, wd) => inotifyAt(thread, fd).unwatch(wd)),
 };

@@ -1,33 +1,36 @@
-import { ERR, HUP, IN, OUT } from '../descriptions/description.js';
+import * as C from '../abi/constants.js';
+import { readInteger, writeInteger } from '../abi/struct.js';
+import { EpollEvent, Pollfd } from '../abi/structs.js';
+import { reportedEvents } from '../descriptions/description.js';
 import { Epoll } from '../descriptions/epoll.js';
 import { E, reject } from '../errno.js';
 import { FileDescription } from '../files/open-files.js';
 import { Device } from '../files/special-files.js';
 import { NEVER } from '../kernel/scheduler.js';
 import { maskAt } from '../kernel/signals.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { deadlineAfter, MICROSECONDS, timeOf } from '../kernel/time.js';
-import { joined, viewOf } from '../memory.js';
+import type { Thread } from '../kernel/tasks.js';
+import { deadlineAfter, MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.js';
+import { joined } from '../memory.js';
+import { allFlags, allValues, type Declarations, int, pointer, syscall, uint } from './declaration.js';
 import { addDescriptor } from './descriptors.js';
 
-const [INVALID, READ_NORMAL, WRITE_NORMAL] = [0x20, 0x40, 0x100];
-const CONTROL = { add: 1, remove: 2 };
+/** The events that make a descriptor ready in `readfds` and in `writefds`. Urgent data never arrives. */
+const SELECTED_EVENTS = [C.POLLIN | C.POLLHUP | C.POLLERR, C.POLLOUT | C.POLLERR];
 
-const afterMs = ({ kernel }: Thread, ms: number) => ((ms | 0) < 0 ? NEVER : kernel.clock.ns + (ms | 0) * 1e6);
+const afterMs = ({ kernel }: Thread, ms: number) => (ms < 0 ? NEVER : kernel.clock.ns + ms * 1e6);
 
 function poll(thread: Thread, at: number, count: number, deadline: number): number {
   const { memory, process, kernel } = thread;
   if (count > process.descriptors.limit) return E.EINVAL;
-  const bytes = memory.bytes(at, 8 * count);
-  const records = viewOf(bytes);
+  const bytes = memory.bytes(at, count * Pollfd.size);
+  const { fields } = Pollfd;
   const check = () => {
     let ready = 0;
-    for (let offset = 0; offset < bytes.length; offset += 8) {
-      const fd = records.getInt32(offset, true);
-      let events = fd < 0 ? 0 : (process.descriptors.find(fd)?.events(thread) ?? INVALID);
-      events |= (events & IN ? READ_NORMAL : 0) | (events & OUT ? WRITE_NORMAL : 0);
-      events &= records.getUint16(offset + 4, true) | ERR | HUP | INVALID;
-      records.setUint16(offset + 6, events, true);
+    for (let offset = 0; offset < bytes.length; offset += Pollfd.size) {
+      const fd = readInteger(bytes, fields.fd, offset);
+      const current = fd < 0 ? 0 : (process.descriptors.find(fd)?.events(thread) ?? C.POLLNVAL);
+      const events = reportedEvents(current, readInteger(bytes, fields.events, offset));
+      writeInteger(bytes, fields.revents, events, offset);
       if (events !== 0) ready += 1;
     }
     return ready || undefined;
@@ -39,14 +42,16 @@ function select(thread: Thread, count: number, addresses: readonly number[], tim
   const { memory, kernel } = thread;
   if (count < 0) return E.EINVAL;
   const deadline = deadlineAfter(thread, timeoutAt, unit);
-  const wanted = addresses.map((at) => memory.bytes(at, at === 0 ? 0 : Math.ceil(count / 8)));
+  const wanted = addresses.map((at) => memory.bytes(at, at === 0 ? 0 : Math.ceil(count / C.CHAR_BIT)));
   const found = wanted.map(({ length }) => new Uint8Array(length));
   let ready = 0;
   const check = () => {
-    for (const [index, events] of [IN | HUP | ERR, OUT | ERR].entries()) {
+    for (const [index, events] of SELECTED_EVENTS.entries()) {
       for (let fd = 0; fd < count; fd += 1) {
-        if (!(wanted[index]![fd >> 3]! & (1 << (fd & 7))) || !(thread.at(fd).events(thread) & events)) continue;
-        found[index]![fd >> 3]! |= 1 << (fd & 7);
+        const byte = Math.floor(fd / C.CHAR_BIT);
+        const bit = 1 << (fd % C.CHAR_BIT);
+        if (!(wanted[index]![byte]! & bit) || !(thread.at(fd).events(thread) & events)) continue;
+        found[index]![byte]! |= bit;
         ready += 1;
       }
     }
@@ -68,46 +73,76 @@ function epollAt(thread: Thread, fd: number): Epoll {
 
 function epollWait(thread: Thread, fd: number, at: number, limit: number, deadline: number, mask: number): number {
   const epoll = epollAt(thread, fd);
-  if ((limit | 0) <= 0) return E.EINVAL;
+  if (limit <= 0) return E.EINVAL;
   thread.callMask = maskAt(thread, mask);
   const check = () => {
-    const records = epoll.take(limit | 0, thread);
+    const records = epoll.take(limit, thread);
     return records.length === 0 ? undefined : thread.memory.put(at, joined(records)) + records.length;
   };
   return thread.kernel.scheduler.block(thread, { poll: check, deadline, endsOnContinue: true });
 }
 
-const epollControl: Call = (thread, epollFd, operation, fd, at) => {
+function epollControl(thread: Thread, epollFd: number, operation: number, fd: number, at: number): number {
   const { kernel, memory } = thread;
   const [description, epoll] = [thread.at(fd), epollAt(thread, epollFd)];
   if (description instanceof FileDescription || description instanceof Device) return E.EPERM;
   if (description === epoll) return E.EINVAL;
   if (description instanceof Epoll && description.watched.includes(epoll)) return E.ELOOP;
-  const isKnown = epoll.has(fd | 0, description);
-  if (isKnown === ((operation | 0) === CONTROL.add)) return isKnown ? E.EEXIST : E.ENOENT;
-  epoll.set(fd | 0, description, (operation | 0) === CONTROL.remove ? null : memory.bytes(at, 12));
+  const isKnown = epoll.has(fd, description);
+  if (isKnown === (operation === C.EPOLL_CTL_ADD)) return isKnown ? E.EEXIST : E.ENOENT;
+  epoll.set(fd, description, operation === C.EPOLL_CTL_DEL ? null : memory.bytes(at, EpollEvent.size));
   kernel.gaps.onStarted(thread.process);
   kernel.scheduler.hasChanged = true;
   return 0;
-};
+}
 
-export const POLLING_CALLS: Readonly<Record<string, Call>> = {
-  poll: (thread, at, count, ms) => poll(thread, at, count >>> 0, afterMs(thread, ms)),
-  ppoll: (thread, at, count, timeout, mask) => {
-    thread.callMask = maskAt(thread, mask);
-    return poll(thread, at, count >>> 0, deadlineAfter(thread, timeout));
-  },
-  select: (thread, count, reading, writing, urgent, timeout) =>
-    select(thread, count | 0, [reading, writing, urgent], timeout, MICROSECONDS),
-  pselect6: (thread, count, reading, writing, urgent, timeout, mask) => {
-    thread.callMask = maskAt(thread, mask && thread.memory.long(mask));
-    return select(thread, count | 0, [reading, writing, urgent], timeout, 1);
-  },
-  epoll_create: (thread) => addDescriptor(thread, new Epoll(), 0),
-  epoll_create1: (thread, flags) => addDescriptor(thread, new Epoll(), flags),
-  epoll_ctl: epollControl,
-  epoll_wait: (thread, fd, at, limit, ms) => epollWait(thread, fd, at, limit, afterMs(thread, ms), 0),
-  epoll_pwait: (thread, fd, at, limit, ms, mask) => epollWait(thread, fd, at, limit, afterMs(thread, ms), mask),
-  epoll_pwait2: (thread, fd, at, limit, timeout, mask) =>
-    epollWait(thread, fd, at, limit, deadlineAfter(thread, timeout), mask),
+const SETS = { nfds: int, readfds: pointer, writefds: pointer, exceptfds: pointer };
+const EPOLL_WAIT = { epfd: int, events: pointer, maxevents: int };
+
+export const POLLING_CALLS: Declarations = {
+  poll: syscall({ fds: pointer, nfds: uint, timeout: int }, (thread, fds, nfds, timeout) =>
+    poll(thread, fds, nfds, afterMs(thread, timeout)),
+  ),
+  ppoll: syscall(
+    { fds: pointer, nfds: uint, timeout: pointer, sigmask: pointer },
+    (thread, fds, nfds, timeout, sigmask) => {
+      thread.callMask = maskAt(thread, sigmask);
+      return poll(thread, fds, nfds, deadlineAfter(thread, timeout));
+    },
+  ),
+  select: syscall({ ...SETS, timeout: pointer }, (thread, nfds, readfds, writefds, exceptfds, timeout) =>
+    select(thread, nfds, [readfds, writefds, exceptfds], timeout, MICROSECONDS),
+  ),
+  pselect6: syscall(
+    { ...SETS, timeout: pointer, sigmask: pointer },
+    (thread, nfds, readfds, writefds, exceptfds, timeout, sigmask) => {
+      // The last argument points to the address and the size of the mask.
+      thread.callMask = maskAt(thread, sigmask && thread.memory.long(sigmask));
+      return select(thread, nfds, [readfds, writefds, exceptfds], timeout, NANOSECONDS);
+    },
+  ),
+  epoll_create: syscall({ size: int }, (thread, size) =>
+    size <= 0 ? E.EINVAL : addDescriptor(thread, new Epoll(), 0),
+  ),
+  epoll_create1: syscall({ flags: allFlags('EPOLL_CLOEXEC') }, (thread, flags) =>
+    addDescriptor(thread, new Epoll(), flags),
+  ),
+  epoll_ctl: syscall(
+    { epfd: int, op: allValues('EPOLL_CTL_ADD', 'EPOLL_CTL_MOD', 'EPOLL_CTL_DEL'), fd: int, event: pointer },
+    epollControl,
+    'EPOLLEXCLUSIVE wakes every waiter, as epoll_ctl(2) allows.',
+  ),
+  epoll_wait: syscall({ ...EPOLL_WAIT, timeout: int }, (thread, epfd, events, maxevents, timeout) =>
+    epollWait(thread, epfd, events, maxevents, afterMs(thread, timeout), 0),
+  ),
+  epoll_pwait: syscall(
+    { ...EPOLL_WAIT, timeout: int, sigmask: pointer },
+    (thread, epfd, events, maxevents, timeout, sigmask) =>
+      epollWait(thread, epfd, events, maxevents, afterMs(thread, timeout), sigmask),
+  ),
+  epoll_pwait2: syscall(
+    { ...EPOLL_WAIT, timeout: pointer, sigmask: pointer },
+    (thread, epfd, events, maxevents, timeout, sigmask) =>
+      epollWait(thread, epfd, events, maxevents, deadlineAfter(thread, timeout), sigmask),
+  ),
 };

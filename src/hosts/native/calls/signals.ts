@@ -1,43 +1,43 @@
+import * as C from '../abi/constants.js';
+import { Sigaction, Siginfo } from '../abi/structs.js';
 import { SignalReader } from '../descriptions/notifications.js';
 import { E, reject } from '../errno.js';
 import {
   bitOf,
-  IGNORE,
   infoOf,
   isIgnored,
   maskAt,
   pendingSet,
-  SIG,
   type Signal,
-  SOURCE,
   sendSignal,
   takePending,
 } from '../kernel/signals.js';
-import type { Call, Process, Thread } from '../kernel/tasks.js';
+import type { Process, Thread } from '../kernel/tasks.js';
 import { deadlineAfter } from '../kernel/time.js';
-import { int64, viewOf } from '../memory.js';
+import { INIT_ID } from '../limits.js';
+import { bytesOfSet } from '../memory.js';
+import { allFlags, type Declarations, int, pointer, syscall, uint, unused } from './declaration.js';
 import { addDescriptor } from './descriptors.js';
-import { processOfHandle, processWithId } from './processes.js';
+import { isSelectedBy, processOfHandle, processWithId } from './processes.js';
+import { threadWithId } from './scheduling.js';
 
-/** SIGILL, SIGTRAP, SIGBUS, SIGFPE and SIGSEGV, which the processor raises. */
-const FAULTS = [4, 5, 7, 8, 11];
+/** The signals that the processor raises. */
+const FAULTS = [C.SIGILL, C.SIGTRAP, C.SIGBUS, C.SIGFPE, C.SIGSEGV];
 
-const bytesOfSet = (set: bigint) => new Uint8Array(BigUint64Array.of(set).buffer);
-
-function signalFrom({ process }: Thread, number: number, code: number): Signal {
-  return number >>> 0 > 64 ? reject(E.EINVAL) : { number: number | 0, code, sender: process.id };
+function signalFrom({ process }: Thread, sig: number, code: number): Signal {
+  return sig >= C.NSIG ? reject(E.EINVAL) : { number: sig, code, sender: process.id };
 }
 
-function queuedSignal(thread: Thread, number: number, infoAt: number): Signal {
-  const info = thread.memory.view(infoAt, 32);
-  return {
-    ...signalFrom(thread, number, info.getInt32(8, true)),
-    value: [info.getInt32(24, true), info.getInt32(28, true)],
-  };
+function queuedSignal(thread: Thread, sig: number, info: number): Signal {
+  const { si_code, si_value } = thread.memory.struct(Siginfo, info);
+  return { ...signalFrom(thread, sig, si_code), value: si_value };
 }
 
-function toThread({ kernel }: Thread, id: number, signal: Signal): number {
-  const target = kernel.threads.find((each) => each.id === (id | 0)) ?? reject(E.ESRCH);
+/** @param tgid the process to which the thread must belong, if any */
+function toThread(thread: Thread, tgid: number | null, tid: number, signal: Signal): number {
+  if (tid <= 0) return E.EINVAL;
+  const target = threadWithId(thread, tid);
+  if (tgid !== null && target.process.id !== tgid) return E.ESRCH;
   sendSignal(target.process, signal, target);
   return 0;
 }
@@ -47,76 +47,102 @@ function toProcesses(targets: readonly Process[], signal: Signal): number {
   return targets.length > 0 ? 0 : E.ESRCH;
 }
 
-const setAction: Call = (thread, given, at, oldAt) => {
+function setAction(thread: Thread, signal: number, at: number, oldAt: number): number {
   const { memory, process, real } = thread;
-  const signal = given | 0;
-  if (signal < 1 || signal > 64 || (at !== 0 && (signal === SIG.KILL || signal === SIG.STOP))) return E.EINVAL;
-  const bytes = at === 0 ? null : memory.bytes(at, 32);
-  memory.offer(oldAt, process.actions.get(signal)?.bytes ?? new Uint8Array(32));
+  if (signal < 1 || signal >= C.NSIG || (at !== 0 && (signal === C.SIGKILL || signal === C.SIGSTOP))) return E.EINVAL;
+  const bytes = at === 0 ? null : memory.bytes(at, Sigaction.size);
+  memory.offer(oldAt, process.actions.get(signal)?.bytes ?? Sigaction.encode({}));
   if (bytes === null) return 0;
-  const action = { handler: int64(viewOf(bytes), 0), flags: viewOf(bytes).getInt32(8, true), bytes };
+  const { sa_handler, sa_flags } = Sigaction.decode(bytes);
+  const action = { handler: sa_handler, flags: sa_flags | 0, bytes };
   process.actions.set(signal, action);
-  if (FAULTS.includes(signal) && action.handler > IGNORE) real.handleFault(signal, bytes);
+  if (FAULTS.includes(signal) && action.handler > C.SIG_IGN) real.handleFault(signal, bytes);
   if (isIgnored(process, signal))
     for (const each of process.threads) while (takePending(each, bitOf(signal)) !== undefined);
   return 0;
-};
+}
 
-const signalfd: Call = (thread, fd, at, _size, flags) => {
-  const reader = (fd | 0) < 0 ? new SignalReader() : thread.at(fd);
+function signalfd(thread: Thread, fd: number, at: number, _size: number, flags: number): number {
+  const reader = fd < 0 ? new SignalReader() : thread.at(fd);
   if (!(reader instanceof SignalReader)) return E.EINVAL;
   reader.set = maskAt(thread, at) ?? reject(E.EFAULT);
-  return (fd | 0) < 0 ? addDescriptor(thread, reader, flags) : fd;
-};
+  return fd < 0 ? addDescriptor(thread, reader, flags) : fd;
+}
 
-export const SIGNAL_CALLS: Readonly<Record<string, Call>> = {
-  rt_sigaction: setAction,
-  rt_sigprocmask: (thread, how, at, oldAt) => {
-    const { real, memory } = thread;
-    const given = maskAt(thread, at);
-    if (given !== null && how >>> 0 > 2) return E.EINVAL;
-    const old = (how | 0) === 2 && oldAt === 0 ? 0n : real.mask;
-    if (given !== null) real.mask = (how | 0) === 0 ? old | given : (how | 0) === 1 ? old & ~given : given;
-    return oldAt === 0 ? 0 : memory.put(oldAt, bytesOfSet(old));
-  },
-  rt_sigpending: (thread, at) => thread.memory.put(at, bytesOfSet(pendingSet(thread) & thread.real.mask)),
-  rt_sigsuspend: (thread, at) => {
-    thread.callMask = maskAt(thread, at);
+function sigprocmask(thread: Thread, how: number, set: number, oldset: number): number {
+  const { real, memory } = thread;
+  const given = maskAt(thread, set);
+  // Reading the mask costs a real system call.
+  const old = how === C.SIG_SETMASK && oldset === 0 ? 0n : real.mask;
+  if (given !== null) {
+    if (how === C.SIG_BLOCK) real.mask = old | given;
+    else if (how === C.SIG_UNBLOCK) real.mask = old & ~given;
+    else if (how === C.SIG_SETMASK) real.mask = given;
+    else return E.EINVAL;
+  }
+  return oldset === 0 ? 0 : memory.put(oldset, bytesOfSet(old));
+}
+
+function sigtimedwait(thread: Thread, set: number, info: number, timeout: number): number {
+  const wanted = maskAt(thread, set) ?? reject(E.EFAULT);
+  const poll = () => {
+    const signal = takePending(thread, wanted);
+    if (signal !== undefined) thread.memory.offer(info, infoOf(signal));
+    return signal?.number;
+  };
+  return thread.kernel.scheduler.block(thread, {
+    poll,
+    deadline: deadlineAfter(thread, timeout),
+    timedOut: E.EAGAIN,
+    endsOnContinue: true,
+  });
+}
+
+function kill(thread: Thread, pid: number, sig: number): number {
+  if (pid === INIT_ID) return E.EPERM;
+  const targets = [...thread.kernel.processes.values()].filter((each) => isSelectedBy(pid, thread.process, each));
+  return toProcesses(targets, signalFrom(thread, sig, C.SI_USER));
+}
+
+function pidfdSendSignal(thread: Thread, pidfd: number, sig: number, info: number): number {
+  // An open directory /proc/PID also stands for its process.
+  const [, pid] = /^\/proc\/(\d+)$/.exec(thread.at(pidfd).label) ?? [];
+  const target = processWithId(thread, pid === undefined ? processOfHandle(thread, pidfd).id : Number(pid));
+  return toProcesses([target], info === 0 ? signalFrom(thread, sig, C.SI_USER) : queuedSignal(thread, sig, info));
+}
+
+const SIGNALFD = { fd: int, mask: pointer, sizemask: unused('a set of signals has only one size') };
+
+export const SIGNAL_CALLS: Declarations = {
+  rt_sigaction: syscall({ signum: int, act: pointer, oldact: pointer }, setAction),
+  rt_sigprocmask: syscall(
+    { how: int, set: pointer, oldset: pointer },
+    sigprocmask,
+    'SIGTRAP, SIGSEGV and SIGVTALRM cannot be blocked.',
+  ),
+  rt_sigpending: syscall({ set: pointer }, (thread, set) =>
+    thread.memory.put(set, bytesOfSet(pendingSet(thread) & thread.real.mask)),
+  ),
+  rt_sigsuspend: syscall({ mask: pointer }, (thread, mask) => {
+    thread.callMask = maskAt(thread, mask);
     return thread.kernel.scheduler.block(thread, {});
-  },
-  pause: (thread) => thread.kernel.scheduler.block(thread, {}),
-  rt_sigtimedwait: (thread, at, infoAt, timeout) => {
-    const set = maskAt(thread, at) ?? reject(E.EFAULT);
-    const poll = () => {
-      const signal = takePending(thread, set);
-      return signal && thread.memory.offer(infoAt, infoOf(signal)) + signal.number;
-    };
-    return thread.kernel.scheduler.block(thread, {
-      poll,
-      deadline: deadlineAfter(thread, timeout),
-      timedOut: E.EAGAIN,
-      endsOnContinue: true,
-    });
-  },
-  signalfd: (thread, fd, at) => signalfd(thread, fd, at, 8, 0, 0, 0),
-  signalfd4: signalfd,
-  kill: (thread, target, number) => {
-    const { kernel, process } = thread;
-    const id = target | 0;
-    if (id === 1) return E.EPERM;
-    const isTarget = (each: Process) =>
-      id > 0 ? each.id === id : id === -1 ? each !== process : each.group === (-id || process.group);
-    return toProcesses([...kernel.processes.values()].filter(isTarget), signalFrom(thread, number, SOURCE.user));
-  },
-  tkill: (thread, id, number) => toThread(thread, id, signalFrom(thread, number, SOURCE.thread)),
-  tgkill: (thread, _process, id, number) => toThread(thread, id, signalFrom(thread, number, SOURCE.thread)),
-  rt_sigqueueinfo: (thread, id, number, infoAt) =>
-    toProcesses([processWithId(thread, id)], queuedSignal(thread, number, infoAt)),
-  rt_tgsigqueueinfo: (thread, _process, id, number, infoAt) =>
-    toThread(thread, id, queuedSignal(thread, number, infoAt)),
-  pidfd_send_signal: (thread, fd, number) =>
-    toProcesses(
-      [processOfHandle(thread, fd)].filter(({ id }) => thread.kernel.processes.has(id)),
-      signalFrom(thread, number, SOURCE.user),
-    ),
+  }),
+  pause: syscall({}, (thread) => thread.kernel.scheduler.block(thread, {})),
+  rt_sigtimedwait: syscall({ set: pointer, info: pointer, timeout: pointer }, sigtimedwait),
+  signalfd: syscall(SIGNALFD, signalfd),
+  signalfd4: syscall({ ...SIGNALFD, flags: allFlags('SFD_NONBLOCK', 'SFD_CLOEXEC') }, signalfd),
+  kill: syscall({ pid: int, sig: uint }, kill),
+  tkill: syscall({ tid: int, sig: uint }, (thread, tid, sig) =>
+    toThread(thread, null, tid, signalFrom(thread, sig, C.SI_TKILL)),
+  ),
+  tgkill: syscall({ tgid: int, tid: int, sig: uint }, (thread, tgid, tid, sig) =>
+    toThread(thread, tgid, tid, signalFrom(thread, sig, C.SI_TKILL)),
+  ),
+  rt_sigqueueinfo: syscall({ tgid: int, sig: uint, info: pointer }, (thread, tgid, sig, info) =>
+    toProcesses([processWithId(thread, tgid)], queuedSignal(thread, sig, info)),
+  ),
+  rt_tgsigqueueinfo: syscall({ tgid: int, tid: int, sig: uint, info: pointer }, (thread, tgid, tid, sig, info) =>
+    toThread(thread, tgid, tid, queuedSignal(thread, sig, info)),
+  ),
+  pidfd_send_signal: syscall({ pidfd: int, sig: uint, info: pointer, flags: allFlags() }, pidfdSendSignal),
 };

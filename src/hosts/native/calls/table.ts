@@ -2,6 +2,7 @@ import { CALL_NAMES } from '../abi/call-names.js';
 import { E } from '../errno.js';
 import type { Call } from '../kernel/tasks.js';
 import { ATTRIBUTE_CALLS } from './attributes.js';
+import { compileCall, type Declarations } from './declaration.js';
 import { DESCRIPTOR_CALLS } from './descriptors.js';
 import { FILE_CALLS } from './files.js';
 import { FUTEX_CALLS } from './futex.js';
@@ -11,7 +12,9 @@ import { MESSAGE_CALLS } from './messages.js';
 import { PATH_CALLS } from './paths.js';
 import { POLLING_CALLS } from './polling.js';
 import { PROCESS_CALLS } from './processes.js';
+import { SCHEDULING_CALLS } from './scheduling.js';
 import { SIGNAL_CALLS } from './signals.js';
+import { SOCKET_OPTION_CALLS } from './socket-options.js';
 import { SOCKET_CALLS } from './sockets.js';
 import { TIME_CALLS } from './time.js';
 import { TRANSFER_CALLS } from './transfers.js';
@@ -26,7 +29,7 @@ const PROBED = [
 ];
 
 /** Every call that is simulated, by name. */
-export const CALLS: Readonly<Record<string, Call>> = {
+export const CALLS: Declarations = {
   ...ATTRIBUTE_CALLS,
   ...DESCRIPTOR_CALLS,
   ...FILE_CALLS,
@@ -37,7 +40,9 @@ export const CALLS: Readonly<Record<string, Call>> = {
   ...PATH_CALLS,
   ...POLLING_CALLS,
   ...PROCESS_CALLS,
+  ...SCHEDULING_CALLS,
   ...SIGNAL_CALLS,
+  ...SOCKET_OPTION_CALLS,
   ...SOCKET_CALLS,
   ...TIME_CALLS,
   ...TRANSFER_CALLS,
@@ -56,7 +61,9 @@ function refusalOf(number: number): Call {
   return ({ kernel, process }) => kernel.gaps[how](process, `the system call ${name}`, E.ENOSYS);
 }
 
-const HANDLERS = CALL_NAMES.map((name, number) => CALLS[name] ?? refusalOf(number));
+const HANDLERS = CALL_NAMES.map((name, number) =>
+  name in CALLS ? compileCall(name, CALLS[name]!) : refusalOf(number),
+);
 
 export function handlerOf(number: number): Call {
   return HANDLERS[number] ?? refusalOf(number);

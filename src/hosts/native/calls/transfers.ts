@@ -1,19 +1,26 @@
 /** Reading and writing, for every kind of descriptor. */
-import { type Description, O } from '../descriptions/description.js';
+
+import * as C from '../abi/constants.js';
+import { DatagramSocket } from '../descriptions/datagram-socket.js';
+import type { Description } from '../descriptions/description.js';
 import { Socket } from '../descriptions/socket.js';
 import { E, reject } from '../errno.js';
+import { mountOf } from '../files/mounts.js';
 import { DiskFile, FileDescription } from '../files/open-files.js';
+import { Device } from '../files/special-files.js';
 import { NEVER } from '../kernel/scheduler.js';
-import { SIG, SOURCE, sendSignal } from '../kernel/signals.js';
-import type { Call, Thread } from '../kernel/tasks.js';
-import { lengthOf, longs, type Vector } from '../memory.js';
-import { waitForSync } from './files.js';
+import { sendSignal } from '../kernel/signals.js';
+import type { Thread } from '../kernel/tasks.js';
+import { hasAll, lengthOf, longs, type Vector } from '../memory.js';
+import { allFlags, anyOf, type Declarations, int, long, pointer, syscall, unused } from './declaration.js';
+import { waitForSyncs } from './files.js';
 
-export const MSG = { peek: 2, truncated: 0x20, dontWait: 0x40, waitAll: 0x100, noSignal: 0x4000 } as const;
-/** The flags RWF_DSYNC and RWF_SYNC of pwritev2. */
-const [WITH_DATA_SYNC, WITH_SYNC] = [2, 4];
 /** How much sendfile and splice move in one call. */
-const COPY_BYTES = 65_536;
+const COPY_BYTES = { toFile: 2 ** 20, toStream: 2 ** 16 };
+/** The logical block size of the disk, to which O_DIRECT requires addresses, lengths and offsets to be aligned. */
+const DIRECT_ALIGNMENT = 512;
+/** The offset with which preadv2 and pwritev2 use the file's position. */
+const AT_POSITION = -1;
 
 export interface Transfer {
   /** The flags of send or recv. */
@@ -24,7 +31,7 @@ export interface Transfer {
 }
 
 export function waits(description: Description, flags: number): boolean {
-  return !(description.flags & O.nonBlocking || flags & MSG.dontWait);
+  return !(description.flags & C.O_NONBLOCK || flags & C.MSG_DONTWAIT);
 }
 
 /** Repeats an operation until it does not return EAGAIN, unless the descriptor is non-blocking. */
@@ -44,15 +51,34 @@ export function persist(thread: Thread, description: Description, transfer: Tran
     restarts: timeoutNs === 0,
     endsOnContinue: timeoutNs > 0,
     partial: done,
+    holds: description,
   });
 }
 
-function read(thread: Thread, fd: number, vector: Vector): number {
+function requireAlignment({ flags, node }: FileDescription, vector: Vector, offset: number): void {
+  if (!(flags & C.O_DIRECT) || node.type !== 'file' || node.isVolatile || lengthOf(vector) === 0) return;
+  if ([offset, ...vector.flat()].some((number) => number % DIRECT_ALIGNMENT !== 0)) reject(E.EINVAL);
+}
+
+/** Only files and devices accept an offset. */
+function descriptionFor(thread: Thread, fd: number, offset: number | null): Description {
+  if (offset === null) return thread.at(fd);
+  const description = offset < 0 ? reject(E.EINVAL) : thread.at(fd);
+  return description instanceof FileDescription || description instanceof Device ? description : reject(E.ESPIPE);
+}
+
+/** @param offset null to use and advance the position */
+function read(thread: Thread, fd: number, vector: Vector, offset: number | null): number {
   const { memory, kernel } = thread;
-  const description = thread.at(fd);
+  const description = descriptionFor(thread, fd, offset);
   if (description instanceof FileDescription) {
     kernel.scheduler.isLoading = description.node.type === 'virtual';
-    return memory.scatter(vector, description.read(lengthOf(vector)));
+    const at = offset ?? description.position;
+    const bytes = description.readAt(at, lengthOf(vector));
+    if (bytes.length > 0) requireAlignment(description, vector, at);
+    const count = memory.scatter(vector, bytes);
+    if (offset === null) description.position += count;
+    return count;
   }
   const timeoutNs = description instanceof Socket ? description.receiveTimeoutNs : 0;
   return persist(thread, description, { flags: 0, timeoutNs }, () => {
@@ -72,14 +98,15 @@ export function writeAll(
   offer: (rest: Uint8Array) => number,
 ): number {
   const { kernel, process } = thread;
+  if (flags & C.MSG_MORE && description instanceof DatagramSocket) kernel.gaps.refuseForGood('UDP with MSG_MORE');
   let done = 0;
   const timeoutNs = description instanceof Socket ? description.sendTimeoutNs : 0;
   return persist(thread, description, { flags, timeoutNs, done: () => done }, () => {
     do {
       const count = offer(done === 0 ? bytes : bytes.subarray(done));
       if (count < bytes.length - done) description.outputEdge += 1;
-      if (count === E.EPIPE && !(flags & MSG.noSignal))
-        sendSignal(process, { number: SIG.PIPE, code: SOURCE.user, sender: process.id }, thread);
+      if (count === E.EPIPE && description.raisesSigpipe && !(flags & C.MSG_NOSIGNAL))
+        sendSignal(process, { number: C.SIGPIPE, code: C.SI_USER, sender: process.id }, thread);
       if (count < 0) return count === E.EAGAIN ? count : done || count;
       kernel.scheduler.hasChanged = true;
       done += count;
@@ -88,31 +115,24 @@ export function writeAll(
   });
 }
 
-function afterWrite(thread: Thread, file: DiskFile, count: number, flags = 0): number {
-  if (!(file.flags & O.dataSync || flags & (WITH_DATA_SYNC | WITH_SYNC))) return count;
-  return waitForSync(thread, file.file.sync({ dataOnly: !(file.flags & O.sync || flags & WITH_SYNC) }), count);
+/** With O_DSYNC or O_SYNC, a write waits for its own pages. Other dirty pages of the file stay unsynced. */
+function afterWrite(thread: Thread, file: DiskFile, at: number, length: number, flags = 0): number {
+  const syncsMetadata = hasAll(file.flags, C.O_SYNC) || (flags & C.RWF_SYNC) !== 0;
+  if (length === 0 || !(syncsMetadata || file.flags & C.O_DSYNC || flags & C.RWF_DSYNC)) return length;
+  return waitForSyncs(thread, [file.file.sync({ dataOnly: !syncsMetadata, range: { at, length } })], length);
 }
 
-function write(thread: Thread, fd: number, bytes: Uint8Array, flags = 0): number {
-  const description = thread.at(fd);
-  if (description instanceof DiskFile) return afterWrite(thread, description, description.write(bytes), flags);
-  return writeAll(thread, description, bytes, 0, (rest) => description.write(rest, thread));
-}
-
-function seekable(thread: Thread, fd: number, offset: number): FileDescription {
-  const file = thread.at(fd);
-  return offset < 0 ? reject(E.EINVAL) : file instanceof FileDescription ? file : reject(E.ESPIPE);
-}
-
-function readAt(thread: Thread, fd: number, vector: Vector, offset: number): number {
-  const file = seekable(thread, fd, offset);
-  thread.kernel.scheduler.isLoading = file.node.type === 'virtual';
-  return thread.memory.scatter(vector, file.readAt(offset, lengthOf(vector)));
-}
-
-function writeAt(thread: Thread, fd: number, bytes: Uint8Array, offset: number, flags = 0): number {
-  const file = seekable(thread, fd, offset);
-  return file instanceof DiskFile ? afterWrite(thread, file, file.writeAt(offset, bytes), flags) : E.EBADF;
+/** @param offset null to use and advance the position */
+function write(thread: Thread, fd: number, vector: Vector, offset: number | null, flags = 0): number {
+  const target = descriptionFor(thread, fd, offset);
+  const bytes = thread.memory.gather(vector);
+  if (!(target instanceof DiskFile)) return writeAll(thread, target, bytes, 0, (rest) => target.write(rest, thread));
+  // When appending, Linux ignores even an explicit offset.
+  const at = target.flags & C.O_APPEND || flags & C.RWF_APPEND ? target.size : (offset ?? target.position);
+  if (target.isWritable) requireAlignment(target, vector, at);
+  const count = target.writeAt(at, bytes);
+  if (offset === null && count > 0) target.position = at + count;
+  return afterWrite(thread, target, at, count, flags);
 }
 
 /** Copies from a file, at the offsets that the pointers give or else at the descriptions' own positions. */
@@ -124,7 +144,7 @@ function copy(thread: Thread, from: number, fromAt: number, to: number, toAt: nu
     return kernel.gaps.refuseProbe(thread.process, 'splicing from a pipe or socket', E.EINVAL);
   const offset = fromAt === 0 ? source.position : memory.long(fromAt);
   const bytes = source
-    .readAt(offset, Math.min(length, target instanceof DiskFile ? 16 * COPY_BYTES : COPY_BYTES))
+    .readAt(offset, Math.min(length, target instanceof DiskFile ? COPY_BYTES.toFile : COPY_BYTES.toStream))
     .slice();
   const advance = (count: number) => {
     if (count > 0 && fromAt === 0) source.position += count;
@@ -133,30 +153,75 @@ function copy(thread: Thread, from: number, fromAt: number, to: number, toAt: nu
   };
   if (!(target instanceof DiskFile))
     return writeAll(thread, target, bytes, 0, (rest) => advance(target.write(rest, thread)));
-  const count = advance(toAt === 0 ? target.write(bytes) : target.writeAt(memory.long(toAt), bytes));
-  if (toAt !== 0) memory.put(toAt, longs(memory.long(toAt) + count));
-  return afterWrite(thread, target, count);
+  if (target.flags & C.O_APPEND) return E.EINVAL;
+  const at = toAt === 0 ? target.position : memory.long(toAt);
+  const count = advance(target.writeAt(at, bytes));
+  if (toAt === 0) target.position = at + count;
+  else memory.put(toAt, longs(at + count));
+  return afterWrite(thread, target, at, count);
 }
 
-export const TRANSFER_CALLS: Readonly<Record<string, Call>> = {
-  read: (thread, fd, at, length) => read(thread, fd, [[at, length]]),
-  readv: (thread, fd, at, count) => read(thread, fd, thread.memory.vector(at, count | 0)),
-  pread64: (thread, fd, at, length, offset) => readAt(thread, fd, [[at, length]], offset),
-  preadv: (thread, fd, at, count, offset) => readAt(thread, fd, thread.memory.vector(at, count | 0), offset),
-  preadv2: (thread, fd, at, count, offset) => {
-    const vector = thread.memory.vector(at, count | 0);
-    return offset === -1 ? read(thread, fd, vector) : readAt(thread, fd, vector, offset);
-  },
-  write: (thread, fd, at, length) => write(thread, fd, thread.memory.gather([[at, length]])),
-  writev: (thread, fd, at, count) => write(thread, fd, thread.memory.gather(thread.memory.vector(at, count | 0))),
-  pwrite64: (thread, fd, at, length, offset) => writeAt(thread, fd, thread.memory.gather([[at, length]]), offset),
-  pwritev: (thread, fd, at, count, offset) =>
-    writeAt(thread, fd, thread.memory.gather(thread.memory.vector(at, count | 0)), offset),
-  pwritev2: (thread, fd, at, count, offset, _high, flags) => {
-    const bytes = thread.memory.gather(thread.memory.vector(at, count | 0));
-    return offset === -1 ? write(thread, fd, bytes, flags) : writeAt(thread, fd, bytes, offset, flags);
-  },
-  sendfile: (thread, to, from, fromAt, length) => copy(thread, from, fromAt, to, 0, length),
-  copy_file_range: copy,
-  splice: copy,
+function copyFileRange(thread: Thread, from: number, fromAt: number, to: number, toAt: number, length: number): number {
+  const source = thread.at(from);
+  const target = thread.at(to);
+  if (!(source instanceof FileDescription && target instanceof FileDescription)) return E.EINVAL;
+  if (target.flags & C.O_APPEND) return E.EBADF;
+  return mountOf(source.node) === mountOf(target.node) ? copy(thread, from, fromAt, to, toAt, length) : E.EXDEV;
+}
+
+const PERFORMANCE = 'it only affects performance';
+const BUFFER = { fd: int, buf: pointer, count: long };
+const VECTOR = { fd: int, iov: pointer, iovcnt: int };
+const VECTOR_WITH_FLAGS = {
+  ...VECTOR,
+  offset: long,
+  offset_high: unused('only 32-bit programs need it'),
+  flags: anyOf({
+    implemented: ['RWF_DSYNC', 'RWF_SYNC', 'RWF_APPEND'],
+    ignored: { RWF_HIPRI: PERFORMANCE },
+    missing: ['RWF_NOWAIT'],
+    isProbed: true,
+    error: E.EOPNOTSUPP,
+  }),
+};
+const RANGES = { fd_in: int, off_in: pointer, fd_out: int, off_out: pointer, len: long };
+const SPLICE_FLAGS = anyOf({
+  ignored: { SPLICE_F_MOVE: PERFORMANCE, SPLICE_F_MORE: PERFORMANCE, SPLICE_F_GIFT: PERFORMANCE },
+  missing: ['SPLICE_F_NONBLOCK'],
+  isProbed: true,
+});
+const FROM_FILES = 'Any source but a file is a gap.';
+
+export const TRANSFER_CALLS: Declarations = {
+  read: syscall(BUFFER, (thread, fd, buf, count) => read(thread, fd, [[buf, count]], null)),
+  readv: syscall(VECTOR, (thread, fd, iov, iovcnt) => read(thread, fd, thread.memory.vector(iov, iovcnt), null)),
+  pread64: syscall({ ...BUFFER, offset: long }, (thread, fd, buf, count, offset) =>
+    read(thread, fd, [[buf, count]], offset),
+  ),
+  preadv: syscall({ ...VECTOR, offset: long }, (thread, fd, iov, iovcnt, offset) =>
+    read(thread, fd, thread.memory.vector(iov, iovcnt), offset),
+  ),
+  preadv2: syscall(VECTOR_WITH_FLAGS, (thread, fd, iov, iovcnt, offset) =>
+    read(thread, fd, thread.memory.vector(iov, iovcnt), offset === AT_POSITION ? null : offset),
+  ),
+
+  write: syscall(BUFFER, (thread, fd, buf, count) => write(thread, fd, [[buf, count]], null)),
+  writev: syscall(VECTOR, (thread, fd, iov, iovcnt) => write(thread, fd, thread.memory.vector(iov, iovcnt), null)),
+  pwrite64: syscall({ ...BUFFER, offset: long }, (thread, fd, buf, count, offset) =>
+    write(thread, fd, [[buf, count]], offset),
+  ),
+  pwritev: syscall({ ...VECTOR, offset: long }, (thread, fd, iov, iovcnt, offset) =>
+    write(thread, fd, thread.memory.vector(iov, iovcnt), offset),
+  ),
+  pwritev2: syscall(VECTOR_WITH_FLAGS, (thread, fd, iov, iovcnt, offset, _high, flags) =>
+    write(thread, fd, thread.memory.vector(iov, iovcnt), offset === AT_POSITION ? null : offset, flags),
+  ),
+
+  sendfile: syscall(
+    { out_fd: int, in_fd: int, offset: pointer, count: long },
+    (thread, to, from, offset, count) => copy(thread, from, offset, to, 0, count),
+    FROM_FILES,
+  ),
+  copy_file_range: syscall({ ...RANGES, flags: allFlags() }, copyFileRange),
+  splice: syscall({ ...RANGES, flags: SPLICE_FLAGS }, copy, FROM_FILES),
 };

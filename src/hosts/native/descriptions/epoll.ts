@@ -1,7 +1,9 @@
+import * as C from '../abi/constants.js';
+import { writeInteger } from '../abi/struct.js';
+import { EpollEvent } from '../abi/structs.js';
 import type { Thread } from '../kernel/tasks.js';
-import { Description, ERR, HUP, IN, OUT } from './description.js';
-
-const [ONE_SHOT, EDGE] = [1 << 30, 1 << 31];
+import { intIn } from '../memory.js';
+import { Description, reportedEvents } from './description.js';
 
 class Interest {
   readonly description: Description;
@@ -17,18 +19,19 @@ class Interest {
   constructor(description: Description, record: Uint8Array) {
     this.description = description;
     this.record = record;
-    this.wanted = record[0]! | (record[1]! << 8) | (record[2]! << 16) | (record[3]! << 24);
+    this.wanted = intIn(record, EpollEvent.fields.events.offset);
   }
 
   due(thread: Thread): number {
     const { description, wanted } = this;
     if (!this.isArmed || description.references === 0) return 0;
-    const events = description.events(thread) & (wanted | ERR | HUP);
-    if ((wanted & EDGE) === 0) return events;
+    const events = reportedEvents(description.events(thread), wanted);
+    if ((wanted & C.EPOLLET) === 0) return events;
     this.seenEvents &= events;
     if (events === 0) return 0;
     const renewed =
-      (description.inputEdge === this.seenInput ? 0 : IN) | (description.outputEdge === this.seenOutput ? 0 : OUT);
+      (description.inputEdge === this.seenInput ? 0 : C.POLLIN) |
+      (description.outputEdge === this.seenOutput ? 0 : C.POLLOUT);
     return (events & (renewed | ~this.seenEvents)) === 0 ? 0 : events;
   }
 
@@ -36,9 +39,8 @@ class Interest {
     this.seenEvents = events;
     this.seenInput = this.description.inputEdge;
     this.seenOutput = this.description.outputEdge;
-    this.isArmed = (this.wanted & ONE_SHOT) === 0;
-    // Asking a small array for its buffer would move it out of the heap.
-    for (let at = 0; at < 4; at += 1) this.record[at] = events >> (8 * at);
+    this.isArmed = (this.wanted & C.EPOLLONESHOT) === 0;
+    writeInteger(this.record, EpollEvent.fields.events, events);
     return this.record;
   }
 }
@@ -68,7 +70,7 @@ export class Epoll extends Description {
   }
 
   override events(thread: Thread): number {
-    for (const interest of this.interests.values()) if (interest.due(thread) !== 0) return IN;
+    for (const interest of this.interests.values()) if (interest.due(thread) !== 0) return C.POLLIN;
     return 0;
   }
 

@@ -1,21 +1,12 @@
+import * as C from '../abi/constants.js';
+import { InotifyEvent } from '../abi/structs.js';
 import { E } from '../errno.js';
 import type { FileNode } from '../files/nodes.js';
 import type { Place } from '../files/paths.js';
 import type { Scheduler } from '../kernel/scheduler.js';
-import { bytesOf, ints, joined } from '../memory.js';
-import { Description, IN } from './description.js';
+import { aligned, bytesOf, joined } from '../memory.js';
+import { Description } from './description.js';
 
-/** The events that are reported. Opening and reading a file are not. */
-export const CHANGE = {
-  modify: 2,
-  attributes: 4,
-  closeAfterWrite: 8,
-  movedFrom: 0x40,
-  movedTo: 0x80,
-  create: 0x100,
-  remove: 0x200,
-} as const;
-const [REMOVED_ITSELF, MOVED_ITSELF, IGNORED, ADD, IS_DIRECTORY] = [0x400, 0x800, 0x8000, 0x20000000, 0x40000000];
 const LONGEST_QUEUE = 16_384;
 
 export class Inotify extends Description {
@@ -30,33 +21,36 @@ export class Inotify extends Description {
   }
 
   watch(node: FileNode, mask: number): number {
+    if (mask & C.IN_MASK_CREATE && this.watched.has(node)) return E.EEXIST;
     const { id = ++this.lastId, mask: previous = 0 } = this.watched.get(node) ?? {};
-    this.watched.set(node, { id, mask: mask & ADD ? mask | previous : mask });
+    this.watched.set(node, { id, mask: mask & C.IN_MASK_ADD ? mask | previous : mask });
     return id;
   }
 
   unwatch(id: number): number {
     const [node] = [...this.watched].find(([, watch]) => watch.id === id) ?? [];
     if (node === undefined) return E.EINVAL;
-    this.report(node, IGNORED);
+    this.report(node, C.IN_IGNORED);
     this.watched.delete(node);
     return 0;
   }
 
   report(node: FileNode, event: number, name = '', cookie = 0): void {
     const watch = this.watched.get(node);
-    if (watch === undefined || !((watch.mask | IGNORED) & event & ~IS_DIRECTORY)) return;
+    if (watch === undefined || !((watch.mask | C.IN_IGNORED) & event & ~C.IN_ISDIR)) return;
     // As on Linux, an event that equals the last unread one is dropped.
     const key = `${watch.id} ${event} ${name}`;
     if ((this.queue.length > 0 && key === this.lastEvent) || this.queue.length >= LONGEST_QUEUE) return;
-    const length = name === '' ? 0 : (name.length + 16) & ~15;
-    this.queue.push(joined([ints(watch.id, event, cookie, length), bytesOf(name)], 16 + length));
+    const len = name === '' ? 0 : aligned(name.length + 1, InotifyEvent.size);
+    const header = InotifyEvent.encode({ wd: watch.id, mask: event, cookie, len });
+    this.queue.push(joined([header, bytesOf(name)], header.length + len));
     this.lastEvent = key;
     this.arrivals += 1;
+    if (watch.mask & C.IN_ONESHOT && event !== C.IN_IGNORED) this.unwatch(watch.id);
   }
 
   override events(): number {
-    return this.queue.length > 0 ? IN : 0;
+    return this.queue.length > 0 ? C.POLLIN : 0;
   }
 
   override get inputEdge(): number {
@@ -93,17 +87,25 @@ export class Watches {
   }
 
   notify({ directory, name, node }: Place, event: number): void {
-    if (event === CHANGE.movedFrom) this.moves += 1;
-    const cookie = event === CHANGE.movedFrom || event === CHANGE.movedTo ? this.moves : 0;
+    if (event === C.IN_MOVED_FROM) this.moves += 1;
+    const cookie = event === C.IN_MOVED_FROM || event === C.IN_MOVED_TO ? this.moves : 0;
     for (const instance of this.instances) {
       this.scheduler.hasChanged = true;
-      instance.report(directory, event | (node?.type === 'directory' ? IS_DIRECTORY : 0), name, cookie);
-      const watch = node && instance.watched.get(node);
-      if (watch === undefined || node === undefined) continue;
-      if (event === CHANGE.remove) {
-        instance.report(node, REMOVED_ITSELF);
-        instance.unwatch(watch.id);
-      } else if (event !== CHANGE.movedTo) instance.report(node, event === CHANGE.movedFrom ? MOVED_ITSELF : event);
+      instance.report(directory, event | (node?.type === 'directory' ? C.IN_ISDIR : 0), name, cookie);
+      if (node === undefined || event === C.IN_DELETE || event === C.IN_MOVED_TO || event === C.IN_CREATE) continue;
+      instance.report(node, event === C.IN_MOVED_FROM ? C.IN_MOVE_SELF : event);
+    }
+  }
+
+  /** Reports that a file has lost one of its names. Its watches end with the last one. */
+  notifyUnlinked(node: FileNode): void {
+    for (const instance of this.instances) {
+      const watch = instance.watched.get(node);
+      if (watch === undefined || node.type === 'virtual') continue;
+      if (node.type !== 'directory') instance.report(node, C.IN_ATTRIB);
+      if (node.nameCount > 0) continue;
+      instance.report(node, C.IN_DELETE_SELF);
+      instance.unwatch(watch.id);
     }
   }
 }

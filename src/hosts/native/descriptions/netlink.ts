@@ -1,12 +1,13 @@
-import { ipOf } from '../../../os/net/names.js';
+import { ipOf, LOOPBACK_IP } from '../../../os/net/names.js';
+import * as C from '../abi/constants.js';
+import { Ifaddrmsg, Ifinfomsg, Nlmsghdr, Rtattr, SockaddrNl } from '../abi/structs.js';
 import { E } from '../errno.js';
 import type { Thread } from '../kernel/tasks.js';
-import { bytesOf, ints, joined, viewOf } from '../memory.js';
-import { IN, OUT } from './description.js';
-import { FAMILY, KIND, type Received, Socket } from './socket.js';
+import { aligned, bytesOf, ints, joined } from '../memory.js';
+import { type Received, Socket } from './socket.js';
 
-const MESSAGE = { error: 2, done: 3, newLink: 16, getLink: 18, newAddress: 20, getAddress: 22 };
-const [MULTIPART, DUMP] = [2, 0x300];
+export const ETHERNET_MTU = 9000;
+const PREFIX_LENGTH = 8;
 
 export interface NetworkInterface {
   readonly index: number;
@@ -24,26 +25,52 @@ export function bytesOfIp(ip: number): Uint8Array {
 
 /** Every node has `lo` and `eth0`, each in a /8 network. */
 export function interfacesOf(ip: number): readonly NetworkInterface[] {
-  const ethernet = { hardwareType: 1, hardwareAddress: joined([Uint8Array.of(2, 0), bytesOfIp(ip)]) };
+  const ethernet = { hardwareType: C.ARPHRD_ETHER, hardwareAddress: joined([Uint8Array.of(2, 0), bytesOfIp(ip)]) };
   return [
     {
       index: 1,
       name: 'lo',
-      ip: 0x7f000001,
-      flags: 0x49,
+      ip: LOOPBACK_IP,
+      flags: C.IFF_UP | C.IFF_LOOPBACK | C.IFF_RUNNING,
       mtu: 65_536,
-      hardwareType: 772,
+      hardwareType: C.ARPHRD_LOOPBACK,
       hardwareAddress: new Uint8Array(6),
     },
-    { index: 2, name: 'eth0', ip, flags: 0x1043, mtu: 9000, ...ethernet },
+    {
+      index: 2,
+      name: 'eth0',
+      ip,
+      flags: C.IFF_UP | C.IFF_BROADCAST | C.IFF_RUNNING | C.IFF_MULTICAST,
+      mtu: ETHERNET_MTU,
+      ...ethernet,
+    },
   ];
 }
 
 function attribute(type: number, data: Uint8Array): Uint8Array {
-  return joined([ints((data.length + 4) | (type << 16)), data], (data.length + 7) & ~3);
+  const rta_len = Rtattr.size + data.length;
+  return joined([Rtattr.encode({ rta_len, rta_type: type }), data], aligned(rta_len, C.NLMSG_ALIGNTO));
 }
 
-/** A routing socket that lists the interfaces and their addresses, as getifaddrs requires. Other tables are empty. */
+function linkRecord({ index, name, flags, mtu, hardwareType, hardwareAddress }: NetworkInterface): Uint8Array {
+  return joined([
+    Ifinfomsg.encode({ ifi_type: hardwareType, ifi_index: index, ifi_flags: flags }),
+    attribute(C.IFLA_IFNAME, bytesOf(`${name}\0`)),
+    attribute(C.IFLA_MTU, ints(mtu)),
+    attribute(C.IFLA_ADDRESS, hardwareAddress),
+  ]);
+}
+
+function addressRecord({ index, name, ip }: NetworkInterface): Uint8Array {
+  return joined([
+    Ifaddrmsg.encode({ ifa_family: C.AF_INET, ifa_prefixlen: PREFIX_LENGTH, ifa_index: index }),
+    attribute(C.IFA_ADDRESS, bytesOfIp(ip)),
+    attribute(C.IFA_LOCAL, bytesOfIp(ip)),
+    attribute(C.IFA_LABEL, bytesOf(`${name}\0`)),
+  ]);
+}
+
+/** A routing socket that lists the interfaces and their addresses, as getifaddrs requires. Other tables are gaps. */
 export class Netlink extends Socket {
   private readonly ip: number;
   private readonly portId: number;
@@ -51,7 +78,7 @@ export class Netlink extends Socket {
   private requests = 0;
 
   constructor({ kernel, process }: Thread) {
-    super(FAMILY.netlink, KIND.raw);
+    super(C.AF_NETLINK, C.SOCK_RAW);
     this.ip = ipOf(kernel.parts.sockets.net.id);
     this.portId = process.id;
   }
@@ -61,11 +88,11 @@ export class Netlink extends Socket {
   }
 
   get localAddress(): Uint8Array {
-    return ints(FAMILY.netlink, this.portId, 0);
+    return SockaddrNl.encode({ nl_family: C.AF_NETLINK, nl_pid: this.portId });
   }
 
   get peerAddress(): Uint8Array {
-    return ints(FAMILY.netlink, 0, 0);
+    return SockaddrNl.encode({ nl_family: C.AF_NETLINK });
   }
 
   bind(): number {
@@ -77,7 +104,7 @@ export class Netlink extends Socket {
   }
 
   override events(): number {
-    return (this.replies.length > 0 ? IN : 0) | OUT;
+    return (this.replies.length > 0 ? C.POLLIN : 0) | C.POLLOUT;
   }
 
   override get inputEdge(): number {
@@ -92,39 +119,31 @@ export class Netlink extends Socket {
   }
 
   send(bytes: Uint8Array, _to: Uint8Array | null, { kernel, process }: Thread): number {
-    if (bytes.length < 16) return E.EINVAL;
-    const request = viewOf(bytes);
-    const wanted = request.getUint16(4, true);
-    const message = (type: number, ...parts: readonly Uint8Array[]) => {
-      const body = joined(parts);
-      return joined([ints(16 + body.length, type | (MULTIPART << 16), request.getInt32(8, true), this.portId), body]);
+    if (bytes.length < Nlmsghdr.size) return E.EINVAL;
+    const { nlmsg_type, nlmsg_flags, nlmsg_seq } = Nlmsghdr.decode(bytes);
+    const message = (type: number, body: Uint8Array) => {
+      const header = {
+        nlmsg_len: Nlmsghdr.size + body.length,
+        nlmsg_type: type,
+        nlmsg_flags: C.NLM_F_MULTI,
+        nlmsg_seq,
+        nlmsg_pid: this.portId,
+      };
+      return joined([Nlmsghdr.encode(header), body]);
     };
+    const refuse = () => kernel.gaps.refuseProbe(process, `the netlink request ${nlmsg_type}`, E.EOPNOTSUPP);
     this.requests += 1;
-    if ((request.getUint16(6, true) & DUMP) === 0) {
-      const error = kernel.gaps.refuseProbe(process, `the netlink request ${wanted}`, E.EOPNOTSUPP);
-      this.replies.push(message(MESSAGE.error, ints(error), bytes.subarray(0, 16)));
+    if (!(nlmsg_flags & C.NLM_F_DUMP)) {
+      this.replies.push(message(C.NLMSG_ERROR, joined([ints(refuse()), bytes.subarray(0, Nlmsghdr.size)])));
       return bytes.length;
     }
-    const records = interfacesOf(this.ip).flatMap(({ index, name, ip, flags, mtu, hardwareType, hardwareAddress }) => {
-      const label = attribute(3, bytesOf(`${name}\0`));
-      if (wanted === MESSAGE.getLink)
-        return message(
-          MESSAGE.newLink,
-          ints(hardwareType << 16, index, flags, 0),
-          label,
-          attribute(4, ints(mtu)),
-          attribute(1, hardwareAddress),
-        );
-      if (wanted !== MESSAGE.getAddress || bytes[16] === FAMILY.inet6) return [];
-      return message(
-        MESSAGE.newAddress,
-        ints(FAMILY.inet | (8 << 8), index),
-        attribute(1, bytesOfIp(ip)),
-        attribute(2, bytesOfIp(ip)),
-        label,
-      );
-    });
-    this.replies.push(joined([...records, message(MESSAGE.done, ints(0))]));
+    const interfaces = interfacesOf(this.ip);
+    let records: readonly Uint8Array[] = [];
+    if (nlmsg_type === C.RTM_GETLINK) records = interfaces.map((each) => message(C.RTM_NEWLINK, linkRecord(each)));
+    else if (nlmsg_type !== C.RTM_GETADDR) refuse();
+    else if (Ifaddrmsg.decode(bytes, Nlmsghdr.size).ifa_family !== C.AF_INET6)
+      records = interfaces.map((each) => message(C.RTM_NEWADDR, addressRecord(each)));
+    this.replies.push(joined([...records, message(C.NLMSG_DONE, ints(0))]));
     return bytes.length;
   }
 }

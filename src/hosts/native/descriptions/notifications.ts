@@ -1,11 +1,14 @@
 /** Descriptions that report events instead of carrying data: eventfd, timerfd, signalfd and pidfd. */
+
+import * as C from '../abi/constants.js';
+import { SignalfdSiginfo } from '../abi/structs.js';
 import { E } from '../errno.js';
 import { NEVER, type Scheduler, type Timer } from '../kernel/scheduler.js';
 import { pendingSet, takePending } from '../kernel/signals.js';
 import type { Process, Thread } from '../kernel/tasks.js';
 import { USER_ID } from '../limits.js';
-import { ints, joined, longs, viewOf } from '../memory.js';
-import { Description, IN, OUT } from './description.js';
+import { joined, LONG_BYTES, longs, viewOf } from '../memory.js';
+import { Description } from './description.js';
 
 const LARGEST_COUNT = 0xffff_ffff_ffff_fffen;
 
@@ -25,7 +28,7 @@ export class EventCounter extends Description {
   }
 
   override events(): number {
-    return (this.value > 0n ? IN : 0) | (this.value < LARGEST_COUNT ? OUT : 0);
+    return (this.value > 0n ? C.POLLIN : 0) | (this.value < LARGEST_COUNT ? C.POLLOUT : 0);
   }
 
   override get inputEdge(): number {
@@ -33,7 +36,7 @@ export class EventCounter extends Description {
   }
 
   override read(limit: number): Uint8Array | number {
-    if (limit < 8) return E.EINVAL;
+    if (limit < LONG_BYTES) return E.EINVAL;
     if (this.value === 0n) return E.EAGAIN;
     const taken = this.isSemaphore ? 1n : this.value;
     this.value -= taken;
@@ -41,12 +44,12 @@ export class EventCounter extends Description {
   }
 
   override write(bytes: Uint8Array): number {
-    const amount = bytes.length < 8 ? null : viewOf(bytes).getBigUint64(0, true);
+    const amount = bytes.length < LONG_BYTES ? null : viewOf(bytes).getBigUint64(0, true);
     if (amount === null || amount > LARGEST_COUNT) return E.EINVAL;
     if (this.value + amount > LARGEST_COUNT) return E.EAGAIN;
     this.value += amount;
     this.writes += 1;
-    return 8;
+    return LONG_BYTES;
   }
 }
 
@@ -91,7 +94,7 @@ export class TimerDescription extends Description implements Timer {
   }
 
   override events(): number {
-    return this.expirations > 0 ? IN : 0;
+    return this.expirations > 0 ? C.POLLIN : 0;
   }
 
   override get inputEdge(): number {
@@ -100,7 +103,7 @@ export class TimerDescription extends Description implements Timer {
 
   override read(limit: number): Uint8Array | number {
     const { expirations, hasUnreadJump } = this;
-    if (limit < 8) return E.EINVAL;
+    if (limit < LONG_BYTES) return E.EINVAL;
     this.expirations = 0;
     this.hasUnreadJump = false;
     if (hasUnreadJump) return E.ECANCELED;
@@ -123,7 +126,9 @@ export class SignalReader extends Description {
   }
 
   override events(thread: Thread): number {
-    return thread.pending.length + thread.process.pending.length > 0 && (pendingSet(thread) & this.set) !== 0n ? IN : 0;
+    return thread.pending.length + thread.process.pending.length > 0 && (pendingSet(thread) & this.set) !== 0n
+      ? C.POLLIN
+      : 0;
   }
 
   override get inputEdge(): number {
@@ -131,14 +136,22 @@ export class SignalReader extends Description {
   }
 
   override read(limit: number, thread: Thread): Uint8Array | number {
-    if (limit < 128) return E.EINVAL;
+    if (limit < SignalfdSiginfo.size) return E.EINVAL;
     const records: Uint8Array[] = [];
-    while (128 * (records.length + 1) <= limit) {
+    while (SignalfdSiginfo.size * (records.length + 1) <= limit) {
       const signal = takePending(thread, this.set);
       if (signal === undefined) break;
-      const [low = 0, high = 0] = signal.value ?? [];
+      const { number, code, sender, value } = signal;
       records.push(
-        joined([ints(signal.number, 0, signal.code, signal.sender, USER_ID, 0, 0, 0, 0, 0, low, low, low, high)], 128),
+        SignalfdSiginfo.encode({
+          ssi_signo: number,
+          ssi_code: code,
+          ssi_pid: sender,
+          ssi_uid: USER_ID,
+          ssi_status: value,
+          ssi_int: value,
+          ssi_ptr: value,
+        }),
       );
     }
     this.reads += records.length;
@@ -159,6 +172,6 @@ export class ProcessHandle extends Description {
   }
 
   override events(): number {
-    return this.process.status === null ? 0 : IN;
+    return this.process.status === null ? 0 : C.POLLIN;
   }
 }

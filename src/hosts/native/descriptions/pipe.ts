@@ -1,7 +1,8 @@
 import { ByteQueue } from '../../../os/net/byte-queue.js';
+import * as C from '../abi/constants.js';
 import { E } from '../errno.js';
 import { EMPTY } from '../memory.js';
-import { Description, ERR, HUP, IN, O, OUT, TYPE } from './description.js';
+import { Description } from './description.js';
 
 /** A write of at most this size is never split. */
 const ATOMIC_BYTES = 4096;
@@ -17,7 +18,7 @@ export class Pipe extends ByteQueue {
 }
 
 export class PipeEnd extends Description {
-  override mode = TYPE.fifo | 0o600;
+  override mode = C.S_IFIFO | 0o600;
   readonly pipe: Pipe;
   private readonly reads: boolean;
   private readonly writes: boolean;
@@ -25,9 +26,9 @@ export class PipeEnd extends Description {
   constructor(pipe: Pipe, flags: number) {
     super();
     this.pipe = pipe;
-    this.flags = flags & (O.access | O.nonBlocking);
-    this.reads = (flags & O.access) !== O.writeOnly;
-    this.writes = (flags & O.access) !== 0;
+    this.flags = flags & (C.O_ACCMODE | C.O_NONBLOCK);
+    this.reads = (flags & C.O_ACCMODE) !== C.O_WRONLY;
+    this.writes = (flags & C.O_ACCMODE) !== 0;
     this.count(1);
     pipe.opened.readers += Number(this.reads);
     pipe.opened.writers += Number(this.writes);
@@ -44,8 +45,8 @@ export class PipeEnd extends Description {
 
   override events(): number {
     const { length, capacity, readers, writers, opened } = this.pipe;
-    const reading = (length > 0 ? IN : 0) | (writers === 0 && opened.writers > 0 ? HUP : 0);
-    const writing = (length + ATOMIC_BYTES <= capacity ? OUT : 0) | (readers === 0 ? ERR : 0);
+    const reading = (length > 0 ? C.POLLIN : 0) | (writers === 0 && opened.writers > 0 ? C.POLLHUP : 0);
+    const writing = (length + ATOMIC_BYTES <= capacity ? C.POLLOUT : 0) | (readers === 0 ? C.POLLERR : 0);
     return (this.reads ? reading : 0) | (this.writes ? writing : 0);
   }
 

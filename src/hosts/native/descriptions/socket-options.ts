@@ -1,62 +1,222 @@
-/** Sorts the socket options of Linux by what the simulator does with them. */
+/** Declares what the simulator does with each socket option. */
 
-export const LEVEL = { ip: 0, socket: 1, tcp: 6, udp: 17, ipv6: 41, netlink: 270 } as const;
+import { DEFAULT_KEEP_ALIVE, DEFAULT_TIMEOUTS } from '../../../os/net/tcp-settings.js';
+import { CONSTANTS, type Constant } from '../abi/by-name.js';
+import * as C from '../abi/constants.js';
+import { Linger, Timespec } from '../abi/structs.js';
+import { EMPTY, ints } from '../memory.js';
 
-export function optionKey(level: number, name: number): number {
-  return 65_536 * (level | 0) + (name | 0);
+export type OptionName = Constant & `${'SO' | 'TCP' | 'UDP' | 'IP' | 'IPV6' | 'MCAST' | 'NETLINK'}_${string}`;
+
+export interface SocketOption {
+  readonly name: string;
+  readonly treatment: 'implemented' | 'state' | 'ignored' | 'multicast' | 'missing';
+  /** The value until a program sets another. */
+  readonly initial: Uint8Array;
+  /** Values outside this range are invalid. */
+  readonly range?: { readonly least: number; readonly most: number };
 }
 
-function at<Name extends string>(level: number, numbers: Record<Name, number>): Readonly<Record<Name, number>> {
-  const entries = Object.entries<number>(numbers).map(([name, number]) => [name, optionKey(level, number)]);
-  return Object.fromEntries(entries);
+interface OptionGroup extends Pick<SocketOption, 'treatment'> {
+  /** Sentences for the reference page. */
+  readonly note: string;
+  readonly names: readonly OptionName[];
 }
 
-/** The options that have their effect. */
-export const SIMULATED = {
-  ...at(LEVEL.socket, { SO_REUSEADDR: 2, SO_KEEPALIVE: 9, SO_LINGER: 13, SO_REUSEPORT: 15 }),
-  ...at(LEVEL.socket, { SO_RCVTIMEO: 20, SO_SNDTIMEO: 21 }),
-  ...at(LEVEL.tcp, { TCP_KEEPIDLE: 4, TCP_KEEPINTVL: 5, TCP_KEEPCNT: 6, TCP_SYNCNT: 7, TCP_USER_TIMEOUT: 18 }),
-  ...at(LEVEL.ipv6, { IPV6_V6ONLY: 26 }),
+export const OPTION_GROUPS: readonly OptionGroup[] = [
+  {
+    treatment: 'implemented',
+    note: 'Implemented.',
+    names: [
+      'SO_REUSEADDR',
+      'SO_REUSEPORT',
+      'SO_KEEPALIVE',
+      'SO_LINGER',
+      'SO_RCVTIMEO',
+      'SO_SNDTIMEO',
+      'TCP_KEEPIDLE',
+      'TCP_KEEPINTVL',
+      'TCP_KEEPCNT',
+      'TCP_SYNCNT',
+      'TCP_USER_TIMEOUT',
+      'IP_FREEBIND',
+      'IPV6_FREEBIND',
+      'IPV6_V6ONLY',
+    ],
+  },
+  {
+    treatment: 'state',
+    note:
+      'Implemented, and read-only. TCP_INFO has the state, the sizes of segments and windows, the unacknowledged ' +
+      "segments and a listener's queue. Its measured times and its counts of retransmissions are zero.",
+    names: ['SO_TYPE', 'SO_DOMAIN', 'SO_PROTOCOL', 'SO_ERROR', 'SO_ACCEPTCONN', 'SO_PEERCRED', 'TCP_INFO'],
+  },
+  {
+    treatment: 'ignored',
+    note: 'Ignored, because buffers and segments have fixed sizes. A test must not rely on a small buffer filling up.',
+    names: [
+      'SO_SNDBUF',
+      'SO_RCVBUF',
+      'SO_SNDLOWAT',
+      'SO_SNDBUFFORCE',
+      'SO_RCVBUFFORCE',
+      'TCP_MAXSEG',
+      'TCP_WINDOW_CLAMP',
+      'TCP_NOTSENT_LOWAT',
+    ],
+  },
+  {
+    treatment: 'ignored',
+    note: 'Ignored, because they only affect latency and throughput.',
+    names: [
+      'SO_PRIORITY',
+      'SO_BUSY_POLL',
+      'SO_INCOMING_CPU',
+      'SO_INCOMING_NAPI_ID',
+      'TCP_NODELAY',
+      'TCP_CORK',
+      'TCP_DEFER_ACCEPT',
+      'TCP_QUICKACK',
+      'TCP_CONGESTION',
+      'TCP_FASTOPEN',
+      'TCP_FASTOPEN_CONNECT',
+      'IP_BIND_ADDRESS_NO_PORT',
+    ],
+  },
+  {
+    treatment: 'ignored',
+    note: 'Ignored, because the network has no routers, firewalls or ICMP.',
+    names: [
+      'SO_DONTROUTE',
+      'SO_MARK',
+      'IP_TOS',
+      'IP_TTL',
+      'IP_OPTIONS',
+      'IP_MTU_DISCOVER',
+      'IP_RECVERR',
+      'IPV6_UNICAST_HOPS',
+      'IPV6_MTU_DISCOVER',
+      'IPV6_RECVERR',
+      'IPV6_TCLASS',
+    ],
+  },
+  {
+    treatment: 'ignored',
+    note: 'Ignored, because they only serve debugging.',
+    names: ['SO_DEBUG', 'NETLINK_CAP_ACK', 'NETLINK_EXT_ACK', 'NETLINK_GET_STRICT_CHK'],
+  },
+  {
+    treatment: 'ignored',
+    note: 'Ignored, because runtimes set them on every socket. Sending urgent, broadcast or multicast data is a gap.',
+    names: [
+      'SO_BROADCAST',
+      'SO_OOBINLINE',
+      'IP_MULTICAST_IF',
+      'IP_MULTICAST_TTL',
+      'IP_MULTICAST_LOOP',
+      'IP_MULTICAST_ALL',
+      'IPV6_MULTICAST_IF',
+      'IPV6_MULTICAST_HOPS',
+      'IPV6_MULTICAST_LOOP',
+      'IPV6_MULTICAST_ALL',
+    ],
+  },
+  {
+    treatment: 'multicast',
+    note: 'Refused with ENODEV, as a gap.',
+    names: ['IP_ADD_MEMBERSHIP', 'MCAST_JOIN_GROUP', 'IPV6_ADD_MEMBERSHIP'],
+  },
+  {
+    treatment: 'missing',
+    note:
+      'These and all other options are gaps if a program reads them or changes their defaults. The call succeeds ' +
+      'without effect, so the program cannot adapt, and the gap still counts after the process has served.',
+    names: [
+      'SO_PASSCRED',
+      'SO_RCVLOWAT',
+      'SO_BINDTODEVICE',
+      'SO_ATTACH_FILTER',
+      'SO_TIMESTAMP',
+      'SO_PEERSEC',
+      'SO_TIMESTAMPNS',
+      'SO_TIMESTAMPING',
+      'SO_PEEK_OFF',
+      'SO_MAX_PACING_RATE',
+      'SO_PEERGROUPS',
+      'SO_ZEROCOPY',
+      'TCP_LINGER2',
+      'TCP_MD5SIG',
+      'TCP_REPAIR',
+      'TCP_ULP',
+      'TCP_INQ',
+      'UDP_CORK',
+      'UDP_SEGMENT',
+      'UDP_GRO',
+      'IP_PKTINFO',
+      'IP_RECVTTL',
+      'IP_RECVTOS',
+      'IP_MTU',
+      'IP_TRANSPARENT',
+      'IPV6_RECVPKTINFO',
+      'IPV6_RECVHOPLIMIT',
+      'IPV6_RECVTCLASS',
+    ],
+  },
+];
+
+/** Linux's default for `net.core.wmem_default`. */
+export const BUFFER_BYTES = 212_992;
+const OFF = ints(0);
+
+const DETAILS: Readonly<Partial<Record<OptionName, Partial<SocketOption>>>> = {
+  SO_SNDBUF: { initial: ints(BUFFER_BYTES) },
+  SO_RCVBUF: { initial: ints(BUFFER_BYTES) },
+  SO_LINGER: { initial: Linger.encode({}) },
+  SO_RCVLOWAT: { initial: ints(1) },
+  SO_SNDLOWAT: { initial: ints(1) },
+  SO_PEEK_OFF: { initial: ints(-1) },
+  SO_RCVTIMEO: { initial: Timespec.encode({}) },
+  SO_SNDTIMEO: { initial: Timespec.encode({}) },
+  IP_TTL: { initial: ints(64) },
+  IP_OPTIONS: { initial: EMPTY },
+  TCP_MAXSEG: { initial: ints(8192) },
+  TCP_KEEPIDLE: { initial: ints(DEFAULT_KEEP_ALIVE.idleUs / 1e6), range: { least: 1, most: C.SHRT_MAX } },
+  TCP_KEEPINTVL: { initial: ints(DEFAULT_KEEP_ALIVE.intervalUs / 1e6), range: { least: 1, most: C.SHRT_MAX } },
+  TCP_KEEPCNT: { initial: ints(DEFAULT_KEEP_ALIVE.probes), range: { least: 1, most: C.SCHAR_MAX } },
+  TCP_SYNCNT: { initial: ints(DEFAULT_TIMEOUTS.openRetries), range: { least: 1, most: C.SCHAR_MAX } },
+  TCP_USER_TIMEOUT: { range: { least: 0, most: C.INT_MAX } },
 };
 
-/** The options that a correct program can do without. They are stored, and have no effect. */
-const HARMLESS = {
-  // The sizes of buffers and segments.
-  ...at(LEVEL.socket, { SO_SNDBUF: 7, SO_RCVBUF: 8, SO_SNDLOWAT: 19, SO_SNDBUFFORCE: 32, SO_RCVBUFFORCE: 33 }),
-  ...at(LEVEL.tcp, { TCP_MAXSEG: 2, TCP_WINDOW_CLAMP: 10, TCP_NOTSENT_LOWAT: 25 }),
-  // Latency and throughput.
-  ...at(LEVEL.socket, { SO_PRIORITY: 12, SO_BUSY_POLL: 46, SO_INCOMING_CPU: 49, SO_INCOMING_NAPI_ID: 56 }),
-  ...at(LEVEL.tcp, { TCP_NODELAY: 1, TCP_CORK: 3, TCP_DEFER_ACCEPT: 9, TCP_QUICKACK: 12, TCP_CONGESTION: 13 }),
-  ...at(LEVEL.tcp, { TCP_FASTOPEN: 23, TCP_FASTOPEN_CONNECT: 30 }),
-  // Routers, firewalls and ICMP, which the simulated network does not have.
-  ...at(LEVEL.socket, { SO_DEBUG: 1, SO_DONTROUTE: 5, SO_MARK: 36 }),
-  ...at(LEVEL.ip, { IP_TOS: 1, IP_TTL: 2, IP_OPTIONS: 4, IP_MTU_DISCOVER: 10, IP_RECVERR: 11 }),
-  ...at(LEVEL.ip, { IP_BIND_ADDRESS_NO_PORT: 24 }),
-  ...at(LEVEL.ipv6, { IPV6_UNICAST_HOPS: 16, IPV6_MTU_DISCOVER: 23, IPV6_RECVERR: 25, IPV6_TCLASS: 67 }),
-  ...at(LEVEL.netlink, { NETLINK_CAP_ACK: 10, NETLINK_EXT_ACK: 11, NETLINK_GET_STRICT_CHK: 12 }),
-  // Urgent data, broadcast and multicast. Runtimes set these on every socket, so only sending is recorded.
-  ...at(LEVEL.socket, { SO_BROADCAST: 6, SO_OOBINLINE: 10 }),
-  ...at(LEVEL.ip, { IP_MULTICAST_IF: 32, IP_MULTICAST_TTL: 33, IP_MULTICAST_LOOP: 34, IP_MULTICAST_ALL: 49 }),
-  ...at(LEVEL.ipv6, { IPV6_MULTICAST_IF: 17, IPV6_MULTICAST_HOPS: 18, IPV6_MULTICAST_LOOP: 19 }),
-  ...at(LEVEL.ipv6, { IPV6_MULTICAST_ALL: 29 }),
+/** The level of an option follows from the start of its name. */
+const LEVELS: Readonly<Record<string, number>> = {
+  SO: C.SOL_SOCKET,
+  TCP: C.SOL_TCP,
+  UDP: C.SOL_UDP,
+  IP: C.SOL_IP,
+  MCAST: C.SOL_IP,
+  IPV6: C.SOL_IPV6,
+  NETLINK: C.SOL_NETLINK,
 };
 
-/** The best known of the remaining options, so that a report can name them. */
-const MISSING = {
-  ...at(LEVEL.socket, { SO_PASSCRED: 16, SO_RCVLOWAT: 18, SO_BINDTODEVICE: 25, SO_ATTACH_FILTER: 26 }),
-  ...at(LEVEL.socket, { SO_TIMESTAMP: 29, SO_PEERSEC: 31, SO_TIMESTAMPNS: 35, SO_TIMESTAMPING: 37, SO_PEEK_OFF: 42 }),
-  ...at(LEVEL.socket, { SO_MAX_PACING_RATE: 47, SO_PEERGROUPS: 59, SO_ZEROCOPY: 60 }),
-  ...at(LEVEL.tcp, { TCP_LINGER2: 8, TCP_INFO: 11, TCP_MD5SIG: 14, TCP_REPAIR: 19, TCP_ULP: 31, TCP_INQ: 36 }),
-  ...at(LEVEL.udp, { UDP_CORK: 1, UDP_SEGMENT: 103, UDP_GRO: 104 }),
-  ...at(LEVEL.ip, { IP_PKTINFO: 8, IP_RECVTTL: 12, IP_RECVTOS: 13, IP_MTU: 14, IP_FREEBIND: 15, IP_TRANSPARENT: 19 }),
-  ...at(LEVEL.ipv6, { IPV6_RECVPKTINFO: 49, IPV6_RECVHOPLIMIT: 51, IPV6_RECVTCLASS: 66 }),
-};
+export function initialValueOf(name: OptionName): Uint8Array {
+  return DETAILS[name]?.initial ?? OFF;
+}
 
-const SUPPORTED = new Set([...Object.values(SIMULATED), ...Object.values(HARMLESS)]);
-const NAMES = new Map(Object.entries(MISSING).map(([name, key]) => [key, name]));
+const numbersOf = (level: number, optname: number) => `${optname} of level ${level}`;
 
-/** Describes an option whose missing effect could make a correct program fail. Returns null for any other option. */
-export function missingOption(level: number, name: number): string | null {
-  const key = optionKey(level, name);
-  return SUPPORTED.has(key) ? null : `the socket option ${NAMES.get(key) ?? `${name | 0} of level ${level | 0}`}`;
+const OPTIONS = new Map<string, SocketOption>(
+  OPTION_GROUPS.flatMap(({ treatment, names }) =>
+    names.map(
+      (name) =>
+        [
+          numbersOf(LEVELS[name.split('_')[0]!]!, CONSTANTS[name]),
+          { name, treatment, initial: OFF, ...DETAILS[name] },
+        ] as const,
+    ),
+  ),
+);
+
+export function socketOption(level: number, optname: number): SocketOption {
+  const name = numbersOf(level, optname);
+  return OPTIONS.get(name) ?? { name, treatment: 'missing', initial: OFF };
 }

@@ -1,9 +1,14 @@
+import * as C from '../abi/constants.js';
+import { readInteger } from '../abi/struct.js';
+import { Sockaddr } from '../abi/structs.js';
 import { E } from '../errno.js';
 import type { Thread } from '../kernel/tasks.js';
-import { Description, TYPE } from './description.js';
+import { EMPTY } from '../memory.js';
+import { Description } from './description.js';
 
-export const FAMILY = { unspecified: 0, unix: 1, inet: 2, inet6: 10, netlink: 16 } as const;
-export const KIND = { stream: 1, datagram: 2, raw: 3, packets: 5 } as const;
+export function familyOf(address: Uint8Array): number {
+  return readInteger(address, Sockaddr.fields.sa_family);
+}
 
 /** One result of reading from a socket. */
 export interface Received {
@@ -16,13 +21,15 @@ export interface Received {
   readonly rights?: readonly Description[];
 }
 
+export const END_OF_STREAM: Received = { bytes: EMPTY, length: 0 };
+
 /** A socket of any family. Addresses are the bytes of a `sockaddr`, and results may be negative error numbers. */
 export abstract class Socket extends Description {
-  override mode = TYPE.socket | 0o777;
+  override mode = C.S_IFSOCK | 0o777;
   readonly family: number;
   readonly kind: number;
-  /** The options that the program has set, by `optionKey`. */
-  options = new Map<number, Uint8Array>();
+  /** The options that the program has set, by name. */
+  options = new Map<string, Uint8Array>();
   receiveTimeoutNs = 0;
   sendTimeoutNs = 0;
   /** How long `close` waits for `unsentBytes` to reach 0. */
@@ -32,6 +39,7 @@ export abstract class Socket extends Description {
     super();
     this.family = family;
     this.kind = kind;
+    this.raisesSigpipe = kind !== C.SOCK_DGRAM;
   }
 
   abstract get localAddress(): Uint8Array;
@@ -40,8 +48,13 @@ export abstract class Socket extends Description {
   abstract bind(address: Uint8Array, thread: Thread): number;
   /** Returns EINPROGRESS if the caller must wait until the socket is writable, and EAGAIN if it must try again. */
   abstract connect(address: Uint8Array, thread: Thread): number;
-  abstract receive(limit: number, peeks: boolean): Received | number;
+  abstract receive(limit: number, peeks: boolean, blocks: boolean): Received | number;
   abstract send(bytes: Uint8Array, to: Uint8Array | null, thread: Thread, rights?: readonly Description[]): number;
+
+  /** What accept reports, even if the connection has ended in the queue. */
+  get lastPeerAddress(): Uint8Array | null {
+    return this.peerAddress;
+  }
 
   get isListening(): boolean {
     return false;
@@ -73,7 +86,8 @@ export abstract class Socket extends Description {
   applyOptions(): void {}
 
   override read(limit: number): Uint8Array | number {
-    const received = this.receive(limit, false);
+    if (limit === 0) return EMPTY;
+    const received = this.receive(limit, false, !(this.flags & C.O_NONBLOCK));
     return typeof received === 'number' ? received : received.bytes;
   }
 

@@ -1,14 +1,16 @@
 import { textOf } from '../../../os/data.js';
 import { release, retain } from '../../../os/descriptors.js';
+import * as C from '../abi/constants.js';
 import { E, reject } from '../errno.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { Thread } from '../kernel/tasks.js';
 import { bytesOf, EMPTY, joined } from '../memory.js';
-import { type Description, ERR, HUP, IN, OUT, RDHUP } from './description.js';
-import { FAMILY, KIND, type Received, Socket } from './socket.js';
+import type { Description } from './description.js';
+import { END_OF_STREAM, familyOf, type Received, Socket } from './socket.js';
+import { BUFFER_BYTES } from './socket-options.js';
 
-/** Linux's default for `net.core.wmem_default`. */
-export const BUFFER_BYTES = 212_992;
+/** The offset of `sun_path` in a `sockaddr_un`, and its size. */
+const PATH = { offset: 2, size: 108 };
 
 interface Packet {
   bytes: Uint8Array;
@@ -18,8 +20,8 @@ interface Packet {
 
 /** Returns a path, or an abstract name, which begins with a null byte. */
 function nameIn(address: Uint8Array): string {
-  if (address[0] !== FAMILY.unix || address.length > 110) reject(E.EINVAL);
-  const name = textOf(address.subarray(2));
+  if (familyOf(address) !== C.AF_UNIX || address.length > PATH.offset + PATH.size) reject(E.EINVAL);
+  const name = textOf(address.subarray(PATH.offset));
   return name.startsWith('\0') ? name : name.split('\0')[0]!;
 }
 
@@ -41,7 +43,7 @@ export class UnixSocket extends Socket {
   private readonly isShut = { reading: false, writing: false };
 
   constructor({ kernel, process }: Thread, kind: number) {
-    super(FAMILY.unix, kind);
+    super(C.AF_UNIX, kind);
     this.kernel = kernel;
     this.ownerId = process.id;
   }
@@ -66,7 +68,8 @@ export class UnixSocket extends Socket {
   bind(address: Uint8Array, thread: Thread): number {
     const { unixSockets, files } = this.kernel;
     if (this.name !== '') return E.EINVAL;
-    const name = address.length === 2 ? `\0${unixSockets.size.toString(16).padStart(5, '0')}` : nameIn(address);
+    const name =
+      address.length === PATH.offset ? `\0${unixSockets.size.toString(16).padStart(5, '0')}` : nameIn(address);
     const key = name.startsWith('\0') ? name : files.makeSocket(thread, name);
     if (key === null || unixSockets.has(key)) return E.EADDRINUSE;
     [this.name, this.key] = [name, key];
@@ -86,7 +89,7 @@ export class UnixSocket extends Socket {
   }
 
   override listen({ process }: Thread, backlog: number): number {
-    if (this.kind === KIND.datagram) return E.EOPNOTSUPP;
+    if (this.kind === C.SOCK_DGRAM) return E.EOPNOTSUPP;
     if (this.name === '' || this.peer !== null) return E.EINVAL;
     this.backlog ??= [];
     this.backlogLimit = backlog;
@@ -95,16 +98,17 @@ export class UnixSocket extends Socket {
   }
 
   override accept(): Socket | number {
-    return this.backlog === null ? E.EINVAL : (this.backlog.shift() ?? E.EAGAIN);
+    if (this.backlog === null) return E.EINVAL;
+    return this.backlog.shift() ?? (this.isShut.reading && !(this.flags & C.O_NONBLOCK) ? E.EINVAL : E.EAGAIN);
   }
 
   connect(address: Uint8Array, thread: Thread): number {
     const target = this.find(address, thread);
-    if (this.kind === KIND.datagram) {
+    if (this.kind === C.SOCK_DGRAM) {
       this.peer = target;
       return 0;
     }
-    if (target.backlog === null) return E.ECONNREFUSED;
+    if (target.backlog === null || target.isShut.reading) return E.ECONNREFUSED;
     if (this.peer !== null) return E.EISCONN;
     if (target.backlog.length > target.backlogLimit) return E.EAGAIN;
     const accepted = new UnixSocket(thread, this.kind);
@@ -117,11 +121,14 @@ export class UnixSocket extends Socket {
 
   override events(): number {
     const { backlog, peer, isShut } = this;
-    if (backlog !== null) return backlog.length > 0 ? IN : 0;
-    const isHungUp = (isShut.reading && isShut.writing) || (peer === null && this.kind !== KIND.datagram);
+    if (backlog !== null) {
+      const shut = isShut.reading ? C.POLLIN | C.POLLRDHUP | (isShut.writing ? C.POLLHUP : 0) : 0;
+      return (backlog.length > 0 ? C.POLLIN : 0) | shut;
+    }
+    const isHungUp = (isShut.reading && isShut.writing) || (peer === null && this.kind !== C.SOCK_DGRAM);
     const hasRoom = peer === null || peer.inboxBytes < BUFFER_BYTES;
-    const input = (this.inbox.length > 0 ? IN : 0) | (isShut.reading ? IN | RDHUP : 0);
-    return input | (hasRoom ? OUT : 0) | (isHungUp ? HUP : 0) | (this.error === 0 ? 0 : ERR);
+    const input = (this.inbox.length > 0 ? C.POLLIN : 0) | (isShut.reading ? C.POLLIN | C.POLLRDHUP : 0);
+    return input | (hasRoom ? C.POLLOUT : 0) | (isHungUp ? C.POLLHUP : 0) | (this.error === 0 ? 0 : C.POLLERR);
   }
 
   override get inputEdge(): number {
@@ -129,12 +136,12 @@ export class UnixSocket extends Socket {
   }
 
   override get unreadBytes(): number {
-    return this.kind === KIND.datagram ? (this.inbox[0]?.bytes.length ?? 0) : this.inboxBytes;
+    return this.kind === C.SOCK_DGRAM ? (this.inbox[0]?.bytes.length ?? 0) : this.inboxBytes;
   }
 
   /** Linux adds the overhead of its buffers. */
   override get unsentBytes(): number {
-    return this.kind === KIND.datagram && this.peer?.peer !== this ? 0 : (this.peer?.inboxBytes ?? 0);
+    return this.kind === C.SOCK_DGRAM && this.peer?.peer !== this ? 0 : (this.peer?.inboxBytes ?? 0);
   }
 
   override takeError(): number {
@@ -143,14 +150,20 @@ export class UnixSocket extends Socket {
     return error;
   }
 
-  receive(limit: number, peeks: boolean): Received | number {
+  receive(limit: number, peeks: boolean, blocks: boolean): Received | number {
     const { inbox } = this;
-    if (this.peer === null && this.kind !== KIND.datagram) return this.kind === KIND.stream ? E.EINVAL : E.ENOTCONN;
-    if (inbox.length === 0) return this.takeError() || (this.isShut.reading ? { bytes: EMPTY, length: 0 } : E.EAGAIN);
-    if (this.kind === KIND.stream) return this.receiveStream(limit, peeks);
+    if (this.peer === null && this.kind !== C.SOCK_DGRAM) return this.kind === C.SOCK_STREAM ? E.EINVAL : E.ENOTCONN;
+    const isAtEnd = this.isShut.reading && (blocks || this.kind !== C.SOCK_DGRAM);
+    if (inbox.length === 0) return this.takeError() || (isAtEnd ? END_OF_STREAM : E.EAGAIN);
+    if (this.kind === C.SOCK_STREAM) return this.receiveStream(limit, peeks);
     const { bytes, rights, from } = peeks ? { ...inbox[0]!, rights: [] } : inbox.shift()!;
     if (!peeks) this.inboxBytes -= bytes.length;
-    return { bytes: bytes.subarray(0, limit), length: bytes.length, rights, from: from.length > 2 ? from : EMPTY };
+    return {
+      bytes: bytes.subarray(0, limit),
+      length: bytes.length,
+      rights,
+      from: from.length > PATH.offset ? from : EMPTY,
+    };
   }
 
   /** A read ends after data that came with descriptors, as on Linux. */
@@ -171,10 +184,10 @@ export class UnixSocket extends Socket {
   }
 
   send(bytes: Uint8Array, to: Uint8Array | null, thread: Thread, rights: readonly Description[] = []): number {
-    const isStream = this.kind === KIND.stream;
-    const target = to !== null && this.kind === KIND.datagram ? this.find(to, thread) : this.peer;
+    const isStream = this.kind === C.SOCK_STREAM;
+    const target = to !== null && this.kind === C.SOCK_DGRAM ? this.find(to, thread) : this.peer;
     if (target === null) return E.ENOTCONN;
-    if (target.isClosed && this.kind === KIND.datagram) return E.ECONNREFUSED;
+    if (target.isClosed && this.kind === C.SOCK_DGRAM) return E.ECONNREFUSED;
     if (this.isShut.writing || target.isShut.reading) return E.EPIPE;
     if (!isStream && bytes.length > BUFFER_BYTES) return E.EMSGSIZE;
     if (isStream && bytes.length === 0) return 0;
@@ -191,7 +204,7 @@ export class UnixSocket extends Socket {
     const { isShut, peer } = this;
     isShut.reading ||= reading;
     isShut.writing ||= writing;
-    if (peer === null || this.kind === KIND.datagram) return 0;
+    if (peer === null || this.kind === C.SOCK_DGRAM) return 0;
     peer.isShut.writing ||= reading;
     peer.isShut.reading ||= writing;
     return 0;
@@ -201,7 +214,7 @@ export class UnixSocket extends Socket {
     this.isClosed = true;
     this.shutDown(true, true);
     if (this.key !== null) this.kernel.unixSockets.delete(this.key);
-    if (this.peer !== null && this.inbox.length > 0 && this.kind !== KIND.datagram) this.peer.error = E.ECONNRESET;
+    if (this.peer !== null && this.inbox.length > 0 && this.kind !== C.SOCK_DGRAM) this.peer.error = E.ECONNRESET;
     for (const { rights } of this.inbox.splice(0)) for (const description of rights) release(description);
     this.inboxBytes = 0;
     for (const waiting of this.backlog?.splice(0) ?? []) {

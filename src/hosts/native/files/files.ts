@@ -1,11 +1,13 @@
 import { FileSystem } from '../../../os/fs/file-system.js';
 import type { Directory, Inode } from '../../../os/fs/inodes.js';
-import { type Description, O, TYPE } from '../descriptions/description.js';
-import { CHANGE, Watches } from '../descriptions/inotify.js';
+import * as C from '../abi/constants.js';
+import type { Description } from '../descriptions/description.js';
+import { Watches } from '../descriptions/inotify.js';
 import { Pipe, PipeEnd } from '../descriptions/pipe.js';
 import { E, reject } from '../errno.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { Caller } from '../kernel/tasks.js';
+import { hasAll } from '../memory.js';
 import { Misses } from './misses.js';
 import { childPath, type FileNode, typeOf } from './nodes.js';
 import { DiskFile, VirtualFile } from './open-files.js';
@@ -108,23 +110,26 @@ export class Files {
 
   open(thread: Caller, base: FileNode, path: string, flags: number, permissions = 0o666): Description {
     const has = (flag: number) => (flags & flag) !== 0;
-    if (has(O.temporary))
+    if (hasAll(flags, C.O_TMPFILE))
       return this.openUnnamed(thread, privateCopyOf(thread, this.lookUp(thread, base, path)), flags, permissions);
-    const isExclusive = has(O.create) && has(O.exclusive);
-    const place = this.place(thread, base, path, { follows: !has(O.noFollow) && !isExclusive, changes: has(O.create) });
+    const isExclusive = has(C.O_CREAT) && has(C.O_EXCL);
+    const place = this.place(thread, base, path, {
+      follows: !has(C.O_NOFOLLOW) && !isExclusive,
+      changes: has(C.O_CREAT),
+    });
     const { node } = place;
-    if (node === undefined && !has(O.create)) this.miss(thread, place);
+    if (node === undefined && !has(C.O_CREAT)) this.miss(thread, place);
     if (node !== undefined) {
       if (isExclusive) reject(E.EEXIST);
-      if (has(O.directory) && typeOf(node) !== TYPE.directory) reject(E.ENOTDIR);
-      if (has(O.path)) return new VirtualFile(this.kernel, node, flags);
-      if (typeOf(node) === TYPE.symlink) reject(E.ELOOP);
+      if (has(C.O_DIRECTORY) && typeOf(node) !== C.S_IFDIR) reject(E.ENOTDIR);
+      if (has(C.O_PATH)) return new VirtualFile(this.kernel, node, flags);
+      if (typeOf(node) === C.S_IFLNK) reject(E.ELOOP);
       if (node.type === 'socket') reject(E.ENXIO);
       if (node.type === 'fifo') return this.openFifo(node, flags);
       if (node.type === 'virtual') {
         if (node.open !== undefined) return node.open();
-        if (has(O.access) && typeOf(node) === TYPE.directory) reject(E.EISDIR);
-        if (has(O.access | O.truncate)) {
+        if (has(C.O_ACCMODE) && typeOf(node) === C.S_IFDIR) reject(E.EISDIR);
+        if (has(C.O_ACCMODE | C.O_TRUNC)) {
           const copy = this.own(thread, place);
           return this.open(thread, copy.directory, copy.name, flags, permissions);
         }
@@ -132,10 +137,10 @@ export class Files {
       }
     } else if (path.endsWith('/')) reject(E.EISDIR);
     const mode = {
-      read: (flags & O.access) !== O.writeOnly,
-      write: has(O.access),
-      create: has(O.create),
-      truncate: has(O.truncate),
+      read: (flags & C.O_ACCMODE) !== C.O_WRONLY,
+      write: has(C.O_ACCMODE),
+      create: has(C.O_CREAT),
+      truncate: has(C.O_TRUNC),
       permissions,
     };
     const system = this.systemOf(thread);
@@ -145,16 +150,16 @@ export class Files {
       ? system.open((node === undefined ? this.own(thread, place) : (place as OwnPlace)).directory, place.name, mode)
       : system.openInode(node, mode);
     const opened = { ...place, node: file.inode };
-    if (node === undefined) this.watches.notify(opened, CHANGE.create);
-    else if (has(O.truncate)) this.watches.notify(opened, CHANGE.modify);
+    if (node === undefined) this.watches.notify(opened, C.IN_CREATE);
+    else if (has(C.O_TRUNC)) this.watches.notify(opened, C.IN_MODIFY);
     return new DiskFile(this.kernel, file, opened, flags);
   }
 
   private openUnnamed(thread: Caller, directory: FileNode, flags: number, permissions: number): Description {
-    if ((flags & O.access) === 0 || flags & O.create) reject(E.EINVAL);
-    if (typeOf(directory) !== TYPE.directory) reject(E.ENOTDIR);
+    if ((flags & C.O_ACCMODE) === 0 || flags & C.O_CREAT) reject(E.EINVAL);
+    if (typeOf(directory) !== C.S_IFDIR) reject(E.ENOTDIR);
     if (directory.type !== 'directory') return this.refuseChange(thread, directory.path);
-    const mode = { read: (flags & O.access) !== O.writeOnly, write: true, exclusive: (flags & O.exclusive) !== 0 };
+    const mode = { read: (flags & C.O_ACCMODE) !== C.O_WRONLY, write: true, exclusive: (flags & C.O_EXCL) !== 0 };
     const file = this.systemOf(thread).openUnnamed(directory, { ...mode, permissions });
     return new DiskFile(this.kernel, file, { directory, name: file.inode.name, node: file.inode }, flags);
   }
@@ -162,7 +167,7 @@ export class Files {
   private openFifo(inode: Inode, flags: number): Description {
     const known = this.fifos.get(inode);
     const pipe = known !== undefined && known.readers + known.writers > 0 ? known : new Pipe();
-    if ((flags & O.access) === O.writeOnly && flags & O.nonBlocking && pipe.readers === 0) reject(E.ENXIO);
+    if ((flags & C.O_ACCMODE) === C.O_WRONLY && flags & C.O_NONBLOCK && pipe.readers === 0) reject(E.ENXIO);
     this.fifos.set(inode, pipe);
     this.kernel.scheduler.hasChanged = true;
     return new PipeEnd(pipe, flags);

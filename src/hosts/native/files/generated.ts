@@ -1,5 +1,6 @@
 /** Constructors for the files that the kernel generates. */
-import { TYPE } from '../descriptions/description.js';
+
+import * as C from '../abi/constants.js';
 import type { FileNode, VirtualNode } from './nodes.js';
 
 export function textNode(path: string, content: () => string): VirtualNode {
@@ -7,16 +8,16 @@ export function textNode(path: string, content: () => string): VirtualNode {
   return {
     type: 'virtual',
     path,
-    mode: TYPE.file | 0o444,
+    mode: C.S_IFREG | 0o444,
     content,
     size: path.startsWith('/etc/') ? content().length : 0,
   };
 }
 
 export function linkNode(path: string, target: string, leadsTo: FileNode | null = null): VirtualNode {
-  return { type: 'virtual', path, mode: TYPE.symlink | 0o777, size: target.length, target, leadsTo };
+  return { type: 'virtual', path, mode: C.S_IFLNK | 0o777, size: target.length, target, leadsTo };
 }
 
 export function directoryNode(path: string, names: () => readonly string[]): VirtualNode {
-  return { type: 'virtual', path, mode: TYPE.directory | 0o555, names };
+  return { type: 'virtual', path, mode: C.S_IFDIR | 0o555, names };
 }

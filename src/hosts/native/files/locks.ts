@@ -19,6 +19,8 @@ function overlap(a: Lock, b: Lock): boolean {
 
 /** The advisory locks of one node. */
 export class Locks {
+  /** The locks for which threads are waiting. */
+  readonly awaited = new Set<Lock>();
   private held: readonly Lock[] = [];
 
   conflictWith(wanted: Lock): Lock | undefined {
@@ -29,6 +31,14 @@ export class Locks {
         overlap(lock, wanted) &&
         (lock.kind === 'exclusive' || wanted.kind === 'exclusive'),
     );
+  }
+
+  /** Whether the owner of the lock that is in the way waits, directly or through others, for the one who wants it. */
+  wouldDeadlock(wanted: Lock): boolean {
+    const blockers = new Set([this.conflictWith(wanted)?.owner]);
+    for (const owner of blockers)
+      for (const lock of this.awaited) if (lock.owner === owner) blockers.add(this.conflictWith(lock)?.owner);
+    return blockers.has(wanted.owner);
   }
 
   /** Replaces whatever the owner holds in the range. Returns false if another owner's lock is in the way. */

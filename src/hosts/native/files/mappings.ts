@@ -7,17 +7,23 @@ import type { FileImage } from '../../../os/fs/image.js';
 import { type Inode, imageOf, type Mapping, type RegularFile } from '../../../os/fs/inodes.js';
 import type { Kernel } from '../kernel/kernel.js';
 import { NEVER, type Timer } from '../kernel/scheduler.js';
+import type { MemoryFiles } from '../tracer.js';
 
 const PAGE = 4096;
 const CHUNK = 2 ** 20;
 /** How often stores become dirty pages, so that background writeback finds them. */
 const COLLECTION_NS = 5e9;
 
-/** A System V shared memory segment. */
-export interface Segment {
-  readonly key: number;
-  readonly size: number;
-  readonly handle: number;
+/** Yields copies of the parts of a file in real memory that have ever been accessed. */
+export function* chunksOf(files: MemoryFiles, handle: number): Generator<readonly [offset: number, bytes: Uint8Array]> {
+  for (let extent = files.nextExtent(handle, 0); extent !== null; extent = files.nextExtent(handle, extent[1])) {
+    const [start, end] = extent;
+    for (let at = start; at < end; at += CHUNK) {
+      const bytes = new Uint8Array(Math.min(CHUNK, end - at));
+      files.read(handle, at, bytes);
+      yield [at, bytes];
+    }
+  }
 }
 
 class Mirror implements Mapping {
@@ -59,13 +65,7 @@ class Mirror implements Mapping {
     const { tracer, storage } = this.kernel.parts;
     this.isCollecting = true;
     try {
-      for (let extent = tracer.memoryFiles.nextExtent(handle, 0); extent !== null; ) {
-        const [start, end] = [extent[0], Math.min(extent[1], extent[0] + CHUNK)];
-        const bytes = new Uint8Array(end - start);
-        tracer.memoryFiles.read(handle, start, bytes);
-        storage.store(file, start, bytes);
-        extent = tracer.memoryFiles.nextExtent(handle, end);
-      }
+      for (const [at, bytes] of chunksOf(tracer.memoryFiles, handle)) storage.store(file, at, bytes);
     } finally {
       this.isCollecting = false;
     }
@@ -73,8 +73,6 @@ class Mirror implements Mapping {
 }
 
 export class Mappings {
-  readonly segments = new Map<number, Segment>();
-  lastSegment = 0;
   private readonly kernel: Kernel;
   private readonly mirrors = new Map<RegularFile, Mirror>();
   private readonly opens = new Map<Inode, number>();
@@ -86,7 +84,7 @@ export class Mappings {
 
   /** Returns the handle of the real memory that stands for a file. */
   mirror(file: RegularFile, isWritable: boolean): number {
-    const { kernel, timer } = this;
+    const { kernel } = this;
     let mirror = this.mirrors.get(file);
     if (mirror === undefined) {
       // Existing mappings keep their memory, and nothing else can observe a deleted file that nobody has open.
@@ -95,10 +93,17 @@ export class Mappings {
       this.mirrors.set(file, mirror);
       file.mappings.add(mirror);
     }
-    mirror.isWritable ||= isWritable;
-    if (isWritable && timer.deadline === NEVER)
-      kernel.scheduler.setTimer(timer, kernel.clock.ns + COLLECTION_NS, COLLECTION_NS);
+    if (isWritable) this.watchStores(file);
     return mirror.handle;
+  }
+
+  /** Finding stores means reading the whole mirror, so it starts only when a mapping allows them. */
+  watchStores(file: RegularFile): void {
+    const { kernel, timer } = this;
+    const mirror = this.mirrors.get(file);
+    if (mirror === undefined) return;
+    mirror.isWritable = true;
+    if (timer.deadline === NEVER) kernel.scheduler.setTimer(timer, kernel.clock.ns + COLLECTION_NS, COLLECTION_NS);
   }
 
   onOpen(inode: Inode, change: number): void {
@@ -120,7 +125,5 @@ export class Mappings {
 
   release(): void {
     for (const file of this.mirrors.keys()) this.drop(file);
-    for (const { handle } of this.segments.values()) this.kernel.parts.tracer.memoryFiles.close(handle);
-    this.segments.clear();
   }
 }

@@ -1,7 +1,9 @@
 import type { Inode } from '../../../os/fs/inodes.js';
 import { hashOf } from '../../../sim/hash.js';
-import { type Description, TYPE } from '../descriptions/description.js';
+import * as C from '../abi/constants.js';
+import type { Description } from '../descriptions/description.js';
 import { USER_ID } from '../limits.js';
+import { ANONYMOUS_DEVICE, mountOf, SOFTWARE_DEVICE } from './mounts.js';
 
 /** A file that is not on the node's disk: installed software, a device, or a file that the kernel generates. */
 export interface VirtualNode {
@@ -36,16 +38,23 @@ export interface Status {
   readonly times: readonly [number, number, number];
 }
 
-const DEVICE = { disk: 1, software: 2, kernel: 3 };
+const TYPES = {
+  file: C.S_IFREG,
+  directory: C.S_IFDIR,
+  symlink: C.S_IFLNK,
+  socket: C.S_IFSOCK,
+  fifo: C.S_IFIFO,
+  device: C.S_IFCHR,
+};
 /** The date of everything that has none of its own: 1 January 2025. */
 const DEFAULT_SECONDS = 1_735_689_600;
 
 export function modeOf(node: FileNode): number {
-  return node.type === 'virtual' ? node.mode : TYPE[node.type] | node.mode;
+  return node.type === 'virtual' ? node.mode : TYPES[node.type] | node.mode;
 }
 
 export function typeOf(node: FileNode): number {
-  return modeOf(node) & TYPE.mask;
+  return modeOf(node) & C.S_IFMT;
 }
 
 export function childPath({ path }: FileNode, name: string): string {
@@ -58,7 +67,7 @@ export function statusOf(node: FileNode): Status {
     const { number, links, uid, size, atimeUs, mtimeUs, ctimeUs } = node;
     const allocatedBytes = node.type === 'file' ? node.allocatedBytes : 0;
     return {
-      device: DEVICE.disk,
+      device: mountOf(node).device,
       inode: number,
       mode,
       links,
@@ -69,7 +78,7 @@ export function statusOf(node: FileNode): Status {
     };
   }
   const { size = 0, modifiedSeconds = DEFAULT_SECONDS } = node;
-  const device = node.realPath === undefined ? DEVICE.kernel : DEVICE.software;
+  const device = node.realPath === undefined ? mountOf(node).device : SOFTWARE_DEVICE;
   const time = 1e6 * modifiedSeconds;
   // The number depends only on the path, so that it is the same on every machine.
   const inode = (hashOf(node.path) % 2 ** 48) + 1;
@@ -78,5 +87,5 @@ export function statusOf(node: FileNode): Status {
 
 /** Returns the status of a description that has no path, such as a pipe. */
 export function anonymousStatus(mode: number, inode: number): Status {
-  return { ...statusOf({ type: 'virtual', path: '', mode }), inode };
+  return { ...statusOf({ type: 'virtual', path: '', mode }), device: ANONYMOUS_DEVICE, inode };
 }

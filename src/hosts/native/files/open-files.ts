@@ -1,11 +1,10 @@
 import type { Inode } from '../../../os/fs/inodes.js';
 import type { OpenFile } from '../../../os/fs/open-file.js';
-import { Description, O, TYPE } from '../descriptions/description.js';
-import { CHANGE } from '../descriptions/inotify.js';
+import * as C from '../abi/constants.js';
+import { Description } from '../descriptions/description.js';
 import { E, reject } from '../errno.js';
 import type { Kernel } from '../kernel/kernel.js';
-import { SIG, SOURCE, sendSignal } from '../kernel/signals.js';
-import { RESOURCE } from '../kernel/tasks.js';
+import { sendSignal } from '../kernel/signals.js';
 import { bytesOf } from '../memory.js';
 import { type FileNode, modeOf, statusOf, typeOf, type VirtualNode } from './nodes.js';
 import type { Place } from './paths.js';
@@ -23,7 +22,7 @@ export abstract class FileDescription extends Description {
     this.kernel = kernel;
     this.node = node;
     this.mode = modeOf(node);
-    this.flags = flags & ~(O.create | O.exclusive | O.truncate | O.closeOnExec);
+    this.flags = flags & ~(C.O_CREAT | C.O_EXCL | C.O_TRUNC | C.O_CLOEXEC);
   }
 
   get label(): string {
@@ -35,11 +34,11 @@ export abstract class FileDescription extends Description {
   }
 
   get isReadable(): boolean {
-    return (this.flags & O.access) !== O.writeOnly && !(this.flags & O.path);
+    return (this.flags & C.O_ACCMODE) !== C.O_WRONLY && !(this.flags & C.O_PATH);
   }
 
   get isWritable(): boolean {
-    return (this.flags & O.access) !== 0 && !(this.flags & O.path);
+    return (this.flags & C.O_ACCMODE) !== 0 && !(this.flags & C.O_PATH);
   }
 
   override get unreadBytes(): number {
@@ -50,13 +49,14 @@ export abstract class FileDescription extends Description {
 
   readAt(offset: number, limit: number): Uint8Array {
     if (!this.isReadable) reject(E.EBADF);
-    return typeOf(this.node) === TYPE.directory ? reject(E.EISDIR) : this.contentAt(offset, limit);
+    return typeOf(this.node) === C.S_IFDIR ? reject(E.EISDIR) : this.contentAt(offset, limit);
   }
 
-  override read(limit: number): Uint8Array {
-    const bytes = this.readAt(this.position, limit);
-    this.position += bytes.length;
-    return bytes;
+  /** Returns the offset from which lseek or a record lock counts. */
+  originOf(whence: number): number {
+    if (whence === C.SEEK_SET) return 0;
+    if (whence === C.SEEK_CUR) return this.position;
+    return whence === C.SEEK_END ? this.size : reject(E.EINVAL);
   }
 
   override write(_bytes: Uint8Array): number {
@@ -93,31 +93,22 @@ export class DiskFile extends FileDescription {
 
   /** RLIMIT_FSIZE of the calling process. */
   private get sizeLimit(): number {
-    const soft = this.kernel.scheduler.current?.process.limits.get(RESOURCE.fileSize)?.[0] ?? -1;
+    const soft = this.kernel.scheduler.current?.process.limits.get(C.RLIMIT_FSIZE)?.[0] ?? -1;
     return soft < 0 ? Number.POSITIVE_INFINITY : soft;
   }
 
   private requireSize(size: number): void {
     if (size <= this.sizeLimit) return;
     const thread = this.kernel.scheduler.current!;
-    sendSignal(thread.process, { number: SIG.XFSZ, code: SOURCE.user, sender: thread.process.id }, thread);
+    sendSignal(thread.process, { number: C.SIGXFSZ, code: C.SI_USER, sender: thread.process.id }, thread);
     reject(E.EFBIG);
   }
 
-  /** With O_APPEND, Linux ignores the offset. */
-  writeAt(offset: number, bytes: Uint8Array): number {
+  writeAt(at: number, bytes: Uint8Array): number {
     if (!this.isWritable) reject(E.EBADF);
-    const at = this.flags & O.append ? this.size : offset;
     if (bytes.length > 0) this.requireSize(at + 1);
     const count = this.file.write(bytes.subarray(0, Math.max(0, this.sizeLimit - at)), at);
-    this.kernel.files.watches.notify(this.place, CHANGE.modify);
-    return count;
-  }
-
-  override write(bytes: Uint8Array): number {
-    if (this.flags & O.append) this.position = this.size;
-    const count = this.writeAt(this.position, bytes);
-    this.position += count;
+    this.kernel.files.watches.notify(this.place, C.IN_MODIFY);
     return count;
   }
 
@@ -125,14 +116,14 @@ export class DiskFile extends FileDescription {
     if (!this.isWritable || size < 0) reject(E.EINVAL);
     if (size > this.size) this.requireSize(size);
     this.file.truncate(size);
-    this.kernel.files.watches.notify(this.place, CHANGE.modify);
+    this.kernel.files.watches.notify(this.place, C.IN_MODIFY);
   }
 
   override close(): void {
     super.close();
     this.file.close();
     this.kernel.mappings.onOpen(this.node, -1);
-    if (this.isWritable) this.kernel.files.watches.notify(this.place, CHANGE.closeAfterWrite);
+    if (this.isWritable) this.kernel.files.watches.notify(this.place, C.IN_CLOSE_WRITE);
   }
 }
 

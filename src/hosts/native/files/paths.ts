@@ -4,7 +4,7 @@
  */
 
 import { WORKING_DIRECTORY } from '../../../os/fs/image.js';
-import { TYPE } from '../descriptions/description.js';
+import * as C from '../abi/constants.js';
 import { E, reject } from '../errno.js';
 import type { Caller } from '../kernel/tasks.js';
 import { childPath, type FileNode, typeOf, type VirtualNode } from './nodes.js';
@@ -39,7 +39,7 @@ function scenarioFile({ kernel }: Caller, name: string): VirtualNode | undefined
   const { software } = kernel.parts;
   const target = `${software.scenarioDirectory}/${name}`;
   if (software.entry(target) === null) return undefined;
-  return { type: 'virtual', path: `${HOME}/${name}`, mode: TYPE.symlink | 0o777, size: target.length, target };
+  return { type: 'virtual', path: `${HOME}/${name}`, mode: C.S_IFLNK | 0o777, size: target.length, target };
 }
 
 /** A working directory or a descriptor may refer to a real directory that has been copied since. */
@@ -92,7 +92,7 @@ export function resolve(thread: Caller, base: FileNode, path: string, { follows,
   const names = namesOf(path);
   let directory: FileNode = path.startsWith('/') ? root : base;
   for (let links = 0; ; ) {
-    if (typeOf(directory) !== TYPE.directory) reject(E.ENOTDIR);
+    if (typeOf(directory) !== C.S_IFDIR) reject(E.ENOTDIR);
     const name = names.pop() ?? '.';
     const isLast = names.length === 0;
     let node = childOf(thread, directory, name, isLast && changes);
@@ -100,7 +100,7 @@ export function resolve(thread: Caller, base: FileNode, path: string, { follows,
       if (isLast) return { directory, name, node };
       return { directory, name, node, unreachable: childPath(directory, [name, ...names.reverse()].join('/')) };
     }
-    if (typeOf(node) === TYPE.symlink && (follows || !isLast || needsDirectory)) {
+    if (typeOf(node) === C.S_IFLNK && (follows || !isLast || needsDirectory)) {
       const { leadsTo, target } = node as VirtualNode;
       if (++links > MOST_LINKS) reject(E.ELOOP);
       if (leadsTo) node = leadsTo;
@@ -110,8 +110,7 @@ export function resolve(thread: Caller, base: FileNode, path: string, { follows,
         continue;
       }
     }
-    if (isLast)
-      return needsDirectory && typeOf(node) !== TYPE.directory ? reject(E.ENOTDIR) : { directory, name, node };
+    if (isLast) return needsDirectory && typeOf(node) !== C.S_IFDIR ? reject(E.ENOTDIR) : { directory, name, node };
     directory = node;
   }
 }

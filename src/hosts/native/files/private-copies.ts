@@ -4,7 +4,7 @@
  */
 import { directoryImage, fileImage, type Image } from '../../../os/fs/image.js';
 import type { Directory, Inode } from '../../../os/fs/inodes.js';
-import { TYPE } from '../descriptions/description.js';
+import * as C from '../abi/constants.js';
 import type { Caller } from '../kernel/tasks.js';
 import type { InstalledEntry, Software } from '../tracer.js';
 import { childPath, type FileNode } from './nodes.js';
@@ -44,6 +44,6 @@ function copyEntry({ kernel }: Caller, directory: Directory, name: string): Inod
 
 function imageOf(path: string, { mode, size, target, modifiedSeconds }: InstalledEntry, software: Software): Image {
   if (target !== null) return { type: 'symlink', target };
-  if ((mode & TYPE.mask) === TYPE.directory) return directoryImage();
+  if ((mode & C.S_IFMT) === C.S_IFDIR) return directoryImage();
   return fileImage(software.read(path, 0, size), { mode: mode & PERMISSIONS, mtimeUs: modifiedSeconds * 1e6 });
 }

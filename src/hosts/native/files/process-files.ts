@@ -1,18 +1,16 @@
 /** The directories /proc/PID and /proc/PID/task/TID. */
-import { type Caller, type Process, RESOURCE, type Thread } from '../kernel/tasks.js';
+
+import * as C from '../abi/constants.js';
+import { Socket } from '../descriptions/socket.js';
+import type { Caller, Process, Thread } from '../kernel/tasks.js';
 import { USER_ID } from '../limits.js';
 import { directoryNode, linkNode, textNode } from './generated.js';
+import { DISK_MOUNT, MOUNTS } from './mounts.js';
 import type { VirtualNode } from './nodes.js';
 import { FileDescription } from './open-files.js';
 
 /** The real use of memory is not repeatable, so every process reports the same. */
 export const RESIDENT_PAGES = 8192;
-const MOUNTS = [
-  ['/dev/vda', '/', 'ext4'],
-  ['proc', '/proc', 'proc'],
-  ['tmpfs', '/run', 'tmpfs'],
-  ['tmpfs', '/dev/shm', 'tmpfs'],
-];
 
 function stateOf({ process, wait }: Thread): string {
   if (process.status !== null) return 'Z (zombie)';
@@ -36,8 +34,8 @@ const TEXTS: Readonly<Record<string, (thread: Thread) => string>> = {
       .join(''),
   limits: ({ process }) =>
     `${'Limit'.padEnd(26)}${'Soft Limit'.padEnd(21)}${'Hard Limit'.padEnd(21)}Units\n` +
-    limitLine(process, 'Max stack size', RESOURCE.stack, 'bytes') +
-    limitLine(process, 'Max open files', RESOURCE.files, 'files'),
+    limitLine(process, 'Max stack size', C.RLIMIT_STACK, 'bytes') +
+    limitLine(process, 'Max open files', C.RLIMIT_NOFILE, 'files'),
   maps: ({ real, process, kernel }) =>
     process.status !== null
       ? ''
@@ -46,9 +44,10 @@ const TEXTS: Readonly<Record<string, (thread: Thread) => string>> = {
           .replace(/ \w+:\w+ \d+ +(.*)/g, (_, path: string) => ` 00:00 0 ${kernel.parts.software.visiblePath(path)}`),
   mountinfo: () =>
     MOUNTS.map(
-      ([source, at, type], id) => `${id + 2} ${id === 0 ? 1 : 2} 0:1 / ${at} rw - ${type} ${source} rw\n`,
+      ({ source, path, type, device }) =>
+        `${device} ${DISK_MOUNT.device} 0:${device} / ${path} rw - ${type} ${source} rw\n`,
     ).join(''),
-  mounts: () => MOUNTS.map((mount) => `${mount.join(' ')} rw 0 0\n`).join(''),
+  mounts: () => MOUNTS.map(({ source, path, type }) => `${source} ${path} ${type} rw 0 0\n`).join(''),
   oom_score_adj: () => '0\n',
   smaps: () => '',
   stat: (thread) => {
@@ -114,7 +113,9 @@ export function processFile({ kernel }: Caller, path: string): VirtualNode | und
     const description = name === 'fd' ? process.descriptors.find(Number(fd)) : undefined;
     if (description === undefined) return undefined;
     const itself: VirtualNode = { type: 'virtual', path, mode: description.mode, open: () => description };
-    return linkNode(path, description.label, description instanceof FileDescription ? description.node : itself);
+    // Tools find the owner of a socket by this number, which /proc/net also shows.
+    const label = description instanceof Socket ? `socket:[${kernel.files.numberOf(description)}]` : description.label;
+    return linkNode(path, label, description instanceof FileDescription ? description.node : itself);
   }
   if (name === '') return directoryNode(path, () => [...Object.keys(TEXTS), 'cwd', 'exe', 'fd', 'root', 'task']);
   if (name === 'fd') return directoryNode(path, () => process.descriptors.entries().map(([each]) => `${each}`));

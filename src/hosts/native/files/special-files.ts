@@ -1,5 +1,7 @@
 /** The devices, and the files of /etc, /proc and /sys that describe the node. */
-import { Description, TYPE } from '../descriptions/description.js';
+
+import * as C from '../abi/constants.js';
+import { Description } from '../descriptions/description.js';
 import { E } from '../errno.js';
 import type { Caller } from '../kernel/tasks.js';
 import { BOOT_NS } from '../kernel/time.js';
@@ -8,11 +10,12 @@ import { EMPTY } from '../memory.js';
 import { directoryNode, linkNode, textNode } from './generated.js';
 import type { VirtualNode } from './nodes.js';
 import { processFile } from './process-files.js';
+import { socketTable } from './socket-tables.js';
 
 export const KERNEL_RELEASE = '6.1.0';
 
 export class Device extends Description {
-  override mode = TYPE.device | 0o666;
+  override mode = C.S_IFCHR | 0o666;
   readonly label: string;
 
   constructor(path: string) {
@@ -51,6 +54,8 @@ const cpuRange = ({ kernel }: Caller) => `0-${kernel.parts.cpus - 1}`;
 const hex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 const uuid = (digits: string) => digits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 const machineId = ({ kernel }: Caller) => kernel.parts.sockets.net.id.toString(16).padStart(32, 'a');
+const bootId = (thread: Caller) =>
+  thread.kernel.parts.storage.crashes.toString(16).padStart(8, '0') + machineId(thread).slice(8);
 
 const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
   '/etc/group': `root:x:0:\nuser:x:${USER_ID}:`,
@@ -71,7 +76,7 @@ const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
         .join('\n'),
     ),
   '/proc/diskstats': '',
-  '/proc/filesystems': '\text4\nnodev\ttmpfs\nnodev\tproc',
+  '/proc/filesystems': '\text4\nnodev\ttmpfs\nnodev\tproc\nnodev\tsysfs',
   '/proc/loadavg': '0.00 0.00 0.00 1/1 1',
   '/proc/meminfo': Object.entries({
     MemTotal: 1,
@@ -87,6 +92,10 @@ const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
   })
     .map(([name, fraction]) => `${name}: ${kilobytes(fraction)}`)
     .join('\n'),
+  '/proc/net/tcp': (thread) => socketTable(thread, C.AF_INET, C.SOCK_STREAM),
+  '/proc/net/tcp6': (thread) => socketTable(thread, C.AF_INET6, C.SOCK_STREAM),
+  '/proc/net/udp': (thread) => socketTable(thread, C.AF_INET, C.SOCK_DGRAM),
+  '/proc/net/udp6': (thread) => socketTable(thread, C.AF_INET6, C.SOCK_DGRAM),
   '/proc/stat': (thread) => {
     const idle = `0 0 0 ${Math.floor(thread.kernel.clock.ns / 1e7)} 0 0 0 0 0 0`;
     return `cpu  ${idle}\n${eachCpu(thread, (cpu) => `cpu${cpu} ${idle}`)}\nintr 0\nctxt 0\nbtime ${Math.floor(thread.kernel.clock.wallOffsetUs / 1e6)}`;
@@ -104,7 +113,7 @@ const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
   '/proc/sys/kernel/overflowgid': '65534',
   '/proc/sys/kernel/overflowuid': '65534',
   '/proc/sys/kernel/pid_max': '4194304',
-  '/proc/sys/kernel/random/boot_id': (thread) => uuid(machineId(thread)),
+  '/proc/sys/kernel/random/boot_id': (thread) => uuid(bootId(thread)),
   '/proc/sys/kernel/random/entropy_avail': '256',
   '/proc/sys/kernel/random/poolsize': '256',
   '/proc/sys/kernel/random/uuid': ({ kernel }) => uuid(hex(kernel.randomBytes(16))),
@@ -140,7 +149,7 @@ const SPECIAL = /^\/(proc|sys|dev|etc)(\/|$)/;
 
 export function specialFile(thread: Caller, path: string): VirtualNode | undefined {
   if (!SPECIAL.test(path) && path !== '/') return undefined;
-  if (DEVICES.includes(path)) return { type: 'virtual', path, mode: TYPE.device | 0o666, open: () => new Device(path) };
+  if (DEVICES.includes(path)) return { type: 'virtual', path, mode: C.S_IFCHR | 0o666, open: () => new Device(path) };
   const [link, text, names] = [LINKS[path], TEXTS[path], DIRECTORIES.get(path)];
   if (link !== undefined) return linkNode(path, link(thread));
   if (text !== undefined)

@@ -1,10 +1,13 @@
+import { assert } from '../../../os/assert.js';
+import * as C from '../abi/constants.js';
+import { RobustListHead } from '../abi/structs.js';
 import { attempt } from '../errno.js';
 import { ints } from '../memory.js';
 import type { Scheduler, Wait } from './scheduler.js';
 import type { Thread } from './tasks.js';
 
-/** The parts of a futex that holds its owner's ID. */
-export const [WAITERS, OWNER_DIED, OWNER] = [1 << 31, 1 << 30, 0x3fffffff];
+/** The bits with which a wait or a wake matches every other. */
+export const ANY_WAITER = C.FUTEX_BITSET_MATCH_ANY | 0;
 /** Linux stops at the same length, in case the list is circular. */
 const LONGEST_ROBUST_LIST = 2048;
 const CACHED_KEYS = 4096;
@@ -54,7 +57,7 @@ export class Futexes {
     });
   }
 
-  wake(key: string, limit: number, bits = -1): number {
+  wake(key: string, limit: number, bits = ANY_WAITER): number {
     const woken =
       this.queues
         .get(key)
@@ -86,10 +89,10 @@ export class Futexes {
         entry !== head && count < LONGEST_ROBUST_LIST;
         entry = next(entry), count += 1
       ) {
-        const address = entry + memory.long(head + 8);
+        const address = entry + memory.long(head + RobustListHead.fields.futex_offset.offset);
         const value = memory.int(address);
-        if ((value & OWNER) !== thread.id) continue;
-        memory.put(address, ints((value & WAITERS) | OWNER_DIED));
+        if ((value & C.FUTEX_TID_MASK) !== thread.id) continue;
+        memory.put(address, ints((value & C.FUTEX_WAITERS) | C.FUTEX_OWNER_DIED));
         this.wake(this.keyOf(thread, address, false), 1);
       }
     });
@@ -103,6 +106,7 @@ export class Futexes {
 
   private dequeue(waiter: Waiter): void {
     const queue = this.queues.get(waiter.key)!;
+    assert(queue.includes(waiter), 'a waiter is in the queue of its futex');
     if (queue.length === 1) this.queues.delete(waiter.key);
     else queue.splice(queue.indexOf(waiter), 1);
   }

@@ -3,6 +3,7 @@ import type { Storage } from '../../../os/fs/storage.js';
 import type { Sockets } from '../../../os/net/sockets.js';
 import { drawIndex, type RandomStream } from '../../../sim/random/random.js';
 import { NotSimulatedError } from '../../shared/errors.js';
+import * as C from '../abi/constants.js';
 import type { UnixSocket } from '../descriptions/unix-socket.js';
 import { E, resultOf } from '../errno.js';
 import { Files } from '../files/files.js';
@@ -14,7 +15,8 @@ import { Futexes } from './futexes.js';
 import { Gaps, type Survived } from './gaps.js';
 import { endProcess } from './lifecycle.js';
 import { BLOCKED, Scheduler } from './scheduler.js';
-import { IGNORE, interrupt, SA, type Signal, sendSignal, takeSignal } from './signals.js';
+import type { Segments } from './segments.js';
+import { interrupt, type Signal, sendSignal, takeSignal } from './signals.js';
 import { type Call, Process, Thread } from './tasks.js';
 
 /** The virtual time that one system call takes. A loop of calls that never block therefore still lets time pass. */
@@ -34,6 +36,7 @@ export interface KernelParts {
   readonly tracer: Tracer;
   readonly software: Software;
   readonly survived: Survived;
+  readonly segments: Segments;
   /** Returns the handler of a call by its number. */
   readonly handlerOf: (number: number) => Call;
   /** Called between the turns of threads. Returns false if nothing may run any more. */
@@ -140,11 +143,11 @@ export class Kernel {
     let stop = real.resume(clock, delivering);
     while (stop > 0) {
       const action = process.actions.get(stop);
-      if (action === undefined || action.handler <= IGNORE) {
+      if (action === undefined || action.handler <= C.SIG_IGN) {
         endProcess(process, stop);
         return;
       }
-      if (action.flags & SA.resetHandler) process.actions.delete(stop);
+      if (action.flags & C.SA_RESETHAND) process.actions.delete(stop);
       stop = real.resume(clock, stop);
     }
     clock.ns += NS_PER_CALL;
@@ -180,6 +183,7 @@ export class Kernel {
     for (const { threads } of this.processes.values()) threads[0]?.real.kill();
     this.failed[0]?.real.kill();
     this.mappings.release();
+    this.parts.segments.suspend();
   }
 }
 

@@ -1,20 +1,22 @@
 /** The end of threads and processes. */
+
+import { assert } from '../../../os/assert.js';
+import * as C from '../abi/constants.js';
+import { CONTINUED, exitCodeOf, fatalSignalOf, isStop } from '../abi/wait-status.js';
 import { attempt } from '../errno.js';
 import { ints } from '../memory.js';
 import { NEVER } from './scheduler.js';
 import type { Signal } from './signals.js';
 import type { Process, Thread } from './tasks.js';
 
-const SIGCHLD = 17;
-const [NO_CHILD_STOP, NO_CHILD_WAIT, IGNORE] = [1, 2, 1];
-const CONTINUED = 0xffff;
-
-/** Returns the SIGCHLD that describes a wait status. */
+/** Returns the C.SIGCHLD that describes a wait status. */
 export function childSignal({ id }: Process, status: number): Signal {
-  const signal = status & 0x7f;
-  const [code, value] =
-    status === CONTINUED ? [6, 18] : signal === 0x7f ? [5, status >> 8] : signal === 0 ? [1, status >> 8] : [2, signal];
-  return { number: SIGCHLD, code, sender: id, value: [value] };
+  const signal = (code: number, value: number) => ({ number: C.SIGCHLD, code, sender: id, value: ints(value) });
+  if (status === CONTINUED) return signal(C.CLD_CONTINUED, C.SIGCONT);
+  if (isStop(status)) return signal(C.CLD_STOPPED, exitCodeOf(status));
+  return fatalSignalOf(status) === 0
+    ? signal(C.CLD_EXITED, exitCodeOf(status))
+    : signal(C.CLD_KILLED, fatalSignalOf(status));
 }
 
 /** Reports that a process has stopped or continued. */
@@ -23,13 +25,14 @@ export function tellParent(process: Process, status: number): void {
   const { kernel } = process.threads[0]!;
   process.change = status;
   kernel.scheduler.hasChanged = true;
-  if (parent !== null && !((parent.actions.get(SIGCHLD)?.flags ?? 0) & NO_CHILD_STOP))
+  if (parent !== null && !((parent.actions.get(C.SIGCHLD)?.flags ?? 0) & C.SA_NOCLDSTOP))
     kernel.signal(parent, childSignal(process, status));
 }
 
 /** Ends a thread whose process goes on. */
 export function endThread(thread: Thread): void {
   const { kernel, process, memory, clearsAt } = thread;
+  assert(process.threads.length > 1, 'the last thread ends with its process');
   kernel.scheduler.remove(thread);
   kernel.futexes.abandon(thread);
   if (clearsAt !== 0) attempt(() => memory.put(clearsAt, ints(0)));
@@ -67,8 +70,8 @@ export function endProcess(process: Process, status: number): void {
     if (child.status !== null) kernel.processes.delete(child.id);
     else kernel.signal(child, { number: child.deathSignal, code: 0, sender: process.id });
   }
-  const action = parent?.actions.get(SIGCHLD);
-  if (parent === null || action?.handler === IGNORE || (action?.flags ?? 0) & NO_CHILD_WAIT)
+  const action = parent?.actions.get(C.SIGCHLD);
+  if (parent === null || action?.handler === C.SIG_IGN || (action?.flags ?? 0) & C.SA_NOCLDWAIT)
     kernel.processes.delete(process.id);
   if (parent !== null) kernel.signal(parent, { ...childSignal(process, status), number: process.exitSignal });
   kernel.onProcessEnd(process);

@@ -2,7 +2,11 @@
  * Decides which thread of a node runs. Exactly one runs at a time, and it can lose its turn only at a system call, when
  * it polls the clock, or in a busy loop.
  */
+
+import { assert } from '../../../os/assert.js';
+import { release, retain } from '../../../os/descriptors.js';
 import { drawIndex, drawOne, type RandomStream } from '../../../sim/random/random.js';
+import type { Description } from '../descriptions/description.js';
 import { attempt } from '../errno.js';
 import type { SharedClock } from '../tracer.js';
 import type { Thread } from './tasks.js';
@@ -39,6 +43,8 @@ export interface Wait {
   readonly partial?: () => number;
   /** Whether SIGSTOP and SIGCONT make the call fail with EINTR; see signal(7). */
   readonly endsOnContinue?: boolean;
+  /** Stays open during the wait, even if another thread closes its last descriptor. */
+  readonly holds?: Description;
   /** Called when the wait ends for any reason. */
   readonly onEnd?: () => void;
 }
@@ -118,6 +124,7 @@ export class Scheduler {
 
   private takeTurn(thread: Thread, endNs: number): void {
     const { random, stallChance } = this;
+    assert(thread.wait === null && !thread.hasEnded, 'only a runnable thread gets a turn');
     this.current = thread;
     this.isYielding = false;
     let stalls: boolean;
@@ -249,9 +256,22 @@ export class Scheduler {
       return result;
     }
     if (thread.hasEnded) return BLOCKED;
+    assert(thread.wait === null, 'a thread waits for one thing at a time');
     // One shape for all waits keeps the loops over waiting threads monomorphic.
-    const { followsWallClock, interrupted, restarts, partial, endsOnContinue, onEnd } = wait;
-    thread.wait = { poll, deadline, timedOut, followsWallClock, interrupted, restarts, partial, endsOnContinue, onEnd };
+    const { followsWallClock, interrupted, restarts, partial, endsOnContinue, holds, onEnd } = wait;
+    thread.wait = {
+      poll,
+      deadline,
+      timedOut,
+      followsWallClock,
+      interrupted,
+      restarts,
+      partial,
+      endsOnContinue,
+      holds,
+      onEnd,
+    };
+    if (holds !== undefined) retain(holds);
     this.waiting.add(thread);
     if (poll !== undefined) this.polling.add(thread);
     this.earliest = Math.min(this.earliest, deadline);
@@ -267,10 +287,14 @@ export class Scheduler {
   }
 
   private endWait(thread: Thread): void {
-    const onEnd = thread.wait?.onEnd;
-    if (thread.wait?.poll !== undefined) this.polling.delete(thread);
+    if (thread.wait === null) return;
+    const { poll, holds, onEnd } = thread.wait;
+    if (poll !== undefined) this.polling.delete(thread);
     thread.wait = null;
     this.waiting.delete(thread);
     if (onEnd !== undefined) attempt(onEnd);
+    if (holds === undefined) return;
+    release(holds);
+    this.hasChanged ||= holds.references === 0;
   }
 }

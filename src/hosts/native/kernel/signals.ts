@@ -1,17 +1,15 @@
 /** Generates signals and decides which thread handles them. Linux only builds the stack frame of a handler. */
+
+import * as C from '../abi/constants.js';
+import { Siginfo } from '../abi/structs.js';
+import { CONTINUED, stoppedBy } from '../abi/wait-status.js';
 import { E } from '../errno.js';
 import { USER_ID } from '../limits.js';
-import { ints, joined } from '../memory.js';
 import { endProcess, tellParent } from './lifecycle.js';
 import type { Process, Thread } from './tasks.js';
 
-export const SIG = { KILL: 9, PIPE: 13, ALRM: 14, TERM: 15, CHLD: 17, CONT: 18, STOP: 19, XFSZ: 25 } as const;
-/** The values of `si_code` for kill, tgkill, a timer and the kernel. */
-export const SOURCE = { user: 0, thread: -6, timer: -2, kernel: 0x80 } as const;
-export const [DEFAULT, IGNORE] = [0, 1];
-export const SA = { noChildStop: 1, noChildWait: 2, restart: 0x10000000, resetHandler: 1 << 31 } as const;
-const IGNORED_BY_DEFAULT = new Set([17, 18, 23, 28]);
-const STOPS = new Set([19, 20, 21, 22]);
+const IGNORED_BY_DEFAULT = new Set([C.SIGCHLD, C.SIGCONT, C.SIGURG, C.SIGWINCH]);
+const STOPS = new Set([C.SIGSTOP, C.SIGTSTP, C.SIGTTIN, C.SIGTTOU]);
 const FIRST_REAL_TIME = 32;
 
 export interface Signal {
@@ -19,8 +17,8 @@ export interface Signal {
   readonly code: number;
   /** The sending process, or the ID of a timer. */
   readonly sender: number;
-  /** A child's status, or the two halves of the value that came with the signal. */
-  readonly value?: readonly number[];
+  /** A child's status, or the value that came with the signal. */
+  readonly value?: Uint8Array;
 }
 
 export interface Action {
@@ -38,13 +36,14 @@ export function maskAt({ memory }: Thread, address: number): bigint | null {
   return address === 0 ? null : memory.view(address, 8).getBigUint64(0, true);
 }
 
-export function infoOf({ number, code, sender, value = [] }: Signal): Uint8Array {
-  return joined([ints(number, 0, code, 0, sender, code === SOURCE.timer ? 0 : USER_ID, ...value)], 128);
+export function infoOf({ number, code, sender, value }: Signal): Uint8Array {
+  const si_uid = code === C.SI_TIMER ? 0 : USER_ID;
+  return Siginfo.encode({ si_signo: number, si_code: code, si_pid: sender, si_uid, si_value: value });
 }
 
 export function isIgnored({ actions }: Process, signal: number): boolean {
-  const handler = actions.get(signal)?.handler ?? DEFAULT;
-  return handler === IGNORE || (handler === DEFAULT && IGNORED_BY_DEFAULT.has(signal));
+  const handler = actions.get(signal)?.handler ?? C.SIG_DFL;
+  return handler === C.SIG_IGN || (handler === C.SIG_DFL && IGNORED_BY_DEFAULT.has(signal));
 }
 
 /** @param thread the thread to which the signal is directed, if any */
@@ -52,14 +51,14 @@ export function sendSignal(process: Process, signal: Signal, thread?: Thread): v
   const { number } = signal;
   if (process.status !== null || number === 0) return;
   const { scheduler } = process.threads[0]!.kernel;
-  if (number === SIG.KILL) endProcess(process, SIG.KILL);
-  if (number === SIG.STOP) stop(process, number);
-  if (number === SIG.KILL || number === SIG.STOP) return;
-  if (number === SIG.CONT && process.isStopped) {
+  if (number === C.SIGKILL) endProcess(process, C.SIGKILL);
+  if (number === C.SIGSTOP) stop(process, number);
+  if (number === C.SIGKILL || number === C.SIGSTOP) return;
+  if (number === C.SIGCONT && process.isStopped) {
     process.isStopped = false;
     scheduler.releaseHeld();
     continueAfterStop(process);
-    tellParent(process, 0xffff);
+    tellParent(process, CONTINUED);
   }
   const { pending } = thread ?? process;
   if (number >= FIRST_REAL_TIME || !pending.some((each) => each.number === number)) pending.push(signal);
@@ -72,7 +71,7 @@ function stop(process: Process, signal: number): void {
   if (process.isStopped) return;
   process.isStopped = true;
   process.threads[0]!.kernel.scheduler.isYielding = true;
-  tellParent(process, (signal << 8) | 0x7f);
+  tellParent(process, stoppedBy(signal));
 }
 
 export function continueAfterStop(process: Process): void {
@@ -90,7 +89,7 @@ export function interrupt(thread: Thread): void {
   if (action === null) return;
   const done = partial?.() ?? 0;
   thread.kernel.scheduler.wake(thread, done || interrupted);
-  if (done === 0 && restarts && action.flags & SA.restart) thread.real.repeatCall();
+  if (done === 0 && restarts && action.flags & C.SA_RESTART) thread.real.repeatCall();
 }
 
 /**
@@ -106,13 +105,13 @@ export function takeSignal(thread: Thread): Action | null {
   for (let signal = takePending(thread, unblocked); signal !== undefined; signal = takePending(thread, unblocked)) {
     if (isIgnored(process, signal.number)) continue;
     const action = process.actions.get(signal.number);
-    if (action === undefined || action.handler === DEFAULT) {
+    if (action === undefined || action.handler === C.SIG_DFL) {
       if (STOPS.has(signal.number)) stop(process, signal.number);
       else endProcess(process, signal.number);
       return null;
     }
     thread.delivering = { signal: signal.number, action: action.bytes, info: infoOf(signal), mask: thread.callMask };
-    if (action.flags & SA.resetHandler) process.actions.delete(signal.number);
+    if (action.flags & C.SA_RESETHAND) process.actions.delete(signal.number);
     return action;
   }
   return null;

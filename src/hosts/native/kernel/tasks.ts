@@ -1,4 +1,5 @@
 import { DescriptorTable } from '../../../os/descriptors.js';
+import * as C from '../abi/constants.js';
 import type { Description } from '../descriptions/description.js';
 import type { FileNode } from '../files/nodes.js';
 import { LIMITS } from '../limits.js';
@@ -14,8 +15,6 @@ export type Call = (thread: Thread, a: number, b: number, c: number, d: number, 
 /** The process on whose behalf a path is resolved, and its thread if it has one yet. */
 export type Caller = Pick<Thread, 'kernel' | 'process'> & { readonly id?: number };
 
-export const RESOURCE = { fileSize: 1, stack: 3, core: 4, files: 7 } as const;
-
 export class Process {
   readonly id: number;
   readonly startedNs: number;
@@ -29,10 +28,12 @@ export class Process {
   umask = 0o022;
   /** The soft and hard limits that differ from "unlimited". */
   limits = new Map<number, readonly [number, number]>([
-    [RESOURCE.stack, [8 * 2 ** 20, -1]],
-    [RESOURCE.core, [0, -1]],
-    [RESOURCE.files, [LIMITS.descriptors, LIMITS.descriptors]],
+    [C.RLIMIT_STACK, [8 * 2 ** 20, C.RLIM_INFINITY]],
+    [C.RLIMIT_CORE, [0, C.RLIM_INFINITY]],
+    [C.RLIMIT_NOFILE, [LIMITS.descriptors, LIMITS.descriptors]],
   ]);
+  /** The values that prctl only stores, by the option that sets them. */
+  settings = new Map<number, number>();
   executable: FileNode | null = null;
   args: readonly string[] = [];
   variables: readonly string[] = [];
@@ -47,7 +48,7 @@ export class Process {
   /** The signal that the process gets when its parent ends. */
   deathSignal = 0;
   /** The signal that the parent gets when this process ends. */
-  exitSignal = 17;
+  exitSignal = C.SIGCHLD;
   isStopped = false;
   /** The wait status of a stop or continuation that the parent has not yet collected. */
   change: number | null = null;
@@ -83,6 +84,8 @@ export class Thread {
   clearsAt = 0;
   /** The list of robust mutexes that the thread holds. */
   robustList = 0;
+  /** The settings of sched(7). `cpus` is null while the thread may use all processors. */
+  readonly scheduling = { nice: 0, policy: C.SCHED_OTHER, priority: 0, cpus: null as bigint | null };
   lastCall = -1;
   /** How many times in a row the thread has repeated its last system call. */
   repeats = 0;
@@ -99,6 +102,6 @@ export class Thread {
 
   /** Returns the description of one of the process's descriptors, or fails with EBADF. */
   at(fd: number): Description {
-    return this.process.descriptors.get(fd | 0);
+    return this.process.descriptors.get(fd);
   }
 }

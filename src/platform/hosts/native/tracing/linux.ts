@@ -11,6 +11,7 @@ export const SYS = {
   munmap: 11,
   sigaction: 13,
   mremap: 25,
+  msync: 26,
   setitimer: 38,
   clone: 56,
   exit: 60,

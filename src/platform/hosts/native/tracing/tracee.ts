@@ -384,6 +384,11 @@ export class Tracee implements TracedThread {
     this.memoryCalls.munmap(address, length);
   }
 
+  isMapped(address: number, length: number): boolean {
+    // With this flag, Linux only checks the range.
+    return this.inject(SYS.msync, [address, length, C.MS_ASYNC]) === 0;
+  }
+
   memoryMap(): string {
     return readFileSync(`/proc/${this.thread.pid}/maps`, 'latin1');
   }

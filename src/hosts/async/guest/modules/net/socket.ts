@@ -1,6 +1,7 @@
 import { Duplex, type DuplexOptions } from 'node:stream';
 import { dotted } from '../../../../../os/net/names.js';
-import type { Connection, ConnectionListener, Labeller, TcpErrorCode } from '../../../../../os/net/tcp.js';
+import type { Connection } from '../../../../../os/net/tcp.js';
+import type { ConnectionListener, Labeller, TcpErrorCode } from '../../../../../os/net/tcp-interfaces.js';
 import { type Callback, codedError, destroyOnAbort, systemError } from '../errors.js';
 import { popCallback, system } from '../support.js';
 

@@ -1,5 +1,5 @@
 // A PostgreSQL server as a node. The engine has one session, which the connections use one transaction at a time.
-import type { Labeller } from '../../../../../os/net/tcp.js';
+import type { Labeller } from '../../../../../os/net/tcp-interfaces.js';
 import type { PostgresOptions } from '../../../postgres-options.js';
 import type { AsyncNode } from '../../api.js';
 import { Server } from '../net/server.js';

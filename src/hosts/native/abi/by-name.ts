@@ -1,0 +1,6 @@
+import * as C from './constants.js';
+
+export type Constant = keyof typeof C;
+
+/** For declarations, which list constants by name so that reports and the reference page can show them. */
+export const CONSTANTS: Readonly<Record<Constant, number>> = C;
