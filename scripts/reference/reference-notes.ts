@@ -32,7 +32,7 @@ export const VALUE_NOTES: readonly string[] = [
   '## Values',
   [
     '- Durations: `50us`, `20ms`, `1.5s`, `5m`, `1h`, in whole microseconds. Rates: `40/s`, `3/m`, `10/h`. Percentages: `1%`. ' +
-      'Drift: `200ppm`, `2%`. Factors: `10x`. Bandwidth: `1MB/s` (`B`, `KB`, `MB` or `GB`, in powers of 1000).',
+      'Drift: `200ppm`, `2%`. Factors: `10x`. Sizes and bandwidth: `64MB`, `1MB/s` (`B`, `KB`, `MB` or `GB`, in powers of 1000).',
     '- Counts are plain integers. Every quantity other than `0` requires a unit.',
     '- A range `LOW..HIGH` is inclusive. If the lower bound has no unit, it uses the unit of the upper bound: `150..300ms`. ' +
       'A new value is sampled each time the range is used. A range of percentages is equivalent to its midpoint.',

@@ -26,6 +26,8 @@ export interface Changes {
   readonly isStored?: true;
   /** See `LoadInput.hasOldMixes`. */
   readonly hasOldMixes?: true;
+  /** The PATH of native programs, if it is that of a recorded run instead of this machine's. */
+  readonly searchPath?: string | undefined;
 }
 
 /**

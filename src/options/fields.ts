@@ -50,6 +50,8 @@ type FieldOfKind =
   | { readonly kind: 'drift'; readonly about: string; readonly default: string | null; readonly atLeast?: 0 }
   /** A factor such as `10x`, parsed to a number. If `orDuration` names a field, a duration sets that field instead. */
   | { readonly kind: 'factor'; readonly about: string; readonly default: string | null; readonly orDuration?: string }
+  /** A size such as `64MB`, parsed to bytes. */
+  | { readonly kind: 'size'; readonly about: string; readonly default: string | null }
   /** A bandwidth such as `1MB/s`, parsed to bytes per second. */
   | { readonly kind: 'bandwidth'; readonly about: string; readonly default: string | null }
   /** An integer without a unit. */

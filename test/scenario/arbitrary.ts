@@ -59,6 +59,8 @@ function drawFor(leaf: Leaf | Field): Text {
       return whole(1, 80, '/s');
     case 'factor':
       return whole(1, 30, 'x');
+    case 'size':
+      return fc.constantFrom('64MB', '1.5GB');
     case 'bandwidth':
       return whole(5, 500, 'KB/s');
     case 'flag':

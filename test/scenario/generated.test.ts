@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
 import { programReference } from '../../scripts/reference/program-reference.js';
 import { scenarioReference } from '../../scripts/reference/reference.js';
+import { systemCallReference } from '../../scripts/reference/system-calls.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import { metricBlocks, propertyBlocks, protocolBlocks, verdictBlocks, withBlocks } from '../docs/generated-blocks.js';
@@ -27,6 +28,10 @@ test('docs/reference/scenario.md matches the field tables', async () => {
 
 test('docs/reference/programs.md matches the field tables', async () => {
   await expect(programReference()).toMatchFileSnapshot('../../docs/reference/programs.md');
+});
+
+test('docs/reference/system-calls.md matches the declarations', async () => {
+  await expect(systemCallReference()).toMatchFileSnapshot('../../docs/reference/system-calls.md');
 });
 
 test('the examples in docs/reference/scenario.md are valid', () => {

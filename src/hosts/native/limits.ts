@@ -7,6 +7,8 @@ export const LIMITS = {
   memoryBytes: 4 * 2 ** 30,
   /** The real CPU time for which a thread may run between two system calls. */
   computeSeconds: 20,
+  /** The writes to the log that a thread may make without waiting for anything. */
+  logWrites: 200_000,
   /** The most that one call reads or writes. Programs repeat the call for the rest, as they must on Linux. */
   transferBytes: 64 * 2 ** 20,
 } as const;

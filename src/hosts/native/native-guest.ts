@@ -1,6 +1,7 @@
 /** Runs an unmodified Linux program, with all its threads and child processes, as the server of a node. */
 
 import { textOf } from '../../os/data.js';
+import { LimitExceeded } from '../../os/errno.js';
 import { type DirectoryImage, directoryImage } from '../../os/fs/image.js';
 import type { Storage } from '../../os/fs/storage.js';
 import type { Microseconds } from '../../sim/message.js';
@@ -24,8 +25,8 @@ import { Segments } from './kernel/segments.js';
 import { continueAfterStop } from './kernel/signals.js';
 import type { Process, Thread } from './kernel/tasks.js';
 import { BOOT_NS } from './kernel/time.js';
-import { INIT_ID } from './limits.js';
-import { framesAtFailure, waitsOf } from './stacks.js';
+import { INIT_ID, LIMITS } from './limits.js';
+import { framesAtFailure, placeInWords, waitsOf } from './stacks.js';
 import type { Software, Tracer } from './tracer.js';
 
 /** A program on the real machine, and the means to run it. */
@@ -54,7 +55,12 @@ class Log extends Description {
     return C.POLLOUT;
   }
 
-  override write(bytes: Uint8Array): number {
+  override write(bytes: Uint8Array, thread: Thread): number {
+    thread.logWrites += 1;
+    if (thread.logWrites > LIMITS.logWrites)
+      throw new LimitExceeded(
+        `wrote to its log ${LIMITS.logWrites} times without waiting, in ${placeInWords(thread.real.stack())}`,
+      );
     this.output.write(bytes);
     return bytes.length;
   }
@@ -98,6 +104,10 @@ class NativeGuest implements Guest {
       continues: () => this.continues(),
       isPreempted: () => context.host.hasPendingFault?.() === true,
       onLoad: (path) => context.host.loadsCode?.(path),
+      onBusyWait: ({ real }) =>
+        context.host.warn?.(
+          `${name} reads the clock in a loop, so its time passes in larger steps: ${placeInWords(real.stack())}`,
+        ),
       endsNode: (process) => this.endsNode(process),
       onProcessEnd: (process) => {
         this.requested.get(process)?.onExit(exitOf(process.status!));

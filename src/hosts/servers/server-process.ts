@@ -18,6 +18,8 @@ const FAILED_AND_RESTARTED = 'restarted-after-failure';
 const FRAMES_SHOWN = 6;
 /** A program that continues within this time is probably computing, and may be in the middle of a line of its log. */
 const BUSY_US = 2_000;
+/** The same for a program whose threads can stall. */
+const STALLED_US = 3_000;
 
 /** The settings that can differ between processes of the same program. */
 export type ProcessPlan = Pick<GuestContext, 'name' | 'host' | 'machine' | 'options' | 'args' | 'variables' | 'random'>;
@@ -161,7 +163,8 @@ export class ServerProcess {
       this.context.flush();
       this.commands.check();
       this.scheduleWake(wakesAt);
-      if (wakesAt !== null && wakesAt - host.now() < BUSY_US) log.holdUnfinishedLine();
+      if (wakesAt !== null && wakesAt - host.now() < (this.guest.isPreemptible ? STALLED_US : BUSY_US))
+        log.holdUnfinishedLine();
       if (!this.hasServed && this.context.sockets.net.isServer) {
         this.hasServed = true;
         host.serves?.();

@@ -71,7 +71,8 @@ export class DiskSpace {
     if (this.heldBytes <= limit) return;
     const largest = [...this.accounts.keys()].reduce((a, b) => (b.dataBytes > a.dataBytes ? b : a));
     throw new LimitExceeded(
-      `has more than ${inMegabytes(limit)} in files. The largest is ${largest.path}, with ${inMegabytes(largest.dataBytes)}`,
+      `has more than ${inMegabytes(limit)} in files. The largest is ${largest.path}, with ${inMegabytes(largest.dataBytes)}. ` +
+        "To allow more, or to let the disk fill up, set 'disk.size'",
     );
   }
 }

@@ -59,8 +59,6 @@ interface StartedSync {
 
 export interface StorageOptions {
   readonly durability: Durability;
-  /** The size of the disk. Without one, the disk is never full. */
-  readonly sizeBytes?: number | undefined;
   /** Returns the files that exist before the run. */
   image(): DirectoryImage;
   /** The time of files whose image has none. */
@@ -500,7 +498,7 @@ export class Storage implements FileStore {
     [this.installed, this.volatileRoots] = [new Map(), []];
     this.lastWrites.clear();
     this.copiedPaths.clear();
-    this.space = new DiskSpace(this.options.sizeBytes);
+    this.space = new DiskSpace(this.device.health.sizeBytes);
     this.root = this.inodeOf(1, (copy as Image | undefined) ?? this.options.image(), this.options.epochUs) as Directory;
     this.root.nameCount = 1;
   }

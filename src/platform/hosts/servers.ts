@@ -67,9 +67,9 @@ export class Servers implements ServerSupport {
     directory: (path) => this.directories.get(path) ?? null,
   };
 
-  constructor(directory: string) {
+  constructor(directory: string, searchPath?: string) {
     this.directory = directory;
-    this.native = new NativePrograms(directory);
+    this.native = new NativePrograms(directory, searchPath);
     this.systems = new Systems(directory, this.native, (name, content) => {
       this.digests[name] = digestOf(content);
     });

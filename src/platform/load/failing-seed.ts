@@ -3,6 +3,7 @@ import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Artifact } from '../formats/artifact.js';
+import { reusableSearchPath } from '../hosts/native/recorded-path.js';
 import { changedBinaries, changedMachine } from '../hosts/wasm/binaries.js';
 import type { CommonOptions } from '../operations/options.js';
 import { parseChanges } from './changes.js';
@@ -68,6 +69,7 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   const stored: Changes = {
     ...changes,
     isStored: true,
+    searchPath: reusableSearchPath(artifact.native),
     ...(artifact.hasFullMix ? {} : { hasOldMixes: true }),
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);

@@ -47,7 +47,7 @@ export async function loadSource(
   const customPath = customProtocolPath(text, changes.overrides);
   const customFile = customPath === null ? undefined : aroundProtocol(file, customPath);
   const programs = runsPrograms(text, changes.overrides)
-    ? (await import('../hosts/programs/programs.js')).programsOf(dirname(file))
+    ? (await import('../hosts/programs/programs.js')).programsOf(dirname(file), changes.searchPath)
     : undefined;
   const read = (protocols: readonly ProtocolDefinition[]) => {
     const registry = registryWith(protocols, custom ?? undefined, customFile, programs);

@@ -32,6 +32,9 @@ export class WorkerProcess {
   /** This field is set from the time of a stop request until the job ends. */
   private stopping: { readonly deadlineMs: number; readonly isUserCode: boolean } | null = null;
 
+  /** The values of the turn counter that samples have shown since the deadline of a stop. */
+  private readonly lateTurns = new Set<number>();
+
   constructor({ heapMb, isLongRunning = false }: WorkerOptions, onResponse: (response: Response) => void) {
     const heapBytes = heapMb === undefined ? heapLimit() : heapMb * 2 ** 20;
     // In a small heap, a large young generation could be promoted all at once and overflow the old generation.
@@ -79,6 +82,7 @@ export class WorkerProcess {
   /** Asks the current job to stop. The worker is killed if it does not react in time. */
   stop(graceMs: number, isUserCode: boolean): void {
     this.stopping = { deadlineMs: performance.now() + graceMs, isUserCode };
+    this.lateTurns.clear();
     this.send({ kind: 'stop' });
   }
 
@@ -117,11 +121,15 @@ export class WorkerProcess {
   private enforceStop(): void {
     if (this.stopping === null || this.isGone) return;
     const { suspicion, sample } = this.watchdog;
+    const isLate = performance.now() >= this.stopping.deadlineMs;
+    if (isLate) this.lateTurns.add(sample.turns);
+    // A native program that computes keeps reporting progress, but its event does not end.
+    const isComputing = this.lateTurns.size > 2;
     // No deadline applies to user code. The running handler will either return or soon be reported as hung by the
     // watchdog.
-    if (this.stopping.isUserCode && sample.phase === 'events') {
+    if (this.stopping.isUserCode && sample.phase === 'events' && !isComputing) {
       if (suspicion !== null) this.lose(suspicion, true);
-    } else if (performance.now() >= this.stopping.deadlineMs) {
+    } else if (isLate) {
       void this.kill();
       this.onResponse({ kind: 'end', end: { kind: 'stopped', cause: 'aborted', started: true } });
     }

@@ -11,6 +11,7 @@ const defaults: Readonly<Record<Field['kind'], { readonly type: string; readonly
   drift: { type: 'string', example: "'200ppm'" },
   factor: { type: 'string', example: "'10x'" },
   bandwidth: { type: 'string', example: "'1MB/s'" },
+  size: { type: 'string', example: "'64MB'" },
   count: { type: 'number', example: '3' },
   number: { type: 'number', example: '0.5' },
   flag: { type: 'boolean', example: 'false' },

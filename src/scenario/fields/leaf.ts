@@ -16,6 +16,7 @@ import {
   RATE,
   SHARE,
   SIGNED_DURATION,
+  SIZE,
 } from './quantity.js';
 import { distributionOf, parseRange, type Range } from './range.js';
 import type { Shape } from './shape.js';
@@ -29,6 +30,7 @@ export function quantityOf(leaf: Leaf): Quantity | null {
   if (leaf.kind === 'share') return SHARE;
   if (leaf.kind === 'drift' || leaf.kind === 'drifts') return DRIFT;
   if (leaf.kind === 'factor') return FACTOR;
+  if (leaf.kind === 'size') return SIZE;
   return leaf.kind === 'bandwidth' ? BANDWIDTH : null;
 }
 
@@ -115,7 +117,7 @@ export function expectation(leaf: Leaf): string {
 
 function parseSingle(
   text: string,
-  leaf: Extract<Leaf, { kind: 'duration' | 'rate' | 'drift' | 'factor' | 'bandwidth' }>,
+  leaf: Extract<Leaf, { kind: 'duration' | 'rate' | 'drift' | 'factor' | 'bandwidth' | 'size' }>,
 ): Parsed<number> {
   const quantity = quantityOf(leaf)!;
   const range = parseRange(text, quantity);

@@ -118,7 +118,16 @@ export const BANDWIDTH: Quantity = {
   most: { value: 1e15, text: '1000000GB/s' },
 };
 
-export const QUANTITIES: readonly Quantity[] = [DURATION, SIGNED_DURATION, RATE, SHARE, DRIFT, FACTOR, BANDWIDTH];
+export const SIZE: Quantity = {
+  id: 'size',
+  name: 'a size',
+  example: '64MB',
+  units: { B: [1, 1], KB: [1000, 1], MB: [1_000_000, 1], GB: [1_000_000_000, 1] },
+  usual: ['MB'],
+  most: { value: 1e12, text: '1000GB' },
+};
+
+export const QUANTITIES: readonly Quantity[] = [DURATION, SIGNED_DURATION, RATE, SHARE, DRIFT, FACTOR, BANDWIDTH, SIZE];
 
 const SHAPE = /^([+-]?)(\d{1,20})(?:\.(\d{1,12}))?\s*(\D*)$/u;
 

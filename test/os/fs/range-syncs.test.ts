@@ -44,7 +44,11 @@ function legalStates(steps: readonly Step[]): Set<string> {
 
 describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durability) => {
   it('crashes leave every legal state of overwritten pages, and no other', () => {
-    const step = fc.record<Step>({ verb: fc.constantFrom('write', 'sync'), at: fc.constantFrom(0, PAGE), length: fc.constantFrom(PAGE, 2 * PAGE) });
+    const step = fc.record<Step>({
+      verb: fc.constantFrom('write', 'sync'),
+      at: fc.constantFrom(0, PAGE),
+      length: fc.constantFrom(PAGE, 2 * PAGE),
+    });
     const property = fc.property(fc.array(step, { minLength: 3, maxLength: 4 }), (steps) => {
       const legal = legalStates(steps);
       const seen = new Set<string>();
@@ -58,7 +62,11 @@ describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durabi
   });
 
   it('a synced page survives, whatever appends and truncations came before', () => {
-    const step = fc.record<Step>({ verb: fc.constantFrom('write', 'write', 'sync', 'truncate'), at: fc.nat(3 * PAGE), length: fc.integer({ min: 1, max: 2 * PAGE }) });
+    const step = fc.record<Step>({
+      verb: fc.constantFrom('write', 'write', 'sync', 'truncate'),
+      at: fc.nat(3 * PAGE),
+      length: fc.integer({ min: 1, max: 2 * PAGE }),
+    });
     const property = fc.property(fc.array(step), fc.constantFrom(...PAGES), fc.nat(), (steps, page, seed) => {
       const machine = machineAfter('', [...steps, { verb: 'sync', at: page * PAGE, length: 1 }], durability, seed);
       // A hole at the end of the page is not data, so the file may end before it.
@@ -71,8 +79,15 @@ describe.each(['posix', 'ext4'] as const)('after syncs of ranges on %s', (durabi
   });
 
   it('an append can be lost although a later header was synced', () => {
-    const steps: Step[] = [{ verb: 'write', at: PAGE, length: 1 }, { verb: 'write', at: 0, length: 1 }, { verb: 'sync', at: 0, length: 1 }];
-    const states = Array.from({ length: 30 }, (_, seed) => machineAfter('-', steps, durability, seed).restart().contents.a);
+    const steps: Step[] = [
+      { verb: 'write', at: PAGE, length: 1 },
+      { verb: 'write', at: 0, length: 1 },
+      { verb: 'sync', at: 0, length: 1 },
+    ];
+    const states = Array.from(
+      { length: 30 },
+      (_, seed) => machineAfter('-', steps, durability, seed).restart().contents.a,
+    );
     expect(states).toContain('B');
   });
 });

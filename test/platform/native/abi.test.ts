@@ -6,6 +6,7 @@ import { CALL_NAMES } from '../../../src/hosts/native/abi/call-names.js';
 import * as constants from '../../../src/hosts/native/abi/constants.js';
 import { be16, i32, i64, Struct, u32 } from '../../../src/hosts/native/abi/struct.js';
 import * as structs from '../../../src/hosts/native/abi/structs.js';
+import { CALLS } from '../../../src/hosts/native/calls/table.js';
 import { E } from '../../../src/hosts/native/errno.js';
 import { find, isSupported } from './scenarios.js';
 
@@ -58,4 +59,12 @@ it('a structure encodes and decodes integers as a Buffer does', () => {
     expect(struct.decode(bytes)).toEqual(values);
   });
   fc.assert(property, { seed: 1 });
+});
+
+it('every declared call exists, and its handler takes each argument that is neither checked nor declared as unused', () => {
+  const wrong = Object.entries(CALLS).filter(([name, { args, handler }]) => {
+    const dropped = Object.values(args).slice(Math.max(0, handler.length - 1));
+    return !CALL_NAMES.includes(name) || dropped.some(({ support, whyUnused }) => !support && !whyUnused);
+  });
+  expect(wrong.map(([name]) => name)).toEqual([]);
 });

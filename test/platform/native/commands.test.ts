@@ -86,10 +86,11 @@ describe.runIf(isSupported)('with native nodes', () => {
     expect(warningsFor(artifact.native)).toBe('');
     expect(warningsFor(undefined)).toBe('');
     buildLibrary(4);
-    const warnings = warningsFor({ ...artifact.native, processor: 'Z80', searchPath: '/bin' });
+    const warnings = warningsFor({ ...artifact.native, processor: 'Z80' });
     expect(warnings).toContain('have changed since this run was recorded: /project/libcode.so. ');
     expect(warnings).toContain('recorded on the processor Z80');
-    expect(warnings).toContain('recorded with PATH=/bin,');
+    const elsewhere = { ...artifact.native, searchPath: '/bin', files: { '/opt/none/sh': '0' } };
+    expect(warningsFor(elsewhere)).toContain('recorded with PATH=/bin,');
   });
 
   it('replay does not mention Go when an executable has changed', () => {

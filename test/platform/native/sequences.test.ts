@@ -23,8 +23,16 @@ interface Family {
 }
 
 const TRANSFERS = 'send send recv recv shutdown poll poll error unread peer';
-const STREAMS = { opening: ['listen 0 0 0', 'connect 2 0 0', 'accept 0 0 0'], calls: ['listen accept accept shutdown poll', `${TRANSFERS} close linger`, `${TRANSFERS} connect connect renew linger disconnect`] };
-const FILES = 'open close write pwrite append read pread pread seek truncate allocate stat rename link unlink flock lock';
+const STREAMS = {
+  opening: ['listen 0 0 0', 'connect 2 0 0', 'accept 0 0 0'],
+  calls: [
+    'listen accept accept shutdown poll',
+    `${TRANSFERS} close linger`,
+    `${TRANSFERS} connect connect renew linger disconnect`,
+  ],
+};
+const FILES =
+  'open close write pwrite append read pread pread seek truncate allocate stat rename link unlink flock lock';
 const MAPPINGS = 'mmap munmap mremap mprotect msync store store load load pwrite pread truncate open close flock';
 const TWO_FILES = ['open 0 0 0', 'open 1 0 0', 'write 0 5 0'];
 
@@ -47,7 +55,8 @@ function sequencesOf({ opening, calls }: Family): fc.Arbitrary<Sequence> {
 function withResults(sequences: readonly Sequence[], lines: readonly string[]): readonly string[] {
   const steps = sequences.map((sequence) => [...sequence]);
   for (const [sequence, ...results] of lines.map((line) => line.split(' ')))
-    for (const [step, result] of results.map((each) => each.split('='))) steps[Number(sequence)]![Number(step)] += ` = ${result}`;
+    for (const [step, result] of results.map((each) => each.split('=')))
+      steps[Number(sequence)]![Number(step)] += ` = ${result}`;
   return steps.map((each) => each.join('\n'));
 }
 
@@ -70,22 +79,34 @@ describe.runIf(isSupported && find('gcc'))('generated sequences have the same re
     copyFileSync(program, join(dirname(file), 'sequences'));
     const { log, verdict } = await replayIn(pool)(file);
     expect(verdict).toBe('pass');
-    const output = execFileSync(program, [join(dirname(file), 'input')], { cwd: temporaryDirectory(), encoding: 'utf8' });
+    const output = execFileSync(program, [join(dirname(file), 'input')], {
+      cwd: temporaryDirectory(),
+      encoding: 'utf8',
+    });
     const onLinux = withResults(sequences, output.split('\n'));
     expect(onLinux.at(-1)).toContain(' = ');
-    return withResults(sequences, log).map((simulated, index) => ({ sequence: sequences[index]!, simulated, real: onLinux[index] })).filter(({ simulated, real }) => simulated !== real);
+    return withResults(sequences, log)
+      .map((simulated, index) => ({ sequence: sequences[index]!, simulated, real: onLinux[index] }))
+      .filter(({ simulated, real }) => simulated !== real);
   }
 
   it.each(Object.entries(FAMILIES))('for %s', async (_, family) => {
     const sequences = fc.sample(fc.noBias(sequencesOf(family)), { seed: 1, numRuns: sized(150, 2000) });
     let found = await differences(family, sequences);
     // A busy machine can delay a real packet, so only a difference that repeats counts.
-    if (found.length > 0) found = await differences(family, found.map(({ sequence }) => sequence));
+    if (found.length > 0)
+      found = await differences(
+        family,
+        found.map(({ sequence }) => sequence),
+      );
     let [smallest] = found;
     while (smallest !== undefined && smallest.sequence.length > 1) {
       const { sequence } = smallest;
       const prefixes = sequence.slice(1).map((_, index) => sequence.slice(0, index + 1));
-      const [smaller] = await differences(family, [...prefixes, ...sequence.map((_, index) => sequence.toSpliced(index, 1))]);
+      const [smaller] = await differences(family, [
+        ...prefixes,
+        ...sequence.map((_, index) => sequence.toSpliced(index, 1)),
+      ]);
       if (smaller === undefined) break;
       smallest = smaller;
     }

@@ -57,6 +57,7 @@ export function launch(caller: Caller, command: Command, depth = 0): TracedThrea
   });
   if (typeof real === 'number') return reject(real);
   Object.assign(process, { executable: node, args, variables, execs: process.execs + 1 } satisfies Partial<Process>);
+  real.shared.addUser();
   return real;
 }
 

@@ -55,9 +55,9 @@ function mmap(
 
   const backing = kernel.mappings.mirror(node, storesToFile);
   const key = `file ${node.number}`;
-  if (!isShared || !file.isWritable) return map(thread, { ...request, backing }, { key });
+  if (!isShared || !file.isWritable) return map(thread, { ...request, backing }, { key, holds: file });
   const onWritable = () => kernel.mappings.watchStores(node);
-  return map(thread, { ...request, backing, isWritable: true }, { key, file: node, onWritable });
+  return map(thread, { ...request, backing, isWritable: true }, { key, holds: file, file: node, onWritable });
 }
 
 /** Syncs exactly the pages that the addresses map, which may belong to several files. */

@@ -42,6 +42,7 @@ function clone(
   const child = kernel.addThread(isThread ? process : kernel.addProcess(process.directory), real, thread.name);
   Object.assign(child.scheduling, thread.scheduling);
   if (!isThread) {
+    real.shared.addUser();
     fork(process, child.process);
     child.process.exitSignal = flags & C.CSIGNAL;
     if (flags & C.CLONE_PARENT) child.process.parent = process.parent;

@@ -122,6 +122,8 @@ export class DiskFile extends FileDescription {
   override close(): void {
     super.close();
     this.file.close();
+    // Another thread may wait for one of the locks.
+    this.kernel.scheduler.hasChanged = true;
     this.kernel.mappings.onOpen(this.node, -1);
     if (this.isWritable) this.kernel.files.watches.notify(this.place, C.IN_CLOSE_WRITE);
   }

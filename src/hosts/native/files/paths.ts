@@ -4,6 +4,7 @@
  */
 
 import { WORKING_DIRECTORY } from '../../../os/fs/image.js';
+import { hashOf } from '../../../sim/hash.js';
 import * as C from '../abi/constants.js';
 import { E, reject } from '../errno.js';
 import type { Caller } from '../kernel/tasks.js';
@@ -63,6 +64,12 @@ export function childOf(thread: Caller, parent: FileNode, name: string, changes 
   return found ?? (!changes && directory.path === HOME ? scenarioFile(thread, name) : undefined);
 }
 
+/** ext4 lists names by their hashes, which differ between disks. A program that needs an order must sort them. */
+function inHashOrder({ kernel }: Caller, names: readonly string[]): readonly string[] {
+  const hashed = names.map((name) => ({ name, hash: hashOf(`${name}/${kernel.parts.hostName}`) }));
+  return hashed.sort((a, b) => a.hash - b.hash).map(({ name }) => name);
+}
+
 /** Returns the names in a directory, without `.` and `..`. */
 export function namesIn(thread: Caller, opened: FileNode): readonly string[] {
   const directory = current(thread, opened);
@@ -74,7 +81,7 @@ export function namesIn(thread: Caller, opened: FileNode): readonly string[] {
     !(software.entry(childPath(directory, name))?.isAncestor || storage.copiedPaths.has(childPath(directory, name)));
   return [
     ...new Set([
-      ...(directory.type === 'directory' ? directory.names() : []),
+      ...(directory.type === 'directory' ? inHashOrder(thread, directory.names()) : []),
       ...(specialFile(thread, path)?.names?.() ?? []),
       ...real(path).filter(isInstalled),
       ...(path === HOME ? real(software.scenarioDirectory) : []),

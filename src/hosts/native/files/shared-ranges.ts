@@ -1,4 +1,5 @@
 import { assert } from '../../../os/assert.js';
+import { type Description, release, retain } from '../../../os/descriptors.js';
 import { PAGE_BYTES } from '../../../os/fs/image.js';
 import type { RegularFile } from '../../../os/fs/inodes.js';
 
@@ -8,6 +9,8 @@ export interface SharedMemory {
   readonly key: string;
   /** The file, if the mapping can change it. */
   readonly file?: RegularFile;
+  /** The open file, which stays open and keeps its locks while it is mapped. */
+  readonly holds?: Description;
   /** Called when mprotect allows stores. */
   readonly onWritable?: () => void;
 }
@@ -31,12 +34,46 @@ function clipped(range: SharedRange, from: number, to: number): SharedRange[] {
   return start < end ? [{ start, end, memory: range.memory, offset: range.offset + start - range.start }] : [];
 }
 
+function heldBy(ranges: readonly SharedRange[]): Description[] {
+  return ranges.flatMap(({ memory }) => memory.holds ?? []);
+}
+
+function outside(ranges: readonly SharedRange[], start: number, length: number): readonly SharedRange[] {
+  const end = start + wholePages(length);
+  const overlaps = (range: SharedRange) => length > 0 && range.start < end && range.end > start;
+  if (!ranges.some(overlaps)) return ranges;
+  return ranges.flatMap((range) =>
+    overlaps(range) ? [...clipped(range, 0, start), ...clipped(range, end, range.end)] : range,
+  );
+}
+
 /** The shared mappings of one address space. They never overlap. Lengths are rounded up to whole pages. */
 export class SharedRanges {
   all: readonly SharedRange[];
+  /** The number of processes that have this address space. It is more than 1 after vfork. */
+  private users = 0;
 
   constructor(inherited: readonly SharedRange[] = []) {
     this.all = inherited;
+  }
+
+  addUser(): void {
+    this.users += 1;
+    if (this.users === 1) heldBy(this.all).forEach(retain);
+  }
+
+  removeUser(): void {
+    if (this.users === 1) this.replace([]);
+    this.users -= 1;
+  }
+
+  private replace(ranges: readonly SharedRange[]): void {
+    const old = this.all;
+    this.all = ranges;
+    // A fork that only serves inspection has no user, and must not affect the simulation.
+    if (this.users === 0 || ranges === old) return;
+    heldBy(ranges).forEach(retain);
+    heldBy(old).forEach(release);
   }
 
   at(address: number): SharedRange | undefined {
@@ -49,21 +86,21 @@ export class SharedRanges {
 
   add(start: number, length: number, memory: SharedMemory, offset: number): void {
     assert(start % PAGE_BYTES === 0 && offset % PAGE_BYTES === 0, 'a mapping starts at a page');
-    this.remove(start, length);
-    this.all = [...this.all, { start, end: start + wholePages(length), memory, offset }];
+    this.replace([...outside(this.all, start, length), { start, end: start + wholePages(length), memory, offset }]);
   }
 
   remove(start: number, length: number): void {
-    const end = start + wholePages(length);
-    if (length === 0 || !this.all.some((range) => range.start < end && range.end > start)) return;
-    this.all = this.all.flatMap((range) => [...clipped(range, 0, start), ...clipped(range, end, range.end)]);
+    this.replace(outside(this.all, start, length));
   }
 
   /** Follows a successful mremap. An old length of 0 keeps the old mapping. */
   move(from: number, oldLength: number, to: number, length: number): void {
     const range = this.at(from);
-    this.remove(from, oldLength);
-    if (range === undefined) this.remove(to, length);
-    else this.add(to, length, range.memory, range.offset + from - range.start);
+    const others = outside(outside(this.all, from, oldLength), to, length);
+    if (range === undefined) this.replace(others);
+    else {
+      const offset = range.offset + from - range.start;
+      this.replace([...others, { start: to, end: to + wholePages(length), memory: range.memory, offset }]);
+    }
   }
 }

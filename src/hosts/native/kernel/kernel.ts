@@ -21,6 +21,8 @@ import { type Call, Process, Thread } from './tasks.js';
 
 /** The virtual time that one system call takes. A loop of calls that never block therefore still lets time pass. */
 const NS_PER_CALL = 500;
+/** A thread that has only read the clock for this many turns is waiting for a time, which then passes in larger steps. */
+const BUSY_WAIT = { polls: 5000, stepNs: 1_000_000 };
 
 /** What the kernel of one node is built from. */
 export interface KernelParts {
@@ -47,6 +49,7 @@ export interface KernelParts {
   readonly onLoad: (path: string) => void;
   /** Whether the status with which a process is ending becomes that of the node. */
   readonly endsNode: (process: Process) => boolean;
+  readonly onBusyWait: (thread: Thread) => void;
   readonly onProcessEnd: (process: Process) => void;
 }
 
@@ -154,8 +157,15 @@ export class Kernel {
     process.cpuNs += clock.ns - startNs;
     if (stop !== STOP.stillSpins) scheduler.releaseSpinning();
     if (stop === STOP.call) this.handleCall(thread);
-    else if (stop === STOP.polls) scheduler.isYielding = true;
+    else if (stop === STOP.polls) this.handlePolling(thread);
     else scheduler.spin(thread);
+  }
+
+  private handlePolling(thread: Thread): void {
+    this.scheduler.isYielding = true;
+    thread.polls += 1;
+    if (thread.polls === BUSY_WAIT.polls) this.parts.onBusyWait(thread);
+    if (thread.polls >= BUSY_WAIT.polls) this.clock.ns += BUSY_WAIT.stepNs;
   }
 
   private handleCall(thread: Thread): void {
@@ -167,6 +177,7 @@ export class Kernel {
     const number = call[0]!;
     thread.repeats = number === thread.lastCall ? thread.repeats + 1 : 0;
     thread.lastCall = number;
+    thread.polls = 0;
     let result: number;
     try {
       result = this.parts.handlerOf(number)(thread, call[1]!, call[2]!, call[3]!, call[4]!, call[5]!, call[6]!);

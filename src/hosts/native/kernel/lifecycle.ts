@@ -49,6 +49,7 @@ export function endProgram(process: Process, kept: Thread | null): void {
     kernel.futexes.abandon(thread);
   }
   if (kernel.failed[0]?.process !== process) real.kill();
+  real.shared.removeUser();
   kernel.scheduler.hasChanged = true;
 }
 

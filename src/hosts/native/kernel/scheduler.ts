@@ -272,6 +272,7 @@ export class Scheduler {
       onEnd,
     };
     if (holds !== undefined) retain(holds);
+    thread.logWrites = 0;
     this.waiting.add(thread);
     if (poll !== undefined) this.polling.add(thread);
     this.earliest = Math.min(this.earliest, deadline);

@@ -89,6 +89,10 @@ export class Thread {
   lastCall = -1;
   /** How many times in a row the thread has repeated its last system call. */
   repeats = 0;
+  /** How many turns in a row the thread has spent reading the clock. */
+  polls = 0;
+  /** The writes to the log since the thread last waited. */
+  logWrites = 0;
 
   constructor(kernel: Kernel, process: Process, real: TracedThread, id: number, name: string) {
     this.kernel = kernel;

@@ -82,6 +82,8 @@ export type Observations = readonly (readonly [Question, path: string, answer: s
 
 export class InstalledSoftware implements Software {
   readonly searchPath: string;
+  /** The real directories of `searchPath` that exist. */
+  readonly directories: readonly string[];
   readonly scenarioDirectory: string;
   private readonly project: string;
   private readonly mounts = new Set(SYSTEM);
@@ -91,12 +93,15 @@ export class InstalledSoftware implements Software {
   private readonly digests = new Map<string, string>();
   private asked: Record<Exclude<Question, 'linker'>, Set<string>> | null = null;
 
-  constructor(directory: string) {
+  /** @param recordedPath replaces this machine's PATH */
+  constructor(directory: string, recordedPath?: string) {
     this.project = narrow(projectOf(realpathSync(directory)));
     this.scenarioDirectory = this.pathOf(realpathSync(directory));
-    const directories = searchDirectories();
+    const recorded = recordedPath?.split(':').map((each) => wide(this.realPathOf(narrow(each))));
+    const directories = recorded?.filter(existsSync) ?? searchDirectories();
+    this.directories = directories;
     for (const each of directories) this.mountInstallation(each);
-    this.searchPath = directories.map((each) => this.searchEntryOf(each)).join(':');
+    this.searchPath = recordedPath ?? directories.map((each) => this.searchEntryOf(each)).join(':');
   }
 
   /** Returns a real directory as it appears in a program's PATH. */

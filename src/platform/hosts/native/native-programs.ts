@@ -31,21 +31,28 @@ export function isExecutable(path: string): boolean {
 export class NativePrograms {
   private readonly directory: string;
   private installed: InstalledSoftware | null = null;
+  private readonly recordedPath: string | undefined;
 
-  constructor(directory: string) {
+  constructor(directory: string, recordedPath?: string) {
+    this.recordedPath = recordedPath;
     this.directory = resolve(directory);
   }
 
   get software(): InstalledSoftware {
-    this.installed ??= new InstalledSoftware(this.directory);
+    this.installed ??= new InstalledSoftware(this.directory, this.recordedPath);
     return this.installed;
+  }
+
+  /** The real directories in which programs are looked for. */
+  get searchDirectories(): readonly string[] {
+    return [...(this.recordedPath === undefined ? [] : this.software.directories), ...searchDirectories()];
   }
 
   /** Returns the real path of a program next to the scenario or in PATH, or null. npm's directories come last. */
   find(program: string): string | null {
     const inPath = program.includes('/')
       ? []
-      : [...searchDirectories(), ...allSearchDirectories()].map((each) => join(each, program)).filter(isExecutable);
+      : [...this.searchDirectories, ...allSearchDirectories()].map((each) => join(each, program)).filter(isExecutable);
     return [resolve(this.directory, program), ...inPath].find(isProgram) ?? null;
   }
 

@@ -15,7 +15,7 @@ import { launcher } from './launcher.js';
 type MaelstromBuild = Exclude<GoBuild, 'sockets'>;
 
 /** Returns the support for external programs, with paths relative to a scenario's directory. */
-export function programsOf(directory: string): Programs & { readonly servers: Servers } {
+export function programsOf(directory: string, searchPath?: string): Programs & { readonly servers: Servers } {
   const launch = launcher(directory);
   /** The WebAssembly programs that the scenario names. */
   const modules: Record<MaelstromBuild, Map<string, LoadedModule>> = { maelstrom: new Map(), unmodified: new Map() };
@@ -34,7 +34,7 @@ export function programsOf(directory: string): Programs & { readonly servers: Se
     );
     return { ...protocol, goBuild, confinesPrograms: () => !hasNative };
   };
-  const servers = new Servers(directory);
+  const servers = new Servers(directory, searchPath);
   return {
     servers,
     protocol: programs(launchNative),

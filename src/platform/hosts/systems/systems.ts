@@ -8,7 +8,6 @@ import { configText } from '../../../scenario/systems/config-text.js';
 import type { ConfigDefinition } from '../../../scenario/systems/definition.js';
 import type { InstalledSystem, Refusal, SystemSupport } from '../../../scenario/systems/support.js';
 import { readText } from '../../files/text-file.js';
-import { searchDirectories } from '../native/installed-software.js';
 import { isExecutable, isProgram, type NativePrograms, problemWithPlatform } from '../native/native-programs.js';
 import { flagsAsYaml } from './flags-as-yaml.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from './folders.js';
@@ -63,7 +62,7 @@ export class Systems implements SystemSupport {
     const programs = Object.entries(definition.programs).map(([program, wanted]) => {
       const path = findProgram(program, [
         ...preferred,
-        ...searchDirectories(),
+        ...this.native.searchDirectories,
         ...(wanted.directories ?? []).flatMap(matching),
       ]);
       if (path === null)

@@ -1,0 +1,68 @@
+/** Generates docs/reference/system-calls.md from the declarations of the native host. */
+import type { Argument, Declaration } from '../../src/hosts/native/calls/declaration.js';
+import { CALLS } from '../../src/hosts/native/calls/table.js';
+import { OPTION_GROUPS } from '../../src/hosts/native/descriptions/socket-options.js';
+
+const listed = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
+
+function keysByValue(entries: readonly (readonly [string, string])[]): Map<string, string[]> {
+  const groups = new Map<string, string[]>();
+  for (const [key, value] of entries) groups.set(value, [...(groups.get(value) ?? []), key]);
+  return groups;
+}
+
+function sentencesAbout(name: string, { support, whyUnused }: Argument): string[] {
+  if (whyUnused !== undefined) return [`Ignores \`${name}\`, because ${whyUnused}.`];
+  if (support === undefined) return [];
+  const { implemented = [], modifiers = [], ignored = {}, missing = [], others } = support;
+  const reasons = [...keysByValue(Object.entries(ignored))];
+  const sentences = reasons.map(([reason, names]) => `Ignores ${listed(names)}, because ${reason}.`);
+  if (others === undefined) {
+    if (implemented.length > 0) sentences.unshift(`Implements ${listed([...implemented, ...modifiers])}.`);
+    sentences.push(`Any other value of \`${name}\` is a gap.`);
+  } else if (missing.length > 0) sentences.push(`${listed(missing)} ${missing.length > 1 ? 'are gaps' : 'is a gap'}.`);
+  return sentences;
+}
+
+function differencesOf({ args, note }: Declaration): string {
+  const sentences = Object.entries(args).flatMap(([name, argument]) => sentencesAbout(name, argument));
+  return [...sentences, note ?? ''].join(' ').trim();
+}
+
+export function systemCallReference(): string {
+  const groups = keysByValue(
+    Object.keys(CALLS)
+      .sort()
+      .map((name) => [name, differencesOf(CALLS[name]!)]),
+  );
+  const rows = [...groups].filter(([text]) => text !== '').map(([text, names]) => `|${listed(names)}|${text}|`);
+  return `# System calls
+
+<!-- Generated from src/hosts/native/calls. To regenerate: npx vitest run test/scenario/generated.test.ts -u -->
+
+This page lists what a [native program](../real-software/native.md) can ask of its node, which imitates Linux 6.1. A *gap* is a request that
+splitbrain [records as not simulated](../real-software/native.md#what-is-not-simulated). A call that is not on this page fails with ENOSYS. It
+is also a gap, unless the C library has its own fallback, as it does for \`clone3\` and \`rseq\`.
+
+## Calls that Linux performs
+
+\`arch_prctl\`, \`brk\`, \`mprotect\`, \`mremap\`, \`munmap\`, \`rt_sigreturn\` and \`sigaltstack\` affect only the calling process, so the real kernel
+performs them. They take no virtual time.
+
+## Calls with all their flags
+
+${listed(groups.get('')!).replace(/(.{100,140}) /g, '$1\n')}.
+
+## Calls with differences
+
+|Calls|Differences from Linux|
+|-|-|
+${rows.join('\n')}
+
+## Socket options
+
+|Options|Treatment|
+|-|-|
+${OPTION_GROUPS.map(({ names, note }) => `|${listed(names)}|${note}|`).join('\n')}
+`;
+}
