@@ -7,6 +7,7 @@ import { faults } from '../faults/registry.js';
 import { worldMarks } from '../faults/world-marks.js';
 import { startsNone } from '../hosts/programs/child.js';
 import { programs } from '../hosts/programs/index.js';
+import { assertions } from '../hosts/servers/events/assertions.js';
 import { type Metric, metricsIn } from '../metrics/metric.js';
 import { commonMetrics } from '../metrics/registry.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from '../platform/hosts/systems/folders.js';
@@ -180,7 +181,9 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
  * one catalogue entry. Different properties with the same name have separate entries.
  */
 function propertyEntries(protocols: Protocols): readonly Entry[] {
-  const owners = new Map(genericProperties.map((property) => [property.about, { property, names: new Set<string>() }]));
+  const owners = new Map(
+    [...genericProperties, assertions].map((property) => [property.about, { property, names: new Set<string>() }]),
+  );
   for (const protocol of protocols) {
     for (const property of protocol.properties) {
       const owner = owners.get(property.about) ?? { property, names: new Set<string>() };

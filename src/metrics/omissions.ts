@@ -5,7 +5,12 @@ import { settlePhaseOmissions } from './availability/fault-phase.js';
 import { LATENCY } from './availability/operation-latency.js';
 import { unownedOutages } from './availability/recovery.js';
 import { lengthOf, longestOf, type Period } from './availability/stalls.js';
-import { withoutDetection, withoutEarlierSuspicions, withoutFailover } from './leadership/leadership.js';
+import {
+  unloggedFailovers,
+  withoutDetection,
+  withoutEarlierSuspicions,
+  withoutFailover,
+} from './leadership/leadership.js';
 import type { MeasuredRun, MetricsContext, Sample } from './metric.js';
 import { LAST_DETECTION } from './protocol/last-detection.js';
 
@@ -21,6 +26,8 @@ export interface Omission {
   readonly coveredBy?: string;
   /** The advice if no metric measures the events. */
   readonly remedy?: string;
+  /** If true, the events have ended at an unknown time, so the report gives no value for them. */
+  readonly hasNoValue?: true;
   /** If true, the default report would mislead, so the omission is reported even without a bound. */
   readonly isAlwaysReported?: true;
   /**
@@ -45,6 +52,16 @@ export const omissions: readonly Omission[] = [
     what: 'leaves out faults after which the same node leads again',
     coveredBy: 'leaderless-time',
     measure: ({ episodes }, context) => withoutFailover(episodes, context),
+  },
+  {
+    name: 'unlogged-failover',
+    metrics: ['failover-time', 'leaderless-time'],
+    what: 'leaves out a failover that no log pattern saw, although writes succeeded while the leader was down',
+    remedy: "Add the new leader's log line to 'logs'",
+    hasNoValue: true,
+    cause: 'unobserved',
+    isAlwaysReported: true,
+    measure: (run, context) => unloggedFailovers(run, context).map(() => null),
   },
   {
     name: 'undetected',

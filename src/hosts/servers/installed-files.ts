@@ -25,13 +25,16 @@ function withoutByteOrderMark(bytes: string): string {
 }
 
 /** Returns the lines of /etc/hosts that let the name of a role stand for its first node. */
-function roleLines(host: Host, names: readonly string[], { run }: ServerOptions): string {
-  const stems = names.flatMap((name, node) =>
-    /\D1$/.test(name) ? `${addressOf(node)} ${name.replace(/-?1$/, '')}\n` : [],
-  );
-  // The nodes of some roles, such as `order-service`, have a shorter name than their role.
+function roleLines(host: Host, { run }: ServerOptions, { resolvesRoles }: ServerProgram): string {
   const roles = Array.isArray(run) ? [] : Object.keys(run);
-  return [...new Set([...stems, ...roles.map((role) => `${addressOf(host.nodesOf(role)[0]!)} ${role}\n`)])].join('');
+  const lines = host.nodes.flatMap((node) => {
+    const stem = /^(.*[^\d-])1$/.exec(host.nodeName!(node))?.[1];
+    // The first node of some roles is not called ROLE1, such as those of `s3` and `order-service`.
+    const irregular = roles.filter((role) => role !== stem && host.nodesOf(role)[0] === node);
+    const aliases = resolvesRoles && stem !== undefined ? [stem, ...irregular] : irregular;
+    return aliases.map((alias) => `${addressOf(node)} ${alias}\n`);
+  });
+  return lines.join('');
 }
 
 /** Returns the files that a node has before the run. */
@@ -47,7 +50,7 @@ export function rootImage(
     fileImage(installedBytes(content, host, resources));
   const files: Record<string, Image> = {
     ...(program.image && { '/': program.image }),
-    '/etc/hosts': fileImage(hostsFile(names) + (program.resolvesRoles ? roleLines(host, names, options) : '')),
+    '/etc/hosts': fileImage(hostsFile(names) + roleLines(host, options, program)),
     '/etc/nsswitch.conf': fileImage('hosts: files\n'),
     ...Object.fromEntries(Object.entries(options.files).map(([path, content]) => [bytesOf(path), imageOf(content)])),
   };

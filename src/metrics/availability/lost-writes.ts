@@ -29,7 +29,8 @@ export const lostWrites = defineMetrics(
     const lastRead = protocol.goBuild === 'sockets' ? context.shared('last read', () => new LastRead()) : null;
     return {
       samples({ service, settleUs }) {
-        if (!service.hasOperations) return {};
+        // Without a workload, it is unknown which of a program's operations are writes.
+        if (!service.hasOperations || (lastRead !== null && model === null)) return {};
         const writes = service.answered.filter(
           ({ outcome, f }) => outcome === 'ok' && !(model?.operations[f]?.readOnly ?? true),
         );

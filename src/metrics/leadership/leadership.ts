@@ -13,6 +13,7 @@ import {
 } from '../metric.js';
 import { type Entry, type LeadershipLog, leadershipLogOf } from './leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';
+import { downtimesOf, wasWrittenWithout } from './unlogged-failovers.js';
 
 /** Each transaction has a fixed coordinator, which no other coordinator replaces. */
 const hasFailovers = ({ leaderRole, transactions }: MeasuredProtocol) =>
@@ -62,14 +63,19 @@ class LeadershipMeter implements Meter {
   private readonly leadership: LeadershipLog;
   private readonly watch: LeadershipWatch | null;
   private readonly protocol: MeasuredProtocol;
+  private readonly context: MetricsContext;
 
   constructor(context: MetricsContext) {
+    this.context = context;
+    downtimesOf(context);
     this.leadership = leadershipLogOf(context);
     this.watch = leadershipWatchOf(context);
     this.protocol = context.protocol;
   }
 
-  samples({ episodes, endUs }: MeasuredRun) {
+  samples(run: MeasuredRun) {
+    const { episodes, endUs } = run;
+    const unlogged = unloggedFailovers(run, this.context);
     const { leadership, protocol, watch } = this;
     const lost = watch !== null && hasFailovers(protocol) ? lostTerms(episodes, leadership, watch) : [];
     const detections = episodes.flatMap((episode) => {
@@ -79,13 +85,17 @@ class LeadershipMeter implements Meter {
     return {
       // A failure detector is measured on every server, not only on a leader.
       'detection-time': protocol.isDetector ? this.detections(episodes, endUs) : detections,
-      'failover-time': failoversAmong(lost, leadership).map((episode) =>
-        observedFor(since(episode, successorOf(episode, leadership)?.timeUs, episode.hitUs), endUs - episode.hitUs),
-      ),
+      'failover-time': failoversAmong(lost, leadership)
+        .filter((episode) => !unlogged.includes(episode))
+        .map((episode) =>
+          observedFor(since(episode, successorOf(episode, leadership)?.timeUs, episode.hitUs), endUs - episode.hitUs),
+        ),
       // A program that never reports a leader may still change it.
       'leader-changes':
-        hasFailovers(protocol) && leadership.entries.length > 0 ? [changesAmong(leadership.entries)] : [],
-      'leaderless-time': ifAny(this.watch?.total() ?? null),
+        hasFailovers(protocol) && leadership.entries.length > 0 && unlogged.length === 0
+          ? [changesAmong(leadership.entries)]
+          : [],
+      'leaderless-time': unlogged.length > 0 ? [] : ifAny(this.watch?.total() ?? null),
     };
   }
 
@@ -119,6 +129,15 @@ function detectionOf(episode: MeasuredEpisode, lost: readonly MeasuredEpisode[],
   if (lost.includes(episode) && neededUs === undefined) return since(episode, detectedUs, episode.hitUs);
   const isInTime = detectedUs !== null && detectedUs <= (neededUs ?? Number.POSITIVE_INFINITY);
   return isInTime ? since(episode, detectedUs, episode.hitUs) : null;
+}
+
+/** Returns the faults after which the clients' results show a new leader, although no log pattern has reported one. */
+export function unloggedFailovers(run: MeasuredRun, context: MetricsContext): readonly MeasuredEpisode[] {
+  const log = leadershipLogOf(context);
+  return run.episodes.filter(
+    (episode) =>
+      episode.disablesLeader && successorOf(episode, log) === undefined && wasWrittenWithout(episode, run, context),
+  );
 }
 
 /** For each fault that disabled the leader without a failover, the time until the same node could lead again. */

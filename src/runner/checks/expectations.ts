@@ -4,6 +4,7 @@ import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { ExpectationResult, Statistics } from '../result.js';
@@ -165,7 +166,10 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
   const statistics = metrics[metric];
   const samples = evidence.samples.of(metric);
   if (statistics === undefined) {
-    const remedy = `'splitbrain explain ${metric}' says what gives a sample`;
+    const lacksClients = hostOf(scenario.protocol).kind === 'server' && scenario.clients.count === 0;
+    const remedy = lacksClients
+      ? "Metrics of the service need clients: let a program report its operations with 'clients.from' (see docs/reference/events.md)"
+      : `'splitbrain explain ${metric}' says what gives a sample`;
     return { kind: isOnlyShown(expectation) ? 'remark' : 'idle-check', message: 'no samples', remedy };
   }
   if (isOnlyShown(expectation))

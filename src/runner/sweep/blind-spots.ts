@@ -80,9 +80,10 @@ function leftOut(omission: Omission, totals: Totals): readonly Fact[] {
   if (bound === undefined && !isAlwaysReported) return [];
   const metric = metricNamed(bound?.metric ?? metrics[0]!, evidence.metrics);
   const { value, seed } = extra.worst(metric);
+  const worst = omission.hasNoValue ? '' : `. The worst value would be ${inWords(value, metric)}, in seed ${seed}`;
   const message =
     `${bound === undefined ? metric.name : `${bound.name} meets its bound only because it`} ${what} ` +
-    `(in ${seedCount(extra.seeds)}). The worst value would be ${inWords(value, metric)}, in seed ${seed}`;
+    `(in ${seedCount(extra.seeds)})${worst}`;
   const kind = bound === undefined ? 'figure-misleads' : kindOf(omission, totals.scenario);
   return [
     { kind, message, remedy: remedy ?? `To measure this, add ${coveredBy} to expect.metrics`, line: lineOf(bound) },

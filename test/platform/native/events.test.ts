@@ -1,4 +1,6 @@
+import { dirname } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { splitbrain } from '../../cli/binary.js';
 import { library } from '../built.js';
 import { find, isSupported, replayIn, scenario, shell } from './scenarios.js';
 
@@ -85,6 +87,26 @@ describe.runIf(isSupported)('operations in the events file', () => {
   it('are refused from a role that is not a client', async () => {
     const { violations } = await replay(scenario(shell(call('read', 1)), { protocol: { events: true } }));
     expect(violations[0]?.message).toContain("'clients.from'");
+  });
+
+  it.each([
+    ['ok', 3],
+    ['info', 1],
+  ])('that end in %s after the last logged leader is gone give a failover bound the exit code %i', (type, expected) => {
+    const db = { run: 'echo {name}; exec sleep 999', logs: [{ match: 'db1', role: 'leader' }] };
+    const load = shell(`${call('write', 1)}; while sleep 1.1; do ${call('write', 1, type)}; done`);
+    const file = scenario(
+      { db, load },
+      {
+        nodes: { db: 3 },
+        clients: { from: 'load' },
+        faults: [{ at: '1s', kill: 'leader', for: 'forever' }],
+        expect: { eventually: [], metrics: { 'failover-time.max': { atMost: '2s' } } },
+      },
+    );
+    const { code, stdout } = splitbrain(['run', file, '--seeds', '1'], { directory: dirname(file) });
+    expect(code, stdout).toBe(expected);
+    expect(/no\s+log\s+pattern/.test(stdout), stdout).toBe(type === 'ok');
   });
 
   it('leave the environment of other scenarios alone', async () => {

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library, written } from '../built.js';
 import { firstFailure } from './scenarios.js';
@@ -31,11 +32,11 @@ const DURABLE = 'bind 127.0.0.1\nport 7000\nrequirepass secret\nappendonly yes\n
 describe.runIf(isSupported)('a system', () => {
   for (const [system, program, config, faults, shown] of [
     ['redis', 'redis-server', DURABLE, RESTART, '✔ nothing-lost'],
-    ['postgres', 'postgresql', 'port = 5433\n', `nodes: 2\n${RESTART}`, '✔ nothing-lost'],
+    ['postgres', 'postgresql', "port = 5433\nlc_time = 'xx_XX.utf8'\n", `nodes: 2\n${RESTART}`, '✔ nothing-lost'],
     [
       'etcd',
       'etcd',
-      'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT=500\nETCD_PRE_VOTE=1\nETCD_GRPC_KEEPALIVE_MIN_TIME=5s\n',
+      'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT=500\nETCD_PRE_VOTE=1\nETCD_GRPC_KEEPALIVE_MIN_TIME=5s\nETCD_AUTO_COMPACTION_RETENTION="12"\n',
       FAILOVER,
       '✔ linearizable',
     ],
@@ -288,4 +289,34 @@ run: { for: 2s, tests: [test] }`);
     expect(text).toMatch(/slow1 did not become ready .* No line in the log of slow1 matched \/\^up\//);
     expect(code).toBe(3);
   });
+});
+
+describe.runIf(isSupported)('a system beside other roles', () => {
+  it.runIf(has('postgresql'))(
+    'is ready before a role with `ready` starts, and again before a final check',
+    async () => {
+      const query = 'psql -h db -U postgres -c select';
+      const roles = {
+        db: { system: 'postgres' },
+        api: { run: `${query} && echo serving`, ready: 'serving' },
+        check: { run: query, after: 'settle' },
+      };
+      const file = scenario(
+        `protocol: { run: ${JSON.stringify(roles)} }\nfaults: [{ at: 0.5s, crash: db }]\nrun: { for: 1s, settle: 3s }`,
+      );
+      expect(await replay(file)).toMatchObject({ verdict: 'pass', violations: [] });
+    },
+  );
+
+  it.runIf(has('patroni'))('refuses a setting for one node that the product would ignore', async () => {
+    const file = scenario('protocol: { system: patroni }\noptions: { patroni2: { ttl: 20 } }');
+    await expect(replay(file)).rejects.toThrow("'ttl' applies to the whole cluster");
+  });
+});
+
+it.each(['redis', 'redis-sentinel'])('%s recognises the roles in the log of Valkey', (system) => {
+  const { logs } = parse(readFileSync(join(root, 'systems', system, 'system.yaml'), 'utf8')).roles.redis;
+  const roleIn = (line: string) => logs.find(({ match }: { match: string }) => new RegExp(match).test(line))?.role;
+  expect(roleIn('1002:M 01 Jan 2026 00:00:09.120 * PRIMARY MODE enabled')).toBe('leader');
+  expect(roleIn('1003:S 01 Jan 2026 00:00:09.250 * Connecting to PRIMARY 10.0.0.2:6379')).toBe('follower');
 });
