@@ -127,3 +127,17 @@ describe('the JSON Schema agrees with the validator', () => {
     expect(accepts(schema, parse(`scenario: a\nprotocol: { use: ./lock.js, lease: 2s }\n${expected}\n`))).toBe(true);
   });
 });
+
+test.each([
+  [true, '{ speaks: sockets, run: x, exitCodes: [3], cpus: 2, env: { EMPTY: } }'],
+  [true, '{ run: { db: { system: postgres, fsync: off }, api: { run: [x, 1], after: db, restart: always } } }'],
+  [true, '{ speaks: maelstrom, run: ./node.py, goRuntime: unmodified }'],
+  [true, '{ system: etcd, election-timeout: 500 }'],
+  [false, '{ speaks: sockets, run: x, exitcodez: 3 }'],
+  [false, '{ speaks: sockets, run: x, cpus: many }'],
+  [false, '{ speaks: sockets, run: { api: { run: x, restart: often } } }'],
+  [false, '{ speaks: maelstrom, run: x, cpus: 2 }'],
+  [false, '{ main: ./a.ts, replce: {} }'],
+])('the schema answers %s for the programs %s', (isValid, protocol) => {
+  expect(accepts(schema, parse(`scenario: a\nprotocol: ${protocol}`))).toBe(isValid);
+});

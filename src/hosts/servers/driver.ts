@@ -40,6 +40,8 @@ export function createDriver(Program: AsyncClass, host: Host, machine: Machine):
   const disk = new NodeDisk(true);
   const own: Record<PropertyKey, unknown> = {
     disk,
+    // The end of a driver's main function says nothing about its server.
+    finishesMain: () => {},
     fileStore: (create: Parameters<NodeDisk['mount']>[0]) =>
       disk.mount(create, { now: () => host.now(), isEnding: () => false }),
     operatingSystem: (create: () => unknown) => (system ??= create()),

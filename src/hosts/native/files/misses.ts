@@ -3,8 +3,8 @@ import type { Software } from '../tracer.js';
 const PATHS_KEPT = 3;
 /** Antithesis's SDKs look for this library when they are loaded. */
 const SDK_LIBRARY = '/usr/lib/libvoidstar.so';
-/** The C library and the shell read these files in almost every program, and have defaults for them. */
-const OPTIONAL = /^\/etc\/(ld\.so|localtime$|timezone$|gai\.conf$|host\.conf$|locale|inputrc$|terminfo|selinux)/;
+/** Common libraries read these files in many programs, and have defaults for them. */
+const OPTIONAL = /^\/etc\/(ld\.so|localtime$|timezone$|gai\.conf$|host\.conf$|locale|inputrc$|terminfo|selinux|gnutls)/;
 
 /** Draws hints for the user from the paths that a node's programs have not found. */
 export class Misses {
