@@ -84,7 +84,9 @@ describe('the longest outage of a client', () => {
     const { longest, longestByClient, reported } = outagesOf([...others, ...cutOff]);
     expect(longest).toBe(100_000);
     expect(longestByClient.toSorted((a, b) => a! - b!)).toEqual([10_000, 10_000, 40 * second]);
-    expect(reported).toEqual([{ client: id(5), fromUs: 10 * second, lengthUs: 40 * second, goesOn: false }]);
+    expect(reported).toEqual([
+      { client: id(5), operation: 'write', fromUs: 10 * second, lengthUs: 40 * second, goesOn: false },
+    ]);
   });
 
   it('continues from an abandoned operation into the next one, whatever its type', () => {

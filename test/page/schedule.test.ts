@@ -89,3 +89,10 @@ it('a cluster that plays tick by tick takes the same steps as its merged command
   // The clients keep working after the time at which the scenario would have ended.
   expect(live.animation.operations.at(-1)!.startUs).toBeGreaterThan(600_000);
 });
+
+it('view chooses the first seed and variant, but replay does not', async () => {
+  const file = join(temporaryDirectory(), 'a.yaml');
+  writeFileSync(file, '{ scenario: a, protocol: raft, run: { seeds: 7..9 }, matrix: { nodes: [3, 5] } }');
+  expect(await chooseRun(file, {}, 'view')).toMatchObject({ seed: 7, subject: { scenario: { variant: 'nodes=3' } } });
+  await expect(chooseRun(file, {}, 'replay')).rejects.toThrow('takes one scenario');
+});

@@ -102,7 +102,7 @@ it.each([
   ['protocol: raft\nnetwork: { latency: 5 }', 'Did you mean 5ms'],
   ['protocol: heartbeat\nfaults: [{ at: 1s, latency: n2 }]', "'link: { from: n2, to: all }, delay: 100ms'"],
   ['protocol: raft\nfaults: [{ at: 1s, slowDisk: leader, latency: 50ms }]', "mean 'disk: leader, sync: 50ms'?"],
-  ['protocol: two-phase-commit\nfaults: [{ after: prepare, crash: coordinator }]', "'when: { send: Prepare }' or"],
+  ['protocol: two-phase-commit\nfaults: [{ after: prepare, crash: coordinator }]', "'when: { sent: Prepare }' or"],
 ])('%j gets a suggestion, but is not changed', (rest, suggestion) => {
   expect(advice(rest)).toContain(suggestion);
   expect(fixed(`scenario: a\n${rest}\n`)).toBe(`scenario: a\n${rest}\n`);

@@ -110,7 +110,9 @@ describe('the JSON Schema agrees with the validator', () => {
     const published = scenarioSchema(registry);
     // Swap two letters in each field name and verb. Region names are free-form, so they are excluded.
     const words = (text: string) =>
-      [...new Set(text.match(/\b[a-z]{4,}(?=: )/g))].filter((word) => word !== 'east' && word !== 'west');
+      [...new Set(text.match(/(?<!where: \{ )\b[a-z]{4,}(?=: )/g))].filter(
+        (word) => word !== 'east' && word !== 'west',
+      );
     fc.assert(
       fc.property(scenarioTexts, fc.nat(), (text, choice) => {
         const word = words(text)[choice % words(text).length]!;

@@ -25,7 +25,7 @@ it.each([
   ['raft', 'faults: [{ at: 1s, crash: primary }]', 'leader'],
   ['raft', 'faults: [{ at: 1s, crash: n1, duration: 1s }]', 'for'],
   ['raft', 'faults: [{ at: 1s, clock: leader, skew: 500ms }]', 'jump'],
-  ['raft', 'faults: [{ when: { sent: RequestVote }, crash: n1 }]', 'send'],
+  ['raft', 'faults: [{ when: { sending: RequestVote }, crash: n1 }]', 'send'],
   ['raft', 'nemesis: [{ when: { send: RequestVote }, toxicity: 50%, message: drop }]', 'chance'],
   ['raft', 'expect: { always: [linearizability] }', 'linearizable'],
   ['raft', 'expect: { metrics: { recovery-time.median: {} } }', 'p50'],

@@ -36,6 +36,6 @@ export interface Steered {
   readonly effects: readonly TimelineRow[];
   /** The JSON text of the artifact that `replay` plays, or null while the run is open. */
   readonly artifact: string | null;
-  /** The latest key moment. */
+  /** The latest key moment since the user took over. */
   readonly caption: string | null;
 }

@@ -87,7 +87,7 @@ export function steer(scenario: Scenario, request: SteerRequest): Steered {
     schedule: session.schedule,
   };
   const outcome = open === null && outcomeOfSchedule(result, resultOfSeed(session.scenario, result));
-  const moments = animation.chapters.filter(({ weight }) => weight > 1);
+  const moments = animation.chapters.filter(({ weight, timeUs }) => weight > 1 && timeUs >= takeover.atUs);
   return {
     takeover,
     played: run.played,

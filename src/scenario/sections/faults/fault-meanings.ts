@@ -66,10 +66,7 @@ const oneWayCut: Meaning = {
 const slowLink: Meaning = {
   message: `a slow network is the fault '${link.verb}'`,
   faults({ subject, others: [amount], words, cast }) {
-    const isSlow = has(
-      ` ${wordsOf(subject.key).join(' ')} `,
-      'slow\\w*|lag\\w*|delay\\w*|latency|degrade\\w*|congest\\w*',
-    );
+    const isSlow = has(` ${wordsOf(subject.key).join(' ')} `, 'slow\\w*|laggy|delayed|degrade\\w*|congest\\w*');
     const isNetwork = has(words, 'link|net|network|latency|delay|lag') && !has(words, 'disk|io|f?sync|cpu|clock');
     if (!isSlow || !isNetwork || !/\d\s*(us|ms|s)$/.test(textOf(amount?.value ?? null) ?? '')) return [];
     return [[linkFrom(onOneLine(subject.value), cast), `delay: ${onOneLine(amount!.value)}`]];
