@@ -62,6 +62,12 @@ export class Recovery {
     const worksInControl = yield* this.worksIn(yield* controls.withPermanentFaults(), group);
     if (!worksInControl && (yield* this.worksIn(yield* controls.withoutFaults(), group)))
       return { kind: 'same-in-control', message: `${group.name} no longer succeed, because of the permanent faults` };
+    // A correct system may reject most operations, for example under contention.
+    if (!worksInControl && this.isRejected(group))
+      return {
+        kind: 'same-in-control',
+        message: `all retries of ${group.name} were rejected, as they are without the faults`,
+      };
     if (yield* pursue(run, goal, retriesUs - deadlineUs)) {
       const message = `${group.name} worked again only at about ${seconds(run.simulation.now())}, after the run had ended`;
       return { kind: 'needed-more-time', message };
@@ -81,6 +87,11 @@ export class Recovery {
     const { history } = this.run.observers;
     const isWaiting = (each: ClientOperation) => each.outcome === null && includes(group, each);
     return history.findLast((each) => includes(group, each), timeUs) !== undefined || history.inFlight.some(isWaiting);
+  }
+
+  private isRejected(group: OperationGroup): boolean {
+    const isRejection = (each: ClientOperation) => each.outcome === 'fail' && includes(group, each);
+    return this.run.observers.history.findLast(isRejection, this.fromUs + 1) !== undefined;
   }
 
   private *worksIn(control: Continuation | null, group: OperationGroup): Interruptible<boolean> {
@@ -107,7 +118,7 @@ export class Recovery {
       const message = `${group.name} may have stopped working, but the clients did not keep trying them. ${past}`;
       return { kind: 'not-retried', message };
     }
-    if (later.some(({ outcome, endedUs }) => outcome === 'fail' && endedUs! > this.fromUs))
+    if (this.isRejected(group))
       return { kind: 'always-rejected', message: `${group.name} are all rejected. ${account}` };
     if (last === undefined && !worksInControl)
       return { kind: 'never-worked', message: `${group.name} get no result. ${account}` };

@@ -65,7 +65,7 @@ const liveness = {
     code: 'undecided',
   },
   'always-rejected': {
-    when: 'Retries are explicitly rejected, although they succeed in the control or worked earlier.',
+    when: 'Retries are explicitly rejected, although they succeed in the control.',
     severity: 'warning',
     code: 'protocol',
   },
@@ -90,7 +90,7 @@ const liveness = {
     code: 'protocol',
   },
   'same-in-control': {
-    when: 'Retries also fail with only the permanent faults, or some servers ignore clients in the control too.',
+    when: 'Retries fail because of the permanent faults, or the control has the same rejections or a silent server too.',
     severity: 'note',
   },
   'needed-more-time': {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../src/runner/run.js';
+import { severityOf } from '../../../src/runner/verdict/table.js';
 import { Draws } from '../../../src/sim/random/draws.js';
 import { randomStream } from '../../../src/sim/random/random.js';
 import { sized } from '../../size.js';
@@ -66,10 +67,10 @@ describe('a key that stops working', () => {
   it('is reported with the time of its last success, and the trace reaches the violation', () => {
     const { result, record } = runSeed(broken, 1, { record: true });
     const { message, atUs } = result.violations[0]!;
-    const [, f, time] = /^'(\w+)' operations on x2 stopped working. They last worked at ([\d.]+) s/.exec(
-      message,
+    const [, f, time] = /^'(\w+)' operations on x2 stopped working. They last worked at ([\d.]+) s/.exec(message)!;
+    const last = record!.history.findLast(
+      (event) => ['ok', 'fail'].includes(event.type) && event.f === f && event.key === 'x2',
     )!;
-    const last = record!.history.findLast((event) => ['ok', 'fail'].includes(event.type) && event.f === f && event.key === 'x2')!;
     expect(last.timeUs! / 1e6).toBeCloseTo(Number(time), 2);
     expect(message).toContain('They work in the same seed without the faults');
     expect(record!.trace.at(-1)!.timeUs).toBeGreaterThan(atUs - 100_000);
@@ -115,7 +116,7 @@ variants:
   it.each(awkward)('passes without a warning in the variant $variant, and records only the run itself', (scenario) => {
     for (const seed of [1, 2, 3]) {
       const { result, record } = runSeed(scenario, seed, { record: true });
-      const kinds = (result.facts ?? []).map(({ kind }) => kind).filter((kind) => kind !== 'same-in-control');
+      const kinds = (result.facts ?? []).map(({ kind }) => kind).filter((kind) => severityOf(kind) !== 'note');
       expect([result.verdict, kinds]).toEqual(['pass', []]);
       expect(record!.trace.at(-1)!.timeUs).toBeLessThanOrEqual(result.virtualTimeUs);
     }
