@@ -60,6 +60,7 @@ describe('a store', () => {
     await expect(sim.sleep('2s')).rejects.toThrow("'ms' must be a number of milliseconds, but got '2s'");
     await Promise.all(['store'].map(sim.crash));
     // Work that the body leaves behind never continues.
+    fetch('http://store/unawaited').then(() => process.exit(1));
     sim.sleep(5).then(() => process.exit(1));
   });
 });

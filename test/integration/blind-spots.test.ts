@@ -24,8 +24,8 @@ const stopping = 'clients: { count: 2, rate: 10/s, until: settle, retry: { attem
 const unobserved = `${raft}\n${stopping}\nrun: { for: 3s, settle: 5s }\nfaults: [{ at: 2500ms, crash: [n1, n2], for: forever }]`;
 const slowObserver = `protocol: heartbeat\nnodes: 3\nrun: { for: 6s, settle: 1s }\noptions: { n3: { shift: 3s } }`;
 
-const slowLink = `protocol: primary-backup\nnodes: 2\nclients: { count: 2, rate: 50/s, mix: { write: 1 } }\nrun: { for: 2s }
-faults: [{ at: 0s, link: { from: primary, to: backup }, delay: 200ms }]`;
+const slowLink = `protocol: primary-backup\nnodes: 2\nclients: { count: 1, rate: 50/s, mix: { write: 1 } }\nrun: { for: 2s }
+faults: [{ at: 0s, link: { from: c1, to: all }, delay: 70ms }]`;
 const downUntilSettle = `protocol: two-phase-commit\nclients: { count: 1, rate: 10/s, retry: { attempts: 1 } }\nrun: { for: 2s }
 faults: [{ at: 200ms, crash: coordinator }]`;
 
@@ -62,13 +62,13 @@ clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at:
     'detection-time: { atMost: 10ms }',
   ],
   'operation-latency-before-settle': [slowLink, 'operation-latency.p50: { atMost: 50ms }'],
-  'throughput-before-settle': [slowLink, 'throughput: { atLeast: 30/s }'],
-  'goodput-before-settle': [slowLink, 'goodput: { atLeast: 30/s }'],
-  'availability-before-settle': [downUntilSettle, 'availability: { atLeast: 70% }'],
+  'throughput-before-settle': [slowLink, 'throughput: { atLeast: 25/s }'],
+  'goodput-before-settle': [slowLink, 'goodput: { atLeast: 25/s }'],
+  'availability-before-settle': [downUntilSettle, 'availability: { atLeast: 40% }'],
   'available-time-before-settle': [downUntilSettle, 'available-time: { atLeast: 40% }'],
   'abort-rate-before-settle': [
-    downUntilSettle.replace('coordinator', '{ all: participant }'),
-    'abort-rate: { atMost: 40% }',
+    downUntilSettle.replace('coordinator', '{ all: participant }').replace('attempts: 1', 'attempts: 20'),
+    'abort-rate: { atMost: 35% }',
   ],
   'open-stall': [unobserved, 'longest-outage: { atMost: 1500ms }'],
   'open-stall-time': [unobserved, 'available-time: { atLeast: 95% }'],

@@ -98,11 +98,59 @@ describe('a program that a fault keeps down', () => {
     ['finishes after its restart', { kill: 'slow1', for: '10ms' }, {}, /^pass$/],
     ['had finished', { kill: 'slow1', at: '900ms' }, {}, /^pass/],
     ['has a peer that finishes', { kill: 'slow1' }, { nodes: { quick: 1, slow: 2 } }, /^pass$/],
-    ['is not listed as a test', { kill: 'slow1' }, { run: { for: '1s', tests: ['quick'] } }, /^pass/],
+    [
+      'is not listed as a test',
+      { kill: 'slow1' },
+      { run: { for: '1s', tests: ['quick'] } },
+      /^inconclusive faults[^\n]*no test met it[^\n]*longer$/,
+    ],
     ['had exited', { kill: 'quick1' }, {}, /^inconclusive.*had no effect/s],
     ['had exited, but is restarted', { kill: 'quick1', for: '10ms' }, {}, /^pass$/],
   ])('%s', async (_, fault, more, expected) => {
     expect(await resultOf(fault, more)).toMatch(expected);
+  });
+});
+
+describe('a test that is still running at the end', () => {
+  const FORGETFUL = `export default (node) => {
+    let isOpen = false;
+    node.http(({ url }) => ((isOpen ||= url.endsWith('open')) ? new Response('ok') : new Promise(() => {})));
+  };`;
+
+  async function resultOf(rest: string, faults: readonly object[] = []) {
+    const client = `${HELPERS}\nawait fetch('http://server/open'); await sleep(800);\n${rest}`;
+    const scenario = await scenarioOf(project({ 'server.mjs': FORGETFUL, 'client.mjs': client }), {
+      protocol: { main: { server: './server.mjs', client: './client.mjs' } },
+      run: { for: '1s', settle: '0s' },
+      faults,
+    });
+    return runSeed(scenario, 1).result;
+  }
+
+  it('passes if it finishes in the continuation', async () => {
+    const facts = [{ kind: 'needed-more-time' }];
+    expect(await resultOf('await sleep(5000);')).toMatchObject({ verdict: 'pass', virtualTimeUs: 1_000_000, facts });
+  });
+
+  it('fails if it throws in the continuation', async () => {
+    expect((await resultOf("await sleep(5000); throw new Error('late');")).violations[0]!.message).toContain('late');
+  });
+
+  it.each(['await ask();', 'while (!(await Promise.race([ask(), sleep(5000)])));'])(
+    'fails if it hangs only after a fault: %s',
+    async (rest) => {
+      const { violations, inconclusive } = await resultOf(rest, [{ at: '500ms', kill: 'server', for: '10ms' }]);
+      const message = expect.stringMatching(/client1 hangs.*client.mjs:.*without the faults/);
+      expect([violations, inconclusive]).toMatchObject([[{ property: 'tests', message }], []]);
+    },
+  );
+
+  it('is inconclusive if a permanent fault explains it', async () => {
+    const faults = [
+      { at: '300ms', pause: 'client', for: '10ms' },
+      { at: '500ms', pause: 'server', for: 'forever' },
+    ];
+    expect((await resultOf('await ask();', faults)).verdict).toBe('inconclusive');
   });
 });
 
@@ -180,6 +228,12 @@ describe('a fault that starts after the tests', () => {
 
   it.each(Object.entries(STRAIGHT))('with %s gets a warning', async (_, client) => {
     expect(await warningsOf(client, { kill: 'server' })).toMatchObject([{ severity: 'warning' }]);
+  });
+
+  it('is inconclusive if nothing runs after it', async () => {
+    expect(await warningsOf('await ask();', { kill: 'server', for: 'forever' })).toMatchObject([
+      { severity: 'inconclusive' },
+    ]);
   });
 
   it.each([

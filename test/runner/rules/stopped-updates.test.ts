@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Reply, Request } from '../../src/models/client.js';
-import { defineProtocol } from '../../src/protocols/kit/define.js';
-import { runSeed } from '../../src/runner/run.js';
-import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import type { NodeId } from '../../src/sim/message.js';
-import { Node } from '../../src/sim/node.js';
+import type { Reply, Request } from '../../../src/models/client.js';
+import { defineProtocol } from '../../../src/protocols/kit/define.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import type { NodeId } from '../../../src/sim/message.js';
+import { Node } from '../../../src/sim/node.js';
 
 /** Ignores the writes between two times, which are given in seconds. */
 class ReadOnly extends Node<Reply, { readonly from: number; readonly until: number }> {
@@ -42,7 +42,14 @@ ${more}`;
 }
 
 it.each(['closed', 'open'])('progress fails if only reads get a response, with %s arrivals', (arrivals) => {
-  expect(violationsOf({ clients: `arrivals: ${arrivals}` })).toEqual([expect.stringContaining('only reads')]);
+  expect(violationsOf({ clients: `arrivals: ${arrivals}` })).toEqual([
+    expect.stringContaining('updates stopped working'),
+  ]);
+});
+
+it('a permanent fault does not excuse what also stops without it', () => {
+  const more = 'faults: [{ at: 1s, block: { from: n1, to: n2 }, for: forever }]';
+  expect(violationsOf({ more })).toEqual([expect.stringContaining('do not work without the faults either')]);
 });
 
 it.each([
@@ -52,7 +59,7 @@ it.each([
     'only the writes from before the settle phase fail',
     { options: 'until: 3', clients: 'finalReads: true', count: 40 },
   ],
-  ['a fault lasts for ever', { more: 'faults: [{ at: 1s, block: { from: n1, to: n2 }, for: forever }]' }],
+  ['writes resume only after the run', { options: 'until: 15' }],
 ])('progress holds if %s', (_, fields) => {
   expect(violationsOf(fields)).toEqual([]);
 });
