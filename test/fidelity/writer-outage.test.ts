@@ -6,7 +6,7 @@ const consul = 'consul, raft_prevote_disabled: true, raft_multiplier:';
 const etcd = 'etcd, heartbeat-interval: 500, election-timeout: 2500';
 const patroni = 'patroni, ttl: 20, loop_wait: 5, retry_timeout: 5';
 
-/** Settings, fault, the time that the cluster needs to start in seconds, and the measured median of docs/scenarios/presets.md. */
+/** Settings, fault, the time that the cluster needs to start in seconds, and the measured median of docs/evidence/fidelity.md. */
 const setups = [
   [`${consul} 1`, 'kill: leader', 6, 3139],
   ['patroni, synchronous_mode: true', 'kill: backup', 20, 4653],
