@@ -85,7 +85,7 @@ describe.runIf(isSupported)('a role', () => {
 describe.runIf(isSupported)('a program', () => {
   it('changes the files below its working directory in a private copy', async () => {
     const script = `cd data; echo new > c; echo more >> a; rm b; mv inner moved; mkdir inner
-      echo * inner/* $(cat a c moved/e) $(stat -c %a d)`;
+      test -w d; chmod 600 d; echo * inner/* $(cat a c moved/e) $(stat -c %a d)`;
     const file = scenario({ one: ['sh', '-ec', script], other: { run: 'echo $(ls data)', after: 'one' } });
     const data = join(dirname(file), 'data');
     mkdirSync(join(data, 'inner'), { recursive: true });

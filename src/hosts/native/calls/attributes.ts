@@ -8,6 +8,7 @@ import { E } from '../errno.js';
 import { mountOf } from '../files/mounts.js';
 import { anonymousStatus, type FileNode, modeOf, type Status, statusOf, typeOf } from '../files/nodes.js';
 import { FileDescription } from '../files/open-files.js';
+import { canBeCopied, privateCopyOf } from '../files/private-copies.js';
 import type { Call, Thread } from '../kernel/tasks.js';
 import { MICROSECONDS, NANOSECONDS, timeOf } from '../kernel/time.js';
 import {
@@ -115,12 +116,13 @@ function isReadOnly(node: FileNode): boolean {
 
 function access(thread: Thread, dirfd: number, path: number, mode: number, flags: number): number {
   const node = nodeAt(thread, dirfd, path, flags);
-  if (mode & C.W_OK && isReadOnly(node)) return E.EROFS;
+  if (mode & C.W_OK && isReadOnly(node)) return canBeCopied(thread, node.path) ? 0 : E.EROFS;
   // Installed files belong to another user on the real machine, and the supervisor reads them for the program.
   return mode & ~(modeOf(node) >> OWNER_SHIFT) ? E.EACCES : 0;
 }
 
-function change(thread: Thread, node: FileNode | null, attributes: Attributes): number {
+function change(thread: Thread, original: FileNode | null, attributes: Attributes): number {
+  const node = original && privateCopyOf(thread, original);
   const { files, parts } = thread.kernel;
   if (node !== null && isReadOnly(node)) files.refuseChange(thread, node.path);
   if (node === null || node.type === 'virtual') return 0;
