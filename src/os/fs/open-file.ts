@@ -78,7 +78,7 @@ export class OpenFile implements Description {
     const { file, storage } = this;
     if (file.roomAt(at, length, storage.freeBytesFor(file)) < length) storage.failForSpace(file.path, file);
     file.reservedBytes = Math.max(file.reservedBytes, at + length);
-    storage.space.update(file);
+    storage.space.noteChange(file);
   }
 
   /** @param whence 0 for the start of the file, 1 for the current position and 2 for the end */

@@ -137,7 +137,7 @@ export class Storage implements FileStore {
     if (!this.isCollecting) this.space.requireMemory();
     const [sizeBefore, before] = [file.size, at < file.size ? [[at, file.slice(at, length)] as const] : []];
     file.write(at, bytes);
-    this.space.update(file);
+    this.space.noteChange(file);
     this.touch(file, at, at + length);
     if (file.isVolatile) return;
     this.unsynced.addData(file, { sequence: step.sequence, timeUs: step.timeUs, at, length, sizeBefore, before });
@@ -151,7 +151,7 @@ export class Storage implements FileStore {
     const sizeBefore = file.size;
     const step = size === sizeBefore ? null : this.begin();
     const before = file.resize(size);
-    this.space.update(file);
+    this.space.noteChange(file);
     this.touch(file, Math.min(size, sizeBefore), Math.max(size, sizeBefore));
     if (step === null || file.isVolatile) return;
     this.unsynced.addData(file, { ...step, at: size, length: null, sizeBefore, before });

@@ -91,6 +91,8 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
       const socket = new TcpSocket(this.sockets);
       socket.reusesAddress = this.reusesAddress;
       socket.reusesPort = this.reusesPort;
+// Linux copies the whole listener, even a shutdown that came before `listen`.
+Object.assign(socket.isShut, this.isShut);
       socket.attach(connection);
       connection.socket = socket;
       if (this.keepAlive.isOn) socket.setKeepAlive(this.keepAlive);

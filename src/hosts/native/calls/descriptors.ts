@@ -18,7 +18,7 @@ const LARGE_FILE = 0x8000;
 /** The default of /proc/sys/fs/pipe-max-size. */
 const LARGEST_PIPE = 2 ** 20;
 
-/** @param flags may contain O_NONBLOCK and O_CLOEXEC */
+/** @param flags may contain O_NONBLOCK and O_CLOEXEC. Flags such as SOCK_CLOEXEC and EFD_NONBLOCK have the same values. */
 export function addDescriptor({ process }: Thread, description: Description, flags: number): number {
   description.flags |= flags & C.O_NONBLOCK;
   return process.descriptors.add(description, { closesOnExec: (flags & C.O_CLOEXEC) !== 0 });

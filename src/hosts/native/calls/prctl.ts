@@ -14,11 +14,11 @@ export const NAME_BYTES = 16;
 
 /** The settings that a program can read back, but that concern nothing that a node has. */
 const STORED = [
-  { set: 'PR_SET_DUMPABLE', get: 'PR_GET_DUMPABLE', initial: 1 },
-  { set: 'PR_SET_KEEPCAPS', get: 'PR_GET_KEEPCAPS', initial: 0 },
-  { set: 'PR_SET_NO_NEW_PRIVS', get: 'PR_GET_NO_NEW_PRIVS', initial: 0 },
-  { set: 'PR_SET_THP_DISABLE', get: 'PR_GET_THP_DISABLE', initial: 0 },
-  { set: 'PR_SET_TIMERSLACK', get: 'PR_GET_TIMERSLACK', initial: TIMER_SLACK_NS },
+  { set: 'PR_SET_DUMPABLE', get: 'PR_GET_DUMPABLE', initial: 1, isFlag: true },
+  { set: 'PR_SET_KEEPCAPS', get: 'PR_GET_KEEPCAPS', initial: 0, isFlag: true },
+  { set: 'PR_SET_NO_NEW_PRIVS', get: 'PR_GET_NO_NEW_PRIVS', initial: 0, isFlag: true },
+  { set: 'PR_SET_THP_DISABLE', get: 'PR_GET_THP_DISABLE', initial: 0, isFlag: false },
+  { set: 'PR_SET_TIMERSLACK', get: 'PR_GET_TIMERSLACK', initial: TIMER_SLACK_NS, isFlag: false },
 ] as const;
 
 function prctl(thread: Thread, option: number, arg2: number): number {
@@ -39,9 +39,11 @@ function prctl(thread: Thread, option: number, arg2: number): number {
       // Programs count the capabilities with this option.
       return arg2 > LAST_CAPABILITY ? E.EINVAL : 1;
   }
-  for (const { set, get, initial } of STORED) {
+  for (const { set, get, initial, isFlag } of STORED) {
     if (option === CONSTANTS[get]) return process.settings.get(CONSTANTS[set]) ?? initial;
-    if (option === CONSTANTS[set]) process.settings.set(option, arg2);
+if (option !== CONSTANTS[set]) continue;
+if (isFlag && arg2 !== 0 && arg2 !== 1) return E.EINVAL;
+process.settings.set(option, arg2);
   }
   return 0;
 }

@@ -18,8 +18,9 @@ export function threadWithId(thread: Thread, id: number): Thread {
   return id === 0 ? thread : (thread.kernel.threads.find((each) => each.id === id) ?? reject(E.ESRCH));
 }
 
-/** The calls on policies treat a negative ID as invalid instead of unknown. */
+/** The calls on policies treat a negative ID as invalid instead of unknown. Init belongs to another user. */
 function settingsOf(thread: Thread, pid: number): Thread['scheduling'] {
+if (pid === INIT_ID) return reject(E.EPERM);
   return pid < 0 ? reject(E.EINVAL) : threadWithId(thread, pid).scheduling;
 }
 

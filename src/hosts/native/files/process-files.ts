@@ -11,6 +11,7 @@ import { FileDescription } from './open-files.js';
 
 /** The real use of memory is not repeatable, so every process reports the same. */
 export const RESIDENT_PAGES = 8192;
+const STAT_FIELDS = 52;
 
 function stateOf({ process, wait }: Thread): string {
   if (process.status !== null) return 'Z (zombie)';
@@ -53,25 +54,24 @@ const TEXTS: Readonly<Record<string, (thread: Thread) => string>> = {
   stat: (thread) => {
     const { parent, group, session, threads, startedNs, cpuNs } = thread.process;
     const ticks = (ns: number) => Math.floor(ns / 1e7);
-    const identity = [thread.id, `(${thread.name})`, stateOf(thread)[0], parent?.id ?? 1, group, session, 0, -1, 0];
-    const usage = [
-      0,
-      0,
-      0,
-      0,
-      ticks(cpuNs),
-      0,
-      0,
-      0,
-      20,
-      0,
-      threads.length,
-      0,
-      ticks(startedNs),
-      RESIDENT_PAGES * 4096,
-      RESIDENT_PAGES,
-    ];
-    return `${[...identity, ...usage].join(' ')}${' 0'.repeat(28)}\n`;
+// The keys are the numbers of the fields in proc(5). All other fields are zero.
+const fields: Readonly<Record<number, string | number>> = {
+1: thread.id, // pid
+2: `(${thread.name})`, // comm
+3: stateOf(thread)[0]!, // state
+4: parent?.id ?? INIT_ID, // ppid
+5: group, // pgrp
+6: session,
+8: -1, // tpgid
+14: ticks(cpuNs), // utime
+18: C.NZERO + thread.scheduling.nice, // priority
+19: thread.scheduling.nice,
+20: threads.length, // num_threads
+22: ticks(startedNs), // starttime
+23: RESIDENT_PAGES * PAGE_BYTES, // vsize
+24: RESIDENT_PAGES, // rss
+};
+return `${Array.from({ length: STAT_FIELDS }, (_, index) => fields[index + 1] ?? 0).join(' ')}\n`;
   },
   statm: () => `${RESIDENT_PAGES} ${RESIDENT_PAGES} 0 0 0 0 0\n`,
   status: (thread) => {
