@@ -10,8 +10,8 @@ const ROOMY = { totalBytes: 256 * 2 ** 30, freeBytes: 192 * 2 ** 30 };
 const inMegabytes = (bytes: number) => `${Math.round(bytes / 2 ** 20)} MB`;
 
 interface Account {
-opens: number;
-isChanged: boolean;
+  opens: number;
+  isChanged: boolean;
   /** What the file contributes to the two totals. */
   usedBytes: number;
   heldBytes: number;
@@ -38,18 +38,18 @@ export class DiskSpace {
     return { totalBytes: this.size, freeBytes: this.freeBytesFor(inode) };
   }
 
-noteChange(file: RegularFile): void {
-this.update(file, 0, true);
-}
+  noteChange(file: RegularFile): void {
+    this.update(file, 0, true);
+  }
 
-/** Counts a file again. A file without a name keeps its space until it is closed. */
-update(file: RegularFile, changeOfOpens = 0, isChanged = false): void {
-const account = this.accounts.get(file) ?? { opens: 0, isChanged, usedBytes: 0, heldBytes: 0 };
-account.opens = Math.max(0, account.opens + changeOfOpens);
-account.isChanged ||= isChanged;
-const exists = file.nameCount > 0 || account.opens > 0;
-if (exists && account.isChanged) this.charge(account, file.isVolatile ? 0 : file.allocatedBytes, file.dataBytes);
-else this.charge(account, 0, 0);
+  /** Counts a file again. A file without a name keeps its space until it is closed. */
+  update(file: RegularFile, changeOfOpens = 0, isChanged = false): void {
+    const account = this.accounts.get(file) ?? { opens: 0, isChanged, usedBytes: 0, heldBytes: 0 };
+    account.opens = Math.max(0, account.opens + changeOfOpens);
+    account.isChanged ||= isChanged;
+    const exists = file.nameCount > 0 || account.opens > 0;
+    if (exists && account.isChanged) this.charge(account, file.isVolatile ? 0 : file.allocatedBytes, file.dataBytes);
+    else this.charge(account, 0, 0);
     if (exists) this.accounts.set(file, account);
     else this.accounts.delete(file);
   }
@@ -76,7 +76,7 @@ else this.charge(account, 0, 0);
   requireMemory(): void {
     const limit = FILE_LIMITS.totalBytes + (this.size ?? 0);
     if (this.heldBytes <= limit) return;
-const [largest] = [...this.accounts].reduce((a, b) => (b[1].heldBytes > a[1].heldBytes ? b : a));
+    const [largest] = [...this.accounts].reduce((a, b) => (b[1].heldBytes > a[1].heldBytes ? b : a));
     throw new LimitExceeded(
       `has more than ${inMegabytes(limit)} in files. The largest is ${largest.path}, with ${inMegabytes(largest.dataBytes)}. ` +
         "To allow more, or to let the disk fill up, set 'disk.size'",

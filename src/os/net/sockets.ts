@@ -91,10 +91,11 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
       const socket = new TcpSocket(this.sockets);
       socket.reusesAddress = this.reusesAddress;
       socket.reusesPort = this.reusesPort;
-// Linux copies the whole listener, even a shutdown that came before `listen`.
-Object.assign(socket.isShut, this.isShut);
       socket.attach(connection);
       connection.socket = socket;
+      // Linux copies the whole listener, even a shutdown that came before `listen`.
+      socket.shutDown(this.isShut.reading, this.isShut.writing);
+      connection.refusesData = this.isShut.reading && this.isShut.writing;
       if (this.keepAlive.isOn) socket.setKeepAlive(this.keepAlive);
       connection.isQueued = true;
       this.backlog!.push(socket);

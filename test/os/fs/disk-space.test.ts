@@ -12,9 +12,9 @@ it('the limit on data names the largest file, and no longer counts it once it is
     'ext4',
     directoryImage({ log: { type: 'file', size: FILE_LIMITS.totalBytes, pages } }),
   );
-const log = machine.files.open(machine.root, 'log', { write: true });
-log.write(page);
-log.close();
+  const log = machine.files.open(machine.root, 'log', { write: true });
+  log.write(page);
+  log.close();
   machine.append('small', 'a');
   expect(() => machine.append('small', 'b')).toThrow('The largest is /log, with 1024 MB');
   machine.files.unlink(machine.root, 'log');

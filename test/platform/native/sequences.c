@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <netdb.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -57,13 +58,20 @@ static long replace(int slot, int fd) {
   return 0;
 }
 
+// Nagle's algorithm would make Linux's results depend on time.
+static int newSocket(void) {
+  int fd = socket(domain, type, 0);
+  setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
+  return fd;
+}
+
 // The listener keeps its address for the whole sequence, so the client can reach no other socket.
 static void openSockets(const char *kind) {
   static int attempts;
   domain = strcmp(kind, "unix") == 0 ? AF_UNIX : AF_INET;
   type = (strcmp(kind, "udp") == 0 ? SOCK_DGRAM : SOCK_STREAM) | SOCK_NONBLOCK;
-  fds[LISTENER] = socket(domain, type, 0);
-  fds[CLIENT] = socket(domain, type, 0);
+  fds[LISTENER] = newSocket();
+  fds[CLIENT] = newSocket();
   serverLength = domain == AF_UNIX ? sizeof server.un : sizeof server.in;
   for (;;) {
     if (domain == AF_UNIX) server.un = (struct sockaddr_un){AF_UNIX, "a"};
@@ -79,7 +87,7 @@ static long socketStep(const char *call, int slot, int a, int b) {
   struct pollfd polled = {fd, POLLIN | POLLOUT | POLLRDHUP};
   if (IS("listen")) return listen(fd, 64);
   if (IS("accept")) return replace(ACCEPTED, accept4(fd, NULL, NULL, SOCK_NONBLOCK));
-  if (IS("renew")) return replace(slot, socket(domain, type, 0));
+  if (IS("renew")) return replace(slot, newSocket());
   if (IS("connect")) return connect(fd, &server.any, serverLength);
   if (IS("disconnect")) return connect(fd, &(struct sockaddr){AF_UNSPEC}, sizeof(struct sockaddr));
   if (IS("send")) return send(fd, data, a, MSG_NOSIGNAL);

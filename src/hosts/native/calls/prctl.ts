@@ -41,9 +41,9 @@ function prctl(thread: Thread, option: number, arg2: number): number {
   }
   for (const { set, get, initial, isFlag } of STORED) {
     if (option === CONSTANTS[get]) return process.settings.get(CONSTANTS[set]) ?? initial;
-if (option !== CONSTANTS[set]) continue;
-if (isFlag && arg2 !== 0 && arg2 !== 1) return E.EINVAL;
-process.settings.set(option, arg2);
+    if (option !== CONSTANTS[set]) continue;
+    if (isFlag && arg2 !== 0 && arg2 !== 1) return E.EINVAL;
+    process.settings.set(option, arg2);
   }
   return 0;
 }

@@ -3,6 +3,7 @@
 import * as C from '../abi/constants.js';
 import { E, reject } from '../errno.js';
 import type { Thread } from '../kernel/tasks.js';
+import { INIT_ID } from '../limits.js';
 import { bytesOfSet, ints, joined, LONG_BYTES, viewOf } from '../memory.js';
 import { type Declarations, int, oneOf, pointer, syscall, uint, withoutEffect } from './declaration.js';
 
@@ -20,7 +21,7 @@ export function threadWithId(thread: Thread, id: number): Thread {
 
 /** The calls on policies treat a negative ID as invalid instead of unknown. Init belongs to another user. */
 function settingsOf(thread: Thread, pid: number): Thread['scheduling'] {
-if (pid === INIT_ID) return reject(E.EPERM);
+  if (pid === INIT_ID) return reject(E.EPERM);
   return pid < 0 ? reject(E.EINVAL) : threadWithId(thread, pid).scheduling;
 }
 

@@ -1,9 +1,10 @@
 /** The directories /proc/PID and /proc/PID/task/TID. */
 
+import { PAGE_BYTES } from '../../../os/fs/image.js';
 import * as C from '../abi/constants.js';
 import { Socket } from '../descriptions/socket.js';
 import type { Caller, Process, Thread } from '../kernel/tasks.js';
-import { USER_ID } from '../limits.js';
+import { INIT_ID, USER_ID } from '../limits.js';
 import { directoryNode, linkNode, textNode } from './generated.js';
 import { DISK_MOUNT, MOUNTS } from './mounts.js';
 import type { VirtualNode } from './nodes.js';
@@ -54,24 +55,24 @@ const TEXTS: Readonly<Record<string, (thread: Thread) => string>> = {
   stat: (thread) => {
     const { parent, group, session, threads, startedNs, cpuNs } = thread.process;
     const ticks = (ns: number) => Math.floor(ns / 1e7);
-// The keys are the numbers of the fields in proc(5). All other fields are zero.
-const fields: Readonly<Record<number, string | number>> = {
-1: thread.id, // pid
-2: `(${thread.name})`, // comm
-3: stateOf(thread)[0]!, // state
-4: parent?.id ?? INIT_ID, // ppid
-5: group, // pgrp
-6: session,
-8: -1, // tpgid
-14: ticks(cpuNs), // utime
-18: C.NZERO + thread.scheduling.nice, // priority
-19: thread.scheduling.nice,
-20: threads.length, // num_threads
-22: ticks(startedNs), // starttime
-23: RESIDENT_PAGES * PAGE_BYTES, // vsize
-24: RESIDENT_PAGES, // rss
-};
-return `${Array.from({ length: STAT_FIELDS }, (_, index) => fields[index + 1] ?? 0).join(' ')}\n`;
+    // The keys are the numbers of the fields in proc(5). All other fields are zero.
+    const fields: Readonly<Record<number, string | number>> = {
+      1: thread.id, // pid
+      2: `(${thread.name})`, // comm
+      3: stateOf(thread)[0]!, // state
+      4: parent?.id ?? INIT_ID, // ppid
+      5: group, // pgrp
+      6: session,
+      8: -1, // tpgid
+      14: ticks(cpuNs), // utime
+      18: C.NZERO + thread.scheduling.nice, // priority
+      19: thread.scheduling.nice,
+      20: threads.length, // num_threads
+      22: ticks(startedNs), // starttime
+      23: RESIDENT_PAGES * PAGE_BYTES, // vsize
+      24: RESIDENT_PAGES, // rss
+    };
+    return `${Array.from({ length: STAT_FIELDS }, (_, index) => fields[index + 1] ?? 0).join(' ')}\n`;
   },
   statm: () => `${RESIDENT_PAGES} ${RESIDENT_PAGES} 0 0 0 0 0\n`,
   status: (thread) => {
