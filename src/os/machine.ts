@@ -18,7 +18,7 @@ const STACK_TIMERS: readonly string[] = ['Socket', 'Retransmit'];
  * What all programs on a node share: the network stack, the storage and the date. A machine outlives its processes and
  * keeps running while they are paused. Only a crash ends it.
  */
-export class Machine implements OperatingSystem {
+export class GuestMachine implements OperatingSystem {
   readonly epochUs: number;
   readonly #lingering = new LingeringConnections();
   #storage: Storage | null = null;
@@ -30,8 +30,8 @@ export class Machine implements OperatingSystem {
   }
 
   /** Returns the machine on which a new process runs, and boots one if the node has just started or crashed. */
-  static of(host: Host, epochUs: number): Machine {
-    const machine = host.operatingSystem!(() => new Machine(epochUs));
+  static of(host: Host, epochUs: number): GuestMachine {
+    const machine = host.operatingSystem!(() => new GuestMachine(epochUs));
     if (machine.#host !== host) machine.#admit(host);
     return machine;
   }

@@ -1,7 +1,7 @@
 import type { Fields } from '../../options/fields.js';
 import { copyToKernel } from '../../os/data.js';
 import type { Sync } from '../../os/fs/storage.js';
-import { EPOCH_US, Machine } from '../../os/machine.js';
+import { EPOCH_US, GuestMachine } from '../../os/machine.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
@@ -32,17 +32,17 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
   /** A program cannot really block, so its clocks jump to the end of a blocking sync, and wait there. */
   #blockedUntilUs = 0;
 
-  #machine: Machine | null = null;
-  readonly #beside: Machine | undefined;
+  #machine: GuestMachine | null = null;
+  readonly #beside: GuestMachine | undefined;
 
   /** @param beside the machine of a server, if the program is its driver and shares its network stack */
-  constructor(host: Host, beside?: Machine) {
+  constructor(host: Host, beside?: GuestMachine) {
     super(host);
     this.#beside = beside;
   }
 
-  protected get machine(): Machine {
-    this.#machine ??= Machine.of(this.host, this.processOptions.epochUs ?? EPOCH_US.scripts);
+  protected get machine(): GuestMachine {
+    this.#machine ??= GuestMachine.of(this.host, this.processOptions.epochUs ?? EPOCH_US.scripts);
     return this.#machine;
   }
 

@@ -1,5 +1,5 @@
 /** Async programs in a scenario with servers: as a role of their own, or as the driver beside a server. */
-import { EPOCH_US, type Machine } from '../../os/machine.js';
+import { EPOCH_US, type GuestMachine } from '../../os/machine.js';
 import { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
@@ -17,12 +17,12 @@ export interface Driver {
 }
 
 /** @param beside the machine of the server, if the program is its driver */
-export type AsyncClass = new (host: Host, beside?: Machine) => Driver;
+export type AsyncClass = new (host: Host, beside?: GuestMachine) => Driver;
 
 /** Makes an async program read `protocol.options` and `protocol.env`, instead of all fields of `protocol`. */
 export function withOwnOptions(base: AsyncClass): AsyncClass {
   return class extends base {
-    constructor(host: Host, beside?: Machine) {
+    constructor(host: Host, beside?: GuestMachine) {
       super(host, beside);
       const { options, env, fileSystem } = host.options as ServerOptions;
       const process: ProcessOptions = { env, fileSystem, epochUs: EPOCH_US.compiled };
@@ -35,7 +35,7 @@ export function withOwnOptions(base: AsyncClass): AsyncClass {
  * Creates a driver. It shares the network stack and the date of its server, but has a disk of its own, so that it cannot
  * affect what a crash does to the server's files. That disk is discarded when the process ends.
  */
-export function createDriver(Program: AsyncClass, host: Host, machine: Machine): Driver {
+export function createDriver(Program: AsyncClass, host: Host, machine: GuestMachine): Driver {
   let system: unknown = null;
   const disk = new NodeDisk(true);
   const own: Record<PropertyKey, unknown> = {

@@ -1,5 +1,5 @@
 import type { DirectoryImage } from '../../os/fs/image.js';
-import type { Machine } from '../../os/machine.js';
+import type { GuestMachine } from '../../os/machine.js';
 import type { Sockets } from '../../os/net/sockets.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
@@ -59,7 +59,7 @@ export interface GuestContext {
   /** The name of the node. */
   readonly name: string;
   readonly host: Host;
-  readonly machine: Machine;
+  readonly machine: GuestMachine;
   readonly options: ServerOptions;
   readonly args: readonly string[];
   /** Entries of the form `NAME=value`. */

@@ -1,7 +1,7 @@
 /** Runs `protocol.prepare` on a machine of its own, and keeps the files that it leaves for every seed. */
 import type { DirectoryImage } from '../../os/fs/image.js';
 import { imageOf } from '../../os/fs/inodes.js';
-import { EPOCH_US, Machine } from '../../os/machine.js';
+import { EPOCH_US, GuestMachine } from '../../os/machine.js';
 import { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
@@ -64,7 +64,7 @@ export function prepare({ program, image, options, ...command }: Preparation, on
     loadsCode: (path) => void loaded.add(path),
     operatingSystem: (create) => create(),
   } satisfies Partial<Host> as unknown as Host;
-  const machine = Machine.of(host, EPOCH_US.compiled - PREPARATION_US);
+  const machine = GuestMachine.of(host, EPOCH_US.compiled - PREPARATION_US);
   const random = randomStream(name, 'process');
   machine.mount({ durability: options.fileSystem, image }, random);
   const process = new ServerProcess(program, {

@@ -1,5 +1,5 @@
 import { type DirectoryImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
-import { EPOCH_US, Machine } from '../../os/machine.js';
+import { EPOCH_US, GuestMachine } from '../../os/machine.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { OperatorCommand } from '../../sim/process/programs.js';
 import { randomStream } from '../../sim/random/random.js';
@@ -26,14 +26,14 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
   // Reports serialize a node's fields, and these are not plain data.
   #process: ServerProcess | null = null;
   #driver: Driver | null = null;
-  readonly #machine = Machine.of(this.host, EPOCH_US.compiled);
+  readonly #machine = GuestMachine.of(this.host, EPOCH_US.compiled);
 
   protected abstract get resources(): Resources;
   protected abstract get settingsWriter(): SettingsWriter;
   /** The key of this node's command, if `run` has one per role. */
   protected abstract get fixedRole(): string;
 
-  protected get machine(): Machine {
+  protected get machine(): GuestMachine {
     return this.#machine;
   }
 

@@ -1,4 +1,4 @@
-import type { Machine } from '../../os/machine.js';
+import type { GuestMachine } from '../../os/machine.js';
 import { orphansMessage } from '../../os/net/segment.js';
 import { isSegment } from '../../os/net/stack.js';
 import type { Message, NodeId } from '../../sim/message.js';
@@ -6,7 +6,7 @@ import { Node } from '../../sim/node.js';
 
 /** A node whose programs use the network stack of a simulated machine. This class passes the stack its events. */
 export abstract class MachineNode<Options> extends Node<Message, Options> {
-  protected abstract get machine(): Machine;
+  protected abstract get machine(): GuestMachine;
 
   /** Handles a message that does not belong to the network stack. */
   protected abstract onOtherMessage(from: NodeId, message: Message): void;

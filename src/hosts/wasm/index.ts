@@ -1,7 +1,7 @@
 import type { Durability } from '../../os/fs/durability.js';
 import { baseImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
 import { FILES } from '../../os/fs/storage.js';
-import { EPOCH_US, Machine, processIdOf } from '../../os/machine.js';
+import { EPOCH_US, GuestMachine, processIdOf } from '../../os/machine.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { Launch } from '../programs/child.js';
@@ -37,7 +37,7 @@ export function wasmPrograms(find: FindModule, launchNative: Launch): ProtocolDe
         processId: processIdOf(this.host),
         random: this.processRandom,
         host: this.host,
-        machine: Machine.of(this.host, EPOCH_US.compiled),
+        machine: GuestMachine.of(this.host, EPOCH_US.compiled),
         log: new LogCapture(),
       };
       const { fileSystem = 'ext4' } = this.options as { readonly fileSystem?: Durability };

@@ -5,7 +5,7 @@ import { FileSystem } from '../../os/fs/file-system.js';
 import type { Directory, Inode } from '../../os/fs/inodes.js';
 import { OpenFile } from '../../os/fs/open-file.js';
 import type { Sync } from '../../os/fs/storage.js';
-import type { Machine } from '../../os/machine.js';
+import type { GuestMachine } from '../../os/machine.js';
 import type { Host } from '../../sim/node.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
 import { GuestExit } from '../shared/errors.js';
@@ -23,7 +23,7 @@ export interface Environment {
   readonly processId: number;
   readonly random: RandomStream;
   readonly host: Pick<Host, 'now'>;
-  readonly machine: Machine;
+  readonly machine: GuestMachine;
   readonly log: LogCapture;
 }
 
