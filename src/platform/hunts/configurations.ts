@@ -22,6 +22,9 @@ const EXPERIMENT = {
   expect: ['sometimes', 'never', 'metrics'],
 } as const;
 
+/** The name of a scenario has at most 100 characters, and findings add a suffix to it. */
+const LONGEST_STEM = 80;
+
 /** Returns a subject for each distinct configuration, and the reason why each other scenario needs no hunt. */
 export function configurationsOf(selection: Selection) {
   const found: { readonly key: Json; readonly subject: Subject }[] = [];
@@ -92,7 +95,8 @@ function keyOf(document: Document, { scenario, source, isUserCode }: Subject): J
 
 /** The name identifies the configuration's findings and its position in a corpus. */
 function unusedName({ scenario }: Subject, taken: readonly string[]): string {
-  const stem = scenario.variant === null ? scenario.name : `${scenario.name}-${scenario.variant.replace(/\W+/g, '-')}`;
+  const label = labelOf(scenario).slice(0, LONGEST_STEM).toLowerCase();
+  const stem = label.match(/[a-z0-9]+/g)!.join('-');
   let name = stem;
   for (let number = 2; taken.includes(name); number += 1) name = `${stem}-${number}`;
   return name;

@@ -44,7 +44,7 @@ export async function afterRegressions(
   }
 }
 
-/** Hunts each distinct configuration of some scenarios. The configurations get equal parts of a time budget. */
+/** Hunts each distinct configuration of some scenarios. Without a number of seeds, they share the time equally. */
 export async function huntSelection(selection: Selection, plan: HuntPlan, options: HuntOptions): Promise<HuntOutcome> {
   const unsaved = selection.subjects.filter(({ source }) => !plan.corpus?.holds(source.file));
   const { subjects, skipped } = configurationsOf({ ...selection, subjects: unsaved });
@@ -53,7 +53,8 @@ export async function huntSelection(selection: Selection, plan: HuntPlan, option
   for (const [index, subject] of subjects.entries()) {
     const usualSeeds = DEFAULT_SEEDS[hostOf(subject.scenario.protocol).isSlow ? 'executables' : 'usual'];
     const seeds = options.seeds ?? (options.timeBudget === undefined ? usualSeeds : undefined);
-    const budgetMs = Math.max(0, untilMs - performance.now()) / (subjects.length - index);
+    const sharers = seeds === undefined ? subjects.length - index : 1;
+    const budgetMs = Math.max(0, untilMs - performance.now()) / sharers;
     const limits = { ...limitsOf({ ...options, seeds }), budgetMs };
     const outcome = await huntSubject(subject, subject.source.file, limits, plan, options);
     const isCutShort = seeds !== undefined && outcome.stopped !== null && outcome.result.seeds.run < limits.count;

@@ -5,7 +5,7 @@ import { huntText } from '../../report/hunt.js';
 import { plainPainter } from '../../report/painter.js';
 import { quoted } from '../../report/reproduce.js';
 import { isProtocolFile } from '../../scenario/registry.js';
-import { bundledFile } from '../files/bundled-paths.js';
+import { bundledFile, locateScenario } from '../files/bundled-paths.js';
 import { buildIdentity, type Identity, identityOf, identityOfAll } from '../formats/identity.js';
 import { withoutNamedNemesis } from '../hunts/configurations.js';
 import { afterRegressions, huntSelection } from '../hunts/hunt-selection.js';
@@ -64,7 +64,7 @@ export async function hunt(
   const inputs: ScenarioInput[] = [];
   for (const each of given)
     inputs.push(typeof each === 'string' && (await namesProtocol(each)) ? await scenarioFor(each) : each);
-  const mayBeSeveral = Array.isArray(target) || inputs.some((each) => typeof each === 'string' && isDirectory(each));
+  const mayBeSeveral = Array.isArray(target) || inputs.some((each) => typeof each === 'string' && namesDirectory(each));
   return withPool(options.pool, { size: jobsOf(options.jobs, options.pool), isLongRunning: true }, async (pool) => {
     const all = await selectScenarios(inputs, changes, { ...options, pool });
     const selection = forSweep(all, filterOf(options), options.onWarning);
@@ -101,11 +101,12 @@ function sharedFlagsOf(options: HuntOptions): string {
 /** The name of a built-in protocol takes precedence over a directory or a bundled scenario with that name. */
 async function namesProtocol(argument: string): Promise<boolean> {
   if (/\.ya?ml$/i.test(argument)) return false;
-  const namesScenarios = isDirectory(argument) || /[*?{]/.test(argument) || bundledFile(argument) !== null;
+  const namesScenarios = namesDirectory(argument) || /[*?{]/.test(argument) || bundledFile(argument) !== null;
   return !namesScenarios || (await protocolsNamedIn([argument])).some(({ name }) => name === argument);
 }
 
-function isDirectory(path: string): boolean {
+function namesDirectory(argument: string): boolean {
+  const path = locateScenario(argument);
   return existsSync(path) && statSync(path).isDirectory();
 }
 

@@ -8,13 +8,13 @@ import { calmScenario, store } from './store.js';
 it('hunts each configuration once, says what it skipped, and gives the same result in shards', () => {
   const { cli, json } = project({
     'tests/b/crash.yaml': `${calmScenario('../../store.js', 'crash')}clients: { rate: 9/s }\nfaults: [{ at: 100ms, crash: n1 }]\n`,
-    'tests/c.yaml': `${calmScenario('../store.js', 'one-key')}clients: { keys: 1 }\n`,
+    'tests/c.yaml': `${calmScenario('../store.js', 'lossy')}matrix: { network.loss: [1%] }\n`,
     'tests/d.yaml': `${calmScenario('../store.js', 'broken')}expect: { violated: [linearizable] }\n`,
     'tests/e.yaml': `${calmScenario('../store.js', 'later')}skip: true\n`,
   });
   const { verdict, configurations, skipped }: HuntResult = json('hunt');
   expect(verdict).toBe('pass');
-  expect(configurations!.map(({ name, seeds }) => `${name} ${seeds.run}`)).toEqual(['calm 12', 'one-key 12']);
+  expect(configurations!.map(({ name, seeds }) => `${name} ${seeds.run}`)).toEqual(['calm 12', 'lossy-loss-1 12']);
   expect(skipped!.map(({ name, reason }) => `${name} ${reason}`)).toEqual([
     'later sets skip',
     'crash has the same configuration as calm',
@@ -36,6 +36,10 @@ it('fails a sweep until the finding is fixed, and stores no position', () => {
   write('store.js', store({ isDurable: true }));
   expect(cli('run --hunt')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
   expect(readdirSync(join(directory, 'corpus'))).toEqual(['calm-linearizable.yaml']);
+});
+
+it('takes a directory of bundled scenarios', () => {
+  expect(project().json('hunt scenarios/paxos --grep happy-path --seeds 4 --jobs 1').configurations).toHaveLength(1);
 });
 
 it('is inconclusive if the time budget ends before the seeds do', () => {
