@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { find, isSupported } from '../platform/native/scenarios.js';
+import { sampled } from '../size.js';
 
 const read = (...path: readonly string[]) => readFileSync(join(root, ...path), 'utf8');
 const guide = read('docs/real-software/applications.md');
-const OPERATIONS = ['postgres/switchover.yaml', 'etcd/replace-member.yaml'];
+const OPERATIONS = ['etcd/replace-member.yaml', 'postgres/switchover.yaml'];
 
 it('the guides show the files of their examples', () => {
   for (const name of ['load.py', 'power-cut.yaml']) expect(guide).toContain(read('examples/python-service', name));
@@ -37,10 +38,13 @@ describe.runIf(isSupported)('the guide', () => {
     },
   );
 
-  it.runIf(find('patronictl') && find('etcdctl')).each(OPERATIONS)('to operations has a passing example %s', (name) => {
-    const { code, stdout } = splitbrain(['run', join(root, 'examples', name), '--seeds', '1'], {
-      directory: temporaryDirectory(),
-    });
-    expect(code, stdout).toBe(0);
-  });
+  it.runIf(find('patronictl') && find('etcdctl')).each(sampled(OPERATIONS, 2))(
+    'to operations has a passing example %s',
+    (name) => {
+      const { code, stdout } = splitbrain(['run', join(root, 'examples', name), '--seeds', '1'], {
+        directory: temporaryDirectory(),
+      });
+      expect(code, stdout).toBe(0);
+    },
+  );
 });

@@ -6,6 +6,7 @@ import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { drawnFrom } from '../../scenario/sections/cast.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Subject } from '../subject.js';
 
@@ -30,6 +31,10 @@ export class BaseScenario {
     const { scenarios, problems, warnings } = this.load(this.fixed);
     if (scenarios[0] === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
     this.scenario = scenarios[0];
+    const { clients, protocol, nodes } = this.scenario;
+    // Programs that are their own clients know their servers, so further nodes would be unused or separate stores.
+    if (clients.from !== undefined)
+      this.fixed = { nodes: drawnFrom({ protocol, servers: nodes }).length, ...this.fixed };
     const listed =
       isMap(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
     this.listedLiveness = listed?.expect.eventually.map(({ property }) => property) ?? [];

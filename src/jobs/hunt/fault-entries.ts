@@ -74,6 +74,23 @@ export function sparingTests(document: Document, base: BaseScenario, draws: Draw
   };
 }
 
+/** With `clients.from`, no Request or Reply is ever sent, so triggers wait for the reported operations instead. */
+export function onReportedOperations(document: Document, base: BaseScenario): Document {
+  const { nemesis } = document;
+  if (base.scenario.clients.from === undefined || !Array.isArray(nemesis) || nemesis === base.fixed.nemesis)
+    return document;
+  const translated = (entry: Document): Document => {
+    const { send, deliver, from, to, delay = '1us' } = (entry.when ?? {}) as Document;
+    if (send !== 'Reply' && deliver !== 'Request') return entry;
+    const { verb, subject } = faultOfEntry(entry);
+    if (subject !== 'target') return entry;
+    const isParty = entry[verb] === 'sender' || entry[verb] === 'receiver';
+    const when = { observe: send === 'Reply' ? 'ok' : 'invoke', delay };
+    return { ...entry, when, [verb]: isParty ? (from ?? to ?? 'any') : entry[verb] };
+  };
+  return { ...document, nemesis: nemesis.map(translated) };
+}
+
 function faultOfEntry(entry: Document) {
   return Object.keys(entry).flatMap((key) => faultNamed(key) ?? [])[0]!;
 }

@@ -5,7 +5,7 @@ import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
 import { type Draft, withEnding, withLongSettle, withoutProgress } from './endings.js';
-import { sparingTests } from './fault-entries.js';
+import { onReportedOperations, sparingTests } from './fault-entries.js';
 import {
   checksTooMuch,
   isHardToCheck,
@@ -110,7 +110,8 @@ export class ScenarioGenerator {
     return recovers ? { ...strategy, clients: recovery.clients, liveness: 'healed' } : strategy;
   }
 
-  private aimed(document: Document, draws: Draws): Document {
+  private aimed(generated: Document, draws: Draws): Document {
+    const document = onReportedOperations(generated, this.base);
     return this.settings.isVersion3 ? sparingTests(document, this.base, draws) : document;
   }
 

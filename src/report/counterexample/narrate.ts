@@ -148,6 +148,10 @@ const narrators: Readonly<Record<string, Narrator>> = {
       : say('?', 'warn', 'gives up', 'outcome unknown'),
   mark: (row) => say('◆', 'accent', `reaches ${word(row.name)}`),
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
+  'program:assertion': (row) =>
+    row.holds === true
+      ? say('◆', 'dim', `asserts '${printable(String(row.name))}'`)
+      : say('◆', 'bad', `violates '${printable(String(row.name))}'`),
   'console:output': (row) => say('›', 'plain', printable(String(row.text))),
   crash: (row) => {
     if (row.exited === true) return say('■', 'plain', 'exits');

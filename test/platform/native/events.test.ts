@@ -109,6 +109,32 @@ describe.runIf(isSupported)('operations in the events file', () => {
     expect(/no\s+log\s+pattern/.test(stdout), stdout).toBe(type === 'ok');
   });
 
+  it('can trigger a fault, and let a hunt find the missing sync of an embedded store', async () => {
+    const reportValue = (fields: string) =>
+      `printf '{"process":0,${fields},"value":%s}\\n' $value >> $SPLITBRAIN_EVENTS`;
+    const lines = [
+      'while sleep 0.2; do',
+      record('invoke', { f: 'read' }),
+      'read value < stored || value=null',
+      reportValue('"type":"ok"'),
+      'value=$$',
+      reportValue('"type":"invoke","f":"write"'),
+      'echo $value > stored',
+      record('ok'),
+      'done',
+    ];
+    const triggered = { faults: [{ when: { observe: 'ok', nth: 2 }, crash: 'sender', for: '1s' }] };
+    expect((await replay(client(lines, 'lin-kv', triggered))).faults).toHaveLength(1);
+
+    const file = client(lines, 'lin-kv', { run: { for: '2s', settle: '1s' } });
+    const { code, stdout } = splitbrain(['hunt', file, '--seeds', '20', '--bail', '--jobs', '1'], {
+      directory: dirname(file),
+    });
+    expect(code, stdout).toBe(1);
+    expect(stdout).toContain("linearizable: load1's read");
+    expect(stdout).not.toContain('load2');
+  });
+
   it('leave the environment of other scenarios alone', async () => {
     expect((await replay(scenario(['env']))).log.join()).not.toMatch(/SPLITBRAIN_EVENTS|ANTITHESIS/);
   });

@@ -21,6 +21,8 @@ export const OBSERVATION_KINDS = [
   'commit',
   'apply',
   'restore',
+  'invoke',
+  'ok',
   'mark',
   'crash',
   'restart',
