@@ -132,8 +132,10 @@ interface Verb {
 }
 
 function verbOf(definition: FaultDefinition, nodes: number, timing: Shapes = {}): fc.Arbitrary<Verb> {
-  // Raft is not a native program, so it has no processes to name.
-  const names = Object.keys(definition.modifiers).filter((name) => !Object.hasOwn(timing, name) && name !== 'process');
+  // Raft is not a native program, so it has no processes or files to name.
+  const names = Object.keys(definition.modifiers).filter(
+    (name) => !Object.hasOwn(timing, name) && !['process', 'path'].includes(name),
+  );
   const least = definition.needs === undefined ? 0 : 1;
   const most = definition.needs === 'one' ? 1 : names.length;
   const chosen = fc
