@@ -2,6 +2,7 @@
 import { converged } from '../../checkers/liveness/converged.js';
 import { progress } from '../../checkers/liveness/progress.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Document } from '../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import type { Draws } from '../../sim/random/draws.js';
@@ -64,6 +65,20 @@ export function withLongSettle(
   if (base.fixedRun.settleUs !== null || scenario.clients.count === 0) return null;
   const settle = inUs(Math.max(scenario.run.settleUs, Math.ceil((LONG_SETTLE * timeoutUs) / 1_000_000) * 1_000_000));
   return { ...document, run: { ...(document.run as Document), settle } };
+}
+
+/**
+ * Gives test programs time to run from the start, because a fault may restart them or block them until the settle phase.
+ * A test may take longer than a continuation lasts.
+ * Returns null if the scenario has no such programs, or cannot use more time.
+ */
+export function withTimeForTests(document: Document, { timeoutUs }: Profile, base: BaseScenario): Document | null {
+  const { protocol, clients, run } = base.scenario;
+  if (!hostOf(protocol).hasTests || clients.count > 0 || run.tests?.length === 0) return null;
+  if (base.fixedRun.settleUs !== null) return null;
+  const settleUs = Math.max(run.forUs + run.settleUs, LONG_SETTLE * timeoutUs);
+  if (base.load(document).scenarios[0]!.run.settleUs >= settleUs) return null;
+  return { ...document, run: { ...(document.run as Document), settle: inUs(settleUs) } };
 }
 
 /**

@@ -57,9 +57,11 @@ export function* runGenerated(
   // A hunt reports no metrics, so only a failing seed is measured, because its artifact includes the metrics.
   const unmeasured = { ...options, withoutMetrics: true };
   const first = yield* runOne(screening ?? generated.scenario, seed, unmeasured, isSample);
-  const { verdict } = first.result;
+  const { verdict, programs = [] } = first.result;
+  // A program that is still waiting may be a test that needs the longer settle phase.
+  const isCutShort = screening !== undefined && programs.some(({ isFinished }) => !isFinished);
   const isDecided = verdict === 'pass' || isVacuous(first.result) || (screening === undefined && verdict !== 'fail');
-  if (isDecided) return first;
+  if (isDecided && !isCutShort) return first;
   yield 'events';
   return yield* runOne(generated.scenario, seed, { ...options, awaitsRepairs: generated.awaitsRepairs }, isSample);
 }

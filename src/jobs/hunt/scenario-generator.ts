@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { Draws } from '../../sim/random/draws.js';
 import { randomStream } from '../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
-import { type Draft, withEnding, withLongSettle, withoutProgress } from './endings.js';
+import { type Draft, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.js';
 import { onReportedOperations, sparingTests } from './fault-entries.js';
 import {
   checksTooMuch,
@@ -45,7 +45,7 @@ export interface GeneratorSettings {
 export interface GeneratedScenario extends Draft {
   /** The name of the strategy, or `one-off`. */
   readonly kind: string;
-  /** A shorter version of the scenario. A seed that passes this version counts as passed. */
+  /** A shorter version of the scenario. A seed that passes this version and finishes its tests counts as passed. */
   readonly screening?: Scenario;
   /** True unless the user has set the length of the settle phase. */
   readonly awaitsRepairs?: boolean;
@@ -169,8 +169,10 @@ export class ScenarioGenerator {
    * Uses the draft as the screening version of a longer document, if there is one. That document is loaded only if a
    * seed needs it.
    */
-  private screened(kind: string, draft: Draft, document: Document | null): GeneratedScenario {
+  private screened(kind: string, draft: Draft, longer: Document | null): GeneratedScenario {
     const { base } = this;
+    const { profile } = this.settings;
+    const document = (profile && withTimeForTests(longer ?? draft.document, profile, base)) ?? longer;
     let loaded = document === null ? draft.scenario : undefined;
     const generated: GeneratedScenario = {
       kind,
