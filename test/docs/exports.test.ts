@@ -88,7 +88,7 @@ function referencePage(): string {
   return `${['# Library reference', intro, ...sections].join('\n\n')}\n`;
 }
 
-/** Returns the declaration of an export without comments or private members. */
+/** Returns the declaration of an export without comments, or the private and internal members that the build omits. */
 function declarationOf({ name, file }: Export): string {
   const text = readFileSync(file, 'utf8');
   const from = declaration(name).exec(text);
@@ -97,6 +97,7 @@ function declarationOf({ name, file }: Export): string {
   const end = /^(?:\}|[^ \n].*;)$/m.exec(rest)!;
   return rest
     .slice(0, end.index + end[0].length)
+    .replace(/\/\*\* @internal .*\*\/\n.*;$/gm, '')
     .replace(/\/\*.*?\*\//gs, '')
     .replace(/^ {2}private .*$/gm, '');
 }

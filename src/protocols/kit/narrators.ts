@@ -1,8 +1,9 @@
 import type { Request } from '../../models/client.js';
 import { isEqual } from '../../sim/plain-data.js';
-import type { Narrator, PicturedEvent, StepCaption } from './picture.js';
+import type { PicturedEvent } from './picture.js';
 import { describeCommand } from './picture-labels.js';
 import { countOf, type PollRule, Polls } from './polls.js';
+import type { Narrator, StepCaption } from './step-caption.js';
 
 /** Counts the responses that each candidate receives. Only the first election of a run is more than a detail. */
 export function electionNarrator(rule: PollRule, noun: string): Narrator {

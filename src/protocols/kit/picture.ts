@@ -1,4 +1,5 @@
 import type { Status } from '../../sim/world.js';
+import type { Narrator, NarratorContext } from './step-caption.js';
 
 /**
  * Describes how the player draws a protocol. Every field is optional, and the functions run only while a run is
@@ -38,24 +39,6 @@ export interface PictureDefinition<State = Status> {
   observation?(event: PicturedEvent): string | undefined;
   /** @internal Creates the narrators of the protocol's normal steps. This function is called once per trace. */
   narrators?(context: NarratorContext): readonly Narrator[];
-}
-
-/** @internal */
-export interface NarratorContext extends PictureContext {
-  /** The fixed role of each server. */
-  readonly roles: readonly (string | null)[];
-}
-
-/** @internal Receives every row of one trace in order, and returns the row's caption if it has one. */
-export type Narrator = (event: PicturedEvent) => StepCaption | undefined;
-
-/** @internal */
-export interface StepCaption {
-  readonly text: string;
-  readonly note?: string | null;
-  readonly tone?: PictureTone;
-  /** 3 for a turning point, 2 for a step that a summary lists, and 1 for a detail that only lessons show. */
-  readonly weight: 1 | 2 | 3;
 }
 
 /** The information that stays constant during a run. */

@@ -1,6 +1,7 @@
 import type { Request } from '../../../models/client.js';
-import type { Narrator, PicturedEvent, PicturedMessage } from '../../kit/picture.js';
+import type { PicturedEvent, PicturedMessage } from '../../kit/picture.js';
 import { countOf, type PollRule, Polls } from '../../kit/polls.js';
+import type { Narrator } from '../../kit/step-caption.js';
 
 const VOTING: PollRule = {
   request: 'Prepare',

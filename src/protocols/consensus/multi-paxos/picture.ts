@@ -3,7 +3,6 @@ import { electionNarrator } from '../../kit/narrators.js';
 import type {
   ClusterPainter,
   ClusterPicture,
-  Narrator,
   PictureContext,
   PictureDefinition,
   PicturedEvent,
@@ -11,6 +10,7 @@ import type {
 } from '../../kit/picture.js';
 import { COMMAND_LEGEND, entryOfCommand, NOT_SYNCED, NOT_SYNCED_LEGEND } from '../../kit/picture-labels.js';
 import { type PollRule, Polls, pollNotes } from '../../kit/polls.js';
+import type { Narrator } from '../../kit/step-caption.js';
 import {
   ballotNotation,
   cellsOf,

@@ -1,5 +1,6 @@
-import type { Narrator, NarratorContext, PicturedEvent, PicturedMessage, StepCaption } from '../../kit/picture.js';
+import type { PicturedEvent, PicturedMessage } from '../../kit/picture.js';
 import { countOf, type Poll, type PollRule, Polls } from '../../kit/polls.js';
+import type { Narrator, NarratorContext, StepCaption } from '../../kit/step-caption.js';
 import {
   ballotNotation,
   describeChoice,

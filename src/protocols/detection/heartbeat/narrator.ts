@@ -1,4 +1,5 @@
-import type { Narrator, PicturedMessage } from '../../kit/picture.js';
+import type { PicturedMessage } from '../../kit/picture.js';
+import type { Narrator } from '../../kit/step-caption.js';
 
 /** Two messages show the period, and later ones repeat it. */
 const CAPTIONED_MESSAGES = 2;

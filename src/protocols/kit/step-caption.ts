@@ -1,0 +1,17 @@
+import type { PictureContext, PicturedEvent, PictureTone } from './picture.js';
+
+export interface NarratorContext extends PictureContext {
+  /** The fixed role of each server. */
+  readonly roles: readonly (string | null)[];
+}
+
+/** Receives every row of one trace in order, and returns the row's caption if it has one. */
+export type Narrator = (event: PicturedEvent) => StepCaption | undefined;
+
+export interface StepCaption {
+  readonly text: string;
+  readonly note?: string | null;
+  readonly tone?: PictureTone;
+  /** 3 for a turning point, 2 for a step that a summary lists, and 1 for a detail that only lessons show. */
+  readonly weight: 1 | 2 | 3;
+}
