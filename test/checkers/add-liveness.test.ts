@@ -74,7 +74,7 @@ describe('a liveness property added to the registry', () => {
     const sweep = new Sweep(scenarios[0]!, { seedsArePartial: false });
     sweep.add(runSeed(scenarios[0]!, 1).result);
     expect(sweep.finish().expectations.slice(-1)).toMatchObject([
-      { name: 'comeback', detail: 'nothing to check: nobody had left' },
+      { name: 'comeback', detail: expect.stringContaining('nothing to check: nobody had left. Make the scenario') },
     ]);
     const problems = (text: string, protocol?: string) =>
       load('', text, protocol).problems.map(({ message }) => message);

@@ -34,22 +34,28 @@ for await (const text of createInterface({ input: process.stdin })) {
 }`;
 
 describe.skipIf(process.platform === 'win32')('the verdict on a program', () => {
-  const run = (mode: string, more = '') => {
+  const run = (mode: string, more = '', flags = ['--deny-warnings']) => {
     const directory = temporaryDirectory();
     writeFileSync(join(directory, 'node.mjs'), node);
     const protocol = `{ run: [${JSON.stringify(process.execPath)}, node.mjs, ${mode}], speaks: maelstrom }`;
     const rest = 'clients: { count: 2, workload: lin-kv, rate: 20/s }\nrun: { for: 1s, settle: 1s, seed: 1 }';
     writeFileSync(join(directory, 'a.yaml'), `scenario: a\nprotocol: ${protocol}\nnodes: 1\n${rest}\n${more}`);
-    return splitbrain(['run', 'a.yaml', '--quiet', '--jobs', '1', '--deny-warnings'], { directory });
+    return splitbrain(['run', 'a.yaml', '--quiet', '--jobs', '1', ...flags], { directory });
   };
 
   it.each([
     ['rejects-some', 0, 'PASS'],
     ['rejects-but-applies', 1, 'linearizable'],
-    ['rejects-all', 3, 'no write succeeded'],
     ['wrong-type', 1, 'read_ok'],
   ])('that %s is exit code %i', (mode, code, text) => {
     expect(run(mode)).toMatchObject({ code, stdout: expect.stringContaining(text) });
+  });
+
+  it('that rejects every update is inconclusive', () => {
+    expect(run('rejects-all', '', [])).toMatchObject({
+      code: 3,
+      stdout: expect.stringContaining('no write succeeded'),
+    });
   });
 
   it('counts a fault that waits for a stored key as fired only if that key is written', () => {

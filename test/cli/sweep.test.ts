@@ -160,8 +160,8 @@ describe('a sweep over workers', () => {
     expect(late).toMatchObject({ verdict: 'inconclusive', seeds: { planned: 40, run: 0 }, runs: [] });
     const { run } = small.seeds;
     const missing = `${40 - run} of 40 seeds did not run`;
-    expect(read('a.xml')).toContain(`message="${missing}"`);
-    expect(read('a.xml')).toContain('message="40 of 40 seeds did not run"');
+    expect(read('a.xml')).toContain(`message="${missing}. `);
+    expect(read('a.xml')).toContain('message="40 of 40 seeds did not run. Let the sweep run to its end"');
     expect(read('a.txt')).toContain(missing);
     for (const table of [read('a.md'), stdout]) {
       expect(table).toContain(`${run}/${run} of 40`);
