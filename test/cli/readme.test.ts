@@ -33,6 +33,8 @@ describe('the README', () => {
   it('states the current version and the numbers of protocols and planted bugs', () => {
     expect(text).toContain(`splitbrain-${version}.tgz`);
     expect(text).toContain(`Raft, Paxos, two-phase commit, ${protocols.length - 3} other built-in`);
-    expect(text).toContain(`of ${protocols.flatMap(({ bugs }) => bugs).length} planted bugs`);
+    const source = readFileSync(join(root, 'docs/evidence/bug-detection.md'), 'utf8');
+    expect(source).toContain(`include ${protocols.flatMap(({ bugs }) => bugs).length} planted bugs`);
+    expect(source).toContain(/(\d+ of the \d+) planted bugs/.exec(text)![1]);
   });
 });
