@@ -6,6 +6,7 @@ import { crash } from '../../faults/verbs/crash.js';
 import { constant } from '../../sim/random/distributions.js';
 import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
+import { faultOf } from '../../faults/traits.js';
 
 /** The controls of one run. Each is started when it is first needed. */
 export class Controls {
@@ -19,8 +20,8 @@ export class Controls {
     // A test requests its own faults again in a control.
     const injected = run.episodes.filter((episode) => !isRequested(episode));
     this.run = run;
-    this.permanent = [...injected.filter(({ endUs }) => endUs === null).map(repeated), ...exitsOf(run)];
-    this.hasEndedFaults = injected.some(({ endUs }) => endUs !== null);
+    this.permanent = [...injected.filter(isPermanent).map(repeated), ...exitsOf(run)];
+    this.hasEndedFaults = !injected.every(isPermanent);
   }
 
   /** How reports refer to the result of `withPermanentFaults`. */
@@ -46,6 +47,11 @@ export class Controls {
     this.started.set(faults, control);
     return control;
   }
+}
+
+/** A deployment stays installed, but it takes nothing away, so the system must work as well as without it. */
+function isPermanent({ entry, endUs }: Episode): boolean {
+  return endUs === null && faultOf(entry).rolloutStep === undefined;
 }
 
 /** Without the other faults, a role or a trigger could select another node or time, so both are taken from the run. */

@@ -45,6 +45,13 @@ function followsFault({ rows }: Seen, time: string, ends: readonly TraceRow[]): 
   );
 }
 
+/** A fault on a node that is already suspected is detected at once. */
+function faultsOnSuspects({ rows }: Seen): readonly TraceRow[] {
+  return rows('fault', { phase: 'start' }).filter(({ nodes, timeUs }) =>
+    rows('suspect').some((row) => row.timeUs <= timeUs && (nodes as readonly unknown[]).includes(row.suspect)),
+  );
+}
+
 /** A leader that has lost its majority can notice the failure before any follower does. */
 function stepDowns({ facts, rows }: Seen): readonly TraceRow[] {
   return rows('role').filter(
@@ -148,7 +155,7 @@ const claims: Readonly<Record<string, Claim>> = {
   ],
   detection: [
     tableRow('detection'),
-    (seen, time) => followsFault(seen, time, [...seen.rows('suspect'), ...stepDowns(seen)]),
+    (seen, time) => followsFault(seen, time, [...seen.rows('suspect'), ...stepDowns(seen), ...faultsOnSuspects(seen)]),
   ],
   failover: [
     tableRow('failover'),

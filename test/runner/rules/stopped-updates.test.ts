@@ -47,6 +47,11 @@ it.each(['closed', 'open'])('progress fails if only reads get a response, with %
   ]);
 });
 
+it('a deployment does not excuse what it breaks', () => {
+  const more = 'faults: [{ at: 1s, deploy: all, set: { from: 1 }, for: forever }]';
+  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('They work in the same seed')]);
+});
+
 it('a permanent fault does not excuse what also stops without it', () => {
   const more = 'faults: [{ at: 1s, block: { from: n1, to: n2 }, for: forever }]';
   expect(violationsOf({ more })).toEqual([expect.stringContaining('do not work without the faults either')]);
