@@ -142,8 +142,10 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
    * trace.
    */
   readonly disables?: true;
-  /** Set if the fault may interrupt the service in a way that the simulator cannot see, so that recovery is measured. */
+  /** Set if the fault may interrupt the service in a way that the simulator cannot see, and only clients notice. */
   readonly mayDisrupt?: true;
+  /** Set if the fault stops and starts the programs on its targets, so that their recovery is always measured. */
+  readonly restartsPrograms?: true;
   /** Set if the targets shut down instead of crashing. */
   readonly isGraceful?: true;
   /** Set if the fault can lose or change data that a disk had reported as durable. */

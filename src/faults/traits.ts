@@ -61,10 +61,9 @@ export function takesOut(entry: Written): boolean {
   return fault.disables === true || fault.disablesLater?.(entry.modifiers) === true;
 }
 
-/** Whether the fault crashes or pauses nodes, cuts links or runs a command. Recovery is always measured for these faults. */
+/** Whether the fault crashes or pauses nodes, or cuts links. Recovery is always measured for these faults. */
 export function disrupts(entry: Written): boolean {
-  const { cutsLinks, mayDisrupt } = faultOf(entry);
-  return takesOut(entry) || cutsLinks === true || mayDisrupt === true;
+  return takesOut(entry) || faultOf(entry).cutsLinks === true;
 }
 
 /** Whether the fault keeps its targets' processes down until it ends. A paused process is not down. */

@@ -21,6 +21,8 @@ export interface MeasuredEpisode {
   endUs: Microseconds | null;
   /** True if the fault crashed or paused a node, cut links, or disabled the leader in any other way. */
   disrupts: boolean;
+  /** True if only the clients' results can show whether the fault interrupted the service. */
+  readonly mayDisrupt?: boolean;
   /** The cluster members when the fault started. */
   readonly members: readonly NodeId[];
   /**

@@ -21,7 +21,7 @@ interface Onset {
   readonly onsetUs: Microseconds;
 }
 
-/** Measures every disruptive fault, and any other fault that an outage belongs to or begins in. */
+/** Measures every disruptive fault, a command that makes an operation fail, and any fault that an outage belongs to or begins in. */
 export function impactsOf({ episodes, service, outages, boundUs, unsafe }: MeasuredRun): readonly Impact[] {
   if (!service.hasOperations) return [];
   const faults = onsetsOf(episodes, outages.periods, service.rule.deadlineUs);
@@ -31,8 +31,9 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
     const { hitUs, endUs, disrupts } = episode;
     const own = outages.periods.filter((_, index) => owners[index]!.has(fault));
     const beginsInFault = ({ fromUs }: Period) => onsetUs <= fromUs && fromUs <= (endUs ?? fromUs);
-    if (!disrupts && own.length === 0 && !outages.periods.some(beginsInFault)) return [];
-    const answer = firstAnswerAfter(hitUs, service);
+    const failed = episode.mayDisrupt ? firstFailureAfter(episode, episodes, service) : undefined;
+    if (!disrupts && failed === undefined && own.length === 0 && !outages.periods.some(beginsInFault)) return [];
+    const answer = firstAnswerAfter(Math.max(hitUs, failed?.invokedUs ?? hitUs), service);
     const ends = [...answer, ...own.map(({ resumedUs }) => resumedUs)];
     const firstStallUs = service.longestWait(onsetUs, answer[0] ?? service.endUs);
     const stalledUs = Math.max(lengthOf(longestOf(own, onsetUs)), firstStallUs);
@@ -47,6 +48,18 @@ export function impactsOf({ episodes, service, outages, boundUs, unsafe }: Measu
       isTolerated: !unsafe && !isUnfinished && Math.max(stalledUs, downUs) <= boundUs,
     };
   });
+}
+
+/** The first operation that is in flight within the deadline after a fault, and ends unanswered before the next fault. */
+function firstFailureAfter(
+  { startUs }: MeasuredEpisode,
+  episodes: readonly MeasuredEpisode[],
+  { operations, rule, endUs }: MeasuredRun['service'],
+): ClientOperation | undefined {
+  const nextUs = episodes.find((each) => each.startUs > startUs)?.startUs ?? endUs;
+  return operations
+    .filter(({ outcome, invokedUs }) => outcome === 'info' && invokedUs <= startUs + rule.deadlineUs)
+    .find(({ endedUs }) => startUs <= endedUs! && endedUs! < nextUs);
 }
 
 /** The outages that begin after the first fault and belong to no fault. */

@@ -115,7 +115,17 @@ export function observersOf(
           (all) => protocol.copies?.(scenario.options, all) ?? all,
         );
   const suspicions = isDetector || protocol.retractsSuspicions === true ? new SuspicionWatch(world) : null;
-  const episodes = new EpisodeLog(world, permanentFailures, leadership, watch, redundancy, suspicions, isDetector);
+  const hasPrograms = hostOf(protocol).kind !== 'class';
+  const episodes = new EpisodeLog(
+    world,
+    permanentFailures,
+    leadership,
+    watch,
+    redundancy,
+    suspicions,
+    isDetector,
+    hasPrograms,
+  );
   const marks = new MarkSet();
   const definition = new DefinitionWatch(world, protocol);
   const worldMarks = new WorldMarks();

@@ -35,6 +35,8 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
   private readonly watch: LeadershipWatch | null;
   private readonly redundancy: ReplicatedLogs | null;
   private readonly givenUp: PermanentFailures;
+  /** True if the nodes are programs, and not the node classes of a protocol. */
+  private readonly hasPrograms: boolean;
   /** This field is null if the protocol does not retract suspicions. */
   private readonly suspicions: SuspicionWatch | null;
   /**
@@ -57,7 +59,9 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     redundancy: ReplicatedLogs | null,
     suspicions: SuspicionWatch | null = null,
     isDetector = false,
+    hasPrograms = false,
   ) {
+    this.hasPrograms = hasPrograms;
     this.world = world;
     this.givenUp = givenUp;
     this.suspicions = suspicions;
@@ -72,13 +76,15 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     this.watch?.look();
     const { id, nodes, startUs } = fault;
     const holder = this.leadership.holder();
+    const { restartsPrograms = false, mayDisrupt = false } = faultOf(fault.entry);
     const episode: MeasuredEpisode = {
       id,
       nodes,
       disabled: [],
       startUs,
       endUs: null,
-      disrupts: disrupts(fault.entry),
+      disrupts: disrupts(fault.entry) || (restartsPrograms && this.hasPrograms),
+      mayDisrupt,
       members: this.world.members,
       holder,
       holderEpoch: holder === null ? 0 : this.world.epochOf(holder),
