@@ -20,6 +20,7 @@ import type { PropertyChecker } from './checks/violations.js';
 import { NodeNames } from './recording/node-names.js';
 import { outageRuleOf } from './recording/outage-rule.js';
 import type { FaultEpisode, RunResult, RunViolation } from './result.js';
+import type { RunFact } from './run-result.js';
 import { seedVerdict } from './verdict.js';
 
 /** The number of time slices in which completed operations are counted. */
@@ -54,6 +55,7 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
   // Only successful operations have a latency.
   const ok = latencies.length;
   const fail = service.answered.length - ok;
+  const facts = restartsIn(simulation);
   return {
     seed,
     hash: simulation.hash.toString(),
@@ -64,6 +66,7 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
     faults: run.episodes.map((episode) => episodeResult(run, episode)),
     ...examinedOf(run, operations),
     ...measured,
+    ...(facts.length > 0 && { facts }),
     latencies,
     latencyRange: rangeOf(latencies),
     answers: service.slices(SLICES),
@@ -71,6 +74,14 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
       return { client: client === null ? null : simulation.nameOf(client), ...outage };
     }),
   };
+}
+
+function restartsIn({ serviceManager }: Simulation): readonly RunFact[] {
+  return [...serviceManager.excusedFailures].map(([name, failure]) => ({
+    kind: 'restarted',
+    property: `restart of ${name}`,
+    message: `${name} failed, and its restart policy started it again: ${failure}`,
+  }));
 }
 
 function examinedOf(
@@ -123,7 +134,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
     eventually: windowsOf(run),
     ...(warnings.length === 0 ? {} : { warnings }),
-    ...(judge.facts.length > 0 && { facts: [...judge.facts] }),
+    ...(judge.facts.length > 0 && { facts: [...(sealed.facts ?? []), ...judge.facts] }),
   };
 }
 

@@ -88,6 +88,7 @@ export class ServerProcess {
       distortion: () => this.describeGaps(),
       lastLines: () => this.context.log.excerpt(readableLine),
       runningCommands: () => this.commands.running,
+      unreadLine: () => (this.hasEnded ? null : events.describeUnreadLine()),
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
       cores: () => (this.hasEnded ? [] : (this.guest.cores?.() ?? [])),
     });

@@ -31,10 +31,25 @@ export function examinedIn(
     if (total(counts) === 0) idle.push({ property: property.name, why: property.whyIdle });
   }
   if (hostOf(scenario.protocol).kind === 'async') examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
+  for (const role of reportingRoles(scenario)) {
+    if (!operations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
+      idle.push({ property: operationsOf(role), why: `the role ${role} reported no operation` });
+  }
   const [first] = episodes.episodes;
   if (first !== undefined && decision.atUs < first.startUs)
     idle.push({ property: DECISION_TIME, why: 'every fault started after the decision' });
   return { examined, invoked, succeeded, ...(idle.length > 0 && { idle }) };
+}
+
+/** The roles in `clients.from`. */
+export function reportingRoles({ nodes, clients: { from } }: Scenario): readonly string[] {
+  if (from === undefined) return [];
+  return [...new Set(nodes.filter(({ name }) => from.includes(name)).map(({ role }) => role ?? 'node'))];
+}
+
+/** The name under which a run lists a reporting role as idle. */
+export function operationsOf(role: string): string {
+  return `operations of ${role}`;
 }
 
 export function total(counts: Counts = {}): number {

@@ -5,6 +5,7 @@ import { zeroField } from '../../scenario/warnings/faults.js';
 import { groupBy } from '../../workloads/history-recorder.js';
 import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
+import { START_UP } from '../start-up.js';
 import { deniedWarnings, diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
 import { isPart } from '../verdict/scope.js';
 import type { Scope } from '../verdict/table.js';
@@ -102,6 +103,9 @@ function undecided({ evidence }: Totals): readonly Fact[] {
   const byReason = groupBy([...evidence.undecided], ([, tally]) => `${whichSeeds(tally)}: ${tally.why}`);
   return [...byReason].map(([reason, entries]) => {
     const names = entries.map(([property]) => property).join(', ');
+    // This name also covers what programs have left unfinished at the end, such as a command.
+    if (names === START_UP)
+      return { kind: 'undecided', message: `the run is incomplete in ${reason}`, remedy: IN_REASON };
     return names === TESTS
       ? { kind: 'test-unfinished', message: `${names} did not finish in ${reason}`, remedy: IN_REASON }
       : { kind: 'undecided', message: `${names} not checked in ${reason}`, remedy: IN_REASON };

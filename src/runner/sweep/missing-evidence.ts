@@ -3,7 +3,7 @@ import { isBuiltIn } from '../../checkers/property.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { total } from '../checks/examined.js';
+import { operationsOf, reportingRoles, total } from '../checks/examined.js';
 import { type Fact, IN_REASON } from '../verdict/facts.js';
 import type { ExaminedTotals } from './examined-totals.js';
 
@@ -21,7 +21,7 @@ export interface Checked {
 
 /** Reports the gaps in the evidence of a result in which no seed failed. */
 export function missingEvidence(checked: Checked): readonly Fact[] {
-  const history = historyGaps(checked);
+  const history = [...silentClients(checked), ...historyGaps(checked)];
   return [...(history.length > 0 ? history : overallGaps(checked)), ...gapsOfChecks(checked)];
 }
 
@@ -44,6 +44,14 @@ export function whyNothingIsChecked({ protocol }: Scenario): string {
   const { hasTests } = hostOf(protocol);
   const cause = hasTests ? 'no test finished, and ' : '';
   return `${cause}no property examined anything. ${WITHOUT_CHECKS}`;
+}
+
+function silentClients({ scenario, examined }: Checked): readonly Fact[] {
+  const remedy =
+    "End each record in $SPLITBRAIN_EVENTS with a newline and flush it, or remove the role from 'clients.from'";
+  return reportingRoles(scenario)
+    .flatMap((role) => examined.whyIdle(operationsOf(role)) ?? [])
+    .map((message) => ({ kind: 'silent-client', message, remedy }));
 }
 
 function historyGaps({ scenario, examined }: Checked): readonly Fact[] {

@@ -41,6 +41,7 @@ const safety = {
     severity: 'note',
     code: 'known-finding',
   },
+  restarted: { when: 'A program fails, and its `restart` policy starts it again.', severity: 'note' },
   'gap-near-failure': {
     when: 'A seed fails, but the failing node, or one that is connected to it, used something that is not simulated.',
     severity: 'inconclusive',
@@ -132,6 +133,12 @@ const evidence = {
     when: 'Safety is checked, but no update succeeds, or a type other than `cas` is invoked ten times and never succeeds.',
     severity: 'inconclusive',
     except: NOTE_IN_SHARDS,
+    code: 'nothing-checked',
+  },
+  'silent-client': {
+    when: 'A role in `clients.from` reports no operation in any seed.',
+    severity: 'inconclusive',
+    except: NOTE_IN_PARTS,
     code: 'nothing-checked',
   },
   'only-known-findings': {

@@ -55,6 +55,8 @@ export interface Program {
   lastLines?(): readonly string[];
   /** The commands that faults have started beside the program, and that have not ended. */
   runningCommands?(): readonly string[];
+  /** Describes a line of the events file that the program has begun and not ended, if there is one. */
+  unreadLine?(): string | null;
 }
 
 /** What the programs of a run have reported. Reports do not affect the run. */

@@ -19,6 +19,8 @@ export interface ServicePlan {
 
 /** Starts programs in the order of their dependencies, and restarts them after an exit, as systemd does. */
 export class ServiceManager {
+  /** The first failure of each node that its restart policy has excused, by the node's name. */
+  readonly excusedFailures = new Map<string, string>();
   private readonly core: Core;
   private readonly waiting = new Set<Machine>();
   private readonly ready = new Set<NodeId>();
@@ -72,11 +74,12 @@ export class ServiceManager {
    */
   restartAfterEnd(machine: Machine, delayUs: Microseconds, failure: string | null = null): void {
     if (failure !== null) this.failures.set(machine, failure);
+    if (failure !== null && !this.excusedFailures.has(machine.name)) this.excusedFailures.set(machine.name, failure);
     if (machine.process === null) this.release(machine, delayUs);
     else this.restarts.push({ machine, delayUs });
   }
 
-  /** Describes each node that has not recovered from a failure of its program, has never started, or is in a command. */
+  /** Describes each node that has not recovered from a failure, has never started, or is in a command or a record. */
   describeStuck(): readonly string[] {
     const failing = [...this.failures]
       .filter(([{ process, plan }]) => process === null || plan.service!.readyAt === 'mark')
@@ -91,7 +94,8 @@ export class ServiceManager {
           `${name} was still running '${command}' when the run ended. Increase 'run.settle', or end the command with & if it need not finish.`,
       ),
     );
-    return [...failing, ...waiting, ...commands];
+    const lines = this.core.machines.flatMap(({ host }) => host?.programs[0]?.unreadLine?.() ?? []);
+    return [...failing, ...waiting, ...commands, ...lines];
   }
 
   private onEnded(machine: Machine): void {

@@ -67,6 +67,7 @@ describe.runIf(isSupported)('operations in the events file', () => {
     ["'process' is missing", append('{"type":"invoke","f":"read"}')],
     ['has no operation in flight', record('ok', { process: 1 })],
     ["still has a 'read' in flight", record('invoke', { f: 'read' })],
+    ["the ok record of 'read' has no 'value'", record('ok', { result: 1 })],
     ['differs from', record('ok', { f: 'write' })],
     ['one of read, write, cas', record('invoke', { process: 1, f: 'delete' })],
     ['cas takes a pair', record('invoke', { process: 1, f: 'cas', value: 1 })],
@@ -82,6 +83,19 @@ describe.runIf(isSupported)('operations in the events file', () => {
       client([append('{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok"}')]),
     );
     expect(violations[0]?.message).toContain('Flush the file');
+  });
+
+  it.each([
+    ['the role reader reported no operation', 'true'],
+    ['incomplete in .* line 1 of the events file of reader1 was not read', 'printf {} >> $SPLITBRAIN_EVENTS'],
+  ])('that never arrive are inconclusive: %s', (message, script) => {
+    const file = scenario(
+      { writer: shell(call('write', 1)), reader: shell(`${script}; exec sleep 999`) },
+      { clients: { from: ['writer', 'reader'], workload: 'lin-kv' } },
+    );
+    const { code, stdout } = splitbrain(['run', file, '--seeds', '1'], { directory: dirname(file) });
+    expect(code, stdout).toBe(3);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(new RegExp(message));
   });
 
   it('are refused from a role that is not a client', async () => {
@@ -107,6 +121,17 @@ describe.runIf(isSupported)('operations in the events file', () => {
     const { code, stdout } = splitbrain(['run', file, '--seeds', '1'], { directory: dirname(file) });
     expect(code, stdout).toBe(expected);
     expect(/no\s+log\s+pattern/.test(stdout), stdout).toBe(type === 'ok');
+  });
+
+  it.each([
+    [{ deploy: 'load', down: '600ms', for: 'forever' }, [true]],
+    [{ exec: 'load', run: 'sleep 0.2; : > down; sleep 0.5; rm down' }, [true]],
+    [{ exec: 'load', run: 'true' }, []],
+  ])('give a recovery time for %j only if it interrupts them', async (fault, expected) => {
+    const request = `if [ -e down ]; then ${call('write', 1, 'fail')}; else ${call('write', 1)}; fi`;
+    const fields = { faults: [{ at: '1s', ...fault }], run: { for: '2s', settle: '1s' } };
+    const { metrics } = await replay(client([`while sleep 0.1; do ${request}; done`], 'lin-kv', fields));
+    expect((metrics['recovery-time'] ?? []).map(({ value }) => value! >= 600_000)).toEqual(expected);
   });
 
   it('can trigger a fault, and let a hunt find the missing sync of an embedded store', async () => {

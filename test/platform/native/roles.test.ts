@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { splitbrain } from '../../cli/binary.js';
 import { project } from '../async/simulate.js';
 import { library } from '../built.js';
 import { isSupported, replayIn, scenario, shell } from './scenarios.js';
@@ -63,6 +64,8 @@ describe.runIf(isSupported)('a role', () => {
     const run = `echo start; [ -e seen ] && ${FOR_EVER}; : > seen; exit ${code}`;
     const result = await replay(scenario({ api: { run, restart } }));
     expect([result.log.length, result.verdict]).toEqual([starts, verdict]);
+    const notes = result.facts?.filter(({ message }) => message.includes('started it again: api1 exited')) ?? [];
+    expect(notes).toHaveLength(code !== 0 && starts > 1 ? 1 : 0);
   });
 
   it.each([
@@ -72,6 +75,12 @@ describe.runIf(isSupported)('a role', () => {
     ['would hide its failure', { a: { run: 'true', restart: 'always' } }, { run: { tests: ['a'] } }],
   ])('is refused: %s', async (message, roles, fields) => {
     await expect(replay(scenario(roles, fields))).rejects.toThrow(message);
+  });
+
+  it.each(['api', 'node'])('called %s decides whether the target `node` gets a warning', (role) => {
+    const file = scenario({ [role]: FOR_EVER }, { faults: [{ at: '1s', pause: 'node', for: '1s' }] });
+    const { stdout, stderr } = splitbrain(['run', file, '--seeds', '1'], { directory: dirname(file) });
+    expect(/names\s+its\s+roles/.test(stdout + stderr)).toBe(role !== 'node');
   });
 
   it('in `run.tests` is spared by a named nemesis', async () => {
@@ -94,6 +103,11 @@ describe.runIf(isSupported)('a program', () => {
     expect(readdirSync(data)).toEqual(['a', 'b', 'd', 'inner']);
     const onLinux = execFileSync('sh', ['-ec', script], { cwd: dirname(file), encoding: 'utf8' });
     expect(log).toEqual([onLinux.trim(), 'a b d inner']);
+  });
+
+  it('gets no hint about a file that only a successful process has missed', async () => {
+    const { violations } = await replay(scenario(shell('(test ! -e /etc/shells); exit 1')));
+    expect(violations[0]!.message).not.toContain('mounts');
   });
 
   it('that fails without a file of the real /etc is told how to mount it', async () => {

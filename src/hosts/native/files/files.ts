@@ -62,7 +62,7 @@ export class Files {
   /** Fails with ENOENT, and records a gap if the real machine would have had the file. */
   miss({ process }: Caller, { directory, name, unreachable = childPath(directory, name) }: Place): never {
     const { gaps, parts } = this.kernel;
-    this.misses.add(unreachable, parts.software);
+    this.misses.add(unreachable, process, parts.software);
     if (isGap(unreachable))
       gaps.refuseProbe(process, `the file ${unreachable.replace(/^\/proc\/\d+/, '/proc/self')}`, 0);
     else if (parts.software.hides(unreachable))

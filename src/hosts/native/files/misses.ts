@@ -1,3 +1,4 @@
+import type { Process } from '../kernel/tasks.js';
 import type { Software } from '../tracer.js';
 
 const PATHS_KEPT = 3;
@@ -8,13 +9,22 @@ const OPTIONAL = /^\/etc\/(ld\.so|localtime$|timezone$|gai\.conf$|host\.conf$|lo
 
 /** Draws hints for the user from the paths that a node's programs have not found. */
 export class Misses {
-  /** The latest missing paths that the real machine has among its own settings and state. */
-  hiddenPaths: readonly string[] = [];
   hasSdk = false;
+  private hidden: readonly { readonly path: string; readonly process: Process }[] = [];
 
-  add(path: string, software: Software): void {
+  /** The latest missing paths that the real machine has among its own settings and state. */
+  get hiddenPaths(): readonly string[] {
+    return this.suspects.map(({ path }) => path);
+  }
+
+  /** A process that has exited with code 0 did not need the paths that it missed. */
+  private get suspects(): Misses['hidden'] {
+    return this.hidden.filter(({ process }) => process.status !== 0);
+  }
+
+  add(path: string, process: Process, software: Software): void {
     this.hasSdk ||= path === SDK_LIBRARY;
     if (!OPTIONAL.test(path) && !this.hiddenPaths.includes(path) && software.hidesSetting(path))
-      this.hiddenPaths = [...this.hiddenPaths, path].slice(-PATHS_KEPT);
+      this.hidden = [...this.suspects, { path, process }].slice(-PATHS_KEPT);
   }
 }

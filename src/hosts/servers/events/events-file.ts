@@ -85,6 +85,12 @@ export class EventsReader {
     }
   }
 
+  describeUnreadLine(): string | null {
+    const line = this.readsLog ? null : this.lines.pending;
+    if (line === null) return null;
+    return `${this.placeOf(line.number)} was not read, because it has no newline. End each record with a newline, and flush it.\n  ${excerptOf(line.text)}`;
+  }
+
   private read({ text, isTooLong, write }: Line): void {
     if (isTooLong) throw new MalformedLine(`it is longer than ${LONGEST_LINE_BYTES / 2 ** 20} MB`);
     if (text === '') return;
@@ -93,11 +99,20 @@ export class EventsReader {
     else this.operations.add(record, write);
   }
 
-  private errorAt({ number, text }: Line, problem: string): ProgramError {
-    const place = `line ${number} of the ${this.readsLog ? 'log' : 'events file'} of ${this.host.nodeName!(this.host.id)}`;
-    const shown = text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN)}…` : text;
-    return new ProgramError(`Cannot read ${place}: ${problem}.\n  ${shown}`, 'a malformed line in the events file');
+  private placeOf(number: number): string {
+    return `line ${number} of the ${this.readsLog ? 'log' : 'events file'} of ${this.host.nodeName!(this.host.id)}`;
   }
+
+  private errorAt({ number, text }: Line, problem: string): ProgramError {
+    return new ProgramError(
+      `Cannot read ${this.placeOf(number)}: ${problem}.\n  ${excerptOf(text)}`,
+      'a malformed line in the events file',
+    );
+  }
+}
+
+function excerptOf(text: string): string {
+  return text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN)}…` : text;
 }
 
 function recordIn(text: string): Fields {

@@ -36,6 +36,12 @@ export class LineSplitter {
     }
   }
 
+  /** The line that has begun and has no line break yet, if any. */
+  get pending(): Pick<Line, 'number' | 'text'> | null {
+    const text = decoder.decode(this.unfinished.content).trim();
+    return text === '' ? null : { number: this.lines + 1, text };
+  }
+
   endLine(): void {
     const { content, length } = this.unfinished;
     this.lines += 1;

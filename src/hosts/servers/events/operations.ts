@@ -80,6 +80,10 @@ export class Operations {
       throw new MalformedLine(
         'it was written together with its invoke record, so the times of the operation are unknown. Flush the file after every line',
       );
+    if (type === 'ok' && record.value === undefined && this.model?.operations[inFlight.f]?.readOnly)
+      throw new MalformedLine(
+        `the ok record of '${inFlight.f}' has no 'value'. Put the result in 'value', or null if there is none`,
+      );
     session.inFlight = null;
     // An operation with an unknown outcome may still take effect, so the next one belongs to a new process.
     if (type === 'info') this.sessions.delete(name);

@@ -1,5 +1,6 @@
 import type { Target } from '../../../faults/fault.js';
 import { suggestName, synonymOf, wordsOf } from '../../../options/synonyms.js';
+import { hostOf } from '../../../protocols/kit/host.js';
 import { readLeaf } from '../../fields/leaf.js';
 import { renamedTo, renames, replacing } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
@@ -89,6 +90,7 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
     }
     return narrowed(SELECTORS[word]!, cast);
   }
+  warnOfReplacedRole(tree, context);
   if (rolesOf(cast).includes(word))
     return { kind: 'role', role: word, ...(context.verb !== 'when' && isShared(word, cast) && { isShared: true }) };
   if (Object.hasOwn(cast.regions, word)) return { kind: 'region', region: word, clients: context.clients };
@@ -97,6 +99,20 @@ function readWord(tree: ScalarTree, context: TargetContext): Target {
   const every = parties !== null ? [...names, 'sender', 'receiver'] : names;
   unknownTarget(tree, context.clients ? [...every, ...cast.clients] : every, cast, problems);
   return SOME_TARGET;
+}
+
+/**
+ * Programs start in the role `node` only if they have no named role. This is not an error, because a program can still
+ * announce that role, and because stored scenarios of hunts name it.
+ */
+function warnOfReplacedRole({ text, span }: ScalarTree, { cast, parties, problems }: TargetContext): void {
+  if (text !== 'node' || cast === null || hostOf(cast.protocol).isDeclared || !rolesOf(cast).includes(text)) return;
+  const roles = new Set(cast.servers.map(({ role }) => role ?? text));
+  if (roles.has(text)) return;
+  const other = parties === null ? "'any' for a random node" : "'sender' for the node that triggers the fault";
+  problems.warning(span, "no node has the role 'node', because this scenario names its roles", {
+    suggestion: `Write ${[...roles].join(', ')}, or ${other}.`,
+  });
 }
 
 /** Records which servers a selector leaves out, such as a coordinator, so that reports can say so. */
@@ -213,7 +229,8 @@ function readAnyCount(tree: Tree, role: string | null, { cast, problems }: Targe
   return count;
 }
 
-function readRole(tree: Tree, { cast, problems }: TargetContext): string | null {
+function readRole(tree: Tree, context: TargetContext): string | null {
+  const { cast, problems } = context;
   if (tree.kind !== 'scalar' || typeof tree.value !== 'string') {
     const expected = cast === null ? 'a role' : listed(kindsOf(cast));
     problems.error(tree.span, `${described(tree)} is not a role`, { expected });
@@ -222,5 +239,6 @@ function readRole(tree: Tree, { cast, problems }: TargetContext): string | null 
   if (cast !== null && !kindsOf(cast).includes(tree.text)) {
     unknownName('role', tree.text, tree.span, kindsOf(cast), problems);
   }
+  warnOfReplacedRole(tree, context);
   return tree.text;
 }
