@@ -37,6 +37,8 @@ export class Trial {
   private readonly plan: TrialPlan;
   /** The verdict of each run that did not reproduce the violation. Such a run may have failed in another way. */
   private readonly verdicts = new Map<string, Verdict>();
+  /** Whether the first candidate, which is the original scenario, already ends before its deadline. */
+  private mayCutDeadline: boolean | undefined;
 
   constructor(plan: TrialPlan) {
     this.plan = plan;
@@ -56,6 +58,8 @@ export class Trial {
       if (this.isOver || this.verdicts.has(key)) continue;
       scenario ??= loadScenarios({ file, text, registry }).scenarios[0] ?? null;
       if (scenario === null) return null;
+      this.mayCutDeadline ??= this.cutsDeadline(scenario);
+      if (this.cutsDeadline(scenario) && !this.mayCutDeadline) return null;
       this.runs += 1;
       // Notify the watchdog that handlers run next. The previous run ended in the checking phase.
       yield 'events';
@@ -70,6 +74,13 @@ export class Trial {
   /** Whether an earlier attempt ran this seed, and it passed. */
   hasPassed(document: Document, seed: number): boolean {
     return this.verdicts.get(`${seed} ${JSON.stringify(document)}`) === 'pass';
+  }
+
+  /** The continuation would still find the violation, but the saved scenario would have a warning. */
+  private cutsDeadline({ expect, run }: Scenario): boolean {
+    return expect.eventually.some(
+      ({ property, after, withinUs }) => property === this.plan.wanted.property && after.kind === 'settle' && withinUs > run.settleUs,
+    );
   }
 
   private isWanted({ property, kind, cause, expected }: RunViolation): boolean {

@@ -66,7 +66,7 @@ function whyInconclusive(fact: Fact, scope: Scope): string {
   if (needsMoreSeeds && scope === 'out-of-time')
     return `undecided when the time budget ran out: ${fact.message}. Increase --time-budget`;
   if (fact.kind === 'statistic-out-of-bounds')
-    return `${fact.message} in this seed; this bound can be checked only over a whole sweep`;
+    return `${fact.message} in this seed; this bound can be checked only over a whole sweep. Run all seeds`;
   return fact.kind === 'idle-check' ? `nothing to check: ${textOf(fact)}` : textOf(fact);
 }
 

@@ -24,7 +24,7 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
 }
 
 /** Something that a seed has shown about a check. The nodes and the evidence are used if the fact fails the seed. */
-export interface SeedFact extends Pick<Violation, 'property' | 'message' | 'evidence'> {
+export interface SeedFact extends Pick<Violation, 'property' | 'message' | 'evidence' | 'awaitsNoMessage'> {
   readonly kind: FactKind;
   readonly nodes?: readonly NodeId[];
 }

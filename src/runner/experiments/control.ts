@@ -2,11 +2,11 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultEntry } from '../../faults/fault.js';
 import { isRequested, requestedEntry } from '../../faults/requests.js';
+import { faultOf } from '../../faults/traits.js';
 import { crash } from '../../faults/verbs/crash.js';
 import { constant } from '../../sim/random/distributions.js';
 import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
-import { faultOf } from '../../faults/traits.js';
 
 /** The controls of one run. Each is started when it is first needed. */
 export class Controls {

@@ -66,7 +66,7 @@ export class Recovery {
     if (!worksInControl && this.isRejected(group))
       return {
         kind: 'same-in-control',
-        message: `all retries of ${group.name} were rejected, as they are without the faults`,
+        message: `${group.name} were rejected for at least ${seconds(deadlineUs)} after the run had ended, but no fault is the cause`,
       };
     if (yield* pursue(run, goal, retriesUs - deadlineUs)) {
       const message = `${group.name} worked again only at about ${seconds(run.simulation.now())}, after the run had ended`;
@@ -110,9 +110,7 @@ export class Recovery {
       (each) => includes(group, each) && (each.endedUs ?? nowUs) > (last?.endedUs ?? -1),
     );
     const past = last === undefined ? 'They never worked' : `They last worked at ${seconds(last.endedUs!)}`;
-    const comparison = worksInControl
-      ? `They work in the same seed ${controls.name}`
-      : 'They do not work without the faults either';
+    const comparison = worksInControl ? `They work in the same seed ${controls.name}` : 'No fault is the cause';
     const account = `${past}, although the run was continued until ${seconds(nowUs)}. ${comparison}`;
     if (!this.wasTriedSince(group, nowUs - budget.retriesUs / 2)) {
       const message = `${group.name} may have stopped working, but the clients did not keep trying them. ${past}`;

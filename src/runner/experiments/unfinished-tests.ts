@@ -43,7 +43,8 @@ export function* awaitTests(
     const message =
       `${simulation.nameOf(hanging)} hangs: it was still waiting ${placeOf(simulation.programsOf(hanging)[0]!)}, although ` +
       `the run was continued until ${now}. It finishes in the same seed ${controls.name}.`;
-    observers.judge.report({ kind: 'test-hangs', property: TESTS, message, nodes: [hanging] });
+    // The program's stack says what it waits for, which its last messages may not.
+    observers.judge.report({ kind: 'test-hangs', property: TESTS, message, nodes: [hanging], awaitsNoMessage: true });
   } else if (run.canContinue && ![...known, ...owed].some(isRunning)) {
     const message = `the tests finished only at about ${now}, after the run had ended. Metrics do not cover that time`;
     observers.judge.report({ kind: 'needed-more-time', property: TESTS, message });

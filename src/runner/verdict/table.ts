@@ -23,7 +23,7 @@ const NOTE_IN_SHARDS = { part: 'note', regression: 'note' } as const;
 
 const safety = {
   violated: {
-    when: "A seed violates a property, reaches a mark in `never`, throws an exception, or fails a test's assertion.",
+    when: "A seed violates a property, reaches a mark in `never`, throws an exception, fails a test's assertion, or deadlocks an async program.",
     severity: 'fail',
   },
   'not-seen': {

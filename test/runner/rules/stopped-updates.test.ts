@@ -54,7 +54,7 @@ it('a deployment does not excuse what it breaks', () => {
 
 it('a permanent fault does not excuse what also stops without it', () => {
   const more = 'faults: [{ at: 1s, block: { from: n1, to: n2 }, for: forever }]';
-  expect(violationsOf({ more })).toEqual([expect.stringContaining('do not work without the faults either')]);
+  expect(violationsOf({ more })).toEqual([expect.stringContaining('No fault is the cause')]);
 });
 
 it.each([
