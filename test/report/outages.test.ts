@@ -37,7 +37,7 @@ describe('the outages of a report', () => {
       'for 7 s starting at 2 s, most active clients had slow or failed operations',
     ]);
     expect(told([outage(null, 0.1, true)])).toEqual([
-      'for 100 ms starting at 2 s, most active clients had slow or failed operations; none succeeded afterwards',
+      'for 100 ms starting at 2 s, most active clients had slow or failed operations; the run ended without a recovery',
     ]);
   });
 

@@ -82,7 +82,7 @@ const claims: Readonly<Record<string, Claim>> = {
       isDuration(time, endUs),
   ],
   clientOutage: [
-    /for (\S+ \S+) starting at (\S+ \S+), no (\S+) of (\S+) succeeded within 1 s(; none)?/g,
+    /for (\S+ \S+) starting at (\S+ \S+), no (\S+) of (\S+) succeeded within 1 s(; the run ended)?/g,
     ({ operations }, length, start, f, client, isFinal) => {
       const { fromUs, untilUs } = periodOf(length, start);
       const own = operations.filter((each) => each.client === client && each.f === f);
@@ -93,7 +93,7 @@ const claims: Readonly<Record<string, Claim>> = {
     },
   ],
   outage: [
-    /for (\S+ \S+) starting at (\S+ \S+), (?:c1|most active clients) had slow or failed operations(; none)?/g,
+    /for (\S+ \S+) starting at (\S+ \S+), (?:c1|most active clients) had slow or failed operations(; the run ended)?/g,
     ({ operations }, length, start, isFinal) => {
       const { fromUs, untilUs } = periodOf(length, start);
       const during = operations.filter((each) => each.untilUs > fromUs && each.fromUs < untilUs);
