@@ -261,6 +261,7 @@ it('run --baseline and compare agree in every report', () => {
   expect(ran.stdout).toContain(checked.stdout.split('\n\n')[0]);
   expect(ran.stdout).toContain('✖ FAIL  small  recovery-time regressed');
   expect(ran.stdout + read('run.markdown')).not.toContain('✔');
+  expect(read('run.html')).toMatch(/"totals":"1 failed".*"regression":\{.*"rows":\[\{[^}]*"verdict":"fail"/);
   for (const stem of ['run', 'compare']) {
     expect(JSON.parse(read(`${stem}.json`)).verdict).toBe('fail');
     expect(JSON.parse(read(`${stem}.ndjson`).trim().split('\n').at(-1)!)).toMatchObject({ type: 'compare' });

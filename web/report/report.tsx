@@ -1,31 +1,75 @@
+import { Fragment } from 'preact';
 import type { ScenarioPage, SweepPage } from '../../src/report/page/sweep-page.js';
 import { Preformatted } from '../preformatted.js';
 import { Comparison } from './comparison.js';
 import { HeatMap } from './heat-map.js';
-import { Scenario } from './scenario.js';
+import { glyphs, Scenario } from './scenario.js';
 
 const ranks = { fail: 0, inconclusive: 1, pass: 2 } as const;
 
+function byVerdict(a: Pick<SweepPage, 'verdict'>, b: Pick<SweepPage, 'verdict'>): number {
+  return ranks[a.verdict] - ranks[b.verdict];
+}
+
 /** The report of a sweep, with failures first. */
 export function Report({ sweep }: { readonly sweep: SweepPage }) {
-  const { scenarios, version, comparison, skipped = [] } = sweep;
-  const ordered = scenarios.toSorted((a, b) => ranks[a.verdict] - ranks[b.verdict]);
+  const { scenarios, version, comparison, hunt, rows } = sweep;
+  const parts = [
+    hunt && {
+      verdict: hunt.verdict,
+      content: hunt.text.trim() !== '' && (
+        <details key="hunt" class="hunt" open={hunt.verdict !== 'pass'}>
+          <summary>Hunt</summary>
+          <Preformatted>{hunt.text}</Preformatted>
+        </details>
+      ),
+    },
+    { verdict: scenarios.toSorted(byVerdict)[0]?.verdict ?? 'pass', content: <Scenarios key="sweep" sweep={sweep} /> },
+    comparison && {
+      verdict: comparison.verdict,
+      content: (
+        <Fragment key="comparison">
+          <h2>{comparison.summary}</h2>
+          <Comparison comparison={comparison} />
+        </Fragment>
+      ),
+    },
+  ].filter((part) => part !== undefined && part !== null);
   return (
     <main class="report" aria-busy="false">
       <h1 class={`headline ${sweep.verdict}`}>{headline(sweep)}</h1>
-      {sweep.hunt !== undefined && (
-        <details open={sweep.verdict !== 'pass'}>
-          <summary>Hunt</summary>
-          <Preformatted>{sweep.hunt}</Preformatted>
-        </details>
-      )}
-      {comparison !== null && (
-        <>
-          <h2>{comparison.summary}</h2>
-          <Comparison comparison={comparison} />
-          <h2>This sweep</h2>
-        </>
-      )}
+      {rows !== undefined && <Verdicts rows={rows} />}
+      {parts.toSorted(byVerdict).map(({ content }) => content)}
+      <p class="by">splitbrain {version}</p>
+    </main>
+  );
+}
+
+function Verdicts({ rows }: { readonly rows: NonNullable<SweepPage['rows']> }) {
+  return (
+    <table class="verdicts">
+      <tr>
+        <th>verdict</th>
+        <th>scenario</th>
+        <th>result</th>
+      </tr>
+      {rows.map(({ verdict, label, file, reason }) => (
+        <tr key={`${file} ${label}`}>
+          <td class={verdict}>{`${glyphs[verdict]} ${verdict}`}</td>
+          <td>{label}</td>
+          <td>{reason}</td>
+        </tr>
+      ))}
+    </table>
+  );
+}
+
+function Scenarios({ sweep }: { readonly sweep: SweepPage }) {
+  const { scenarios, rows, skipped = [] } = sweep;
+  const ordered = scenarios.toSorted((a, b) => byVerdict(a.regression ?? a, b.regression ?? b));
+  return (
+    <>
+      {rows !== undefined && <h2>This sweep</h2>}
       {familiesOf(scenarios).map((family) => (
         <HeatMap key={family[0]!.source + family[0]!.name} family={family} />
       ))}
@@ -39,13 +83,12 @@ export function Report({ sweep }: { readonly sweep: SweepPage }) {
           ))}
         </ul>
       )}
-      <p class="by">splitbrain {version}</p>
-    </main>
+    </>
   );
 }
 
-function headline({ verdict, totals, scenarios, skipped = [] }: SweepPage): string {
-  if (scenarios.length !== 1 || skipped.length > 0) return `${verdict.toUpperCase()}: ${totals}`;
+function headline({ verdict, totals, scenarios, rows, skipped = [] }: SweepPage): string {
+  if (rows !== undefined || scenarios.length !== 1 || skipped.length > 0) return `${verdict.toUpperCase()}: ${totals}`;
   const { label, seeds } = scenarios[0]!;
   const ran = `${seeds.run.toLocaleString('en')} ${seeds.run === 1 ? 'seed' : 'seeds'}`;
   return `${verdict.toUpperCase()}: ${label} (${ran})`;

@@ -10,23 +10,24 @@ interface Props {
   readonly isOnly: boolean;
 }
 
-const glyphs = { pass: '✔', fail: '✖', inconclusive: '◌', 'not-judged': '·' } as const;
+export const glyphs = { pass: '✔', fail: '✖', inconclusive: '◌', 'not-judged': '·' } as const;
 
 /** Shows one scenario as a summary line that expands to the full results. */
 export function Scenario({ scenario, sweep, isOnly }: Props) {
   const { label, about, verdict, seeds, toWatch, counterexample, expectations, diagnostics, metrics } = scenario;
+  const overall = scenario.regression?.verdict ?? verdict;
   const runOf = (seed: number) => reportedRun(sweep, sweep.scenarios.indexOf(scenario), seed);
   const playable = toWatch.filter(({ seed }) => runOf(seed) !== null);
   return (
     <details
-      class={`scenario ${verdict}`}
+      class={`scenario ${overall}`}
       id={`scenario-${sweep.scenarios.indexOf(scenario)}`}
       open={isOnly || verdict !== 'pass' || diagnostics.some(({ severity }) => severity === 'warning')}
     >
       <summary>
-        <b>{glyphs[verdict]}</b>
+        <b>{glyphs[overall]}</b>
         <strong>{label}</strong>
-        <span class="why">{about}</span>
+        <span class="why">{scenario.regression ? `Against the baseline: ${scenario.regression.reason}` : about}</span>
         <span class="share" title={`${seeds.passed} of ${seeds.run} seeds passed the per-run checks`}>
           <meter min={0} max={Math.max(1, seeds.run)} value={seeds.passed} />
           {seeds.passed} of {seeds.run}

@@ -7,7 +7,8 @@ import { failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';
 import { figure } from '../quantities.js';
-import { gateVerdict } from '../reporters/gate.js';
+import type { GateRow } from '../reporters/command-report.js';
+import { gateRows, gateTotals, gateVerdict, partsOf } from '../reporters/gate.js';
 import type { ReportContext } from '../reporters/reporter.js';
 import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
@@ -30,8 +31,10 @@ export interface SweepPage {
   readonly sources: readonly Source[];
   /** The result of comparing the sweep with the report given by `--baseline`. */
   readonly comparison: ComparisonPage | null;
-  /** The terminal report of `--hunt`. */
-  readonly hunt?: string;
+  /** The verdict and the terminal report of `--hunt`. */
+  readonly hunt?: { readonly verdict: Verdict; readonly text: string };
+  /** With a baseline or a hunt, one verdict for each scenario and each hunt, worst first. */
+  readonly rows?: readonly GateRow[];
 }
 
 export interface ScenarioPage {
@@ -40,6 +43,8 @@ export interface ScenarioPage {
   readonly about: string | null;
   readonly axes: readonly Axis[];
   readonly verdict: Verdict;
+  /** The scenario's row, if the comparison with the baseline has a worse verdict than the sweep. */
+  readonly regression?: GateRow;
   readonly seeds: ScenarioResult['seeds'];
   readonly expectations: readonly ExpectationResult[];
   readonly diagnostics: readonly { readonly severity: Diagnostic['severity']; readonly text: string }[];
@@ -77,13 +82,18 @@ export function sweepPage(
   results: readonly ScenarioResult[],
   { version, failureOf, player, comparison, hunt, skipped = [], unmatched }: ReportContext,
 ): SweepPage {
+  const gate = { comparison, hunt, unmatched };
+  const rows = partsOf(gate).length > 0 ? gateRows(results, gate) : undefined;
   const sources: Source[] = [];
   const scenarios = results.map((result) => {
     const { source, choice } = player!.originOf(result);
     if (!sources.includes(source)) sources.push(source);
     const { scenario, verdict, seeds, expectations } = result;
+    const label = labelOf(scenario);
+    const row = rows?.find((each) => each.label === label && each.file === scenario.file);
     return {
-      label: labelOf(scenario),
+      label,
+      ...(row && row.verdict !== verdict && { regression: row }),
       ...{ name: scenario.name, about: scenario.about, axes: scenario.axes, verdict, seeds },
       // The fields have a fixed order, so that a stored report gives the same page as its run.
       expectations: expectations.map(({ kind, name, verdict, detail, firstSeed, line }) => {
@@ -99,13 +109,16 @@ export function sweepPage(
   });
   return {
     version,
-    verdict: gateVerdict(results, { comparison, hunt, unmatched }),
-    totals: totalsWithUnmatched(results, skipped.length, unmatched),
+    verdict: gateVerdict(results, gate),
+    totals: rows ? gateTotals(rows, gate) : totalsWithUnmatched(results, skipped.length, unmatched),
     scenarios,
     skipped: skipped.map((scenario) => `${labelOf(scenario)} ${skipText(scenario)}`),
     sources,
     comparison: comparison?.page?.() ?? null,
-    ...(hunt && { hunt: hunt.text({ painter: plainPainter, columns: COLUMNS }) }),
+    ...(hunt && {
+      hunt: { verdict: hunt.verdict, text: hunt.text({ painter: plainPainter, columns: COLUMNS, isPart: true }) },
+    }),
+    ...(rows && { rows }),
   };
 }
 
