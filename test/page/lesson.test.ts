@@ -61,6 +61,16 @@ describe.skipIf(missing !== null)('a presentation remote', () => {
     await page.getByRole('heading', { name: 'Choosing the value' }).waitFor();
     expect(troubles).toEqual([]);
   });
+
+  it('scrolls to the explanation of the last exercise', async () => {
+    const file = join(temporaryDirectory(), 'lessons.html');
+    splitbrain(['learn', 'paxos-basics', '--html', '-o', file]);
+    const { page } = await visit(file, '#paxos-basics/5');
+    await page.setViewportSize({ width: 1366, height: 550 });
+    await page.locator('h2:focus').press('PageDown');
+    await page.locator('.explanation p').waitFor();
+    await page.waitForFunction("document.querySelector('.explanation').getBoundingClientRect().bottom <= innerHeight");
+  });
 });
 
 describe.skipIf(missing !== null)('an answer', () => {

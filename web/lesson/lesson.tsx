@@ -38,6 +38,7 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
   const { title, introduction, steps, runs } = lesson.value!;
   const { title: name, before, after, question, exercise, puzzle, run } = step();
   const heading = useRef<HTMLHeadingElement>(null);
+  const explanation = useRef<HTMLDivElement>(null);
   const index = at.value;
   const isOpen = revealed.value.has(index);
   const isLast = index === steps.length - 1;
@@ -55,8 +56,8 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
   useEffect(() => {
     // The explanation may be off-screen, so scroll to it.
     if (!isOpen) return;
-    if (innerWidth <= 900) document.querySelector('.options')?.scrollIntoView({ block: 'start' });
-    else document.querySelector('article > .go')?.scrollIntoView({ block: 'nearest' });
+    if (innerWidth <= 900 && question !== null) document.querySelector('.options')?.scrollIntoView({ block: 'start' });
+    else (document.querySelector('article > .go') ?? explanation.current)?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   return (
     <article>
@@ -92,7 +93,9 @@ export function LessonText({ onLeave }: { readonly onLeave: (() => void) | null 
       {question !== null && <Question key={index} options={question} />}
       {exercise !== null && <Task key={index} exercise={exercise} />}
       {puzzle !== null && <PuzzleTask key={index} puzzle={puzzle} />}
-      <div aria-live="polite">{isOpen && <Prose blocks={after} />}</div>
+      <div ref={explanation} class="explanation" aria-live="polite">
+        {isOpen && <Prose blocks={after} />}
+      </div>
       {isOpen && !isLast && (
         <button type="button" class="go" onClick={() => show(index + 1)}>
           Next

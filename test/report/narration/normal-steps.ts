@@ -170,7 +170,7 @@ export const stepNotes: readonly Claim[] = [
     /^it needs promises from (\d+) of (\d+)$/,
     (p, some, all) => quorumOf(p, 1) === Number(some) && acceptorsOf(p) === Number(all),
   ],
-  [/^none of them reports a vote$/, (p) => reportedVotes(p).length === 0],
+  [/^no promise reports an earlier vote$/, (p) => reportedVotes(p).length === 0],
   [
     /^(\S+) reports a vote for it in ballot (.+)$/,
     (p, node, ballot) => reportedVotes(p).some((vote) => vote.from === node && ballotOf(vote.ballot) === ballot),

@@ -79,7 +79,7 @@ function withValue(count: string, { responses }: Poll, { servers }: NarratorCont
     .flatMap(([acceptor, promise]) => (promise?.accepted ? [{ acceptor, ...(promise.accepted as NamedVote) }] : []))
     .sort(({ ballot: a }, { ballot: b }) => b.round - a.round || servers.indexOf(b.node) - servers.indexOf(a.node));
   if (highest === undefined)
-    return { text: `${count}, and may propose any value`, note: 'none of them reports a vote' };
+    return { text: `${count}, and may propose any value`, note: 'no promise reports an earlier vote' };
   const note = `${highest.acceptor} reports a vote for it in ballot ${formatBallot(highest.ballot)}`;
   return { text: `${count}, and must propose ${highest.value}`, note };
 }
