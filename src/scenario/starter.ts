@@ -76,14 +76,16 @@ function protocolLines(protocol: ProtocolDefinition, use: string): readonly stri
   const counts = countedRole === undefined ? String(nodes) : flowMap(Object.entries(roles ?? {}));
   return [
     `# ${about}`,
-    ...written.map(([option, field]) => `#   ${option}: ${field.default}   ${firstClause(field)}`),
+    ...written.flatMap(([option, field]) => optionLines(option, field)),
     `protocol: { ${hostOf(protocol).kind === 'external' ? `run: ${use}, speaks: maelstrom` : `use: ${use}`} }`,
     `nodes: ${counts}`,
   ];
 }
 
-function firstClause({ about }: Field): string {
-  return about.split(/[.;:(]/, 1)[0]!.trim();
+function optionLines(option: string, field: Field): readonly string[] {
+  const choices = field.kind === 'choice' ? `(${field.of.join(' | ')}) ` : '';
+  const lines = `${option}: ${field.default}   ${choices}${field.about}`.match(OPTION_LINE)!;
+  return lines.map((line, index) => `${index === 0 ? '#   ' : '#       '}${line.trim()}`);
 }
 
 function flowMap(entries: readonly (readonly [string, unknown])[]): string {
@@ -168,3 +170,5 @@ function nameLines(protocol: ProtocolDefinition): readonly string[] {
 
 /** Matches as many whole words as fit in a line. */
 const COMMENT_LINE = /.{1,116}(?: |$)/g;
+/** Leaves room for the indentation, and keeps a word that is longer than a line. */
+const OPTION_LINE = /.{1,112}(?:\s|$)|\S+/g;

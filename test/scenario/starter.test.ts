@@ -24,6 +24,14 @@ describe.each(protocols.map((protocol) => [protocol.name, protocol] as const))('
     expect(verdict).toBe('pass');
   });
 
+  it('describes each option in full, with its choices', () => {
+    const unwrapped = text.replace(/\n# {7}/g, ' ');
+    for (const field of Object.values(protocol.options).filter((each) => each.default !== null)) {
+      expect(unwrapped).toContain(field.about);
+      if (field.kind === 'choice') expect(unwrapped).toContain(field.of.join(' | '));
+    }
+  });
+
   it("describes the protocol's features", () => {
     for (const option of Object.keys(protocol.options)) {
       if (protocol.options[option]!.default !== null) expect(text).toContain(`#   ${option}: `);
