@@ -79,7 +79,8 @@ export class Trial {
   /** The continuation would still find the violation, but the saved scenario would have a warning. */
   private cutsDeadline({ expect, run }: Scenario): boolean {
     return expect.eventually.some(
-      ({ property, after, withinUs }) => property === this.plan.wanted.property && after.kind === 'settle' && withinUs > run.settleUs,
+      ({ property, after, withinUs }) =>
+        property === this.plan.wanted.property && after.kind === 'settle' && withinUs > run.settleUs,
     );
   }
 

@@ -125,7 +125,7 @@ export class Recovery {
     const cited = [...new Set([last ?? first, first, retried])];
     return {
       kind: 'stopped-working',
-      message: `${group.name} stopped working. ${account}.`,
+      message: `${group.name} ${last === undefined ? 'get no result' : 'stopped working'}. ${account}.`,
       nodes: [retried.client],
       // If nothing works, the report shows what the servers repeat instead of single operations.
       evidence: () =>

@@ -248,7 +248,7 @@ const bounds = {
     severity: 'inconclusive',
   },
   'bound-misleads': {
-    when: 'A bound holds only because of what its metric leaves out by definition, or two shifted reruns miss a statistic.',
+    when: 'A bound holds only because of what its metric counts or leaves out by definition, or two shifted reruns miss a statistic.',
     severity: 'warning',
   },
   'figure-misleads': {
