@@ -78,7 +78,10 @@ clients: { count: 1, rate: 1/s }\nrun: { for: 200s, settle: 1s }\nfaults: [{ at:
   ],
 };
 
-describe.each(omissions)('the omission $name', ({ name, what, coveredBy, cause }) => {
+// A failover that no log shows needs a program, so test/platform/native/events.test.ts covers it.
+const ofProtocols = omissions.filter(({ name }) => name !== 'unlogged-failover');
+
+describe.each(ofProtocols)('the omission $name', ({ name, what, coveredBy, cause }) => {
   it('is reported beside a bound that passes, unless the scenario measures the events', () => {
     const [scenario, bound] = cases[name]!;
     const { verdict, diagnostics } = swept(scenario, bound);
