@@ -16,7 +16,7 @@ import {
 import type { CommandReport } from '../report/reporters/command-report.js';
 import { type Provenance, reportDocument } from '../report/reporters/json-report.js';
 import type { RunResult, ScenarioResult } from '../runner/result.js';
-import { hasCounterexample } from '../runner/verdict.js';
+import { hasCounterexample } from '../runner/verdict/verdicts.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { version } from '../version.js';
 import { attempt, sinkFor } from './outputs.js';

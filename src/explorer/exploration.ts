@@ -1,7 +1,7 @@
 import { entering } from '../runner/checks/running-property.js';
 import { isWrittenByUser, needsHistory, whyNothingIsChecked } from '../runner/sweep/missing-evidence.js';
 import type { Interruptible } from '../runner/turns.js';
-import { explorationVerdict } from '../runner/verdict.js';
+import { explorationVerdict } from '../runner/verdict/verdicts.js';
 import type { ExplorePlan, Scenario } from '../scenario/scenario.js';
 import { listenerMethod } from '../sim/listening/listener.js';
 import type { Observation } from '../sim/listening/observation.js';

@@ -4,7 +4,7 @@ import { diagnosticText } from '../report/terminal/verdict.js';
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import { runSeed } from '../runner/run.js';
 import { Sweep } from '../runner/sweep/sweep.js';
-import { commandVerdict, isVacuousPass } from '../runner/verdict.js';
+import { commandVerdict, isVacuousPass } from '../runner/verdict/verdicts.js';
 import { countSeeds } from '../scenario/sections/seeds.js';
 import { scenariosOf } from './witness.js';
 

@@ -1,5 +1,5 @@
 import type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
-import { findingOf, seedsVerdict } from '../runner/verdict.js';
+import { findingOf, seedsVerdict } from '../runner/verdict/verdicts.js';
 import { type Painter, plainPainter } from './painter.js';
 import { duration } from './quantities.js';
 import type { CommandReport, GateRow, ReportCase, ReportSuite } from './reporters/command-report.js';

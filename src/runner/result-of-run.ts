@@ -21,7 +21,7 @@ import { NodeNames } from './recording/node-names.js';
 import { outageRuleOf } from './recording/outage-rule.js';
 import type { FaultEpisode, RunResult, RunViolation } from './result.js';
 import type { RunFact } from './run-result.js';
-import { seedVerdict } from './verdict.js';
+import { seedVerdict } from './verdict/verdicts.js';
 
 /** The number of time slices in which completed operations are counted. */
 const SLICES = 60;

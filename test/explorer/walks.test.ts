@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Exploration } from '../../src/explorer/exploration.js';
 import { sampleSchedules, WalkTally, withWalks } from '../../src/explorer/sampling.js';
-import { explorationVerdict } from '../../src/runner/verdict.js';
+import { explorationVerdict } from '../../src/runner/verdict/verdicts.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { randomWalk } from './random-walk.js';

@@ -124,7 +124,7 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
   const findings: Finding[] = [];
   for (const { specifier, typeOnly, line } of importsOf(text)) {
     // Reports display verdicts, so they may call the functions that define them.
-    if (directory === 'report' && specifier.endsWith('/runner/verdict.js')) continue;
+    if (directory === 'report' && specifier.endsWith('/runner/verdict/verdicts.js')) continue;
     const advice = specifier.startsWith('.')
       ? (adviseDirectory(directory, directoryOf(join(dirname(path), specifier)), typeOnly, permissions) ??
         adviseHost(path, join(dirname(path), specifier)))

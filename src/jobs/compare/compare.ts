@@ -1,7 +1,7 @@
 import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
-import { worstVerdict } from '../../runner/verdict.js';
+import { worstVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
 import { seedsInWords } from '../seeds/seeds.js';
 import { ALPHA, compareMetric, isTestable } from './compare-metric.js';

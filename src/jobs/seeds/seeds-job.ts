@@ -1,7 +1,7 @@
 import { runShifted, SHIFTS } from '../../runner/experiments/shift.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
-import { seedVerdict } from '../../runner/verdict.js';
+import { seedVerdict } from '../../runner/verdict/verdicts.js';
 import type { Isolation, Job } from '../job.js';
 import { runOne, type SeedOptions, type SeedOutcome } from './run-one.js';
 

@@ -4,7 +4,7 @@ import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { commandVerdict } from '../../runner/verdict.js';
+import { commandVerdict } from '../../runner/verdict/verdicts.js';
 import type { Document } from '../../scenario/text/document.js';
 import { forwardSlashes } from '../files/files.js';
 import { makeDirectory, writeNewFile } from '../files/sink.js';

@@ -6,7 +6,7 @@ import { type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import type { RunResult } from '../../runner/result.js';
-import { findingOf } from '../../runner/verdict.js';
+import { findingOf } from '../../runner/verdict/verdicts.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
 import { OutputError } from '../files/write-all.js';
 import { artifactOf, artifactPath, writeArtifact } from '../formats/artifact.js';

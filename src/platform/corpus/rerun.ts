@@ -5,7 +5,7 @@ import { defaultReport } from '../../report/terminal/default-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { MemoryStore, Sweep } from '../../runner/sweep/sweep.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
-import { hasCounterexample } from '../../runner/verdict.js';
+import { hasCounterexample } from '../../runner/verdict/verdicts.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { parseChanges } from '../load/changes.js';
 import { selectScenarios } from '../load/select.js';

@@ -1,5 +1,5 @@
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
-import { findingOf } from '../../runner/verdict.js';
+import { findingOf } from '../../runner/verdict/verdicts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { OutputError } from '../files/write-all.js';
 import type { Selection } from '../load/select.js';

@@ -3,7 +3,7 @@ import type { ReportedRun, ReportedScenario } from '../../jobs/compare/series.js
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';
-import { findingOf } from '../../runner/verdict.js';
+import { findingOf } from '../../runner/verdict/verdicts.js';
 import { protocolsNamedIn } from '../load/protocols.js';
 import { parseDocument, readJson } from './read-document.js';
 import { comparedReport, huntShardReport, shardReport } from './report-schema.js';

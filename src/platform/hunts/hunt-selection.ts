@@ -1,7 +1,7 @@
 import type { HuntResult } from '../../jobs/hunt/result.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
-import { commandVerdict, worstVerdict } from '../../runner/verdict.js';
+import { commandVerdict, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { Corpus } from '../corpus/corpus.js';
 import { regressionLine } from '../corpus/keep.js';
 import { describeRerun, NOTHING_RERUN } from '../corpus/rerun.js';

@@ -7,7 +7,7 @@ import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import { quoted } from '../../report/reproduce.js';
-import { commandVerdict, scenarioVerdict } from '../../runner/verdict.js';
+import { commandVerdict, scenarioVerdict } from '../../runner/verdict/verdicts.js';
 import { Corpus } from '../corpus/corpus.js';
 import { type FindingsPlan, findingsOf, saveArtifact, worthShrinking } from '../corpus/findings.js';
 import { readPosition, START, savePosition } from '../corpus/hunt-state.js';

@@ -1,5 +1,5 @@
 import type { HuntEvidence, HuntResult } from '../../jobs/hunt/result.js';
-import { worstVerdict } from '../../runner/verdict.js';
+import { worstVerdict } from '../../runner/verdict/verdicts.js';
 
 /** Adds up the counts of several hunts, which may be shards or configurations. */
 export function totalsOf(parts: readonly HuntResult[]) {

@@ -10,7 +10,7 @@ import { firstReason } from '../../report/reporters/csv.js';
 import { stack, wrap } from '../../report/terminal/text.js';
 import type { RunViolation, ScenarioResult } from '../../runner/result.js';
 import type { SeedRun } from '../../runner/run.js';
-import { scenarioVerdict } from '../../runner/verdict.js';
+import { scenarioVerdict } from '../../runner/verdict/verdicts.js';
 import { displayName } from '../../text/names.js';
 import { recordingOf } from '../formats/recording.js';
 import { pageOrder } from '../load/page-request.js';

@@ -14,7 +14,7 @@ import { uncheckedHistory } from '../../report/histories/unchecked.js';
 import { plainPainter } from '../../report/painter.js';
 import type { CheckReport, HistoryVerdict } from '../../report/reporters/reporter.js';
 import type { Verdict } from '../../runner/result.js';
-import { worstVerdict } from '../../runner/verdict.js';
+import { worstVerdict } from '../../runner/verdict/verdicts.js';
 import { version } from '../../version.js';
 import { forwardSlashes } from '../files/files.js';
 import { findHistories } from '../files/history-paths.js';

@@ -9,7 +9,7 @@ import { hostOf } from '../../protocols/kit/host.js';
 import { type Explored, exploredReport } from '../../report/explored.js';
 import { labelOf } from '../../report/label.js';
 import { plainPainter } from '../../report/painter.js';
-import { explorationVerdict } from '../../runner/verdict.js';
+import { explorationVerdict } from '../../runner/verdict/verdicts.js';
 import { OutputError } from '../files/write-all.js';
 import {
   artifactNames,

@@ -4,7 +4,7 @@ import { huntText } from '../../report/hunt.js';
 import { plainPainter } from '../../report/painter.js';
 import type { Diagnostic } from '../../runner/result.js';
 import { diagnosticOf } from '../../runner/verdict/facts.js';
-import { findingOf, worstVerdict } from '../../runner/verdict.js';
+import { findingOf, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { isSameKind, signatureOf } from '../corpus/signature.js';
 import { findReports } from '../files/files.js';
 import { requireAllShards } from '../formats/match-shards.js';

@@ -5,7 +5,7 @@ import { type MetricRevisions, revisedBetween, revisionsOf } from '../../metrics
 import { UsageError } from '../../options/usage-error.js';
 import { labelOf } from '../../report/label.js';
 import { Sweep } from '../../runner/sweep/sweep.js';
-import { isUnreliable, worstVerdict } from '../../runner/verdict.js';
+import { isUnreliable, worstVerdict } from '../../runner/verdict/verdicts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { version } from '../../version.js';

@@ -3,7 +3,7 @@ import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { codeLabelOf, labelOf } from '../../report/label.js';
 import type { ValidatedFile, ValidationProblem, ValidationResult } from '../../report/validation.js';
-import { worstVerdict } from '../../runner/verdict.js';
+import { worstVerdict } from '../../runner/verdict/verdicts.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { formatProblem } from '../../scenario/text/frame.js';
 import { visibleLines } from '../../text/display.js';

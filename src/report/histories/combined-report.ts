@@ -1,4 +1,4 @@
-import { worstVerdict } from '../../runner/verdict.js';
+import { worstVerdict } from '../../runner/verdict/verdicts.js';
 import type { CheckReport } from '../reporters/reporter.js';
 import { plural } from '../terminal/text.js';
 import type { CheckVerdict } from './checked-history.js';

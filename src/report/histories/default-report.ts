@@ -1,6 +1,6 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
 import type { LinearizabilityViolation, Witness } from '../../checkers/linearizability/index.js';
-import { historyVerdict } from '../../runner/verdict.js';
+import { historyVerdict } from '../../runner/verdict/verdicts.js';
 import { shortenedApart } from '../../text/shorten.js';
 import type { Painter } from '../painter.js';
 import { hang, left, plural, printable, stack, widest, wrap } from '../terminal/text.js';

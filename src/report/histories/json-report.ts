@@ -1,5 +1,5 @@
 import type { ConditionVerdict } from '../../checkers/check-history.js';
-import { historyVerdict } from '../../runner/verdict.js';
+import { historyVerdict } from '../../runner/verdict/verdicts.js';
 import type { JsonObject, JsonValue } from '../reporters/json-report.js';
 import { headDocument } from '../reporters/json-report.js';
 import { type CheckedHistory, withLines } from './checked-history.js';

@@ -1,6 +1,6 @@
 // A sweep, its comparison with a baseline and its hunt form one gate, in which each scenario has one verdict.
 import type { ScenarioResult, Verdict } from '../../runner/result.js';
-import { gatedVerdict, worstVerdict } from '../../runner/verdict.js';
+import { gatedVerdict, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';

@@ -1,5 +1,5 @@
 import type { Diagnostic, ExpectationResult, ScenarioResult } from '../../runner/result.js';
-import { scenarioVerdict } from '../../runner/verdict.js';
+import { scenarioVerdict } from '../../runner/verdict/verdicts.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isAssertionResult, labelOf } from '../label.js';
 import { reproduceCommand } from '../reproduce.js';

@@ -1,5 +1,5 @@
 import type { ScenarioResult } from '../../runner/result.js';
-import { gatedVerdict } from '../../runner/verdict.js';
+import { gatedVerdict } from '../../runner/verdict/verdicts.js';
 import { labelOf } from '../label.js';
 import type { Painter } from '../painter.js';
 import { figure } from '../quantities.js';

@@ -6,7 +6,7 @@ import type { Diagnostic, RunResult, RunViolation } from '../result.js';
 import { entryOf, SeedTally } from '../sweep/tally.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticOf, type Fact } from '../verdict/facts.js';
-import { findingOf } from '../verdict.js';
+import { findingOf } from '../verdict/verdicts.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined };
 

@@ -1,4 +1,4 @@
-import type { Diagnostic, RunResult, ScenarioResult, Verdict } from './result.js';
+import type { Diagnostic, RunResult, ScenarioResult, Verdict } from '../result.js';
 
 // Every verdict is computed in this module. Reports, pages, exit codes and test runners only present the computed
 // verdict.
