@@ -125,7 +125,7 @@ describe.each([
     let [nowUs, found] = [0, 'pass'];
     const check = nothingLost.create({
       model: { initial, operations: { read: { readOnly: true } } },
-      world: { servers: [0], now: () => nowUs, nameOf: String },
+      world: { servers: [0], clients: [1], now: () => nowUs, nameOf: String },
       violate: () => (found = 'fail'),
       inconclusive: () => (found = 'inconclusive'),
     } as never) as Record<string, (...args: unknown[]) => void>;

@@ -96,6 +96,7 @@ export const sentences: Readonly<Record<string, readonly string[]>> = {
 
 /** What stands between quotation marks and is no sentence of anybody's: titles, names, and what a message means. */
 export const names: readonly string[] = [
+  'Flexible Paxos: Quorum Intersection Revisited',
   ...['The Power of Two Choices in Randomized Load Balancing', 'Site Reliability Engineering', 'The Tail at Scale'],
   ...['HTTP Semantics', 'HTTP/2', 'HTTP load balancing', 'Domain Names: Concepts and Facilities'],
   ...['Panic threshold', 'Slow start mode', 'Pod Lifecycle', 'Configuration Manual'],
