@@ -24,7 +24,7 @@ it('links to headings that exist', () => {
   expect(links.length).toBeGreaterThan(0);
   for (const [file, heading] of links) {
     expect(existsSync(join(root, 'docs/scenarios', file))).toBe(true);
-    const headings = [...page(file).matchAll(/^#+ (.*)$/gm)].map((match) =>
+    const headings = [...page(join('scenarios', file)).matchAll(/^#+ (.*)$/gm)].map((match) =>
       match[1]!.replace(/[^\w -]/g, '').replaceAll(' ', '-'),
     );
     expect(headings.map((each) => each.toLowerCase())).toContain(heading);
