@@ -2,6 +2,7 @@ import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/nod
 
 /** Files that compile programs, install packages or run long sweeps. Update the list from the times that CI prints. */
 const SLOW = [
+  'test/platform/native/systems.test.ts',
   'test/platform/wasm/real-servers.test.ts',
   'test/platform/native/native.test.ts',
   'test/platform/wasm/servers.test.ts',

@@ -53,7 +53,7 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it('shows the bugs of redlock and liferaft, and their controls pass', () => {
-    const { code, output } = run(...sized(['redlock/tied-vote.yaml'], ['redlock']));
+    const { code, output } = run(...sized(['redlock/tied-vote.yaml', '--seeds', '8'], ['redlock']));
     expect(code, output).toBe(0);
     const liferaft = run('liferaft', ...sized(['--set', 'run.seeds=1..8'], []));
     expect(liferaft.code, liferaft.output).toBe(0);

@@ -195,7 +195,9 @@ describe.runIf(isSupported)('the gallery', () => {
     it.runIf(has(program))(`${file} fails, and its control passes`, async () => {
       const path = join(root, 'examples', `${file}.yaml`);
       const { seed } = await firstFailure((seed) => replay(path, { variant: failing, seed }));
-      expect((await replay(path, { variant: control, seed })).verdict).toBe('pass');
+      // Recording the trace would make this run much slower.
+      const { scenarios } = await library.run(path, { pool, variant: control, seed });
+      expect(scenarios[0]!.seeds.passed).toBe(1);
     });
   }
 });
