@@ -11,7 +11,7 @@ const SLOW = [
   'test/platform/labs/grade.test.ts',
   'test/platform/wasm/hashicorp-raft.test.ts',
   'test/platform/wasm/host.test.ts',
-  'test/docs/any-language.test.ts',
+  'test/docs/maelstrom.test.ts',
   'test/released/released.test.ts',
 ];
 

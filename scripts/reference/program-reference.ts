@@ -18,7 +18,7 @@ export function programReference(): string {
     "This page lists the fields of `protocol` for each [kind of node](../real-software/nodes.md) that runs a program. It is generated from the validator's field tables.",
     '## Native programs and Go servers',
     "These fields apply with `speaks: sockets`. In arguments, variables and files, `{name}` and `{ip}` stand for the node's name and address. " +
-      '[Commands and roles](../real-software/roles.md) explains shell syntax, the start order and restarts.',
+      '[Commands and roles](roles.md) explains shell syntax, the start order and restarts.',
     fieldTable(SERVER_FIELDS),
     '### Roles',
     `A role in \`run\` is a command, a system, or a map with its own ${sharedFields.join(', ')}. ` +
@@ -36,7 +36,7 @@ export function programReference(): string {
     'See [Async programs](../real-software/async.md).',
     fieldTable(ASYNC_FIELDS),
     '## External programs',
-    'These fields apply with [`speaks: maelstrom`](../real-software/any-language.md).',
+    'These fields apply with [`speaks: maelstrom`](../real-software/maelstrom.md).',
     fieldTable(EXTERNAL_FIELDS),
     '## Presets',
     'A [preset](../scenarios/presets.md) runs no program. Any further key is a setting of the product or an option of its protocol.',

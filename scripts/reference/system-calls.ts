@@ -40,8 +40,8 @@ export function systemCallReference(): string {
 
 <!-- Generated from src/hosts/native/calls. To regenerate: npx vitest run test/scenario/generated.test.ts -u -->
 
-This page lists what a [native program](../real-software/native.md) can ask of its node, which imitates Linux 6.1. A *gap* is a request that
-splitbrain [records as not simulated](../real-software/native.md#what-is-not-simulated). A call that is not on this page fails with ENOSYS. It
+This page lists what a [native program](native.md) can ask of its node, which imitates Linux 6.1. A *gap* is a request that
+splitbrain [records as not simulated](native.md#what-is-not-simulated). A call that is not on this page fails with ENOSYS. It
 is also a gap, unless the C library has its own fallback, as it does for \`clone3\` and \`rseq\`.
 
 ## Calls that Linux performs

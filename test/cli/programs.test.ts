@@ -50,7 +50,7 @@ describe.skipIf(!hasPipes)('a program that', () => {
 
   it('uses no client library gets a hint about them', () => {
     expect(() => start('read -r line', hasty).exchange(null)).toThrow(
-      /within 1 s after it was started[\s\S]*docs\/real-software\/any-language/,
+      /within 1 s after it was started[\s\S]*docs\/real-software\/maelstrom/,
     );
   });
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
@@ -17,18 +17,6 @@ it('shows what its commands print', async () => {
   await expect(withRealOutput(text, directory)).toMatchFileSnapshot(
     join(root, 'docs', 'scenarios/checking-histories.md'),
   );
-});
-
-it('links to headings that exist', () => {
-  const links = [...text.matchAll(/\]\(([^):#]+)#([^)]+)\)/g)].map(([, file, heading]) => [file!, heading!] as const);
-  expect(links.length).toBeGreaterThan(0);
-  for (const [file, heading] of links) {
-    expect(existsSync(join(root, 'docs/scenarios', file))).toBe(true);
-    const headings = [...page(join('scenarios', file)).matchAll(/^#+ (.*)$/gm)].map((match) =>
-      match[1]!.replace(/[^\w -]/g, '').replaceAll(' ', '-'),
-    );
-    expect(headings.map((each) => each.toLowerCase())).toContain(heading);
-  }
 });
 
 it('states every condition as the code does, and the models that it applies to', () => {

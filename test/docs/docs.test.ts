@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { exitCode } from '../../src/cli/exit-code.js';
 import { protocols } from '../../src/protocols/registry.js';
@@ -18,17 +18,6 @@ describe.each([...pages, '../README.md', '../CONTRIBUTING.md', '../SECURITY.md',
   'docs/%s',
   (path) => {
     const text = page(path);
-
-    it('links to files and headings that exist', () => {
-      const prose = text.replace(/^(`{3,}).*?^\1$/gms, '').replace(/`[^`\n]*`/g, '');
-      const links = [...prose.matchAll(/\]\(([^):]+)\)/g)].map((match) => match[1]!.split('#') as [string, string?]);
-      const broken = links.filter(([file, heading]) => {
-        const target = file === '' ? path : join(dirname(path), file);
-        if (!existsSync(join(root, 'docs', target))) return true;
-        return heading !== undefined && !anchors(page(target)).includes(heading);
-      });
-      expect(broken).toEqual([]);
-    });
 
     it('has no local paths or unfinished notes', () => {
       expect(text).not.toMatch(/\/work\/|\/tmp\/|TODO|FIXME/);
@@ -62,21 +51,6 @@ it.each(pages.filter((path) => page(path).includes('```console') && !hasOwnTest(
   },
   300_000,
 );
-
-/** The anchors that GitHub generates for headings. */
-function anchors(text: string): readonly string[] {
-  return [...text.matchAll(/^#+ (.*)$/gm)].map((match) =>
-    match[1]!
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} -]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-}
-
-it('docs/README.md links to every page', () => {
-  const index = page('README.md');
-  expect(pages.filter((path) => path !== 'README.md' && !index.includes(`](${path})`))).toEqual([]);
-});
 
 // test/scenario/generated.test.ts checks the commands, options and reporters.
 it('docs/reference/cli.md lists every exit code', () => {

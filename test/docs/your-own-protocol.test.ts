@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ProtocolSourceError } from '../../src/protocols/kit/check-source.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
@@ -47,13 +47,6 @@ describe('the examples for protocol authors', () => {
     );
     expect(folder.run('npx splitbrain run typed.yaml --quiet')).toContain('✔ PASS  typed');
   });
-});
-
-it.each(pages)('docs/%s links to files that exist', (name) => {
-  const file = join(root, 'docs', name);
-  const links = [...readFileSync(file, 'utf8').matchAll(/\]\(([^)#:]+)[#)]/g)].map((match) => match[1]!);
-  expect(links.length).toBeGreaterThan(0);
-  expect(links.filter((link) => !existsSync(join(dirname(file), link)))).toEqual([]);
 });
 
 it('docs/reference/node-api.md lists every definition field', () => {

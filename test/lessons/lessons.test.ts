@@ -21,7 +21,7 @@ describe('the lessons', () => {
   });
 
   it('follow the documented format', () => {
-    const manual = readFileSync(new URL('../docs/teaching/player.md', directory), 'utf8');
+    const manual = readFileSync(new URL('../docs/teaching/lessons.md', directory), 'utf8');
     const { lesson, mistakes } = readLesson('example', /````markdown\n([\s\S]*?)````/.exec(manual)![1]!);
     expect(mistakes).toEqual([]);
     expect(checkLesson(lesson, 'example').filter(({ holds }) => !holds)).toEqual([]);

@@ -47,7 +47,7 @@ export const unsupportedFlags: Readonly<Record<string, string>> = {
 export const unsupportedCommands: Readonly<Record<string, string>> = {
   serve: 'To see a run in a browser, save its scenario with --print-scenario and open it with splitbrain view.',
   demo: "Maelstrom's demo programs are not included. To test one of them, run: splitbrain maelstrom test --bin PATH",
-  doc: 'See docs/real-software/any-language.md.',
+  doc: 'See docs/real-software/maelstrom.md.',
 };
 
 /** The values of the flags, as they were typed. */

@@ -53,7 +53,7 @@ const LAST_WORDS_MS = 2000;
 const FLUSH =
   'Flush standard output after each line: fflush(stdout) in C, STDOUT.sync = true in Ruby, Flush() of a bufio.Writer in Go.';
 const NO_LIBRARY =
-  'Virtual time requires one of the client libraries (docs/real-software/any-language.md), which print {"idle":null} at startup. For other programs, set \'time: real\' in the scenario.';
+  'Virtual time requires one of the client libraries (docs/real-software/maelstrom.md), which print {"idle":null} at startup. For other programs, set \'time: real\' in the scenario.';
 
 /**
  * If the simulated clock falls behind real time by more than this many milliseconds, it is reset, so that all nodes

@@ -4,14 +4,14 @@ import { page } from './excerpts.js';
 import { follow } from './page.js';
 import { Folder, root } from './shell.js';
 
-describe('docs/real-software/any-language.md', () => {
-  /** To refresh the output: npx vitest run test/docs/any-language.test.ts -u */
+describe('docs/real-software/maelstrom.md', () => {
+  /** To refresh the output: npx vitest run test/docs/maelstrom.test.ts -u */
   it('shows what its commands print', async () => {
     const folder = new Folder();
     folder.run('npm install splitbrain');
     onTestFinished(() => folder.remove());
-    await expect(follow(page('real-software/any-language.md'), folder)).toMatchFileSnapshot(
-      join(root, 'docs', 'real-software/any-language.md'),
+    await expect(follow(page('real-software/maelstrom.md'), folder)).toMatchFileSnapshot(
+      join(root, 'docs', 'real-software/maelstrom.md'),
     );
   }, 600_000);
 });
