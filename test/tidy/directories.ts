@@ -125,6 +125,8 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
   for (const { specifier, typeOnly, line } of importsOf(text)) {
     // Reports display verdicts, so they may call the functions that define them.
     if (directory === 'report' && specifier.endsWith('/runner/verdict/verdicts.js')) continue;
+    // The table of the hosts' capabilities imports only types.
+    if (['metrics', 'report'].includes(directory) && specifier.endsWith('/protocols/kit/host.js')) continue;
     const advice = specifier.startsWith('.')
       ? (adviseDirectory(directory, directoryOf(join(dirname(path), specifier)), typeOnly, permissions) ??
         adviseHost(path, join(dirname(path), specifier)))

@@ -1,5 +1,6 @@
 import { canonicalText } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
@@ -26,7 +27,7 @@ export const lostWrites = defineMetrics(
     const applied = AppliedCommands.sharedBy(context);
     const losses = protocol.losses && context.shared('losses', protocol.losses);
     const leadership = leadershipLogOf(context);
-    const lastRead = protocol.goBuild === 'sockets' ? context.shared('last read', () => new LastRead()) : null;
+    const lastRead = hostOf(protocol).usesDrivers ? context.shared('last read', () => new LastRead()) : null;
     return {
       samples({ service, settleUs }) {
         // Without a workload, it is unknown which of a program's operations are writes.

@@ -1,3 +1,4 @@
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import {
@@ -29,8 +30,8 @@ export const leaderRole = defineMetrics(
         'Per fault that disables the leader: time until the leader is suspected or steps down. For a failure detector, per server that a fault disables: time until the first observer suspects it.',
       revision: 3,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
-      appliesTo: ({ leaderRole, runsPrograms, asyncPrograms, isDetector }) =>
-        (leaderRole !== null && !runsPrograms && !asyncPrograms) || isDetector === true,
+      appliesTo: (protocol) =>
+        (protocol.leaderRole !== null && hostOf(protocol).isDeclared) || protocol.isDetector === true,
       afterFault: { name: 'detection', about: () => 'failure noticed' },
     },
     'failover-time': {

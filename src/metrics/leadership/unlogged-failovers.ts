@@ -1,4 +1,5 @@
 // The roles of real servers come from patterns for their logs, which another version of the product may not match.
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
@@ -34,7 +35,7 @@ class Downtimes implements Listener {
 
 /** Returns null unless roles come from log patterns. The first call must precede the run. */
 export function downtimesOf({ protocol, shared }: MetricsContext): Downtimes | null {
-  return protocol.goBuild === 'sockets' ? shared('downtimes', (world) => new Downtimes(world)) : null;
+  return hostOf(protocol).kind === 'server' ? shared('downtimes', (world) => new Downtimes(world)) : null;
 }
 
 /** Whether a write began and succeeded while the leader that a fault hit was not running, which implies a successor. */

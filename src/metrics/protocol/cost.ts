@@ -1,3 +1,4 @@
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
@@ -61,10 +62,11 @@ export class MessageCount implements Listener {
    */
   private readonly countsEverySync: boolean;
 
-  constructor(world: World, { isHeartbeat, asyncPrograms, blocksInSyncs }: MetricsContext['protocol']) {
+  constructor(world: World, protocol: MetricsContext['protocol']) {
+    const { isHeartbeat, blocksInSyncs } = protocol;
     this.servers = world.servers.length;
     this.isHeartbeat = isHeartbeat ?? null;
-    this.countsEverySync = asyncPrograms !== undefined || blocksInSyncs === true;
+    this.countsEverySync = hostOf(protocol).kind === 'async' || blocksInSyncs === true;
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -46,7 +46,7 @@ export async function loadSource(
     return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };
   const customPath = customProtocolPath(text, changes.overrides);
   const customFile = customPath === null ? undefined : aroundProtocol(file, customPath);
-  const programs = runsPrograms(text, changes.overrides)
+  const programs = namesExecutables(text, changes.overrides)
     ? (await import('../hosts/programs/programs.js')).programsOf(dirname(file), changes.searchPath)
     : undefined;
   const read = (protocols: readonly ProtocolDefinition[]) => {
@@ -136,11 +136,11 @@ export function isUserCode({ text }: ScenarioSource, { overrides }: Changes): bo
   return (
     customProtocolPath(text, overrides) !== null ||
     asyncProgramsOf(text, overrides) !== null ||
-    runsPrograms(text, overrides)
+    namesExecutables(text, overrides)
   );
 }
 
-export function runsPrograms(text: string, overrides: readonly Override[]): boolean {
+export function namesExecutables(text: string, overrides: readonly Override[]): boolean {
   return [text, ...overrides.map(({ path, value }) => `${path}=${value}`)].some(mayRunPrograms);
 }
 

@@ -9,7 +9,7 @@ import { asyncProgramsOf, customProtocolPath } from '../../scenario/load.js';
 import { packageRoot } from '../files/package-root.js';
 import { changesOf } from '../formats/artifact.js';
 import type { RecordingPlan } from '../sweeps/record-for-report.js';
-import { type Changes, runsPrograms, type ScenarioSource } from './load.js';
+import { type Changes, namesExecutables, type ScenarioSource } from './load.js';
 import type { Selection } from './select.js';
 
 /** Returns the player's HTML page, as produced by the build. */
@@ -22,7 +22,7 @@ export async function carriedProtocol(
   { file, text }: ScenarioSource,
   { overrides }: Pick<Changes, 'overrides'>,
 ): Promise<CarriedModules | null> {
-  if (runsPrograms(text, overrides)) {
+  if (namesExecutables(text, overrides)) {
     throw new UsageError(`Cannot embed ${file} in a page, because a browser cannot start its programs.`);
   }
   const path = customProtocolPath(text, overrides);

@@ -9,7 +9,7 @@ import { INLINE_FILE } from '../../text/names.js';
 import { findFiles } from '../files/files.js';
 import type { CommonOptions } from '../operations/options.js';
 import { applyFilter, type Filter } from './filter.js';
-import { isUserCode, loadSource, readSources, runsPrograms } from './load.js';
+import { isUserCode, loadSource, namesExecutables, readSources } from './load.js';
 
 /** A scenario given as YAML text. Protocol files and programs are found relative to `file`, which need not exist. */
 export interface InlineScenario {
@@ -83,7 +83,11 @@ export async function selectScenarios(
   const problems = read.filter((each) => each instanceof UsageError).map(({ text }) => visibleLines(text));
   const sources = read.filter((each): each is ScenarioSource => !(each instanceof UsageError));
   // A Go package must be built before a worker loads it, or the worker would build it too.
-  if (sources[0] !== undefined && isUserCode(sources[0], changes) && !runsPrograms(sources[0].text, changes.overrides))
+  if (
+    sources[0] !== undefined &&
+    isUserCode(sources[0], changes) &&
+    !namesExecutables(sources[0].text, changes.overrides)
+  )
     pool?.preload({ source: sources[0], changes, index: 0 });
   const subjects: Subject[] = [];
   const fixable: string[] = [];

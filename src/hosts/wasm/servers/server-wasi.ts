@@ -13,7 +13,7 @@ const MOST_DESCRIPTORS = 524_288;
 const [STDIN, STDERR] = [0, 2];
 const [STATUS_TYPE_AT, STREAM_SOCKET] = [16, 6];
 
-// The constants of go-overlay/std/syscall.
+// The constants of platform/hosts/wasm/overlay/std/syscall.
 const DATAGRAM = 2;
 const [SOCKET_LEVEL, TCP_LEVEL] = [0xffff, 6];
 const OPTION = { keepAlive: 8, linger: 0x80, reusePort: 0x200, keepIdle: 4, keepInterval: 5, keepCount: 6 } as const;

@@ -1,4 +1,4 @@
-/** The changes to Go's runtime and standard library. The added files are in the package's `go-overlay` directory. */
+/** The changes to Go's runtime and standard library. The added files are in `overlay/`, which the package includes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GoBuild } from '../../../protocols/kit/definition.js';
@@ -109,7 +109,7 @@ const FOR_SOCKETS: Changes = {
 };
 
 export function overlayFile(path: string): { readonly file: string } {
-  return { file: join(packageRoot(), 'go-overlay', path) };
+  return { file: join(packageRoot(), 'src/platform/hosts/wasm/overlay', path) };
 }
 
 /** @throws BuildError if the changes do not fit this version of Go */
