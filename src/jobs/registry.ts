@@ -13,6 +13,7 @@ export const jobs = {
   record: async () => (await import('./record.js')).recordJob,
   inspect: async (platform: JobPlatform) =>
     (await import('./inspect/inspect.js')).inspectJob(await platform.entryWriter()),
+  windows: async () => (await import('./inspect/windows.js')).windowsJob,
   explain: async () => (await import('./explain/explain-failure.js')).explainJob,
   shrink: async () => (await import('./shrink/shrink-job.js')).shrinkJob,
   'describe-shrunk': async () => (await import('./shrink/shrink-job.js')).describeShrunkJob,

@@ -5,8 +5,14 @@ import { parseDuration, parseMoment } from '../../platform/duration.js';
 import { compareWithArtifact } from '../../platform/formats/artifact-match.js';
 import { isTraceFile, readTrace, settingOfTrace } from '../../platform/formats/trace-file.js';
 import { traceFormat } from '../../platform/formats/trace-formats.js';
-import { inspectChosen, type ReplayOptions, recordRun } from '../../platform/operations/replay.js';
+import {
+  inspectChosen,
+  inspectChosenWindows,
+  type ReplayOptions,
+  recordRun,
+} from '../../platform/operations/replay.js';
 import { hostOf } from '../../protocols/kit/host.js';
+import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { playedReport } from '../../report/explored.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
@@ -103,8 +109,9 @@ export async function replayCommand(file: string, options: ReplayFlags): Promise
   const showsStacks = diagnosis !== null && hasStacks(scenario) && !options.stacks;
   const { stacks } =
     (showsStacks && (await inspectChosen(chosen, { untilUs: first!.atUs, stacks: true }, common))) || {};
-  const failureOf = () =>
-    diagnosis && { ...diagnosis, ...(stacks && { stacks }), timeline: [], decisive: null, artifact: null };
+  const windows = await inspectChosenWindows(chosen, first ? fileWindowsIn(record?.trace ?? [], first) : [], common);
+  const detail = { waits: [], ...diagnosis, ...(stacks && { stacks }), windows };
+  const failureOf = () => ({ ...detail, timeline: [], decisive: null, artifact: null });
   print(`\n${defaultReport([checked], { painter, columns, quiet: true, failureOf })}`);
   if (artifact !== null) print(`\n${compareWithArtifact(artifact, result)}`);
   return exitCodeOf(checked);

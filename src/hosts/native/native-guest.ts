@@ -26,7 +26,7 @@ import { continueAfterStop } from './kernel/signals.js';
 import type { Process, Thread } from './kernel/tasks.js';
 import { BOOT_NS } from './kernel/time.js';
 import { INIT_ID, LIMITS } from './limits.js';
-import { framesAtFailure, placeInWords, waitsOf } from './stacks.js';
+import { callOf, framesAtFailure, placeInWords, waitsOf } from './stacks.js';
 import type { Software, Tracer } from './tracer.js';
 
 /** A program on the real machine, and the means to run it. */
@@ -236,6 +236,11 @@ class NativeGuest implements Guest {
 
   waits(): readonly Wait[] {
     return this.processes.flatMap(waitsOf);
+  }
+
+  currentCall(): Wait | null {
+    const { current } = this.kernel.scheduler;
+    return current === null || current.hasEnded ? null : callOf(current);
   }
 
   cores(): readonly CoreDump[] {

@@ -4,7 +4,7 @@
  */
 import { LimitExceeded } from '../../os/errno.js';
 import type { Wait } from '../../sim/process/programs.js';
-import { goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
+import { callersInGo, goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
 import * as C from './abi/constants.js';
 import { nameOfCall } from './calls/table.js';
 import { infoOf } from './kernel/signals.js';
@@ -20,6 +20,7 @@ const GO_DUMP = C.SIGSTKFLT;
 const STANDARD_ERROR = 2;
 const MOST_CALLS = 1_000_000;
 const FRAMES_OF_PLACE = 4;
+const PYTHON = /^(lib)?python\d/;
 const C_LIBRARY = /^(libc|libpthread|libstdc\+\+|libgcc_s|ld-linux-x86-64)[.-]/;
 
 /** @param threads the threads of one process */
@@ -32,6 +33,26 @@ export function waitsOf(threads: readonly Thread[]): readonly Wait[] {
   }));
   const goroutines = goroutinesOf(threads[0]!);
   return goroutines.length > 0 ? goroutines : waits;
+}
+
+/** Describes the system call that a thread is making. */
+export function callOf(thread: Thread): Wait {
+  const { real, name } = thread;
+  const reason = nameOfCall(real.call[0]!);
+  // The addresses in a program without symbols would tell a reader nothing.
+  const own = real.stack().filter((frame) => isOwn(frame) && frame.name !== null);
+  const interpreted = pythonStacksOf(thread).get(real.threadPointer);
+  // A Python extension, such as a storage engine, has frames that the interpreter does not know.
+  const inner = own.slice(
+    0,
+    Math.max(
+      0,
+      own.findIndex(({ file }) => PYTHON.test(file ?? '')),
+    ),
+  );
+  const python = interpreted && [...inner.slice(0, FRAMES_OF_PLACE).map(frameInWords), ...interpreted];
+  const frames = python ?? callersInGo(goroutinesOf(thread)) ?? own.map(frameInWords);
+  return { what: `thread of ${name}`, reason, frames };
 }
 
 /** Returns the program's own frames in a thread that has ended its process. */

@@ -39,6 +39,8 @@ export interface Guest {
    */
   waits?(): readonly Wait[];
   cores?(): readonly CoreDump[];
+  /** See `Program.currentCall`. */
+  currentCall?(): Wait | null;
   /** After `run` has thrown `GuestExit`: the program's own frames in the thread that ended it, innermost first. */
   framesAtExit?(): readonly string[];
   gaps?(): Gaps;

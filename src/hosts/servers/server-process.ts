@@ -90,6 +90,7 @@ export class ServerProcess {
       runningCommands: () => this.commands.running,
       unreadLine: () => (this.hasEnded ? null : events.describeUnreadLine()),
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
+      currentCall: () => this.guest.currentCall?.() ?? null,
       cores: () => (this.hasEnded ? [] : (this.guest.cores?.() ?? [])),
     });
   }

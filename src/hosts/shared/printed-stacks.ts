@@ -30,3 +30,11 @@ export function pythonFrameOf(line: string): string | null {
   const [, file, number, name] = /^\s+File "(.+)", line (\d+),? in (.+)$/.exec(line) ?? [];
   return file === undefined ? null : `${name} (${file.slice(file.lastIndexOf('/') + 1)}:${number})`;
 }
+
+/** The packages through which a Go program makes a system call. */
+const GO_CALL_WRAPPER = /^(runtime|syscall|os|internal\/[\w/]+)\./;
+
+/** Returns the program's frames in the goroutine that is making a system call, which Go prints first. */
+export function callersInGo(goroutines: readonly Wait[]): readonly string[] | undefined {
+  return goroutines[0]?.frames.filter((frame) => !GO_CALL_WRAPPER.test(frame));
+}

@@ -55,9 +55,9 @@ export class Instance {
     }
   }
 
-  /** Returns the goroutines of a process that waits or has exited, and leaves the process as it was. */
+  /** Returns the goroutines of a process that is in a system call or has exited, and leaves the process as it was. */
   goroutines(): readonly Wait[] {
-    const { exports, memory } = this;
+    const { exports, memory, wasi } = this;
     const [saved, output] = [memory.bytes.slice(), new Bytes()];
     const calls = {
       clock_time_get: (_clock: number, _precision: bigint, result: number) => memory.set64(result, 0),
@@ -74,7 +74,7 @@ export class Instance {
     } catch {
       // If the runtime traps, the goroutines that it has printed so far are still correct.
     }
-    this.wasi = null;
+    this.wasi = wasi;
     memory.bytes.set(saved);
     return goroutinesIn(new TextDecoder().decode(output.content).split('\n'));
   }

@@ -1,10 +1,12 @@
 import { hostOf } from '../../protocols/kit/host.js';
+import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { diagnose } from '../../report/index.js';
 import { isLock } from '../../report/inspection.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { presentable } from '../../sim/plain-data.js';
 import { hasStacks, stacksAt } from '../inspect/inspect.js';
+import { inspectWindows } from '../inspect/windows.js';
 import type { Job } from '../job.js';
 import { type Decisive, findDecisiveFault } from '../shrink/decisive.js';
 import type { Explanation, Failure } from './failure.js';
@@ -13,7 +15,8 @@ import { explainMissedBound } from './missed-bound.js';
 /**
  * Reruns the first failing seed with recording enabled. The job first yields the events that led to the violation. The
  * job then performs a slower search for the fault that the failure depends on, and yields the explanation again with
- * that fault included. Nothing is yielded if no single run shows the failure.
+ * that fault included, and once more with the stacks at interrupted file operations.
+ * Nothing is yielded if no single run shows the failure.
  */
 export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation, void> = function* (subject, input) {
   const { scenario } = subject;
@@ -49,14 +52,19 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
       scenario.protocol.leaderRole,
       notationOf(scenario),
     );
+    const windows = fileWindowsIn(trace, violation ?? first.violation, decisive);
     return {
       ...(presentable({ ...diagnosis, decisive, violation, isGone }) as Explanation),
       ...(stacks && { stacks }),
+      ...(windows.length > 0 && { windows }),
     };
   };
   const short = explanationWith(null);
   yield short;
   const { document, registry } = subject;
   const decisive = yield* findDecisiveFault({ document, scenario, registry, seed: first.seed, strict }, again);
-  yield decisive === null ? short : explanationWith(decisive);
+  const full = decisive === null ? short : explanationWith(decisive);
+  yield full;
+  if (full.windows !== undefined)
+    yield { ...full, windows: yield* inspectWindows(scenario, first.seed, strict, full.windows) };
 };

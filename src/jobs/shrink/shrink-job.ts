@@ -1,7 +1,9 @@
+import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
 import { shrunkComment } from '../../report/counterexample/shrunk.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { SHRUNK_SUFFIX } from '../../runner/verdict/scope.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
+import { inspectWindows } from '../inspect/windows.js';
 import type { Job } from '../job.js';
 import { ShrinkSearch, type Shrunk } from './shrink.js';
 
@@ -60,5 +62,7 @@ export const describeShrunkJob: Job<DescribeInput, never, readonly string[]> = f
   const [again] = loadScenarios({ file: scenario.file, text: JSON.stringify(document), registry }).scenarios;
   if (again === undefined) throw new Error('the shrunk scenario ran, but loading it a second time failed');
   const { record } = yield* runSeedInterruptibly(again, shrunk.after.seed, { strict, record: true });
-  return shrunkComment(scenario, shrunk, record?.trace ?? [], { strict, drawnBy });
+  const trace = record?.trace ?? [];
+  const windows = yield* inspectWindows(again, shrunk.after.seed, strict, fileWindowsIn(trace, shrunk.after.violation));
+  return shrunkComment(scenario, shrunk, trace, { strict, drawnBy }, windows);
 };

@@ -1,4 +1,5 @@
 import type { InspectInput, Inspection } from '../../jobs/inspect/inspect.js';
+import type { FileWindow } from '../../report/counterexample/file-windows.js';
 import { formatTimeline } from '../../report/counterexample/format-timeline.js';
 import { notationOf } from '../../report/counterexample/notation.js';
 import { plainPainter } from '../../report/painter.js';
@@ -79,6 +80,19 @@ export function inspectChosen(
     const end = await runJob('inspect', subject, { seed, strict, ...wanted }, how).finally(() => stop.release());
     return end.kind === 'done' ? end.result : null;
   });
+}
+
+/** Adds stacks and next operations to the windows of a chosen run. They stay as they are if that does not finish. */
+export async function inspectChosenWindows(
+  { subject, seed, strict }: OneRun,
+  windows: readonly FileWindow[],
+  { pool: given, signal }: Pick<ReplayOptions, 'pool' | 'signal'>,
+): Promise<readonly FileWindow[]> {
+  if (windows.length === 0) return windows;
+  const end = await withPool(given, { size: 1 }, (pool) =>
+    pool.run('windows', subject, { seed, strict, windows }, signal && { signal }),
+  );
+  return end.kind === 'done' ? end.result : windows;
 }
 
 /** Records a run that has already been chosen. */

@@ -12,6 +12,7 @@ import { plainPainter } from '../painter.js';
 import { duration } from '../quantities.js';
 import { quoted } from '../reproduce.js';
 import { left, plural, printable, widest, withCommas, wrap } from '../terminal/text.js';
+import { type FileWindow, windowLines } from './file-windows.js';
 import { logLines } from './log-lines.js';
 import { notationOf } from './notation.js';
 
@@ -70,6 +71,7 @@ export function shrunkComment(
   { before, after, decisive, end, runs }: Shrunk,
   trace: readonly TraceRow[],
   { strict, drawnBy }: { readonly strict: boolean; readonly drawnBy: string | null },
+  windows: readonly FileWindow[] = [],
 ): readonly string[] {
   const { property, message } = after.violation;
   const { timeline, stall, valueHistory, log } = diagnose(
@@ -82,6 +84,7 @@ export function shrunkComment(
   const shownRows = [
     ...spaceTime(timeline, plainPainter, commentColumns - 2),
     ...valueHistoryLines(valueHistory, plainPainter, commentColumns - 2),
+    ...windowLines(windows, commentColumns - 2),
     ...logLines(log, plainPainter, commentColumns - 2),
     ...(stall === undefined ? [] : stallLines(stall, plainPainter, commentColumns - 2)),
   ];

@@ -133,10 +133,11 @@ function ofNodes(later: readonly Step[], chosen: ReadonlySet<Step>, cast: Readon
  * Returns true for a crash that lost no data and was followed by an immediate restart. For such a crash, only the
  * restart is shown.
  */
-function isOverAtOnce({ node, timeUs, rows }: Step, others: readonly Step[]): boolean {
+function isOverAtOnce({ node, index, timeUs, rows }: Step, others: readonly Step[]): boolean {
   const { kind, lostWrites } = rows[0]!.row;
   if (kind !== 'crash' || Number(lostWrites ?? 0) > 0) return false;
-  return others.some((step) => step.node === node && step.timeUs === timeUs && triggerOf(step).kind === 'restart');
+  const next = others.filter((step) => step.node === node && step.timeUs === timeUs && step.index > index);
+  return next.some((step) => triggerOf(step).kind === 'restart');
 }
 
 /**
@@ -184,7 +185,8 @@ function ofTheWorld(steps: readonly Step[], first: number, cast: ReadonlySet<str
 export function neededAmong(steps: readonly Step[], faults: readonly FaultEpisode[]): readonly Disturbance[] {
   return faults.flatMap(({ verb, nodes, startUs }) => {
     const then = steps.filter(({ timeUs }) => timeUs === startUs);
-    const shown = then.filter((step) => step.node !== null && nodes.includes(step.node) && isTurn(step));
+    const turns = then.filter((step) => step.node !== null && nodes.includes(step.node) && isTurn(step));
+    const shown = [...new Set(turns.flatMap((step) => [...endBefore(step, steps), step]))];
     const starts = then.filter((step) => isStart(triggerOf(step), verb, nodes));
     const isShownByNodes = [{ verb }, ...starts.map(triggerOf)].every(stopsNodes);
     const replacements = starts.filter((step) => replacesDisks(triggerOf(step)));
@@ -201,6 +203,13 @@ export function lostDisks(steps: readonly Step[]): readonly Disturbance[] {
   const losses = steps.filter((step) => replacesDisks(triggerOf(step)));
   const latest = new Map(losses.map((step) => [String(triggerOf(step).nodes), step]));
   return [...latest.values()].slice(-ALTERED_AT_MOST).map((step) => ({ step, distance: 0 }));
+}
+
+/** For a restart, returns the step in which the previous process ended. */
+function endBefore(step: Step, steps: readonly Step[]): readonly Step[] {
+  if (triggerOf(step).kind !== 'restart') return [];
+  const ends = steps.filter((each) => each.node === step.node && triggerOf(each).kind === 'crash');
+  return ends.filter(({ index }) => index < step.index).slice(-1);
 }
 
 function isStart(row: TraceRow, verb: string, nodes: readonly string[]): boolean {

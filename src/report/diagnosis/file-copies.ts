@@ -2,7 +2,8 @@ import type { FileRecord } from '../../os/fs/storage.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
-import { fileRecordInWords, fileRecordOf, undoneIn, undoneInWords } from '../counterexample/file-records.js';
+import { fileRecordInWords, undoneIn, undoneInWords } from '../counterexample/file-records.js';
+import { type FileOperation, fileOperationOf } from '../counterexample/file-windows.js';
 import { holds, type Sought } from './holds.js';
 
 type Write = Extract<FileRecord, { readonly op: 'write' }>;
@@ -13,17 +14,25 @@ export interface FileEvent {
   readonly text: string;
 }
 
+/** A write that contains the value. */
+interface Copy extends Write {
+  isSynced: boolean;
+}
+
+/** A buffered writer may split the value between two writes, so this many bytes of the first one are kept. */
+const OVERLAP_BYTES = 256;
+
 /** Tracks which of a node's files hold a value, and whether they have been synced since. */
 export class FileCopies {
   private readonly sought: Sought;
-  /** The latest write of the value to each file, by inode. */
-  private readonly copies = new Map<number, Write>();
-  private readonly synced = new Set<number>();
-  /**
-   * One entry for each disk write that is not yet durable. If the write syncs a file that holds the value, the entry is
-   * that file's inode.
-   */
-  private unsynced: (number | null)[] = [];
+  private copies: readonly Copy[] = [];
+  /** The copies that have been destroyed since the last power failure, which may undo the change that did so. */
+  private readonly destroyed = new Map<Copy, FileOperation>();
+  /** The inode of each known path. A file with hard links has several paths. */
+  private inodes = new Map<string, number>();
+  private readonly lastWrites = new Map<number, Write>();
+  /** For each disk write that is not yet durable, the copies that it syncs. */
+  private unsynced: (readonly Copy[])[] = [];
 
   /** The number of writes to files so far, with or without the value. */
   writes = 0;
@@ -33,59 +42,75 @@ export class FileCopies {
   }
 
   get hasCopy(): boolean {
-    return this.copies.size > 0;
+    return this.copies.length > 0;
   }
 
   /** Whether a crash at this moment could leave no copy. */
   get isAtRisk(): boolean {
-    return this.hasCopy && this.synced.size === 0;
+    return this.hasCopy && !this.copies.some(({ isSynced }) => isSynced);
   }
 
   follow(row: TraceRow, isWritten: boolean): readonly FileEvent[] {
     if (row.kind === 'crash') return this.crash(row);
-    if (row.kind === 'durable') {
-      for (const inode of this.unsynced.splice(0, Number(row.writes))) if (inode !== null) this.synced.add(inode);
-    }
+    if (row.kind === 'durable')
+      for (const copy of this.unsynced.splice(0, Number(row.writes)).flat()) copy.isSynced = true;
     if (!DISK_WRITES.has(row.kind)) return [];
-    const record = fileRecordOf(row.name, row.entry);
-    this.unsynced.push(record?.op === 'sync' && this.copies.has(record.inode) ? record.inode : null);
-    if (record === null || !isWritten) return [];
-    const text = fileRecordInWords(row.name, record)!;
-    if (record.op === 'write') this.writes += 1;
-    if (record.op === 'write' && holdsInFile(record, this.sought)) {
-      const isNew = !this.hasCopy;
-      this.copies.set(record.inode, record);
-      return isNew ? [{ effect: 'stores', text: `stores it: ${text}` }] : [];
-    }
-    const lost = [...this.copies.values()].filter((copy) => destroys(record, copy));
-    if (record.op === 'rename') this.rename(record.path, record.newPath);
-    for (const { inode } of lost) {
-      this.copies.delete(inode);
-      this.synced.delete(inode);
-    }
-    // Replacing a file by a new version that holds the value, as an atomic rename does, loses nothing.
-    return lost.length === 0 || this.hasCopy ? [] : [{ effect: 'loses', text: `loses it: ${text}` }];
+    const record = fileOperationOf(row.name, row.entry);
+    this.unsynced.push(record?.op === 'sync' ? this.copies.filter((copy) => syncs(record, copy)) : []);
+    if (record === null) return [];
+    const unlinked = this.followNames(record);
+    if (!isWritten) return [];
+    const hadCopy = this.hasCopy;
+    for (const copy of this.copies)
+      if (copy.inode === unlinked || destroys(record, copy)) this.destroyed.set(copy, record);
+    this.copies = this.copies.filter((copy) => !this.destroyed.has(copy));
+    if (record.op === 'write') this.write(record);
+    // Only the first and the last copy matter. An atomic rename, for example, replaces one copy by another.
+    if (this.hasCopy === hadCopy) return [];
+    const effect = this.hasCopy ? 'stores' : 'loses';
+    return [{ effect, text: `${effect} it: ${fileRecordInWords(row.name, record)}` }];
   }
 
-  private rename(from: string, to: string): void {
-    for (const [inode, copy] of this.copies) {
-      if (`${copy.path}/`.startsWith(`${from}/`))
-        this.copies.set(inode, { ...copy, path: to + copy.path.slice(from.length) });
-    }
+  private write(record: Write): void {
+    this.writes += 1;
+    const last = this.lastWrites.get(record.inode);
+    this.lastWrites.set(record.inode, record);
+    const tail = last !== undefined && last.at + last.data.length === record.at ? last.data.slice(-OVERLAP_BYTES) : '';
+    const isIn = (data: string) => holdsInFile({ ...record, data }, this.sought);
+    const isSplit = !isIn(tail) && isIn(tail + record.data.slice(0, OVERLAP_BYTES));
+    if (isSplit || isIn(record.data)) this.copies = [...this.copies, { ...record, isSynced: false }];
   }
 
-  /** Returns one event for each copy that the crash has undone, unless a copy remains. */
+  /** Returns the inode that has lost its last name, if any. */
+  private followNames(record: FileOperation): number | undefined {
+    const { op, path, inode } = record;
+    if (op === 'create' || op === 'link' || op === 'write') this.inodes.set(path, inode);
+    if (op !== 'remove' && op !== 'rename') return undefined;
+    const lostPath = op === 'rename' ? record.newPath : path;
+    const unlinked = op === 'rename' ? this.inodes.get(lostPath) : inode;
+    this.inodes.delete(lostPath);
+    if (op === 'rename') {
+      const moved = (each: string) => (`${each}/`.startsWith(`${path}/`) ? lostPath + each.slice(path.length) : each);
+      this.inodes = new Map([...this.inodes].map(([each, number]) => [moved(each), number])).set(lostPath, inode);
+    }
+    return [...this.inodes.values()].includes(unlinked!) ? undefined : unlinked;
+  }
+
+  /** Returns one event for each change that the crash has undone together with a copy, unless a copy remains. */
   private crash(row: TraceRow): readonly FileEvent[] {
-    const events: FileEvent[] = [];
-    for (const change of undoneIn(row)) {
-      const copy = this.copies.get(change.inode);
-      if (copy === undefined || !(change.op === 'create' || (change.op === 'write' && loses(change, copy)))) continue;
-      this.copies.delete(change.inode);
-      this.synced.delete(change.inode);
-      events.push({ effect: 'loses', text: `crashes and loses ${undoneInWords(change)}` });
-    }
+    const undone = undoneIn(row);
     this.unsynced = [];
-    return this.hasCopy ? [] : events;
+    if (row.killed === true || row.exited === true) return [];
+    const fatal = undone.filter((change) => this.copies.some((copy) => loses(change, copy)));
+    const kept = this.copies.filter((copy) => !fatal.some((change) => loses(change, copy)));
+    const restored = [...this.destroyed].filter(([copy, record]) => {
+      const isFileLost = undone.some(({ op, inode }) => op === 'create' && inode === copy.inode);
+      return copy.isSynced && !isFileLost && undone.some((change) => reverts(change, record));
+    });
+    this.copies = [...kept, ...restored.map(([copy]) => copy)];
+    this.destroyed.clear();
+    const texts = this.hasCopy ? [] : [...new Set(fatal.map(undoneInWords))];
+    return texts.map((text) => ({ effect: 'loses', text: `crashes and loses ${text}` }));
   }
 }
 
@@ -95,15 +120,25 @@ function holdsInFile({ data, path }: Write, sought: Sought): boolean {
   return !isAmbiguous && holds(data, sought, path);
 }
 
-/** A failed sync loses whole pages, and a crash loses whole writes. */
-function loses({ at = 0, length = 0, hasFailed }: UndoneChange, copy: Write): boolean {
-  return hasFailed ? at < copy.at + copy.data.length && copy.at < at + length : at === copy.at;
+/** A sync of the whole file system has no inode. */
+function syncs({ inode }: FileOperation, copy: Copy): boolean {
+  return inode === 0 || inode === copy.inode;
 }
 
-function destroys(record: FileRecord, { inode, path, at, data }: Write): boolean {
-  if (record.op === 'rename') return record.inode !== inode && record.newPath === path;
-  if (record.op === 'remove') return record.inode === inode;
-  if (record.op === 'truncate') return record.inode === inode && record.size <= at;
-  if (record.op !== 'write' || record.inode !== inode) return false;
-  return record.at <= at && record.at + record.data.length >= at + data.length;
+/** A failed sync loses whole pages, even if a later sync succeeds. A crash loses whole writes. */
+function loses({ op, inode, at = 0, length = 0, hasFailed }: UndoneChange, copy: Copy): boolean {
+  if (inode !== copy.inode) return false;
+  if (op !== 'write') return op === 'create';
+  if (hasFailed) return at < copy.at + copy.data.length && copy.at < at + length;
+  return at === copy.at;
+}
+
+function reverts({ op, inode, at }: UndoneChange, record: FileOperation): boolean {
+  return op === record.op && inode === record.inode && (record.op !== 'write' || at === record.at);
+}
+
+function destroys(record: FileOperation, { inode, at, data }: Write): boolean {
+  if (record.inode !== inode) return false;
+  if (record.op === 'truncate') return record.size <= at;
+  return record.op === 'write' && record.at <= at && record.at + record.data.length >= at + data.length;
 }

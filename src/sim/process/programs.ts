@@ -48,6 +48,11 @@ export interface Program {
   progress(): Progress;
   /** The waits that keep the program from finishing come first. */
   waits(): readonly Wait[];
+  /**
+   * Where the program is making a file operation, while a listener is told of that operation. `reason` is the name of the
+   * system call.
+   */
+  currentCall?(): Wait | null;
   cores?(): readonly CoreDump[];
   /** Describes a limitation of the simulator that may have made other programs fail, if there is one. */
   distortion?(): string | null;

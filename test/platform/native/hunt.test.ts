@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { library } from '../built.js';
-import { isSupported, scenario, shell } from './scenarios.js';
+import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
 
 it.runIf(isSupported)('hunts programs that report their own operations, and never restarts a test', async () => {
   const report = (type: string) => `echo '{"process":0,"type":"${type}","f":"write","value":1}' >> $SPLITBRAIN_EVENTS`;
@@ -15,4 +15,13 @@ it.runIf(isSupported)('hunts programs that report their own operations, and neve
   expect(failures).toEqual({});
   expect(evidence!.operations).toEqual({ invoked: 8, succeeded: 8 });
   expect(evidence!.faults.crash).toBeGreaterThan(0);
+});
+
+it.runIf(isSupported && find('gcc'))('names the window of a kill, with the native stack', async () => {
+  const source = `#include <fcntl.h>
+    void replace() { rename("data", "old"); creat("data", 0600); }
+    int main() { if (access("old", 0) == 0) return access("data", 0) != 0; creat("data", 0600); replace(); }`;
+  const file = compiled(source, { faults: [{ when: { rename: 'old' }, kill: 'n1', for: '20ms' }] });
+  const { text } = (await library.shrink(file, { seed: 1, maxRuns: 2 })).shrunk!;
+  expect(text).toMatch(/killed after renaming \S+data to \S+old, before creating \S+data\.\n# +at replace /);
 });

@@ -192,6 +192,33 @@ describe('a value in a file', () => {
       ],
       undefined,
     ],
+    ['outlasts one of two names', [write, record('link', { path: '/other' }), record('remove', {})], undefined],
+    [
+      'outlasts the truncation of its second copy',
+      [write, record('write', { at: 100, data: 'x1 17' }), record('truncate', { size: 100 })],
+      undefined,
+    ],
+    [
+      'outlasts a replacement that holds it in two writes',
+      [
+        write,
+        record('write', { at: 0, data: 'x1 1', path: '/new', inode: 6 }),
+        record('write', { at: 4, data: '7 ', path: '/new', inode: 6 }),
+        record('remove', {}),
+      ],
+      undefined,
+    ],
+    [
+      'outlasts a lost rewrite of its synced page',
+      [
+        write,
+        record('sync', {}),
+        { kind: 'durable', writes: 2 },
+        write,
+        { kind: 'crash', undone: [{ op: 'write', path: '/wal', inode: 5, at: 8, missingSync: '/wal' }] },
+      ],
+      undefined,
+    ],
     ['outlasts a later append', [write, record('write', { at: 15, data: 'other' })], undefined],
   ])('%s', (_, rows, loss) => {
     const copies = new FileCopies({ key: 'x1', value: 17 });

@@ -102,6 +102,15 @@ function framesOf(error: unknown, program: ProgramInfo): readonly Frame[] {
   return [...called, ...awaiting.filter(({ line }) => !called.some((each) => each.line === line))].slice(0, MAX_FRAMES);
 }
 
+/** Returns the program's frames on the current stack, which may lie below many frames of the simulator. */
+export function currentFrames(program: ProgramInfo): readonly string[] {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = Number.POSITIVE_INFINITY;
+  const error = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  return framesOf(error, program).map(({ text }) => text);
+}
+
 /** Returns the source position of an `await`, unless it belongs to the runtime. */
 export function placesOf(site: AwaitSite, program: ProgramInfo): readonly string[] {
   return frameAt(site, program, undefined).map(({ place }) => place);

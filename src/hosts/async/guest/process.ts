@@ -6,7 +6,7 @@ import { emptyAsyncGenerator } from './async-function.js';
 import { buffer } from './buffer.js';
 import { bindContext, context } from './context.js';
 import { listenersOf } from './events.js';
-import { deadlockAt, failureOf } from './failure.js';
+import { currentFrames, deadlockAt, failureOf } from './failure.js';
 import { fetchOver, pendingFetches } from './http/fetch.js';
 import { serveHttp } from './http/handler.js';
 import type { RequestInit } from './http/messages.js';
@@ -17,7 +17,7 @@ import { createProcessObject, EXITED } from './process-object.js';
 import { progressOf, waitsOf } from './progress.js';
 import { promises, type VirtualPromise } from './promise.js';
 import { createRequire, requireAmong } from './require.js';
-import { attributeToGap, countIteration, giveUp, ProcessState, switchTo, unsupported } from './state.js';
+import { attributeToGap, countIteration, current, giveUp, ProcessState, switchTo, unsupported } from './state.js';
 import type { ProgramCode, System } from './system.js';
 import { timers } from './timers.js';
 
@@ -251,6 +251,10 @@ export function createProcess(
   const view: Program = {
     progress,
     waits: () => waitsOf(state, program),
+    currentCall() {
+      const frames = current === state ? currentFrames(program) : [];
+      return frames.length === 0 ? null : { what: 'call', reason: null, frames };
+    },
     distortion: () => system.distortion && inspect(system.distortion),
   };
   const status = () => inspect(() => endpoint.node.status?.());

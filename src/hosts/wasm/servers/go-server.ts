@@ -3,6 +3,7 @@ import type { Wait } from '../../../sim/process/programs.js';
 import type { Guest, GuestContext, ServerProgram } from '../../servers/guest.js';
 import { GuestExit, GuestFailure } from '../../shared/errors.js';
 import type { Gaps } from '../../shared/gaps.js';
+import { callersInGo } from '../../shared/printed-stacks.js';
 import type { Instance, InstancePool } from '../instance.js';
 import { ServerWasi, USE_NATIVE_HOST } from './server-wasi.js';
 
@@ -70,6 +71,10 @@ class GoProcess implements Guest {
 
   waits(): readonly Wait[] {
     return this.instance?.goroutines() ?? [];
+  }
+
+  currentCall(): Wait {
+    return { what: 'goroutine', reason: null, frames: callersInGo(this.waits()) ?? [] };
   }
 
   /** The running goroutine is printed first. */

@@ -1,0 +1,141 @@
+// A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
+import { faultNamed } from '../../faults/traits.js';
+import type { FileRecord } from '../../os/fs/storage.js';
+import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Wait } from '../../sim/process/programs.js';
+import { figure, moment } from '../quantities.js';
+import { plural, printable, wrap } from '../terminal/text.js';
+import { fileRecordOf, pathInWords, undoneIn, undoneInWords } from './file-records.js';
+
+/** Each window costs one more run of the seed. */
+const MOST_WINDOWS = 3;
+const MOST_FRAMES = 6;
+const MOST_LOSSES = 4;
+/** A program that has not touched a file for this long is probably between two tasks. */
+const RECENT_US = 10_000;
+
+export type FileOperation = Exclude<FileRecord, { readonly op: 'start' }>;
+
+export interface FileWindow {
+  readonly node: string;
+  readonly timeUs: Microseconds;
+  readonly event: 'killed' | 'lost-power' | 'ENOSPC' | 'EIO';
+  /** The call that failed, or the last operation before the process ended. `index` identifies it within its node. */
+  readonly operation: { readonly index: number; readonly timeUs: Microseconds; readonly text: string };
+  /** The changes that a power failure has undone. */
+  readonly lost: readonly string[];
+  /** The operation that followed a failed call, or that would have followed if the process had not ended. */
+  readonly next?: string | undefined;
+  /** Where the program made the operation. */
+  readonly call?: Wait | undefined;
+}
+
+export function isFailedCall({ event }: FileWindow): boolean {
+  return event === 'ENOSPC' || event === 'EIO';
+}
+
+export function fileOperationOf(log: unknown, entry: unknown): FileOperation | null {
+  const record = fileRecordOf(log, entry);
+  return record === null || record.op === 'start' || typeof record.path !== 'string' ? null : record;
+}
+
+/**
+ * Returns the latest windows before a violation. The trace does not show their `next` and `call`.
+ *
+ * @param decisive the fault with which the run begins to fail, if it is known. Later faults are then left out.
+ */
+export function fileWindowsIn(
+  trace: readonly TraceRow[],
+  { atUs, nodes }: Pick<RunViolation, 'atUs' | 'nodes'>,
+  decisive: FaultEpisode | null = null,
+): readonly FileWindow[] {
+  /** One window stands for each fault, although the fault may stop several nodes or make many calls fail. */
+  const windows = new Map<TraceRow, FileWindow>();
+  for (const { fault, window } of allWindows(trace.filter(({ timeUs }) => timeUs <= atUs))) {
+    if (decisive !== null && fault.timeUs > decisive.startUs) continue;
+    const isRecent = window.timeUs - window.operation.timeUs <= RECENT_US;
+    if (!isRecent && window.lost.length === 0 && fault.timeUs !== decisive?.startUs) continue;
+    const known = windows.get(fault);
+    if (known === undefined || (nodes.includes(window.node) && !nodes.includes(known.node))) windows.set(fault, window);
+  }
+  return [...windows.values()].slice(-MOST_WINDOWS);
+}
+
+/** Yields each failed call and each abrupt end of a process that has used files, with the start of its fault. */
+function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: TraceRow; readonly window: FileWindow }> {
+  const latest = new Map<string, FileWindow['operation']>();
+  const faults: TraceRow[] = [];
+  const faultOn = (node: string, isMeant: (fault: TraceRow) => boolean) =>
+    faults.findLast((fault) => (fault.nodes as readonly string[]).includes(node) && isMeant(fault));
+  for (const row of trace) {
+    const { kind, node, timeUs } = row;
+    if (kind === 'fault' && row.phase === 'start') faults.push(row);
+    if (node === null) continue;
+    if (kind === 'restart') latest.delete(node);
+    const record = fileOperationOf(row.name, row.entry);
+    if (record !== null) latest.set(node, { index: Number(row.index), timeUs, text: operationInWords(record) });
+    const operation = latest.get(node);
+    if (operation === undefined) continue;
+    if (record?.op === 'fail') {
+      // A disk with a size fills up without a fault.
+      const fault = faultOn(node, ({ modifiers }) => Object(modifiers).error === record.code) ?? trace[0]!;
+      const failed = { ...operation, text: pathInWords(record.path) };
+      yield { fault, window: { node, timeUs, event: record.code, operation: failed, lost: [] } };
+    } else if (kind === 'crash' && row.exited !== true) {
+      const fault = faultOn(node, (each) => each.timeUs === timeUs && isAbrupt(each));
+      const lost = [...new Set(undoneIn(row).map(undoneInWords))];
+      const event = row.killed === true ? 'killed' : 'lost-power';
+      if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost } };
+    }
+  }
+}
+
+function isAbrupt({ verb }: TraceRow): boolean {
+  const { disables = false, isGraceful = false, altersDisks = false } = faultNamed(String(verb)) ?? {};
+  return disables && !isGraceful && !altersDisks;
+}
+
+/** Returns a phrase that can follow `before` or `after`, such as `removing /home/log`. */
+export function operationInWords(operation: FileOperation): string {
+  const path = pathInWords(operation.path);
+  switch (operation.op) {
+    case 'write':
+      return `writing ${plural(operation.data.length, 'byte')} to ${path} at offset ${operation.at}`;
+    case 'truncate':
+      return `truncating ${path} to ${plural(operation.size, 'byte')}`;
+    case 'sync':
+      return `starting to sync ${path}`;
+    case 'fail':
+      return `failing to ${operation.code === 'EIO' ? 'sync' : 'write'} ${path}`;
+    case 'rename':
+      return `renaming ${path} to ${pathInWords(operation.newPath)}`;
+    case 'remove':
+      return `removing ${path}`;
+    default:
+      return `creating ${path}`;
+  }
+}
+
+export function windowInWords(window: FileWindow): string {
+  const { node, timeUs, event, operation, lost, next, call } = window;
+  const start = `At ${moment(timeUs)}, ${node}`;
+  if (isFailedCall(window)) {
+    const name = call?.reason == null ? (event === 'EIO' ? 'a sync' : 'a write') : `${call.reason}()`;
+    const sequel = next === undefined ? '' : ` It continued by ${next}.`;
+    return `${start} got ${event} from ${name} on ${operation.text}.${sequel}`;
+  }
+  const ending = event === 'killed' ? 'was killed' : 'lost power';
+  const delay = timeUs === operation.timeUs ? '' : ` ${figure((timeUs - operation.timeUs) / 1000, 'ms')}`;
+  const before = next === undefined ? '' : `, before ${next}`;
+  const more = lost.length > MOST_LOSSES ? ` and ${lost.length - MOST_LOSSES} more` : '';
+  const losses = lost.length === 0 ? '' : ` It lost ${lost.slice(0, MOST_LOSSES).join(', ')}${more}.`;
+  return `${start} ${ending}${delay} after ${operation.text}${before}.${losses}`;
+}
+
+export function windowLines(windows: readonly FileWindow[] | undefined, columns: number): readonly string[] {
+  return (windows ?? []).flatMap((window) => [
+    ...wrap(printable(windowInWords(window)), columns),
+    ...(window.call?.frames ?? []).slice(0, MOST_FRAMES).map((frame) => `    at ${printable(frame)}`),
+  ]);
+}

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { inspectWindows } from '../../../src/jobs/inspect/windows.js';
+import { fileWindowsIn, windowInWords } from '../../../src/report/counterexample/file-windows.js';
+import { diagnose } from '../../../src/report/index.js';
+import { withoutPause } from '../../../src/runner/turns.js';
+import { program, project, scenarioOf, simulate } from '../../platform/async/simulate.js';
+
+/** Replaces a file in two steps, and refuses to start between them. */
+const STORE = `const fs = await import('node:fs');
+  if (fs.existsSync('old') && !fs.existsSync('data')) throw new Error('no data');
+  fs.writeFileSync('data', 'a', { flush: true });
+  await sleep(100);
+  fs.writeFileSync('new', 'b', { flush: true });
+  fs.renameSync('data', 'old');
+  fs.renameSync('new', 'data');
+  await sleep(1000);
+  throw new Error('unrelated');`;
+
+async function failureWith(faults: readonly object[], body = STORE) {
+  const scenario = await scenarioOf(project({ 'main.ts': program(body) }), { faults });
+  const { trace, result } = simulate(scenario);
+  const windows = withoutPause(inspectWindows(scenario, 1, false, fileWindowsIn(trace, result.violations[0]!)));
+  return { trace, result, windows, text: windows.map(windowInWords).join('\n') };
+}
+
+describe('the report of a fault among file operations', () => {
+  it('names the operations on both sides of a kill, and the line of the first', async () => {
+    const { windows, text } = await failureWith([{ when: { rename: 'old' }, kill: 'n1', for: '20ms' }]);
+    expect(text).toMatch(/n1 was killed after renaming \S+data to \S+old, before renaming \S+new to \S+data\.$/);
+    expect(windows[0]!.call!.frames[0]).toContain('main.ts:8:');
+  });
+
+  it.each([
+    ['ENOSPC', 'a write'],
+    ['EIO', 'a sync'],
+  ])('names the call that fails with %s', async (error, call) => {
+    const { windows, text } = await failureWith([{ at: '50ms', disk: 'n1', error }]);
+    expect(text).toMatch(new RegExp(`n1 got ${error} from ${call} on \\S+new\\.$`));
+    expect(windows[0]!.call!.frames[0]).toContain('main.ts:7:');
+  });
+
+  it('leaves out the kill of an idle program', async () => {
+    expect((await failureWith([{ at: '500ms', kill: 'n1', for: '20ms' }])).windows).toEqual([]);
+  });
+
+  it('has a row for a kill at the moment of a restart, and for the kill before it', async () => {
+    const body = `const fs = await import('node:fs');
+      if (fs.existsSync('settings') && fs.statSync('settings').size === 0) throw new Error('empty');
+      fs.writeFileSync('settings', 'a');
+      await sleep(1000);`;
+    const kill = { kill: 'n1', for: '20ms' };
+    const faults = [
+      { at: '200ms', ...kill },
+      { when: { truncate: 'settings' }, ...kill },
+    ];
+    const { trace, result } = await failureWith(faults, body);
+    const { timeline } = diagnose(trace, result.violations[0]!, result.faults.slice(1));
+    expect(timeline.filter(({ text }) => text.includes('killed'))).toHaveLength(2);
+  });
+});
