@@ -26,16 +26,19 @@ export interface NamedParts {
   readonly addresses: Readonly<Record<string, string>>;
 }
 
+interface Narrowing<Kind> {
+  readonly kind: Kind;
+  readonly about: string;
+  readonly default: null;
+  /** The modifiers whose effect this one narrows. It requires one of them, and does not count towards `needs`. */
+  readonly narrows: readonly string[];
+}
+
 /** A field that a fault entry may have next to its verb. */
 export type Modifier =
   | Field
-  | {
-      readonly kind: 'text';
-      readonly about: string;
-      readonly default: null;
-      /** The modifiers whose effect this one narrows. It requires one of them, and does not count towards `needs`. */
-      readonly narrows: readonly string[];
-    }
+  | Narrowing<'text'>
+  | Narrowing<'flag'>
   | {
       readonly kind: 'special';
       readonly special: keyof NamedParts;
@@ -112,6 +115,8 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   readonly modifiers: M;
   /** How many modifiers a fault entry must set. By default, all modifiers are optional. */
   readonly needs?: 'one' | 'some';
+  /** If true, an entry may have at most one modifier. */
+  readonly hasExclusiveModifiers?: boolean;
   /** True if the fault is instantaneous. Other faults last until `for` expires or the settle phase begins. */
   readonly momentary: boolean;
   /** Modifiers that make the fault instantaneous, such as a clock's `jump`. */

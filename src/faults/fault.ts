@@ -57,6 +57,7 @@ export interface Trigger {
     | 'mark'
     | 'write'
     | 'durable'
+    | 'change'
     | 'create'
     | 'rename'
     | 'truncate'

@@ -44,6 +44,13 @@ export const disk = defineFault({
       default: null,
       narrows: ['corrupt', 'error'],
     },
+    once: { kind: 'flag', about: 'only one call fails with `error`', default: null, narrows: ['error'] },
+    'may-exit': {
+      kind: 'flag',
+      about: 'a process that has received the `error` may exit with a failure, and is then started again',
+      default: null,
+      narrows: ['error'],
+    },
   },
   needs: 'one',
   momentary: false,
@@ -59,20 +66,20 @@ export const disk = defineFault({
     if (isSlow(given) || given.stall === true) return pause.verb;
     return isUseless(given) ? crash.verb : 'disk';
   },
-  start({ hardware }, { nodes, entry: { modifiers } }) {
-    const { slow, sync, corrupt, error, path } = modifiers;
+  start({ hardware }, { id, nodes, entry: { modifiers } }) {
+    const { slow, sync, corrupt, error, path, once, 'may-exit': mayExit } = modifiers;
     for (const node of nodes) {
       if (isSlow(modifiers)) hardware.slowDisk(node, slow ?? 1, sync);
       if (corrupt !== undefined) hardware.flipBits(node, corrupt, path);
-      if (error !== undefined) hardware.startErrors(node, { code: error, path: path ?? null });
+      if (error !== undefined) hardware.startErrors(node, { id, code: error, path: path ?? null, once, mayExit });
       for (const trouble of troubles) if (modifiers[trouble] === true) hardware.startTrouble(node, trouble);
     }
   },
-  end({ hardware }, { nodes, entry: { modifiers } }) {
-    const { slow, sync, error, path } = modifiers;
+  end({ hardware }, { id, nodes, entry: { modifiers } }) {
+    const { slow, sync, error } = modifiers;
     for (const node of nodes) {
       if (isSlow(modifiers)) hardware.endSlowDisk(node, slow ?? 1, sync);
-      if (error !== undefined) hardware.endErrors(node, { code: error, path: path ?? null });
+      if (error !== undefined) hardware.endErrors(node, id);
       for (const trouble of troubles) if (modifiers[trouble] === true) hardware.endTrouble(node, trouble);
     }
   },

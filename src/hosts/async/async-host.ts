@@ -92,6 +92,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     const failure = this.#guest!.run(event);
     if (failure === null) return;
     if (failure.kind === 'unsupported') throw new NotSimulatedError(failure.text);
+    if (this.host.restartsAfterDiskError?.()) return;
     throw Object.assign(new Error(failure.text), { stack: failure.text });
   }
 

@@ -206,7 +206,11 @@ export class ServerProcess {
     const restarts =
       !this.isStopping && (options.restart === 'always' || (options.restart === 'on-failure' && exit.code !== 0));
     const failure = this.isExpected(exit) ? null : this.errorFor(exit);
-    if (failure !== null && !restarts) throw failure;
+    if (failure !== null && !restarts) {
+      if (!host.restartsAfterDiskError?.()) throw failure;
+      this.hasEnded = true;
+      return;
+    }
     this.context.flush();
     this.hasSucceeded = exit.code === 0 && !this.isStopping;
     if (this.hasSucceeded) host.finishesProgram?.();

@@ -18,6 +18,8 @@ interface Account {
 }
 
 export class DiskSpace {
+  /** How often a file has taken more space. */
+  allocations = 0;
   private readonly size: number | undefined;
   private readonly accounts = new Map<RegularFile, Account>();
   /** The space on the disk, which includes reservations. */
@@ -55,6 +57,7 @@ export class DiskSpace {
   }
 
   private charge(account: Account, usedBytes: number, heldBytes: number): void {
+    if (usedBytes > account.usedBytes) this.allocations += 1;
     this.usedBytes += usedBytes - account.usedBytes;
     this.heldBytes += heldBytes - account.heldBytes;
     account.usedBytes = usedBytes;

@@ -6,7 +6,7 @@ import type { UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream } from '../../sim/random/random.js';
 import { assert } from '../assert.js';
 import { FailedPages } from './failed-pages.js';
-import { type ByteRange, type DataChange, isSynced, pagesOf, undoDataChanges } from './file-crash.js';
+import { type ByteRange, type DataChange, isSynced, pagesOf, tearingPointOf, undoDataChanges } from './file-crash.js';
 import type { Directory, Inode, RegularFile } from './inodes.js';
 
 /**
@@ -213,6 +213,54 @@ export class Unsynced {
       if (list.length === 0) this.touching.delete(inode);
     }
     if (this.lastMove !== undefined && this.lastMove.sequence >= sequence) this.lastMove = undefined;
+  }
+
+  /** The number of changes that a crash could undo. */
+  get count(): number {
+    let count = this.transactions.filter(({ isDurable, names }) => !isDurable && names !== null).length;
+    for (const changes of this.data.values()) count += changes.length;
+    return count;
+  }
+
+  /** Makes the latest change durable, with only what the file system writes before it. */
+  keepLatest(): void {
+    const latest = this.latestData();
+    if (latest === null) {
+      this.commit([this.latestNames()]);
+      return;
+    }
+    const { file, change } = latest;
+    const { sequence, at, length } = change;
+    const isOverwrite = length !== null && this.data.get(file)!.every(({ sizeBefore }) => at + length <= sizeBefore);
+    // ext4 writes all appended data before the size that covers it.
+    if (this.durability === 'ext4' && !isOverwrite) this.sync(file, sequence, true);
+    else this.syncRange(file, sequence, true, { at, length: length ?? 0 });
+  }
+
+  /** If the latest change is a write to several sectors, undoes its second half and returns that. */
+  tearLatest(): UndoneChange[] {
+    const latest = this.latestData();
+    if (latest === null || latest.change.syncedPages !== undefined) return [];
+    const { file, change } = latest;
+    const length = change.length ?? 0;
+    const at = tearingPointOf({ at: change.at, length });
+    if (at === null) return [];
+    const kept = file.slice(change.at, at - change.at);
+    undoDataChanges(file, [change], null);
+    file.write(change.at, kept);
+    const { path, number: inode } = file;
+    return [{ op: 'write', at, length: length - kept.length, path, inode, missingSync: path }];
+  }
+
+  private latestNames(): Transaction | undefined {
+    return this.transactions.findLast(({ isDurable, names }) => !isDurable && names !== null);
+  }
+
+  /** Returns null unless the latest unsynced change is a write or a truncation. */
+  private latestData(): { readonly file: RegularFile; readonly change: DataChange } | null {
+    const candidates = [...this.data].map(([file, changes]) => ({ file, change: changes.at(-1)! }));
+    const [latest] = candidates.sort((a, b) => b.change.sequence - a.change.sequence);
+    return latest !== undefined && latest.change.sequence > (this.latestNames()?.sequence ?? 0) ? latest : null;
   }
 
   /**

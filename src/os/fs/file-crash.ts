@@ -35,6 +35,12 @@ export function pagesOf({ at, length }: Pick<DataChange, 'at' | 'length'>): { fi
   return { first, end: length ? Math.ceil((at + length) / PAGE_BYTES) : first };
 }
 
+/** Returns the sector boundary nearest to the middle of a write, or null if the write lies within one sector. */
+export function tearingPointOf({ at, length }: ByteRange): number | null {
+  const boundary = Math.round((at + length / 2) / SECTOR_BYTES) * SECTOR_BYTES;
+  return boundary > at && boundary < at + length ? boundary : null;
+}
+
 /** Whether syncs of ranges have made all of a change durable. */
 export function isSynced(change: DataChange): boolean {
   const { first, end } = pagesOf(change);

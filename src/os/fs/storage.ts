@@ -2,7 +2,7 @@
  * The files of one node, for the whole run. Every change is also a record in the journal of the node's disk, which times
  * the syncs and shows the change in traces.
  */
-import type { Corruption, DiskDamage, FileFault } from '../../sim/disk/disk-health.js';
+import type { Corruption, CrashState, DiskDamage, FileFault } from '../../sim/disk/disk-health.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream, randomStream } from '../../sim/random/random.js';
 import { assert } from '../assert.js';
@@ -91,6 +91,8 @@ export class Storage implements FileStore {
   /** How often the node has lost power. */
   crashes = 0;
   discardedRecords = 0;
+  /** How many syncs have had data to write. Only these can fail. */
+  flushes = 0;
   private readonly device: DiskDevice;
   private readonly options: StorageOptions;
   private unsynced!: Unsynced;
@@ -299,6 +301,7 @@ export class Storage implements FileStore {
     if (inode?.isVolatile) return { isDone: true, error: null };
     const { journal } = this.device;
     const { sequence } = this.begin();
+    if (this.unsynced.dirtyFiles(inode).length > 0) this.flushes += 1;
     let hasFailed = this.device.health.errors.length > 0 && this.failWrites(inode, sequence);
     if (inode?.type === 'file') {
       const { failures } = inode;
@@ -316,13 +319,19 @@ export class Storage implements FileStore {
 
   // --- Errors ---
 
-  private hasFault(code: FileFault['code'], file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
+  private faultOn(code: FileFault['code'], file: Pick<Inode, 'path' | 'isVolatile'>): FileFault | undefined {
     const applies = (fault: FileFault) => fault.code === code && matchesPath(fault.path ?? '/', file.path);
-    return !file.isVolatile && this.firstUnreal === null && this.device.health.errors.some(applies);
+    return file.isVolatile || this.firstUnreal !== null ? undefined : this.device.health.errors.find(applies);
+  }
+
+  private noteError(code: FileFault['code'], path: string): void {
+    const fault = this.faultOn(code, { path, isVolatile: false });
+    if (fault !== undefined) this.device.health.noteError(fault);
+    this.device.onError?.();
   }
 
   freeBytesFor(file: Pick<Inode, 'path' | 'isVolatile'>): number {
-    return this.device.health.errors.length > 0 && this.hasFault('ENOSPC', file) ? 0 : this.space.freeBytesFor(file);
+    return this.device.health.errors.length > 0 && this.faultOn('ENOSPC', file) ? 0 : this.space.freeBytesFor(file);
   }
 
   isFullFor(file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
@@ -332,13 +341,13 @@ export class Storage implements FileStore {
   failForSpace(path: string, { number: inode }: Inode): never {
     this.begin();
     this.record(() => ({ op: 'fail', code: 'ENOSPC', path, inode }));
-    this.device.onError?.();
+    this.noteError('ENOSPC', path);
     fail('ENOSPC');
   }
 
   /** Fails to write the dirty pages that a sync covers and a fault affects. Returns false if there are none. */
   private failWrites(inode: Inode | null, sequence: number): boolean {
-    const failing = () => this.unsynced.dirtyFiles(inode).filter((file) => this.hasFault('EIO', file));
+    const failing = () => this.unsynced.dirtyFiles(inode).filter((file) => this.faultOn('EIO', file));
     if (failing().length === 0) return false;
     // The syncs in progress will report success, so their data must not fail.
     if (!this.device.journal.isLying)
@@ -347,7 +356,7 @@ export class Storage implements FileStore {
     for (const file of files) {
       this.unsynced.failWrites(file, sequence);
       file.failures.count += 1;
-      this.device.onError?.();
+      this.noteError('EIO', file.path);
     }
     return files.length > 0;
   }
@@ -357,6 +366,10 @@ export class Storage implements FileStore {
   /** Whether the disk has completed every sync, and nothing has changed since. */
   get isDurable(): boolean {
     return this.device.journal.durable >= this.lastRecord;
+  }
+
+  get unsyncedChanges(): number {
+    return this.unsynced.count;
   }
 
   /** Whether anything has been written or synced since the last crash. */
@@ -442,9 +455,27 @@ export class Storage implements FileStore {
   crash(kept: number, isTorn: boolean): readonly UndoneChange[] {
     this.crashes += 1;
     for (const directory of this.volatileRoots) directory.reset();
-    const undone = this.loseUnsynced(kept, isTorn);
+    const { crashState } = this.device.health;
+    const undone = crashState === null ? this.loseUnsynced(kept, isTorn) : this.leave(crashState);
     this.space.recount({ hasCrashed: true });
     return undone;
+  }
+
+  private leave(state: CrashState): readonly UndoneChange[] {
+    const {
+      unsynced,
+      device: { journal },
+    } = this;
+    this.seed = null;
+    this.writeBack();
+    // The program has got past its blocking syncs, so they have completed.
+    for (const sync of this.syncs)
+      if (sync.blocks && sync.record <= this.lastRecord && !journal.isLying) this.settle(sync);
+    if (typeof state === 'number') return unsynced.crash(randomStream(String(state), FILES));
+    const torn = state === 'partial' ? unsynced.tearLatest() : [];
+    if (state === 'latest') unsynced.keepLatest();
+    else if (state !== 'lost') unsynced.sync(null, this.sequence, false);
+    return [...unsynced.crash(null), ...torn];
   }
 
   private loseUnsynced(kept: number, isTorn: boolean): readonly UndoneChange[] {

@@ -32,6 +32,8 @@ export class Executor {
     const { damage } = machine.disk.health;
     if (damage !== null && !this.survivesDamage(machine, damage)) return;
     machine.disk.health.damage = null;
+    machine.disk.health.excusesExit = false;
+    machine.disk.health.crashState = null;
     machine.incarnation += 1;
     machine.refusesConnections = false;
     const host = createHost(machine, this.simulation, this.core);
@@ -85,7 +87,7 @@ export class Executor {
     core.active = null;
     if (result !== undefined) requireSynchronous(machine.name, method, handler, result);
     if (core.deferred.length > 0) this.simulation.fireDeferred();
-    if (machine.doomed) this.kill(machine);
+    if (machine.doomed) this.kill(machine, machine.ending === 'exited');
     else if (machine.disk.journal.written !== machine.disk.journal.reported && machine.process === process)
       this.afterWrites(machine);
   }

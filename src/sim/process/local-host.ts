@@ -15,6 +15,7 @@ import type { OperatingSystem, ProcessEnd } from './operating-system.js';
 import type { Program } from './programs.js';
 import { optionsOf } from './release.js';
 import type { OperationReporter } from './reported-operations.js';
+import { RESTART_DELAY_US } from './service-manager.js';
 
 /**
  * The interface between one incarnation of a node and the kernel. The host can be used only while one of the node's
@@ -154,6 +155,16 @@ export class LocalHost implements Host, CopyWatcher {
     machine.downHolds += 1;
     simulation.termination.quit(machine);
     simulation.serviceManager.restartAfterEnd(machine, backoff * delayUs, failure);
+  }
+
+  restartsAfterDiskError(): boolean {
+    const { machine, simulation } = this;
+    if (!machine.disk.health.excusesExit) return false;
+    if (machine.doomed) return true;
+    simulation.termination.kill(machine.id);
+    machine.ending = 'exited';
+    simulation.serviceManager.restartAfterEnd(machine, RESTART_DELAY_US);
+    return true;
   }
 
   operationReporter(): OperationReporter | null {

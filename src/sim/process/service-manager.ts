@@ -7,6 +7,9 @@ import type { Machine } from './machine.js';
 /** The mark with which a node reports that it is ready. */
 export const READY = 'ready';
 
+/** The time from an exit that a disk error has caused to the restart. */
+export const RESTART_DELAY_US = 100_000;
+
 /** How a node that runs a user's program is started. */
 export interface ServicePlan {
   /** The nodes that must be ready before this node starts for the first time. */

@@ -2,14 +2,21 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Durability } from '../../../src/os/fs/durability.js';
+import type { CrashState } from '../../../src/sim/disk/disk-health.js';
 import { sized } from '../../size.js';
 import { directoryOf, legalStates, letterOf, type Operation, show } from './legal-states.js';
 import { Machine } from './machine.js';
 
 const SECTOR = 512;
 
-function stateAfterCrash(operations: readonly Operation[], durability: Durability, seed: number): string {
+function stateAfterCrash(
+  operations: readonly Operation[],
+  durability: Durability,
+  seed: number,
+  state: CrashState | null = null,
+): string {
   const machine = new Machine(seed, durability);
+  machine.disk.health.crashState = state;
   const { files, root } = machine;
   const exists = (path: string) => root.get(directoryOf(path)) !== undefined || directoryOf(path) === '.';
   const prepare = (path: string) => exists(path) || files.makeDirectory(root, 'd');
@@ -64,6 +71,34 @@ it.each(['posix', 'ext4'] as const)('a crash of %s leaves only legal states', (d
     expect(states.filter((state) => !legal.has(state))).toEqual([]);
   });
   fc.assert(property, { seed: 1, numRuns: sized(120, 3000) });
+});
+
+it.each(['posix', 'ext4'] as const)('each chosen state of %s is legal', (durability) => {
+  const program = fc.array(operationOn('a', 'a', 'b', 'd/a'), { maxLength: 9, size: 'max' });
+  const property = fc.property(program, (operations) => {
+    const legal = legalStates(operations, durability === 'ext4');
+    const isIllegal = (state: CrashState) => !legal.has(stateAfterCrash(operations, durability, 1, state));
+    expect((['lost', 'kept', 'latest', 'partial', 1, 2] as const).filter(isIllegal)).toEqual([]);
+  });
+  fc.assert(property, { seed: 1, numRuns: sized(150, 3000) });
+});
+
+it.each([
+  ['lost', 'A', 'CC'],
+  ['kept', 'E', 'FF'],
+  ['latest', 'A', 'FF'],
+  ['partial', 'E', 'FC'],
+] as const)('the state %s leaves %s and %s of two overwrites', (state, a, b) => {
+  const step = (verb: Operation['verb'], path: string) => ({
+    verb,
+    path,
+    newPath: path,
+    at: 0,
+    length: path === 'a' ? 1 : 2,
+  });
+  const synced = [step('write', 'a'), step('sync', 'a'), step('write', 'b'), step('sync', 'b')];
+  const program = [...synced, step('write', 'a'), step('write', 'b')];
+  expect(stateAfterCrash(program, 'ext4', 1, state)).toBe(show(Object.entries({ a, b })));
 });
 
 function expectEveryState(operations: readonly Operation[], durability: Durability): void {

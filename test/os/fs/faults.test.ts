@@ -36,7 +36,7 @@ it.each(['posix', 'ext4'] as const)(
           for (const bytes of [cache, disk]) bytes.fill(0, each.size);
           size = each.size;
         } else {
-          errors.splice(0, 1, ...(each.fails ? [{ code: 'EIO', path: null } as const] : []));
+          errors.splice(0, 1, ...(each.fails ? [{ id: 0, code: 'EIO', path: null } as const] : []));
           if (file.sync().error === null)
             for (const page of dirty) cache.copy(disk, page * PAGE, page * PAGE, (page + 1) * PAGE);
           dirty.clear();
@@ -52,7 +52,7 @@ it.each(['posix', 'ext4'] as const)(
 it('a crash names the write whose sync failed, although a later sync succeeded', () => {
   const machine = new Machine(1);
   machine.append('a', 'data');
-  machine.disk.health.errors.push({ code: 'EIO', path: 'a' });
+  machine.disk.health.errors.push({ id: 0, code: 'EIO', path: 'a' });
   const sync = () => machine.storage.sync(machine.root.get('a')!).error;
   expect([sync(), sync()]).toEqual(['EIO', null]);
   expect(machine.restart().contents).toEqual({ a: '\0\0\0\0' });
@@ -64,7 +64,7 @@ it('a full disk takes writes to reserved space, but not to a hole', () => {
   const file = machine.files.open(machine.root, 'a', { create: true, write: true });
   file.reserve(0, 2 * PAGE);
   file.truncate(4 * PAGE);
-  machine.disk.health.errors.push({ code: 'ENOSPC', path: null });
+  machine.disk.health.errors.push({ id: 0, code: 'ENOSPC', path: null });
   expect(file.write(new Uint8Array(3 * PAGE))).toBe(2 * PAGE);
   expect(() => file.reserve(0, 3 * PAGE)).toThrow(expect.objectContaining({ code: 'ENOSPC' }));
 });

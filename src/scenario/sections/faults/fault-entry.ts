@@ -294,7 +294,7 @@ function readModifiers(
   const written = mine.entries.filter(({ value }) => !(value.kind === 'scalar' && value.value === false));
   const narrowedBy = (name: string) => {
     const modifier = definition.modifiers[name]!;
-    return modifier.kind === 'text' ? modifier.narrows : null;
+    return 'narrows' in modifier ? modifier.narrows : null;
   };
   const set = written.filter(({ key }) => narrowedBy(key) === null);
   for (const { key, keySpan } of written) {
@@ -306,7 +306,7 @@ function readModifiers(
     const expected = `${definition.needs === 'one' ? 'one' : 'at least one'} of ${names.filter((name) => narrowedBy(name) === null).join(', ')}`;
     problems.error(verbEntry.keySpan, `'${definition.verb}' requires a modifier`, { expected });
   }
-  if (definition.needs === 'one' && set[1] !== undefined) {
+  if ((definition.needs === 'one' || definition.hasExclusiveModifiers) && set[1] !== undefined) {
     const message = `'${set[0]?.key}' and '${set[1].key}' cannot be used in one entry`;
     problems.error(set[1].keySpan, message, { fixes: [splitting(map, [set[0]!], set.slice(1))] });
   }

@@ -62,6 +62,10 @@ export const TRIGGER_EVENTS = {
   mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },
   write: { about: 'after a handler writes to this cell, log or map, before the write is durable', beside: ['node'] },
   durable: { about: 'when a write to this cell, log or map becomes durable', beside: ['node'] },
+  change: {
+    about: 'after a program changes or starts to sync a file or directory that matches this path pattern',
+    beside: ['node', 'uptime'],
+  },
   create: {
     about: 'after a program creates a file or directory that matches this path pattern',
     beside: ['node', 'uptime'],

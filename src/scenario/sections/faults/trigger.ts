@@ -1,5 +1,5 @@
 import type { Target, Trigger } from '../../../faults/fault.js';
-import { FILE_EVENTS, MESSAGE_EVENTS } from '../../../faults/trigger-watch.js';
+import { MESSAGE_EVENTS, PATH_EVENTS } from '../../../faults/trigger-watch.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { renames, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
@@ -150,7 +150,7 @@ function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetCon
     problems.error(tree.span, `${described(tree)} is not a name that '${event}' can match`);
     return '';
   }
-  if (FILE_EVENTS.includes(event)) {
+  if (PATH_EVENTS.includes(event)) {
     if (cast !== null && hostOf(cast.protocol).kind === 'class')
       problems.error(
         tree.span,
