@@ -1,4 +1,4 @@
-// Measures the failover time of a real etcd cluster on loopback, for comparison with `preset: etcd` (docs/scenarios/presets.md):
+// Measures the failover time of a real etcd cluster on loopback, for comparison with `preset: etcd` (docs/evidence/fidelity.md):
 //   node scripts/measure-etcd.js [--etcd PATH] [--members 3] [--election-timeout 1000] [--trials 100] [--signal SIGKILL]
 // Each trial signals the leader, waits until a different member logs that it became leader, and restarts the stopped member.
 // Progress goes to stderr and the result to stdout, as JSON. This script does not run in CI.

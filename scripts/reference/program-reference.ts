@@ -15,7 +15,7 @@ export function programReference(): string {
   const sharedFields = Object.keys(NODE_FIELDS).map((name) => `\`${name}\``);
   const blocks = [
     '# Program fields',
-    "This page lists the fields of `protocol` for each [kind of node](../real-software/nodes.md) that runs a program. It is generated from the validator's field tables.",
+    'This page lists the fields of `protocol` for each [kind of node](../real-software/nodes.md) that runs a program. Durations and other [values](scenario.md#values) are written as elsewhere in a scenario.',
     '## Native programs and Go servers',
     "These fields apply with `speaks: sockets`. In arguments, variables and files, `{name}` and `{ip}` stand for the node's name and address. " +
       '[Commands and roles](roles.md) explains shell syntax, the start order and restarts.',

@@ -1,28 +1,9 @@
-/** The introduction of the reference page, with a complete example. */
+/** The introduction of the reference page. */
 export const OPENING_NOTES: readonly string[] = [
   '# The scenario file',
   'A scenario is a YAML file that defines the cluster, the faults to inject and the properties to check. Only `scenario` and ' +
-    "`protocol` are required. This page is generated from the validator's field tables.",
-  `\`\`\`yaml
-scenario: raft-leader-crash
-about: The leader crashes, and the other servers restore service within a second.
-protocol: { use: raft, electionTimeout: 150..300ms, heartbeat: 50ms }
-nodes: 5
-clients: { count: 3, workload: register, rate: 40/s, keys: 4, mix: { read: 1, write: 1, cas: 1 } }
-network: { latency: 2..10ms, loss: 1%, links: [{ from: n1, to: [n2, c1], latency: 50ms }] }
-run: { for: 15s, settle: 3s, seeds: 1..200 }
-faults:
-  - { at: 2s, crash: leader, for: 4s }
-  - { when: { send: RequestVoteReply, to: n3, nth: 2 }, message: drop }
-nemesis:
-  - { crash: any, every: 3s, for: 200ms..2s, between: [7s, 11s], keep: majority }
-expect:
-  always: [election-safety, linearizable]
-  eventually: [{ progress: true, within: 1s, after: settle }]
-  sometimes: [retry-answered]
-  metrics: { recovery-time.p99: { atMost: 2s }, available-time: { atLeast: 95% } }
-matrix: { nodes: [3, 5], network.loss: [0%, 5%] }
-\`\`\``,
+    "`protocol` are required. [Scenarios and faults](../scenarios/faults.md) has examples, and each [protocol's page](../README.md#protocols) " +
+    'lists its options and names.',
   'Nodes are named `n1`, `n2`, …, or after their role if the protocol has fixed roles: `coordinator1`, `participant1`, `view1`. ' +
     'Clients are named `c1`, `c2`, ….',
 ];
@@ -44,6 +25,7 @@ export const VALUE_NOTES: readonly string[] = [
     'Shorthands are expanded first (`protocol: raft` becomes `protocol.use: raft`, and `clients: 3` becomes `clients.count: 3`). ' +
     'If a key itself contains dots, the longest existing key that matches the path is used. Missing keys are created, and an index one past the end of a list appends an item.',
   '## Distributions',
+  'A distribution is a range, or one of these maps:',
 ];
 
 /** The reference sections on fault timing and targets. */
@@ -54,7 +36,7 @@ export const TARGET_NOTES: readonly string[] = [
   '### Targets',
   [
     '- A node (`n2`). The network faults `partition`, `isolate`, `block` and `link` also accept a client (`c1`).',
-    '- A role (`leader`). For the leader, primary and coordinator roles, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
+    '- A [fixed or held role](../start/concepts.md#roles). For `leader`, `primary` and `coordinator`, the fault selects the live node in that role with the highest term, ballot or epoch. For other roles, the fault selects ' +
       'a random node that has the role. If no node holds the role, the fault waits until one does.',
     '- A selector: `any` (one random live node), `{ any: 2 }`, `{ any: 2, of: follower }`, `{ all: follower }`, `all`, `minority` ' +
       '(⌊(n−1)/2⌋ random nodes) or `majority` (⌊n/2⌋+1 random nodes). These selectors choose among replicas and participants, and leave out a coordinator or view service.',
@@ -66,64 +48,54 @@ export const TARGET_NOTES: readonly string[] = [
       'of a partition, in which `all` and `all-servers` skip the nodes of other groups: `[[leader, any], [all]]`. A server that is in no group stays connected to every group.',
   ].join('\n'),
   'A target is resolved once, when the fault starts. Each protocol declares the faults that it ' +
-    'tolerates. A scenario that injects other faults gets a warning and must set `always` or `violated` explicitly. `heal` is always allowed. `restart` ' +
-    'and a failed or full disk count as a crash. A slow or stalled disk counts as a pause.',
+    'tolerates. A scenario that injects other faults gets a warning and must set `always` or `violated` explicitly. `heal` is always allowed. `restart`, `kill` ' +
+    'and a failed or full disk count as a crash. A slow node and a slow or blocked disk count as a pause.',
 ];
 
 /** The reference section on triggers. */
 export const TRIGGER_NOTES: readonly string[] = [
   [
-    '- A trigger fires once per run, at the `nth` match. With `every: true`, it fires at every match. Messages that are later lost also match.',
+    '- Messages that are later lost also match.',
     '- `from`, `to` and `node` accept a node, a client, a role, `any`, `{ all: follower }`, or a list of these. They are resolved when the event occurs.',
     "- When a message is sent, the sender's earlier writes are durable.",
     '- `where` compares top-level fields with strings, numbers or booleans. `replay --verbose` shows the fields of each message. To match a node, use `from` or `to`.',
     '- All writes by one handler count as one event. A sync also counts as one event.',
     "- A trigger on a program's files can instead count each change, so that its fault comes [before the next system call](machine.md#faults-between-system-calls).",
     '- The fault can target the `sender` or `receiver`. For an event without a message, both names refer to the node on which the event occurred.',
-    "- `observe` accepts the protocol's roles and its custom observations, whose names contain a colon (`lock:granted`). It also accepts these standard observations: OBSERVED.",
+    "- `observe` accepts the protocol's held roles and its custom observations, whose names contain a colon (`lock:granted`). It also accepts these standard observations: OBSERVED.",
   ].join('\n'),
-  'For example, `{ when: { write: votedFor, node: n2 }, crash: n2, for: 1s }` crashes n2 after it writes its vote but before the vote is durable.',
 ];
 
 /** The reference section on random faults. */
 export const NEMESIS_NOTES: readonly string[] = [
   '- With `swarm: true`, each seed disables a random half of the entries, but never all of them. The rates of the remaining entries are scaled by a factor between 0.5 ' +
     'and 2.\n' +
-    '- With `when` and `chance`, a fault fires on protocol events: `{ when: { write: log }, chance: 1%, crash: sender, torn: true }`.\n' +
     '- A fault is skipped if it has no target or would violate `keep` or `max`.\n' +
     '- `default` includes each of the following entries if the protocol tolerates the fault:',
 ];
 
+/** The reference section on the nodes that `default` and `hostile` stop. */
+export const NAMED_NEMESIS_NOTES: readonly string[] = [
+  '`default` and `hostile` are the *named nemeses*. They stop nodes as follows:',
+  [
+    "- They stop at most as many nodes at once as the protocol's `tolerates` allows. The default is a minority, or one node in a cluster of one or two.",
+    '- The cluster consists of the fixed role whose size `nodes: 3` sets. For programs, this is the first role. Only `hostile` also stops other roles, such as a coordinator.',
+    '- In a cluster of one or two, they spare a program that has not yet accepted a request, because it may be a [test](verdicts.md#tests-and-servers). `run.tests` removes the doubt.',
+  ].join('\n'),
+];
+
 /** The reference section on expectations. */
 export const EXPECTATION_NOTES: readonly string[] = [
-  [
-    '- `always: [property, …]` lists safety properties. `all` means every property that the workload or the protocol guarantees with the given options. An empty list ' +
-      'checks nothing.',
-    '- `eventually: [{ progress: true, within: 1s, after: settle }]` lists liveness properties. `after: start` measures from the start of the run. ' +
-      '`after: anytime` checks consecutive windows throughout the run, regardless of faults. `after: crash` opens a window whenever a crash starts, and ' +
-      '`after: crash.end` opens a window whenever a crash ends. A window is not checked if another fault starts during it. `within` defaults to 2 s or three times the longest timeout, whichever is longer. ' +
-      '[Properties](properties.md#liveness) describes the default checks.',
-    '- `violated: [property, …]` makes the scenario a negative control, which passes only if each listed property is violated in at least one seed. `always` and ' +
-      '`eventually` then default to empty.',
-    '- `metrics: { recovery-time.p99: { atMost: 900ms, atLeast: 1ms } }` sets bounds on metrics. A bound is inconclusive if there are no samples. ' +
-      'With `{}`, a metric is reported but not checked.',
-    '- `sometimes`, `violated`, `metrics` and the requirement that each fault fires apply to the whole sweep. If only some of the seeds run, the others could still have met such an expectation, so the report shows it as "not checked". A bound on every sample fails as soon as one sample breaks it.',
-    '- A scenario fails if any run or expectation fails. Otherwise, it is inconclusive if anything could not be checked. In all other cases it passes.',
-  ].join('\n'),
+  '[Properties](properties.md) lists the values of `always` and `eventually`, and [Metrics](metrics.md) those of `metrics`. ' +
+    '[Verdicts](verdicts.md) says how they decide the exit code.',
 ];
 
 /** The reference section on variants and the matrix. */
 export const VARIANT_NOTES: readonly string[] = [
   '## Variants and matrix',
-  `\`\`\`yaml
-variants:
-  as-written: {}
-  lossy: { network.loss: 5%, faults.0.for: 1s }
-  calm: { faults.0: none }
-matrix: { nodes: [3, 5], protocol.heartbeat: [20ms, 50ms] }
-\`\`\``,
   '`variants` and `matrix` both override fields by dotted path. Every combination runs as a separate scenario, such as `name[lossy,nodes=3,heartbeat=20ms]`, and the results are ' +
-    'reported in one table. To also run the unmodified file, add a variant with `{}`. Setting a fault to `none` removes it without changing when the other faults ' +
+    "reported in one table. It shows the metrics in `expect.metrics`, or else the protocol's main metrics. " +
+    'To also run the unmodified file, add a variant with `{}`. Setting a fault to `none` removes it without changing when the other faults ' +
     'fire. Setting `faults` or `nemesis` to `none` removes all entries. `--variant lossy` or `--variant nodes=3` selects the combinations whose ' +
     'label contains that text. It is an error if a later variant or matrix setting completely replaces an earlier one. `--set` takes precedence over variants and the matrix, and removes the matrix axis that it sets.',
 ];

@@ -1,4 +1,3 @@
-import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import type { FaultDefinition } from '../../src/faults/definition.js';
 import { groupShapes } from '../../src/faults/groups.js';
 import { worldMarks } from '../../src/faults/world-marks.js';
@@ -16,12 +15,12 @@ import {
 } from '../../src/scenario/sections/faults/fault-table.js';
 import { worst } from '../../src/scenario/sections/faults/mixes.js';
 import { OBSERVATION_KINDS } from '../../src/scenario/sections/faults/trigger.js';
-import { STATISTICS } from '../../src/scenario/sections/metric-bounds.js';
 import { isLeaf } from '../../src/scenario/text/section.js';
 import { sentence } from '../../src/text/display.js';
 import { PROGRAM_VALUES } from './program-schema.js';
 import {
   EXPECTATION_NOTES,
+  NAMED_NEMESIS_NOTES,
   NEMESIS_NOTES,
   OPENING_NOTES,
   TARGET_NOTES,
@@ -36,7 +35,7 @@ export function scenarioReference(registry: Registry): string {
     ...OPENING_NOTES,
     ...VALUE_NOTES,
     table(
-      ['distribution', 'meaning'],
+      ['Distribution', 'Meaning'],
       Object.entries(DISTRIBUTION_MAPS).map(([name, { about, parameters }]) => [
         `\`{ ${name}: ${example(name, parameters)} }\``,
         about,
@@ -47,20 +46,20 @@ export function scenarioReference(registry: Registry): string {
     '[Program fields](programs.md) lists the fields of `protocol` for programs, systems and presets, such as `run`, `speaks` and `main`.',
     ...sections(SCENARIO_FIELDS),
     '## Faults',
-    'Each entry of `faults` has one timing (`at` or `when`) and one fault verb. Modifiers go at the same level as the verb.',
+    'Each entry of `faults` has one timing (`at` or `when`) and one fault verb. Modifiers go at the same level as the verb. An instantaneous fault does not accept `for`.',
     fieldTable(TIMING_FIELDS),
     ...TARGET_NOTES,
     ...registry.faults.flatMap(faultSection),
     '### Partition shapes',
     table(
-      ['shape', 'meaning'],
+      ['Shape', 'Meaning'],
       Object.entries(groupShapes).map(([name, { about }]) => [`\`${name}\``, about]),
     ),
     'These partitions divide only the replicas or, in a commit protocol, the participants. A coordinator or view service joins one of the two sides, but stays fully connected in ' +
       '`bridge` and in `majorities-ring`.',
     '## Triggers (`when`)',
     table(
-      ['event', 'fires'],
+      ['Event', 'Fires'],
       Object.entries(TRIGGER_EVENTS).map(([name, { about }]) => [`\`${name}\``, about]),
     ),
     fieldTable(TRIGGER_FIELDS),
@@ -75,24 +74,22 @@ export function scenarioReference(registry: Registry): string {
     `\`\`\`yaml\nnemesis:\n${registry.faults
       .map(({ usually }) => (usually === undefined ? '' : `  - ${usually}\n`))
       .join('')}\`\`\``,
-    'The `hostile` nemesis injects the faults of the `default` nemesis, sets `swarm: true`, and adds further faults. The added faults target the leader and special nodes such as a view service, and they can fire at any disk write. These are the added faults ' +
-      `for ${registry.protocols[0]!.name}:`,
+    '`hostile` adds faults that target the leader, special nodes such as a view service, and every disk write. It also sets `swarm: true`, ' +
+      `and makes nodes lie if the protocol defines how. These are its added faults for ${registry.protocols[0]!.name}:`,
     `\`\`\`yaml\nnemesis:\n${worst(registry.protocols[0]!, registry.faults)
       .map((entry) => `  - ${entry}\n`)
       .join('')}\`\`\``,
+    ...NAMED_NEMESIS_NOTES,
     '## Expectations',
     ...EXPECTATION_NOTES,
-    livenessTable(),
-    'Some [protocols](#protocols) define further liveness properties.',
     "`sometimes` and `never` accept the marks listed on the protocol's page, and the following marks, which any run can reach:",
     table(
-      ['mark', 'reached when'],
+      ['Mark', 'Reached when'],
       Object.entries(worldMarks).map(([name, about]) => [`\`${name}\``, about]),
     ),
-    `The available statistics of a metric are ${STATISTICS.map((name) => `\`${name}\``).join(', ')}, or any other percentile (\`p1\`, \`p95\`, \`p99.9\`). If you name no statistic, every sample must satisfy the bound. [Metrics](metrics.md) defines each metric.`,
     '## Workloads',
     table(
-      ['workload', 'meaning', 'operations'],
+      ['Workload', 'Meaning', 'Operations'],
       registry.workloads.map(({ name, about, model }) => [
         `\`${name}\``,
         about,
@@ -100,9 +97,6 @@ export function scenarioReference(registry: Registry): string {
       ]),
     ),
     ...VARIANT_NOTES,
-    '## Protocols',
-    "Each protocol's page lists its options, roles, messages, properties, marks and planted bugs.",
-    registry.protocols.map(({ name }) => `[\`${name}\`](../protocols/${name}.md)`).join(', '),
   ]
     .filter((block) => block !== '')
     .join('\n\n')
@@ -122,7 +116,6 @@ function sections(fields: Shapes, parent = ''): readonly string[] {
     const short = shape.kind === 'section' && shape.shorthand ? `A scalar value sets \`${shape.shorthand}\`.` : '';
     return [
       `### \`${path}\``,
-      sentence(shape.about),
       short,
       fieldTable(shape.fields, shape.kind === 'list'),
       ...sections(shape.fields, `${path}.`),
@@ -134,15 +127,11 @@ function sections(fields: Shapes, parent = ''): readonly string[] {
 export function fieldTable(fields: Shapes, inherits = false): string {
   const rows = Object.entries(fields).map(([name, shape]) => [
     `\`${name}\``,
-    meaning(shape),
+    shape.about,
     takes(shape),
     inherits && isLeaf(shape) ? 'as above' : preset(shape),
   ]);
-  return table(['field', 'meaning', 'takes', 'default'], rows);
-}
-
-function meaning({ about }: Shape): string {
-  return about;
+  return table(['Field', 'Meaning', 'Takes', 'Default'], rows);
 }
 
 function isProgramValue(name: SpecialName): name is ProgramValue {
@@ -152,9 +141,11 @@ function isProgramValue(name: SpecialName): name is ProgramValue {
 function takes(shape: Shape): string {
   if (shape.kind === 'special')
     return isProgramValue(shape.special) ? PROGRAM_VALUES[shape.special].takes : SPECIAL_EXAMPLES[shape.special];
-  if (!isLeaf(shape)) return shape.kind === 'list' ? 'a list of maps' : 'a map';
-  const spread = shape.kind === 'durations' || shape.kind === 'drifts' ? ', a range or a distribution' : '';
-  return `${expectation(shape)}${spread}`;
+  if (!isLeaf(shape)) return shape.kind === 'list' ? 'list of maps' : 'map';
+  if (shape.kind === 'flag') return 'boolean';
+  // The section "Values" has the examples.
+  const type = expectation(shape).replace(/^a | such as .*/g, '');
+  return shape.kind === 'durations' || shape.kind === 'drifts' ? `${type} or distribution` : type;
 }
 
 /** Describes the accepted values of fields that have a dedicated parser. */
@@ -196,7 +187,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   target: 'a target',
   trigger: '`{ send: RequestVote, nth: 2 }`',
   'message-fields': 'a map such as `{ outcome: commit }`',
-  'for-or-forever': 'a duration such as 20ms, a range, a distribution, or `forever`',
+  'for-or-forever': 'duration, distribution or `forever`',
   between: '`[1s, 9s]`',
 };
 
@@ -208,7 +199,7 @@ function preset(shape: Shape): string {
 
 function faultSection(fault: FaultDefinition): readonly string[] {
   const { verb, about, modifiers, momentary, momentaryWith = [] } = fault;
-  const moment = momentary ? 'This fault is instantaneous and does not accept `for`.' : '';
+  const moment = momentary ? 'The fault is instantaneous.' : '';
   const sometimes =
     momentaryWith.length === 0 ? '' : `The fault is instantaneous if it uses \`${momentaryWith.join('`, `')}\`.`;
   return [
@@ -219,19 +210,11 @@ function faultSection(fault: FaultDefinition): readonly string[] {
   ];
 }
 
-function livenessTable(): string {
-  return table(
-    ['eventually', 'condition'],
-    livenessProperties.map(({ name, value = 'true', about }) => [`\`${name}: ${value}\``, about]),
-  );
-}
-
 function code(names: readonly string[]): string {
   return names.map((one) => `\`${one}\``).join(', ') || 'none';
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+  const line = (cells: readonly string[]): string => `|${cells.map((cell) => cell.replaceAll('|', '\\|')).join('|')}|`;
   return [line(head), `|${head.map(() => '---|').join('')}`, ...rows.map(line)].join('\n');
 }

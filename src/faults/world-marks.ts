@@ -31,7 +31,7 @@ export const worldMarks = {
   'release-installed': 'a release was deployed to a node',
   'release-rolled-back': 'a deployment was rolled back on a node',
   'sync-slowed': 'a sync took longer because its disk was slow',
-  'sync-stalled': 'a sync did not complete because its disk was stalled',
+  'sync-stalled': 'a sync did not complete because its disk was blocked',
   'work-slowed': 'work took longer because its node was slow',
   'lie-told': 'a Byzantine node altered or withheld a message',
   'disk-failed': 'a write or sync failed and crashed the process',

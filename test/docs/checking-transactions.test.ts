@@ -5,26 +5,18 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { anomalies, anomalyNamed, levels } from '../../src/checkers/transactions/levels.js';
 import { root, temporaryDirectory } from '../cli/binary.js';
-import { layOut, names, page, rows, section, withRealOutput } from './excerpts.js';
+import { layOut, names, page, rows, section } from './excerpts.js';
 
-const text = page('scenarios/checking-transactions.md');
-
-/** To refresh the output: vitest run test/docs -u */
-it('shows what its commands print', async () => {
-  const directory = temporaryDirectory();
-  layOut(text, directory);
-  await expect(withRealOutput(text, directory)).toMatchFileSnapshot(
-    join(root, 'docs', 'scenarios/checking-transactions.md'),
-  );
-});
+const text = page('scenarios/checking-histories.md');
+const reference = page('reference/histories.md');
 
 it('describes every anomaly as the code does', () => {
-  const listed = rows(section(text, 'Anomalies'));
+  const listed = rows(section(reference, 'Anomalies'));
   expect(listed).toEqual(anomalies.map((name) => [name, anomalyNamed(name).about]));
 });
 
 it('lists the anomalies that each level forbids', () => {
-  const listed = section(text, 'Levels');
+  const listed = section(reference, 'Levels');
   expect(names(listed)).toEqual(levels);
   const added = rows(listed).map(([, , proscribes]) =>
     anomalies.filter((name) => proscribes!.split(/[ ,:]+/).includes(name)),
@@ -49,6 +41,6 @@ it('quotes the output of its example program', () => {
     `'${library}'`,
   );
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-  const said = /^This program prints `([^`]*)`/m.exec(section(text, 'From a program'))![1];
+  const said = /check-transactions\.js.*^This program prints `([^`]*)`/ms.exec(section(text, 'From a program'))![1];
   expect(said).toBe(stdout.trim());
 });

@@ -99,6 +99,7 @@ describe.each(protocolPages)('docs/protocols/%s.md', (name, protocol) => {
       'Properties',
       'Planted bugs',
       'Scenarios',
+      'Names',
     ]);
   });
 

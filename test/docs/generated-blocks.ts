@@ -5,6 +5,7 @@ import { genericProperties } from '../../src/checkers/registry.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import type { Field } from '../../src/options/fields.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
+import { protocols as builtIn } from '../../src/protocols/registry.js';
 import { type Row, rules, type Scope } from '../../src/runner/verdict/table.js';
 import { displayName, withKind } from '../../src/text/names.js';
 
@@ -92,10 +93,7 @@ export function protocolBlocks(protocol: ProtocolDefinition): Blocks {
       ]),
     ),
     properties: propertiesOf(protocol),
-    bugs: table(
-      ['Bug', 'Description', 'Caught by'],
-      protocol.bugs.map((bug) => [linkTo(bug, protocol), sentence(bug.about), code(displayName(bug.caughtBy))]),
-    ),
+    bugs: bugsOf(protocol),
     names: namesOf(protocol),
   };
 }
@@ -108,11 +106,18 @@ function describeOption(field: Field): string {
   return [sentence(field.about), ...values, ...conditions].join(' ');
 }
 
-/** Generic properties are only named here, because the reference defines them. */
-function propertiesOf({ properties, monitors = {}, liveness }: ProtocolDefinition): string {
+/** The protocols that extend another one, whose page states the properties that they share. */
+const BASES: Readonly<Record<string, string>> = { 'multi-paxos': 'paxos', 'three-phase-commit': 'two-phase-commit' };
+
+/** Generic and shared properties are only named here, because another page defines them. */
+function propertiesOf({ name: protocol, properties, monitors = {}, liveness }: ProtocolDefinition): string {
+  const base = builtIn.find(({ name }) => name === BASES[protocol]);
+  const specific = properties.filter((property) => !genericProperties.includes(property));
+  const shared = specific.filter(({ about }) => base?.properties.some((property) => property.about === about));
+  const sharedNames = list(shared.map(({ name }) => displayName(name)));
   const own = [
-    ...properties
-      .filter((property) => !genericProperties.includes(property))
+    ...specific
+      .filter((property) => !shared.includes(property))
       .map(({ name, about }) => [code(displayName(name)), withKind(name, about)]),
     ...Object.values(monitors).map(({ name, about }) => [`${code(name)} (liveness)`, about]),
   ];
@@ -126,8 +131,23 @@ function propertiesOf({ properties, monitors = {}, liveness }: ProtocolDefinitio
   );
   return [
     ...(own.length === 0 ? [] : [ownTable]),
+    ...(base === undefined ? [] : [`As in [${code(base.name)}](${base.name}.md#properties): ${sharedNames}.`]),
     ...(generic.length === 0 ? [] : [`[Generic properties](../reference/properties.md): ${list(generic)}.`]),
   ].join('\n\n');
+}
+
+/** The main protocols, which the lessons and labs use. The other pages leave the descriptions of their bugs to `list bugs`. */
+const MAIN_PROTOCOLS = ['raft', 'paxos', 'multi-paxos', 'two-phase-commit', 'primary-backup', 'heartbeat'];
+
+function bugsOf(protocol: ProtocolDefinition): string {
+  const { name, bugs } = protocol;
+  const propertyOf = (bug: BugDefinition) => code(displayName(bug.caughtBy));
+  if (MAIN_PROTOCOLS.includes(name)) {
+    const rows = bugs.map((bug) => [linkTo(bug, protocol), sentence(bug.about), propertyOf(bug)]);
+    return table(['`--bug`', 'Description', 'Caught by'], rows);
+  }
+  const rows = bugs.map((bug) => [linkTo(bug, protocol), propertyOf(bug)]);
+  return `${code(`splitbrain list bugs --protocol ${name}`)} describes each bug.\n\n${table(['`--bug`', 'Caught by'], rows)}`;
 }
 
 /** Links a bug to a bundled scenario that exposes it, if there is one. */
@@ -145,7 +165,8 @@ function namesOf(protocol: ProtocolDefinition): string {
   const names: Readonly<Record<string, readonly string[]>> = {
     'Default size': [countedRole === undefined ? `nodes: ${nodes}` : `nodes: { ${counts.join(', ')} }`],
     Workloads: protocol.workloads,
-    Roles: [...new Set([...heldRoles, ...Object.keys(roles)])],
+    'Fixed roles': Object.keys(roles),
+    'Held roles': heldRoles,
     Messages: Object.keys(protocol.receives),
     Timers: Object.keys(protocol.timers),
     'Persistent state': protocol.disk,

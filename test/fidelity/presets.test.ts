@@ -7,7 +7,7 @@ faults: [{ at: 8..12s, ${fault}: leader }]`;
   return median(runsOf(text, 200), 'failover-time') / 1000;
 };
 
-describe('median failover against real servers (docs/scenarios/presets.md)', () => {
+describe('median failover against real servers (docs/evidence/fidelity.md)', () => {
   it.each([
     ['preset: etcd', 'kill', 3, 1232, 0.1],
     ['preset: etcd, election-timeout: 500', 'kill', 3, 582, 0.1],

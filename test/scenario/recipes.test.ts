@@ -46,15 +46,15 @@ describe('the tables of a new scenario', () => {
     },
   );
 
-  it('are in the tutorial', async () => {
+  it('are in the guide to faults', async () => {
     const { faults, settings } = templateOf('raft');
     const table = (heading: string, rows: typeof faults) =>
       [`|To do this|${heading}|`, '|---|---|', ...rows.map(([, goal, line]) => `|${goal}|\`${line}\`|`)].join('\n');
     const tables = `\n\n${table('Add this entry to `faults`', faults)}\n\n${table('Set this field', settings)}\n\n`;
-    const page = readFileSync('docs/start/tutorial.md', 'utf8').replace(
+    const page = readFileSync('docs/scenarios/faults.md', 'utf8').replace(
       /(?<=<!-- recipes -->).*(?=<!-- \/recipes -->)/s,
       tables,
     );
-    await expect(page).toMatchFileSnapshot('../../docs/start/tutorial.md');
+    await expect(page).toMatchFileSnapshot('../../docs/scenarios/faults.md');
   });
 });

@@ -98,7 +98,9 @@ function newProgram(name: string, language: string, directory: string): ExitCode
     chosen.compile,
     `npx splitbrain run ${name}.yaml`,
   ].filter((step) => step !== null);
-  warn(`Wrote into ${directory}: ${[...chosen.files, `${name}.yaml`].join(', ')}. Run it: ${steps.join(' && ')}`);
+  warn(
+    `Created ${chosen.files.join(', ')} and ${name}.yaml${directory === '.' ? '' : ` in ${directory}`}. Run it: ${steps.join(' && ')}`,
+  );
   return exitCode.pass;
 }
 

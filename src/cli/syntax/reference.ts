@@ -8,7 +8,7 @@ export function addList(program: Command, answer: Answer): void {
     .description('List protocols, faults, properties and other built-in items.')
     .argument(
       '[kind]',
-      'protocols, faults, properties, metrics, workloads, bugs, reporters, words (the glossary) or scenarios',
+      'protocols, systems, faults, properties, metrics, workloads, bugs, reporters, words (the glossary) or scenarios',
     )
     .option('--protocol <name>', 'show only items that apply to this protocol (a name or a file)')
     .option('--json', 'print JSON')

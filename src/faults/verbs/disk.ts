@@ -9,7 +9,7 @@ const troubles: readonly DiskTrouble[] = ['stall', 'fail-sync', 'lying-sync', 'f
 export const disk = defineFault({
   verb: 'disk',
   noun: 'disk fault',
-  about: 'A disk is slow, stalled, failing or full, or it loses or corrupts data.',
+  about: 'A disk is slow, blocked, failing or full, or it loses or corrupts data.',
   example: '{ at: 2s, disk: leader, slow: 10x, for: 4s }',
   subject: 'target',
   modifiers: {

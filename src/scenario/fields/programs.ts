@@ -41,7 +41,7 @@ export const LOG_PATTERN_FIELDS = {
   match: {
     kind: 'special',
     special: 'pattern',
-    about: 'the lines to which the rule applies; groups named `role` and `epoch` capture a role and its epoch',
+    about: 'the lines to which the rule applies; groups named `role` and `epoch` capture a held role and its epoch',
     default: null,
     required: true,
   },
@@ -105,7 +105,7 @@ export const NODE_FIELDS = {
   logs: {
     kind: 'list',
     about:
-      'rules that derive roles and marks from standard output and error. Roles enable `crash: leader` and the failover metrics, and epochs enable `election-safety`',
+      'rules that derive held roles and marks from standard output and error. Held roles enable `crash: leader` and the failover metrics, and epochs enable `election-safety`',
     default: 'none',
     fields: LOG_PATTERN_FIELDS,
   },
@@ -158,7 +158,8 @@ export const SERVER_FIELDS = {
   },
   stalls: {
     kind: 'flag',
-    about: 'whether the threads of native programs sometimes stall at system calls; turn this off to measure times',
+    about:
+      'whether the threads of native programs are sometimes delayed at system calls; turn this off to measure times',
     default: true,
   },
 } as const satisfies Shapes;

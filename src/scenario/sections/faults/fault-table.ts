@@ -58,7 +58,7 @@ export const TRIGGER_EVENTS = {
     beside: ['from', 'to', 'where', 'unsynced'],
   },
   deliver: { about: 'before a message of this type is handled', beside: ['from', 'to', 'where'] },
-  observe: { about: 'when a node reports an observation of this kind or enters this role', beside: ['node'] },
+  observe: { about: 'when a node reports an observation of this kind or enters this held role', beside: ['node'] },
   mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },
   write: { about: 'after a handler writes to this cell, log or map, before the write is durable', beside: ['node'] },
   durable: { about: 'when a write to this cell, log or map becomes durable', beside: ['node'] },
