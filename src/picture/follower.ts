@@ -184,11 +184,18 @@ export class Follower {
       }
     }
     for (const { name, key, track } of this.isLogReplaced ? (this.stored?.values() ?? []) : []) {
-      const survivor = this.painter.withNotation(this.durableValue(name, key));
-      if (!isEqual(survivor, track.values.at(-1))) track.set(row, survivor);
+      // After a restart, the node may already have overwritten what survived the crash.
+      const value = this.painter.withNotation(this.currentValue(name, key));
+      if (!isEqual(value, track.values.at(-1))) track.set(row, value);
     }
     this.isDiskChanged = false;
     this.isLogReplaced = false;
+  }
+
+  private currentValue(name: string, key: string | number | undefined): unknown {
+    const file = this.simulation.diskOf(this.node).handle(name);
+    if (file instanceof StoredCell) return this.names.of(name, file.value);
+    return file instanceof StoredMap ? this.names.within(file.get(key)) : undefined;
   }
 
   private durableValue(name: string, key: string | number | undefined): unknown {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { defineProtocol, Node } from '../../src/api/index.js';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
 import type { Animation } from '../../web/animation.js';
@@ -28,4 +29,34 @@ it('can be watched while it is simulated, and is the same run', () => {
     expect(glimpse.untilUs).toBeLessThan(5_000_000);
     expect([...glimpse.time]).toEqual([...animation.time.slice(0, glimpse.time.length)]);
   }
+});
+
+it('shows what a node stores when it restarts, before that is synced', () => {
+  class Counter extends Node<never> {
+    private readonly starts = this.disk.cell('starts', 0);
+    private readonly copies = this.disk.map<number>('copies');
+
+    override onStart(): void {
+      this.starts.value += 1;
+      this.copies.set(7, this.starts.value);
+    }
+  }
+  const protocol = defineProtocol<never, never>({
+    name: 'counter',
+    about: 'Counts.',
+    node: Counter,
+    nodes: 1,
+    receives: {},
+    timers: {},
+  });
+  // The second crash loses the writes of the second start.
+  const text = `scenario: restarts
+protocol: ./counter.js
+disk: { sync: 100ms }
+faults: [{ at: 1s, crash: n1, for: 1s }, { at: 2050ms, crash: n1, for: 1s }]
+`;
+  const [scenario] = loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(protocol) }).scenarios;
+  const { stored } = record(scenario!, { seed: 1, strict: false }, { onProgress: () => {}, onGlimpse: () => {} })
+    .animation.actors[0]!;
+  for (const name of ['starts', 'copies[7]']) expect(stored![name]!.values).toEqual([1, 2, 1, 2]);
 });
