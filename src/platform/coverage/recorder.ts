@@ -1,5 +1,5 @@
 // Measures which of the user's code a worker executes. V8 does the counting, so the code and its runs do not change.
-import { realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { type Profiler, Session } from 'node:inspector/promises';
 import { join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -91,21 +91,25 @@ async function countsIn(script: Script, mapping: Mapping = {}): Promise<readonly
   const files = Object.values(await convert<AnyNode>({ ...script, ...mapping, ast }));
   return files
     .filter(({ path }) => isUserFile(path))
-    .flatMap(({ path: file, statementMap, s: executions, fnMap, f: calls }) => [
-      ...Object.entries(statementMap).map(([id, { start }]): Counted => {
+    .flatMap(({ path: file, statementMap, s: executions, fnMap, f: calls }) => {
+      // A source map can name a file that does not exist here.
+      const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+      const statements = Object.entries(statementMap).map(([id, { start }]): Counted => {
         return { kind: 'statement', file, line: start.line, column: start.column, count: executions[id]! };
-      }),
-      ...Object.entries(fnMap).map(
-        ([
-          id,
-          {
-            name,
-            decl: { start },
-          },
-        ]): Counted => {
-          const own = name.startsWith('(anonymous') ? undefined : name;
-          return { kind: 'function', file, line: start.line, column: start.column, name: own, count: calls[id]! };
-        },
-      ),
-    ]);
+      });
+      const functions = Object.entries(fnMap).map(([id, { name, decl }]): Counted => {
+        const { line, column } = decl.start;
+        const declaration = lines[line - 1]?.slice(column) ?? '';
+        return { kind: 'function', file, line, column, name: nameInSource(name, declaration), count: calls[id]! };
+      });
+      return [...statements, ...functions];
+    });
+}
+
+/** The bundler and the converter both make a repeated name unique by appending a number, as in `retry2` and `retry_2`. */
+function nameInSource(name: string, declaration: string): string | undefined {
+  if (name.startsWith('(anonymous')) return undefined;
+  const written = /^[\p{ID_Continue}$]+/u.exec(declaration)?.[0] ?? name;
+  const isNumbered = name.startsWith(written) && /^[_\d]+$/.test(name.slice(written.length));
+  return isNumbered ? written : name;
 }

@@ -81,6 +81,18 @@ export default async function main(): Promise<void> {
   expect(missedIn('helper.cjs', read)).toEqual(["throw new Error('negative');"]);
 });
 
+it('gives functions their own names, also if several share one', () => {
+  const main = `import { retry as other } from './other.js';
+class Base { tokenFor() {} }
+class Derived extends Base { tokenFor() {} step_2() {} }
+function retry() {}
+globalThis.kept = [Derived, retry, other];
+`;
+  const scenario = `${calmScenario('{ main: ../main.js }')}nodes: 1\nclients: { count: 0 }\n`;
+  const { cli } = project({ 'main.js': main, 'other.js': 'export function retry() {}\n', 'tests/a.yaml': scenario });
+  expect(cli('run --coverage').stdout).toContain('not called  tokenFor:2, tokenFor:3, step_2:3, retry:4\n');
+});
+
 it('says that it does not apply to a built-in protocol', () => {
   expect(project().cli('run raft-leader-crash --seeds 1 --coverage').stderr).toContain('--coverage measured nothing');
 });
