@@ -34,13 +34,13 @@ export function programReference(): string {
     fieldTable(SYSTEM_FIELDS),
     '## Async programs',
     'See [Async programs](../real-software/async.md).',
-    fieldTable(ASYNC_FIELDS),
+    fieldTable(ASYNC_FIELDS, SERVER_FIELDS),
     '## External programs',
     'These fields apply with [`speaks: maelstrom`](../real-software/maelstrom.md).',
-    fieldTable(EXTERNAL_FIELDS),
+    fieldTable(EXTERNAL_FIELDS, SERVER_FIELDS),
     '## Presets',
     'A [preset](../scenarios/presets.md) runs no program. Any further key is a setting of the product or an option of its protocol.',
-    fieldTable(PRESET_FIELDS),
+    fieldTable(PRESET_FIELDS, SYSTEM_FIELDS),
   ];
   return `${blocks.join('\n\n')}\n`;
 }

@@ -114,23 +114,18 @@ function sections(fields: Shapes, parent = ''): readonly string[] {
     if (shape.kind !== 'section' && shape.kind !== 'list') return [];
     const path = `${parent}${name}`;
     const short = shape.kind === 'section' && shape.shorthand ? `A scalar value sets \`${shape.shorthand}\`.` : '';
-    return [
-      `### \`${path}\``,
-      short,
-      fieldTable(shape.fields, shape.kind === 'list'),
-      ...sections(shape.fields, `${path}.`),
-    ];
+    return [`### \`${path}\``, short, fieldTable(shape.fields, fields), ...sections(shape.fields, `${path}.`)];
   });
 }
 
-/** Formats a table of fields. If `inherits` is set, omitted fields take their value from the enclosing section. */
-export function fieldTable(fields: Shapes, inherits = false): string {
-  const rows = Object.entries(fields).map(([name, shape]) => [
-    `\`${name}\``,
-    shape.about,
-    takes(shape),
-    inherits && isLeaf(shape) ? 'as above' : preset(shape),
-  ]);
+/** Formats a table of fields. It only names the fields that it shares with an earlier table, `above`. */
+export function fieldTable(fields: Shapes, above: Shapes = {}): string {
+  const entries = Object.entries(fields);
+  const shared = entries.filter(([name, shape]) => shape === above[name]).map(([name]) => name);
+  const rows = entries
+    .filter(([name]) => !shared.includes(name))
+    .map(([name, shape]) => [`\`${name}\``, shape.about, takes(shape), preset(shape)]);
+  if (shared.length > 0) rows.push([code(shared), 'as above', '', '']);
   return table(['Field', 'Meaning', 'Takes', 'Default'], rows);
 }
 

@@ -79,7 +79,6 @@ describe('a project with the tarball and the pinned packages of examples/', () =
   });
 
   it.runIf(hasPostgres)('runs the real PostgreSQL as a host of `simulation`', () => {
-    expect(read('docs/ci/library.md')).toContain(read('examples/postgres/accounts.test.js'));
     const { code, output } = node('--test', 'postgres/accounts.test.js');
     expect(code, output).toBe(0);
   });

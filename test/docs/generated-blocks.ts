@@ -71,6 +71,8 @@ export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
   const metrics = new Map(protocols.flatMap(metricsOf).map((metric) => [metric.name, metric]));
   const groups = new Map<string, string[][]>();
   for (const { name, unit, about, appliesTo = () => true } of metrics.values()) {
+    // The section "Rates during faults" defines these parts for all metrics that have them.
+    if (/\.(during-fault|without-faults)$/.test(name)) continue;
     const users = protocols.filter((each) => appliesTo(each) && metricsOf(each).some((metric) => metric.name === name));
     const scope =
       users.length > 5 ? 'Common metrics' : users.map((each) => each.name).join(', ') || 'Maelstrom programs';

@@ -16,6 +16,7 @@ describe(`docs/${name}`, () => {
     if (!existsSync(join(root, 'dist', 'cli.js'))) throw new Error('This test packs the build: npm run build first.');
     folder = new Folder();
     folder.run('npm install splitbrain');
+    folder.write('package.json', '{ "type": "module" }');
     followed = follow(text, folder);
   }, 300_000);
 

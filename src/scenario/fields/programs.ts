@@ -200,7 +200,7 @@ export const MAELSTROM_PROGRAM_FIELDS = {
     of: ['patched', 'unmodified'],
     default: 'patched',
   },
-  fileSystem,
+  fileSystem: { ...fileSystem, default: 'ext4' },
   maxStoredBytes: {
     kind: 'count',
     about: 'maximum size of the JSON that a node stores at the end of a run, checked by bounded-storage',
