@@ -195,7 +195,10 @@ export class Follower {
   private currentValue(name: string, key: string | number | undefined): unknown {
     const file = this.simulation.diskOf(this.node).handle(name);
     if (file instanceof StoredCell) return this.names.of(name, file.value);
-    return file instanceof StoredMap ? this.names.within(file.get(key)) : undefined;
+    if (!(file instanceof StoredMap)) return undefined;
+    // The trace has every key as a string, even if the node uses a number.
+    const isNumber = !file.has(key) && String(Number(key)) === key;
+    return this.names.within(file.get(isNumber ? Number(key) : key));
   }
 
   private durableValue(name: string, key: string | number | undefined): unknown {

@@ -34,7 +34,7 @@ it('can be watched while it is simulated, and is the same run', () => {
 it('shows what a node stores when it restarts, before that is synced', () => {
   class Counter extends Node<never> {
     private readonly starts = this.disk.cell('starts', 0);
-    private readonly copies = this.disk.map<number>('copies');
+    private readonly copies = this.disk.map<number, number>('copies');
 
     override onStart(): void {
       this.starts.value += 1;
