@@ -10,6 +10,9 @@ export const jobs = {
   },
   hunt: async () => (await import('./hunt/hunt-job.js')).huntJob,
   probe: async () => (await import('./hunt/probe.js')).probeJob,
+  'survey-points': async () => (await import('./crash-points/survey-job.js')).surveyJob,
+  'attempt-point': async () => (await import('./crash-points/attempt-job.js')).attemptJob,
+  'reduce-point': async () => (await import('./crash-points/reduce-job.js')).reduceJob,
   record: async () => (await import('./record.js')).recordJob,
   inspect: async (platform: JobPlatform) =>
     (await import('./inspect/inspect.js')).inspectJob(await platform.entryWriter()),

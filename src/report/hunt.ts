@@ -1,4 +1,4 @@
-import type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
+import type { CrashPointKind, Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
 import { findingOf, seedsVerdict } from '../runner/verdict/verdicts.js';
 import { type Painter, plainPainter } from './painter.js';
 import { duration } from './quantities.js';
@@ -145,10 +145,23 @@ function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readon
   return rows.flatMap(([label, text]) => hang(left(label, 12), wrap(printable(text), columns - 12)));
 }
 
-function scopeOf({ seeds, generatedScenarios, stopped }: HuntResult & { readonly stopped?: string | null }): string {
+function scopeOf({
+  seeds,
+  generatedScenarios,
+  crashPoints,
+  stopped,
+}: HuntResult & { readonly stopped?: string | null }): string {
   if (seeds.run + seeds.lost === 0) return 'stopped before the first seed had run';
+  if (crashPoints !== undefined) return `${pointsText(Object.values(crashPoints))}, in ${plural(seeds.run, 'run')}`;
   const earlier = seeds.earlier === 0 ? '' : `, after ${plural(seeds.earlier, 'seed')} in earlier hunts`;
   return `${plural(seeds.run, 'seed')} in ${plural(generatedScenarios, 'generated scenario')}${earlier}${stopped === 'interrupt' ? ', then interrupted' : ''}`;
+}
+
+function pointsText(kinds: readonly CrashPointKind[]): string {
+  const total = (key: keyof CrashPointKind) => kinds.reduce((sum, kind) => sum + kind[key], 0);
+  const triedKinds = kinds.filter(({ tried }) => tried > 0).length;
+  const part = triedKinds < kinds.length ? `${withCommas(triedKinds)} of ` : '';
+  return `${withCommas(total('tried'))} of ${plural(total('points'), 'point')}, ${part}${plural(kinds.length, 'kind')}`;
 }
 
 /** Formats a counterexample. A counterexample that was not saved is printed in full so that it is not lost. */
@@ -162,21 +175,22 @@ function counterexampleLines({
   message,
   text,
 }: Finding): readonly string[] {
-  if (counterexample !== null) return counterexample.split('\n');
+  const scenario = ['', ...text.trimEnd().split('\n')];
+  if (counterexample !== null) return [...counterexample.trimEnd().split('\n'), ...(isArtifact(file!) ? scenario : [])];
   if (isKnown) return [];
   const label = property === 'lost-seed' ? `LOST  seed ${seed}` : property;
   const summary = hang('✖ ', `${label}: ${message}`.split('\n').map(printable));
-  const scenario = ['', ...text.trimEnd().split('\n')];
   if (file === null) return [...summary, ...scenario];
   // An artifact holds the scenario as it was before shrinking, so the shrunk scenario is printed as well.
   return [...summary, `Reproduce: ${commandFor(file)}`, ...(isShrunk && isArtifact(file) ? scenario : [])];
 }
 
-function findingLines({ findings, failures, causes }: HuntResult, columns: number): readonly string[] {
+function findingLines({ findings, failures, causes, crashPoints }: HuntResult, columns: number): readonly string[] {
   const kinds = new Map(findings.map((finding) => [findingOf(finding), finding]));
   const width = widest(findings.map(({ property }) => property)) + 2;
   return [...kinds].flatMap(([name, { property, cause }]) => [
-    left(property, width) + plural((cause === undefined ? failures[property] : causes?.[cause]) ?? 0, 'seed'),
+    left(property, width) +
+      plural((cause === undefined ? failures[property] : causes?.[cause]) ?? 0, crashPoints ? 'run' : 'seed'),
     ...wrap(printable(cause ?? ''), columns - 2).map((line) => `  ${line}`),
     ...findings
       .filter((finding) => findingOf(finding) === name)

@@ -56,7 +56,7 @@ function isRefused(definition: FaultDefinition, modifiers: VerbPart['modifiers']
   return needsProtocol === true && !protocol.cooperates.includes(verb);
 }
 
-function survives({ protocol, options }: Cast, verb: string | undefined): boolean {
+export function survives({ protocol, options }: Pick<Cast, 'protocol' | 'options'>, verb: string | undefined): boolean {
   const further = namesFrom('survivesToo', () => protocol.survivesToo?.(options)) ?? [];
   return verb !== undefined && [...protocol.survives, ...further].includes(verb);
 }

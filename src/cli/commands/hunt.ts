@@ -26,7 +26,7 @@ export async function huntCommand(args: readonly string[], flags: HuntFlags): Pr
     hunt(target, { ...defaults, ...options, writeArtifacts: true, onProgress }),
   );
   const isReported = await writeCommandReport(huntReport(result), reporters, options.painter);
-  warn(finalLine(result.seeds.run, performance.now() - startedMs));
+  warn(finalLine(result.seeds.run, performance.now() - startedMs, flags.crashPoints ? 'run' : 'seed'));
   return exitCodeOf({ ...result, isWritten: isSaved && isReported, isDeferred: flags.deferVerdict ?? false });
 }
 

@@ -55,14 +55,14 @@ export function withHuntProgress<Result>(
  * failures · 12 s left`.
  */
 function progressLine(
-  { phase, scenario, done, failed, leftMs }: HuntProgress,
+  { phase, scenario, done, planned, failed, leftMs }: HuntProgress,
   elapsedMs: number,
   ageMs: number,
 ): string {
   const left = leftMs === null ? [] : [`${spokenSeconds(Math.max(0, Math.ceil((leftMs - ageMs) / 1000)))} left`];
   if (phase === 'shrink') return [`shrinking ${plural(failed, 'failure')}`, ...left].join(' · ');
   return [
-    plural(done, 'seed'),
+    planned === undefined ? plural(done, 'seed') : `${withCommas(done)} of ${plural(planned, 'run')}`,
     `${spokenRate((done * 1000) / elapsedMs)} per second`,
     ...(failed === 0 ? [] : [`${withCommas(failed)} failed`]),
     ...left,

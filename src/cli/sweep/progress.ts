@@ -64,10 +64,10 @@ export function elapsed(ms: number): string {
 }
 
 /** The last line on standard error. Reports never contain wall-clock time, so that they are reproducible. */
-export function finalLine(seeds: number, elapsedMs: number): string {
+export function finalLine(seeds: number, elapsedMs: number, noun = 'seed'): string {
   const seconds = elapsedMs / 1000;
   const shown = seconds < 10 ? seconds.toFixed(2) : seconds.toFixed(0);
-  return `${plural(seeds, 'seed')} in ${shown} s (${spokenRate(seeds / seconds)} per second)`;
+  return `${plural(seeds, noun)} in ${shown} s (${spokenRate(seeds / seconds)} per second)`;
 }
 
 export function spokenRate(perSecond: number): string {

@@ -54,6 +54,10 @@ export function addHunt(program: Command, answer: Answer): void {
       '--time-budget <duration>',
       'wall-clock limit (default: 1m for one protocol or scenario, unless --seeds is given)',
     )
+    .option(
+      '--crash-points',
+      "inject faults at each file operation of a scenario's programs, without a default time limit",
+    )
     .option('--seeds <n>', 'number of seeds for each configuration, across all shards')
     .option(...options.shard)
     .option(...options.deferVerdict)
@@ -75,6 +79,7 @@ export function addHunt(program: Command, answer: Answer): void {
       'after',
       examples(
         ['splitbrain hunt raft', 'fuzz Raft for one minute'],
+        ['splitbrain hunt store.yaml --crash-points', 'test a storage engine'],
         ['splitbrain hunt ./lock.js --time-budget 10m', 'fuzz your own protocol'],
         ['splitbrain hunt lock.yaml --corpus hunts', "keep the scenario's fields fixed, and resume next time"],
         ['splitbrain hunt scenarios --seeds 500', 'fuzz each distinct configuration in a directory'],

@@ -65,6 +65,13 @@ export interface HuntEvidence {
   readonly faults: Readonly<Record<string, number>>;
 }
 
+/** The coverage of the file operations that have the same call, file and neighbouring calls. */
+export interface CrashPointKind {
+  readonly points: number;
+  /** The number of points at which every applicable fault has been tried. */
+  readonly tried: number;
+}
+
 /** The findings and seed counts of a hunt. */
 export interface HuntResult {
   readonly name: string;
@@ -89,6 +96,8 @@ export interface HuntResult {
     readonly earlier: number;
   };
   readonly generatedScenarios: number;
+  /** With `crashPoints`, the coverage of each kind of point. `seeds` then counts runs, which all have the same seed. */
+  readonly crashPoints?: Readonly<Record<string, CrashPointKind>> | undefined;
   /** What the seeds exercised. Reports of earlier versions omit this field. */
   readonly evidence?: HuntEvidence | undefined;
   /** The number of failing seeds for each `property` in the findings. */

@@ -7,6 +7,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { continueCommand } from '../../report/counterexample/shrunk.js';
 import type { RunResult } from '../../runner/result.js';
 import { findingOf } from '../../runner/verdict/verdicts.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import { type Document, writeDocument } from '../../scenario/text/document.js';
 import { OutputError } from '../files/write-all.js';
 import { artifactOf, artifactPath, writeArtifact } from '../formats/artifact.js';
@@ -19,9 +20,8 @@ import type { Corpus } from './corpus.js';
 import { describeRerun, type RerunPlan, rerun } from './rerun.js';
 import { isSameKind, type Signature, signatureOf } from './signature.js';
 
-export interface FindingsPlan {
+export interface SavingPlan {
   readonly subject: Subject;
-  readonly settings: GeneratorSettings;
   /** The command line of the hunt. */
   readonly command: string;
   readonly strict: boolean;
@@ -30,19 +30,26 @@ export interface FindingsPlan {
   readonly corpus: Corpus | null;
   /** Where failing seeds are saved, if anywhere. */
   readonly outputDir: string | null;
-  /** The deadline for shrinking, as a `performance.now()` timestamp. */
-  readonly untilMs: number;
   readonly signal: AbortSignal | undefined;
   readonly onWarning: OnWarning | undefined;
 }
 
-interface Draft extends Failure {
+export interface FindingsPlan extends SavingPlan {
+  readonly settings: GeneratorSettings;
+  /** The deadline for shrinking, as a `performance.now()` timestamp. */
+  readonly untilMs: number;
+}
+
+/** A finding that has not been saved yet. */
+export interface Draft extends Failure {
   readonly text: string;
   readonly isShrunk: boolean;
   /** The number of runs after which shrinking was cut off, or null if it finished. */
   readonly cutOffAfter: number | null;
   readonly signature: Signature;
   readonly artifact: string | null;
+  /** Returns the report of the artifact's run. It is needed if the scenario cannot be saved. */
+  describe?(): Promise<string>;
 }
 
 /** The number of failures to shrink per property. Failures of the same property may have different causes. */
@@ -56,7 +63,7 @@ const SHRINK_MS = { least: 1500, tooShort: 500 } as const;
 const RERUN_MS = 10_000;
 
 /** Orders failures round-robin by property and cause, so that one of each is shrunk before time runs out. */
-export function worthShrinking(failures: readonly Failure[]): readonly Failure[] {
+export function worthShrinking<Each extends Failure>(failures: readonly Each[]): readonly Each[] {
   const counts = new Map<string, number>();
   return failures
     .map((failure) => {
@@ -86,6 +93,10 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
     }
   };
   await Promise.all(Array.from({ length: lanes }, work));
+  return saveDrafts(drafts, plan);
+}
+
+export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Promise<readonly Finding[]> {
   const findings: Finding[] = [];
   for (const draft of distinct(drafts)) {
     const isSmallest = !findings.some((each) => findingOf(each) === findingOf(draft));
@@ -132,16 +143,28 @@ async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): 
 
 function generatedFor(seed: number, plan: FindingsPlan): { readonly subject: Subject; readonly document: Document } {
   const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
+  return { subject: derivedSubject(scenario, document, plan), document };
+}
+
+export function derivedSubject(scenario: Scenario, document: Document, plan: SavingPlan): Subject {
   const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
-  const subject = subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
-  return { subject, document };
+  return subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
 }
 
 /** Saves a run with its generated scenario. Returns the artifact's path, or null if nothing was written. */
-export async function saveArtifact(run: RunResult, plan: FindingsPlan): Promise<string | null> {
+export function saveArtifact(run: RunResult, plan: FindingsPlan): Promise<string | null> {
+  return saveRun(generatedFor(run.seed, plan).subject, run, String(run.seed), plan);
+}
+
+/** @param id distinguishes the artifact's name from those of the hunt's other runs */
+export async function saveRun(
+  { scenario, source }: Subject,
+  run: RunResult,
+  id: string,
+  plan: SavingPlan,
+): Promise<string | null> {
   if (plan.outputDir === null) return null;
-  const { scenario, source } = generatedFor(run.seed, plan).subject;
-  const path = artifactPath(plan.outputDir, `${scenario.name}-${run.seed}`);
+  const path = artifactPath(plan.outputDir, `${scenario.name}-${id}`);
   const artifact = { ...artifactOf(scenario, source, run, plan.strict), drawnBy: plan.command };
   return writeArtifact(path, artifact).then(
     () => path,
@@ -163,7 +186,7 @@ function distinct(drafts: readonly Draft[]): readonly Draft[] {
   return kept.sort((a, b) => (a.property < b.property ? -1 : a.property > b.property ? 1 : 0));
 }
 
-async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise<Finding> {
+async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<Finding> {
   const { property, cause, message, seed, text, isShrunk, signature, artifact } = draft;
   const { corpus, subject, pool, strict } = plan;
   const finding = {
@@ -177,7 +200,7 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
     isShrunk,
   };
   const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
-  if (!corpus?.accepts(subject)) return unsaved;
+  if (!corpus?.accepts(subject)) return { ...unsaved, counterexample: (await draft.describe?.()) ?? null };
   const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
   // Rerun the new finding without a time limit, so that its counterexample is not lost on a slow machine. The rerun
   // cannot hang, because the same run has already finished once.
@@ -210,7 +233,7 @@ async function save(draft: Draft, explain: boolean, plan: FindingsPlan): Promise
 /**
  * An error while shrinking or saving a finding is reported only as a warning, so that the finding itself is not lost.
  */
-function warn(error: unknown, { onWarning }: FindingsPlan): null {
+function warn(error: unknown, { onWarning }: SavingPlan): null {
   if (!(error instanceof OutputError || error instanceof UsageError)) throw error;
   onWarning?.(`warning: ${error.message}`);
   return null;

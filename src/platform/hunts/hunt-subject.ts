@@ -7,9 +7,10 @@ import type { Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import { quoted } from '../../report/reproduce.js';
+import type { Diagnostic } from '../../runner/result.js';
 import { commandVerdict, scenarioVerdict } from '../../runner/verdict/verdicts.js';
 import { Corpus } from '../corpus/corpus.js';
-import { type FindingsPlan, findingsOf, saveArtifact, worthShrinking } from '../corpus/findings.js';
+import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from '../corpus/findings.js';
 import { readPosition, START, savePosition } from '../corpus/hunt-state.js';
 import type { RerunPlan } from '../corpus/rerun.js';
 import { OutputError } from '../files/write-all.js';
@@ -54,9 +55,8 @@ export async function huntSubject(
   plan: HuntPlan,
   options: HuntOptions,
 ): Promise<HuntOutcome> {
-  const { name = '1', resume = true, signal, onWarning } = options;
+  const { resume = true, signal } = options;
   const { corpus } = plan;
-  const outputDir = options.writeArtifacts ? outputDirOf(options) : null;
   const key = positionKeyOf(subject.scenario.name, options);
   const resumed = resume ? corpus : null;
   const before = resumed === null ? START : readPosition(resumed, key);
@@ -69,39 +69,19 @@ export async function huntSubject(
   );
   const failures = [...tally.failures, ...lost];
   const chosen = worthShrinking(failures);
-  const causes = failures.flatMap(({ cause }) => cause ?? []);
   const soonMs = performance.now() + SHRINKING.leastMs;
   const untilMs = signal?.aborted ? soonMs : Math.max(soonMs, endMs);
   const { seeds } = tally;
   const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length };
   if (chosen.length > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
-  const saving: FindingsPlan = {
-    ...plan,
-    subject,
-    settings,
-    command: [
-      'splitbrain hunt',
-      ...plan.targets.map(quoted),
-      ...(name === '1' ? [] : ['--name', quoted(name)]),
-      ...generatorFlagsOf(options),
-    ].join(' '),
-    corpus: corpus ?? (outputDir === null ? null : new Corpus(outputDir, null)),
-    outputDir,
-    untilMs,
-    signal: signal?.aborted ? undefined : signal,
-    onWarning,
-  };
+  const saving: FindingsPlan = { ...savingPlanOf(subject, plan, options), settings, untilMs };
   const findings = await findingsOf(chosen, saving);
   const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
   const tried = seeds.run + lost.length;
   const marks = [...before.marks, ...tally.marks];
   const position = { next: before.next + tried - (tried % SEEDS_PER_SCENARIO), marks };
   const isSaved = resumed === null || (await attempt(savePosition(resumed, key, position), options));
-  const diagnostics = [...reported, ...tally.diagnostics].map((each) =>
-    each.code === 'undecided' && undecided !== null
-      ? { ...each, message: `${each.message}. To see that seed: splitbrain replay ${quoted(undecided)}` }
-      : each,
-  );
+  const diagnostics = withReplay([...reported, ...tally.diagnostics], undecided);
   const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
   const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }]);
   const result: HuntResult = {
@@ -112,8 +92,7 @@ export async function huntSubject(
     seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
     generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
     evidence: tally.evidence,
-    failures: counted(failures.map(({ property }) => property)),
-    ...(causes.length > 0 && { causes: counted(causes) }),
+    ...failureCountsOf(failures),
     findings,
     regressions: [],
     // A derived scenario is one line of JSON, so its positions do not refer to the user's file.
@@ -209,13 +188,49 @@ function probe(subject: Subject, pool: WorkerPool, signal: AbortSignal) {
   );
 }
 
+export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOptions): SavingPlan {
+  const { name = '1', signal, onWarning } = options;
+  const outputDir = options.writeArtifacts ? outputDirOf(options) : null;
+  return {
+    ...plan,
+    subject,
+    command: [
+      'splitbrain hunt',
+      ...plan.targets.map(quoted),
+      ...(name === '1' ? [] : ['--name', quoted(name)]),
+      ...generatorFlagsOf(options),
+    ].join(' '),
+    corpus: plan.corpus ?? (outputDir === null ? null : new Corpus(outputDir, null)),
+    outputDir,
+    signal: signal?.aborted ? undefined : signal,
+    onWarning,
+  };
+}
+
+/** Adds the command that shows the first undecided run, if its artifact was saved. */
+export function withReplay(diagnostics: readonly Diagnostic[], artifact: string | null): readonly Diagnostic[] {
+  return diagnostics.map((each) =>
+    each.code === 'undecided' && artifact !== null
+      ? { ...each, message: `${each.message}. To see that seed: splitbrain replay ${quoted(artifact)}` }
+      : each,
+  );
+}
+
+export function failureCountsOf(failures: readonly Failure[]): Pick<HuntResult, 'failures' | 'causes'> {
+  const causes = failures.flatMap(({ cause }) => cause ?? []);
+  return {
+    failures: counted(failures.map(({ property }) => property)),
+    ...(causes.length > 0 && { causes: counted(causes) }),
+  };
+}
+
 function counted(names: readonly string[]): Readonly<Record<string, number>> {
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return Object.fromEntries(counts);
 }
 
-function timeUntil(momentMs: number): number | null {
+export function timeUntil(momentMs: number): number | null {
   return Number.isFinite(momentMs) ? Math.max(0, momentMs - performance.now()) : null;
 }
 

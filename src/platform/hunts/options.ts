@@ -24,6 +24,11 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
   /** The scenario generator: 1 has one-off faults, 2 adds recurring faults, and 3 (the default) adds workload phases. */
   readonly generator?: number | string | undefined;
   /**
+   * Injects faults at each file operation of one scenario, instead of generating scenarios. There is then no default
+   * time limit, and `seeds` limits the number of runs.
+   */
+  readonly crashPoints?: boolean | undefined;
+  /**
    * A directory that stores the findings and the position of the hunt. The scenarios already stored there run first.
    */
   readonly corpus?: string | undefined;
@@ -49,6 +54,8 @@ export interface HuntProgress {
   readonly phase: 'search' | 'shrink';
   readonly scenario: string;
   readonly done: number;
+  /** With `crashPoints`, the number of runs that are planned so far. */
+  readonly planned?: number;
   /**
    * During the search, this is the number of failing seeds. After the search, it is the number of failures that are
    * being shrunk.
@@ -67,7 +74,8 @@ export function generatorVersionOf({ generator = LATEST_GENERATOR }: HuntOptions
 
 export type HuntLimits = ReturnType<typeof limitsOf>;
 
-export function limitsOf({ seeds, bail, maxFailures = 20, timeBudget, corpus, shard, resume = true }: HuntOptions) {
+export function limitsOf(options: HuntOptions) {
+  const { seeds, timeBudget, corpus, shard, resume = true } = options;
   const budgetMs = budgetMsOf(timeBudget ?? (seeds === undefined ? '1m' : undefined)) ?? Number.POSITIVE_INFINITY;
   return {
     ...huntSeeds(
@@ -75,15 +83,23 @@ export function limitsOf({ seeds, bail, maxFailures = 20, timeBudget, corpus, sh
       shardOf(shard),
       corpus !== undefined && resume,
     ),
-    maxFailures: bail ? 1 : atLeastOne(String(maxFailures), '--max-failures'),
+    maxFailures: maxFailuresOf(options),
     budgetMs,
   };
+}
+
+export function maxFailuresOf({ bail, maxFailures = 20 }: HuntOptions): number {
+  return bail ? 1 : atLeastOne(String(maxFailures), '--max-failures');
 }
 
 /** The flags that determine the generated scenarios, apart from `--name`. */
 export function generatorFlagsOf(options: HuntOptions): readonly string[] {
   const version = generatorVersionOf(options);
-  return [...(version === LATEST_GENERATOR ? [] : [`--generator ${version}`]), ...flagsOf(parseChanges(options))];
+  return [
+    ...(options.crashPoints ? ['--crash-points'] : []),
+    ...(version === LATEST_GENERATOR ? [] : [`--generator ${version}`]),
+    ...flagsOf(parseChanges(options)),
+  ];
 }
 
 /** The key under which a corpus stores the position of a hunt. */

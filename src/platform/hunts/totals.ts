@@ -1,4 +1,4 @@
-import type { HuntEvidence, HuntResult } from '../../jobs/hunt/result.js';
+import type { CrashPointKind, HuntEvidence, HuntResult } from '../../jobs/hunt/result.js';
 import { worstVerdict } from '../../runner/verdict/verdicts.js';
 
 /** Adds up the counts of several hunts, which may be shards or configurations. */
@@ -17,6 +17,7 @@ export function totalsOf(parts: readonly HuntResult[]) {
       earlier: seeds('earlier'),
     },
     generatedScenarios: sum(parts.map(({ generatedScenarios }) => generatedScenarios)),
+    ...(parts.some(({ crashPoints }) => crashPoints) && { crashPoints: totalCoverage(parts) }),
     evidence: totalEvidence(parts.map(({ evidence }) => evidence)),
     failures: sumByName(parts.map(({ failures }) => failures)),
     ...(Object.keys(causes).length > 0 && { causes }),
@@ -34,6 +35,15 @@ function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEviden
     },
     faults: sumByName(parts.map(({ faults }) => faults)),
   };
+}
+
+function totalCoverage(parts: readonly HuntResult[]): HuntResult['crashPoints'] {
+  const totals = new Map<string, CrashPointKind>();
+  for (const [kind, { points, tried }] of parts.flatMap(({ crashPoints = {} }) => Object.entries(crashPoints))) {
+    const before = totals.get(kind) ?? { points: 0, tried: 0 };
+    totals.set(kind, { points: before.points + points, tried: before.tried + tried });
+  }
+  return Object.fromEntries(totals);
 }
 
 function sumByName(counts: readonly Readonly<Record<string, number>>[]): Readonly<Record<string, number>> {

@@ -8,6 +8,7 @@ import { isProtocolFile } from '../../scenario/registry.js';
 import { bundledFile, locateScenario } from '../files/bundled-paths.js';
 import { buildIdentity, type Identity, identityOf, identityOfAll } from '../formats/identity.js';
 import { withoutNamedNemesis } from '../hunts/configurations.js';
+import { huntCrashPoints } from '../hunts/crash-points.js';
 import { afterRegressions, huntSelection } from '../hunts/hunt-selection.js';
 import { huntSubject } from '../hunts/hunt-subject.js';
 import {
@@ -69,12 +70,14 @@ export async function hunt(
     const all = await selectScenarios(inputs, changes, { ...options, pool });
     const selection = forSweep(all, filterOf(options), options.onWarning);
     const only = mayBeSeveral || all.subjects.length !== 1 ? null : all.subjects[0]!;
+    if (options.crashPoints && only === null)
+      throw new UsageError('--crash-points takes one scenario.', 'Name one file, and select a variant with --variant.');
     const identity = await (only === null ? identityOfAll(selection.subjects) : identityOf(only));
-    const { result, ...ending } = await afterRegressions(labels, { ...options, pool }, (plan) =>
-      only === null
-        ? huntSelection(selection, plan, options)
-        : huntSubject(isLatest ? withoutNamedNemesis(only) : only, labels[0]!, limits, plan, options),
-    );
+    const { result, ...ending } = await afterRegressions(labels, { ...options, pool }, (plan) => {
+      if (only === null) return huntSelection(selection, plan, options);
+      if (options.crashPoints) return huntCrashPoints(only, plan, options);
+      return huntSubject(isLatest ? withoutNamedNemesis(only) : only, labels[0]!, limits, plan, options);
+    });
     return {
       ...result,
       build: buildIdentity(),

@@ -219,6 +219,11 @@ const scope = {
     severity: 'note',
     code: 'seeds-not-run',
   },
+  'points-not-tried': {
+    when: '`hunt --crash-points` finds no file operation, or finishes no point of some kind.',
+    severity: 'inconclusive',
+    code: 'seeds-not-run',
+  },
   'not-reproducible': {
     when: 'Two runs of one seed differ. That seed also fails.',
     severity: 'inconclusive',
