@@ -11,6 +11,8 @@ export interface Attempt {
   readonly point: CrashPoint;
   /** The fault at the point. If the point is part of a recovery, the fault that led to the recovery comes first. */
   readonly faults: readonly Document[];
+  /** The type of the fault at the point, or its error. */
+  readonly name: string;
   readonly lastRestart: LastRestart;
 }
 
@@ -99,13 +101,13 @@ export class CrashPlan {
     const kind = this.kindOf(point, earlier.length > 0);
     return POINT_FAULTS.flatMap((fault, index) => {
       if (!this.settings.verbs.includes(fault.verb) || !fault.appliesTo(point)) return [];
-      const { lastRestart, rank } = fault;
+      const { name, lastRestart, rank } = fault;
       const repeats = this.count(`fault ${index} at ${kind}`);
       if (lastRestart === 'late' && repeats > 0) return [];
       // Among new kinds, prefer a new call or file to new neighbours.
       const similar = repeats === 0 ? this.count(`fault ${index} at ${this.operationOf(point)}`) : 0;
       const number = this.count('attempts') + 1;
-      const attempt = { point, faults: [...earlier, entryFor(fault, point, number)], lastRestart };
+      const attempt = { point, faults: [...earlier, entryFor(fault, point, number)], name, lastRestart };
       return { attempt, order: [repeats, similar + rank, CALLS.indexOf(point.call), number] };
     });
   }

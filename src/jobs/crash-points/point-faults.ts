@@ -16,6 +16,7 @@ export type LastRestart = 'at-once' | 'soon' | 'late';
 
 export interface PointFault {
   readonly verb: string;
+  readonly name: string;
   /** `number` differs between all runs of a hunt. */
   modifiers(number: number): Document;
   /** Late restarts make long runs, so they are tried only at the first point of each kind. */
@@ -27,15 +28,15 @@ export interface PointFault {
 
 type Outcome = Omit<PointFault, 'rank' | 'lastRestart'>;
 
-const killed: Outcome = { verb: kill.verb, modifiers: () => ({}), appliesTo: () => true };
+const killed: Outcome = { verb: kill.verb, name: kill.verb, modifiers: () => ({}), appliesTo: () => true };
 
 function powerFailure(unsynced: string, appliesTo: Outcome['appliesTo']): Outcome {
-  return { verb: crash.verb, modifiers: () => ({ unsynced }), appliesTo };
+  return { verb: crash.verb, name: crash.verb, modifiers: () => ({ unsynced }), appliesTo };
 }
 
-function failedCall(error: CrashPoint['error']): Outcome {
+function failedCall(error: 'EIO' | 'ENOSPC'): Outcome {
   return {
-    verb: disk.verb,
+    verb: disk.verb, name: error,
     modifiers: () => ({ error, once: true, 'may-exit': true }),
     appliesTo: (point) => point.error === error,
   };

@@ -13,15 +13,18 @@ import { type Draft, derivedSubject, type SavingPlan, saveDrafts, saveRun, worth
 import { describeRerun } from './rerun.js';
 import { signatureOf } from './signature.js';
 
-export interface PointFailure extends Failure, PointRun {}
+export interface PointFailure extends Failure, PointRun {
+  /** The type of fault at the point, or its error. Null if no fault was added. */
+  readonly fault: string | null;
+}
 
-/** Reduces a few failures of each property, and saves those that still differ. */
+/** Reduces the first failure of each property and type of fault, and saves those that still differ. */
 export async function pointFindingsOf(
   failures: readonly PointFailure[],
   plan: SavingPlan,
   onStart: (count: number) => void,
 ): Promise<readonly Finding[]> {
-  const kinds = failures.map((each) => `${findingOf(each)} ${signatureOf(JSON.stringify(each.document)).kind}`);
+  const kinds = failures.map((each) => `${findingOf(each)} ${each.fault}`);
   const chosen = worthShrinking(failures.filter((_, index) => kinds.indexOf(kinds[index]!) === index));
   if (chosen.length > 0) onStart(chosen.length);
   return saveDrafts(await Promise.all(chosen.map((failure) => draftOf(failure, plan))), plan);
@@ -43,7 +46,8 @@ async function draftOf(failure: PointFailure, plan: SavingPlan): Promise<Draft> 
   const end = failure.run && (await pool.run('reduce-point', subject, { ...simplest, strict }, { signal, onUpdate }));
   const { name } = subject.scenario;
   const { message } = simplest.result.violations.find(({ expected }) => !expected) ?? failure;
-  const document = { ...simplest.document, scenario: name.endsWith(SHRUNK_SUFFIX) ? name : name + SHRUNK_SUFFIX };
+  const { scenario: _name, ...fields } = simplest.document;
+  const document = { scenario: name.endsWith(SHRUNK_SUFFIX) ? name : name + SHRUNK_SUFFIX, ...fields };
   const placed = corpus?.accepts(subject) ? movedTo(corpus.pathOf(`${name}.yaml`), document, subject) : document;
   const text = writeDocument(placed, [`Found by ${plan.command}.`, `${failure.property}: ${message.split('\n')[0]}`]);
   const artifact = await savePointRun(simplest, plan);

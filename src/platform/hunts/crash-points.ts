@@ -138,7 +138,7 @@ class PointSearch {
 
   private async search(survey: Survey): Promise<void> {
     const { scenario } = this.subject;
-    this.count(survey);
+    this.count(survey, null);
     this.facts.push(...limitsOfSurvey(survey, scenario));
     const points = new CrashPlan(survey.points, {
       verbs: verbsFor(scenario),
@@ -147,7 +147,8 @@ class PointSearch {
     });
     if (survey.pace !== null) await this.attemptAll(points, survey.pace);
     this.coverage = points.coverage;
-    if (survey.pace !== null && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
+    const isCutShort = survey.pace !== null && this.tally.seeds.run + this.lost <= points.size;
+    if (isCutShort && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
   }
 
   /** Counts the results in the order of the plan, whichever worker finishes first. */
@@ -169,8 +170,9 @@ class PointSearch {
         continue;
       }
       const { result, isReached, recovery } = end.result;
-      this.count(end.result);
+      this.count(end.result, attempt.name);
       if (isReached && result.verdict !== 'inconclusive') points.complete(attempt, recovery);
+      else if (result.verdict !== 'fail') this.noteUnchecked(attempt, end.result);
     }
   }
 
@@ -182,11 +184,19 @@ class PointSearch {
     return { attempt, ending };
   }
 
-  private count({ document, result }: PointRun): void {
+  private count({ document, result }: PointRun, fault: string | null): void {
     const { tally, failures } = this;
     tally.add(result);
-    if (tally.failures.length > failures.length) failures.push({ ...tally.failures.at(-1)!, document, result });
-    if (tally.firstUndecided === result) this.undecided = { document, result };
+    if (tally.failures.length > failures.length) failures.push({ ...tally.failures.at(-1)!, document, result, fault });
+    if (result.verdict === 'inconclusive') this.undecided ??= { document, result };
+  }
+
+  /** The tally excuses a few runs without enough operations, but here each of them leaves a point unchecked. */
+  private noteUnchecked({ faults }: Attempt, { result }: PointRun): void {
+    if (this.facts.some(({ kind }) => kind === 'points-not-tried')) return;
+    const remedy = result.inconclusive[0]?.why ?? 'The last fault did not fire. Try run --check-determinism';
+    const message = `the first run that checked nothing had the faults ${JSON.stringify(faults)}`;
+    this.facts.push({ kind: 'points-not-tried', message, remedy });
   }
 
   private noteLost(which: string, reason: string): void {

@@ -220,7 +220,7 @@ const scope = {
     code: 'seeds-not-run',
   },
   'points-not-tried': {
-    when: '`hunt --crash-points` finds no file operation, or finishes no point of some kind.',
+    when: '`hunt --crash-points` finds no file operation, cannot check some point, or ends before it has finished a point of each kind.',
     severity: 'inconclusive',
     code: 'seeds-not-run',
   },

@@ -1,0 +1,123 @@
+import { spawnSync } from 'node:child_process';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { library, written } from './built.js';
+
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+
+/** A log with a record per line. It is rewritten at each start and after every third record. */
+const STORE = `import fs from 'node:fs';
+export default (node) => {
+  const is = (mistake) => node.options.mistake === mistake;
+  const lineOf = (number) => JSON.stringify([number, 'x'.repeat(1500)]) + '\\n';
+  const parse = (line) => { try { return [JSON.parse(line)[0]]; } catch (error) {
+    if (is('strict-parser') && /x$/.test(line)) throw error;
+    return [];
+  } };
+  const ignoring = (code, action) => { try { action(); } catch (error) { if (!is('ignores-' + code)) throw error; } };
+  function write(path, flags, values, syncs = true) {
+    const file = fs.openSync(path, flags);
+    ignoring('ENOSPC', () => fs.writeFileSync(file, values.map(lineOf).join('')));
+    if (syncs) ignoring('EIO', () => fs.fsyncSync(file));
+    fs.closeSync(file);
+  }
+  function compact() {
+    write('new', 'w', numbers, !is('renames-early'));
+    if (is('removes-first')) fs.rmSync('log', { force: true });
+    fs.renameSync('new', 'log');
+    if (is('renames-early')) write('log', 'a', []);
+    if (!is('no-directory-sync')) fs.fsyncSync(fs.openSync('.', 'r'));
+  }
+  const numbers = fs.existsSync('log') ? fs.readFileSync('log', 'utf8').split('\\n').flatMap(parse) : [];
+  if (numbers.length > 0 && is('recovers-in-place')) write('log', 'w', numbers);
+  else if (numbers.length === 0 || !is('keeps-torn-tail')) compact();
+  node.serve(({ f, value }) => {
+    if (f === 'read') return { outcome: 'ok', value: [...numbers] };
+    write('log', 'a', [value]);
+    numbers.push(value);
+    if (numbers.length % 3 === 0 && !is('keeps-torn-tail')) compact();
+    return { outcome: 'ok', value: null };
+  });
+};`;
+
+function store(mistake = 'none', fields = {}, program = STORE) {
+  const scenario = {
+    scenario: 'store',
+    protocol: { main: './store.mjs', options: { mistake } },
+    nodes: 1,
+    clients: { count: 1, workload: 'g-set', mix: { add: 1 }, rate: '50/s', timeout: '30ms' },
+    disk: { sync: '1ms' },
+    run: { for: '100ms', settle: '200ms', seed: 1 },
+    expect: { always: ['nothing-lost'] },
+    ...fields,
+  };
+  return written({ 'store.yaml': JSON.stringify(scenario), 'store.mjs': program });
+}
+
+const hunt = (file: string, options = {}) => library.hunt(file, { crashPoints: true, pool, ...options });
+
+it('passes a correct store at every point, including those of its recovery', async () => {
+  const { verdict, text, crashPoints, evidence } = await hunt(store());
+  expect(text).toMatch(/NOTHING FOUND {2}store {2}(\d+) of \1 points, \d+ kinds/);
+  expect(verdict).toBe('pass');
+  expect(Object.keys(crashPoints!)).toContainEqual(expect.stringMatching(/^rename .*new.*after a restart$/));
+  expect(Object.keys(evidence!.faults).sort()).toEqual(['crash', 'disk', 'kill']);
+});
+
+it.each([
+  ['removes-first', /remove: \S*log/, 1],
+  ['renames-early', /unsynced: latest/, 1],
+  ['no-directory-sync', /unsynced: lost/, 1],
+  ['strict-parser', /unsynced: partial|ENOSPC/, 1],
+  ['keeps-torn-tail', /unsynced: partial|ENOSPC/, 2],
+  ['recovers-in-place', /truncate: \S*log/, 2],
+  ['ignores-EIO', /error: EIO/, 2],
+  ['ignores-ENOSPC', /error: ENOSPC/, 2],
+])('finds the mistake %s, and gives a scenario with the fewest faults', async (mistake, fault, count) => {
+  const file = store(mistake);
+  const { text } = (await hunt(file, { bail: true })).findings[0]!;
+  expect(text).toMatch(fault);
+  expect(text.match(/- \{ (at|when):/g)).toHaveLength(count);
+  expect((await library.run({ file, text }, { pool })).verdict).toBe('fail');
+});
+
+it('is inconclusive if a budget leaves out a kind, and does not depend on the number of workers', async () => {
+  const file = store();
+  const alone = await hunt(file, { seeds: 30 });
+  const together = await hunt(file, { seeds: 30, pool: undefined, jobs: 2 });
+  expect(alone).toMatchObject({ verdict: 'inconclusive', seeds: { run: 30 } });
+  expect(alone.text).toContain('the search did not finish');
+  expect(together).toEqual(alone);
+});
+
+it('divides the points between shards', async () => {
+  const file = store();
+  const reports = [];
+  for (const index of [1, 2]) {
+    const report = join(dirname(file), `${index}.json`);
+    spawnSync(process.execPath, ['bin/splitbrain.js', 'hunt', file, '--crash-points', '--seeds=8', `--shard=${index}/2`, '--jobs=1', `--reporter=json=${report}`]);
+    reports.push(report);
+  }
+  const merged = await library.mergeHunts(reports);
+  expect(merged.crashPoints).toMatchObject((await hunt(file, { seeds: 1 })).crashPoints!);
+  expect(merged.seeds.run).toBe(8);
+});
+
+it('restarts a test that has an embedded store', async () => {
+  const program = `import fs from 'node:fs';
+    if (fs.existsSync('state')) JSON.parse(fs.readFileSync('state', 'utf8'));
+    fs.writeFileSync('state', '{}', { flush: true });`;
+  const { findings } = await hunt(store('none', { clients: undefined, expect: undefined }, program), { bail: true });
+  expect(findings[0]!.message).toContain('JSON');
+});
+
+it('is inconclusive if no program changes a file', async () => {
+  const { verdict, text } = await hunt(store('none', { clients: undefined, expect: undefined }, 'console.log(1);'));
+  expect(verdict).toBe('inconclusive');
+  expect(text).toContain('no program changed a simulated file');
+});
+
+it('refuses a protocol without files', async () => {
+  await expect(hunt('raft')).rejects.toThrow('needs programs with simulated files');
+});
