@@ -10,7 +10,17 @@ import { matchesPath } from '../../src/os/fs/path-pattern.js';
 function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = null) {
   const points = calls.map((call, nth) => {
     const timing = { after: { nth }, before: { nth }, timeUs: nth, answeredUs: nth, restartedUs: null };
-    return { node: 'n1', call, file: '/log', neighbours: [null, null], error: 'EIO', unsynced: 2, canTear: true, ...timing } as const;
+    return {
+      node: 'n1',
+      call,
+      file: '/log',
+      neighbours: [null, null],
+      error: 'EIO',
+      unsynced: 2,
+      canTear: true,
+      isEarly: false,
+      ...timing,
+    } as const;
   });
   const plan = new CrashPlan(points, { verbs: ['kill', 'crash', 'disk'], shard, roleOf: () => null });
   return Array.from({ length: plan.size }, () => plan.take()!);

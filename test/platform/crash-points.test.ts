@@ -96,7 +96,16 @@ it('divides the points between shards', async () => {
   const reports = [];
   for (const index of [1, 2]) {
     const report = join(dirname(file), `${index}.json`);
-    spawnSync(process.execPath, ['bin/splitbrain.js', 'hunt', file, '--crash-points', '--seeds=8', `--shard=${index}/2`, '--jobs=1', `--reporter=json=${report}`]);
+    spawnSync(process.execPath, [
+      'bin/splitbrain.js',
+      'hunt',
+      file,
+      '--crash-points',
+      '--seeds=8',
+      `--shard=${index}/2`,
+      '--jobs=1',
+      `--reporter=json=${report}`,
+    ]);
     reports.push(report);
   }
   const merged = await library.mergeHunts(reports);

@@ -1,6 +1,6 @@
 import { disk } from '../../faults/verbs/disk.js';
-import type { Microseconds } from '../../sim/message.js';
 import type { RunResult } from '../../runner/result.js';
+import type { Microseconds } from '../../sim/message.js';
 import type { Job } from '../job.js';
 import { observedRun, type PointRun } from './observed-run.js';
 import type { Attempt } from './plan.js';
@@ -36,7 +36,9 @@ export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subje
     const runWith = (graceUs: Microseconds) =>
       observedRun(scenarios, scenarios.with(added, restartUs + DOWNTIME_US, inWholeMs(graceUs)), strict);
     const quick = yield* runWith(pace.recoveryUs);
-    const { document, result, activity } = mayNeedTime(quick.result) ? yield* runWith(SLOWER_RECOVERY * pace.recoveryUs) : quick;
+    const { document, result, activity } = mayNeedTime(quick.result)
+      ? yield* runWith(SLOWER_RECOVERY * pace.recoveryUs)
+      : quick;
     const hasWrittenAgain = activity.answersSince(point.timeUs).some((timeUs) => timeUs < restartUs);
     if (!hasWrittenAgain && result.verdict !== 'fail' && times.length > 0) continue;
     const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;

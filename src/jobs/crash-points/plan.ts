@@ -56,7 +56,8 @@ export class CrashPlan {
   constructor(points: readonly CrashPoint[], settings: PlanSettings) {
     this.settings = settings;
     const { index, of } = settings.shard ?? { index: 1, of: 1 };
-    for (const [position, point] of points.entries()) {
+    const earlyLast = points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
+    for (const [position, point] of earlyLast.entries()) {
       // Each shard counts all points, so that a point gets the same faults however the hunt is divided.
       const attempts = this.attemptsAt(point, []);
       if (position % of === index - 1) this.add(point, this.kindOf(point, false), attempts);
@@ -74,7 +75,9 @@ export class CrashPlan {
     const { size } = this;
     for (const each of recovery) {
       const kind = this.kindOf(each, true);
-      if (this.count(kind) === 0) this.add(each, kind, this.attemptsAt(each, faults));
+      const isNew = this.count(kind) === 0;
+      const isFirstWithData = !point.isEarly && this.count(`${kind} with data`) === 0;
+      if (isNew || isFirstWithData) this.add(each, kind, this.attemptsAt(each, faults));
     }
     if (this.size > size) this.sort();
   }

@@ -36,7 +36,8 @@ function powerFailure(unsynced: string, appliesTo: Outcome['appliesTo']): Outcom
 
 function failedCall(error: 'EIO' | 'ENOSPC'): Outcome {
   return {
-    verb: disk.verb, name: error,
+    verb: disk.verb,
+    name: error,
     modifiers: () => ({ error, once: true, 'may-exit': true }),
     appliesTo: (point) => point.error === error,
   };
@@ -56,6 +57,7 @@ export const POINT_FAULTS: readonly PointFault[] = [
   { ...latestKept, lastRestart: 'soon', rank: 1 },
   { ...partlyWritten, lastRestart: 'soon', rank: 1 },
   { ...failedCall('EIO'), lastRestart: 'at-once', rank: 2 },
+  { ...failedCall('ENOSPC'), lastRestart: 'at-once', rank: 2 },
   { ...subsetKept, lastRestart: 'soon', rank: 2 },
   { ...killed, lastRestart: 'late', rank: 3 },
   { ...failedCall('ENOSPC'), lastRestart: 'late', rank: 3 },

@@ -17,6 +17,8 @@ export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'un
   /** The previous and the next call since the node's start. */
   readonly neighbours: readonly [Call | null, Call | null];
   readonly canTear: boolean;
+  /** Whether there may be nothing to lose yet: no update is acknowledged or, without updates, under half the work is done. */
+  readonly isEarly: boolean;
   /** The timing of a fault that directly follows the operation. */
   readonly after: Document;
   /** The timing of a disk fault whose first failing call is this operation. */
@@ -48,6 +50,7 @@ export function pointsOf(node: string, activity: Activity): readonly CrashPoint[
       file,
       neighbours: [callOf(operations[index - 1]), callOf(next)],
       canTear: written !== null && tearingPointOf(written) !== null,
+      isEarly: activity.updates.length > 0 ? answered === 0 : index < operations.length / 2,
       after,
       before,
       answeredUs: activity.updates[answered]?.answeredUs ?? next?.timeUs ?? timeUs,

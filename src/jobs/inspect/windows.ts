@@ -15,7 +15,7 @@ import type { Job } from '../job.js';
 /** How long after a window a program may take to make its next file operation. */
 const NEXT_WITHIN_US = 1_000_000;
 
-interface WindowsInput {
+export interface WindowsInput {
   readonly seed: number;
   readonly strict: boolean;
   readonly windows: readonly FileWindow[];

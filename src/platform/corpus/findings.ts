@@ -200,7 +200,8 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
     isShrunk,
   };
   const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
-  if (!corpus?.accepts(subject)) return { ...unsaved, counterexample: explain && draft.describe ? await draft.describe() : null };
+  if (!corpus?.accepts(subject))
+    return { ...unsaved, counterexample: explain && draft.describe ? await draft.describe() : null };
   const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
   // Rerun the new finding without a time limit, so that its counterexample is not lost on a slow machine. The rerun
   // cannot hang, because the same run has already finished once.
