@@ -38,8 +38,14 @@ function refuse(what: string): never {
   throw error;
 }
 
+/** Returns at most `limit` bytes. `subarray` is avoided where possible, because it moves a small array out of V8's heap. */
+export function prefixOf(bytes: Uint8Array, limit: number): Uint8Array {
+  return bytes.length <= limit ? bytes : bytes.subarray(0, limit);
+}
+
 /** Encodes each byte as one character. */
 export function textOf(bytes: Uint8Array): string {
+  if (bytes.length <= CHUNK) return Reflect.apply(String.fromCharCode, null, bytes);
   let text = '';
   for (let at = 0; at < bytes.length; at += CHUNK) {
     text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + CHUNK));

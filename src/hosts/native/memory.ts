@@ -49,12 +49,13 @@ export function ints(...values: readonly number[]): Uint8Array {
 
 /** Returns 64-bit integers as bytes. */
 export function longs(...values: readonly number[]): Uint8Array {
-  const words = new Int32Array(2 * values.length);
-  for (let index = 0; index < values.length; index += 1) {
-    words[2 * index] = values[index]!;
-    words[2 * index + 1] = Math.floor(values[index]! / 2 ** 32);
+  const bytes = new Uint8Array(LONG_BYTES * values.length);
+  for (let at = 0; at < bytes.length; at += 1) {
+    const value = values[at >> 3]!;
+    const half = at & INT_BYTES ? Math.floor(value / 2 ** 32) : value;
+    bytes[at] = half >> (8 * (at & 3));
   }
-  return new Uint8Array(words.buffer);
+  return bytes;
 }
 
 /** Joins arrays, and then pads or cuts the result to `length`. */

@@ -170,8 +170,10 @@ class NativeGuest implements Guest {
     kernel.scheduler.setWallOffset(this.wallOffsetUs);
     kernel.clock.ns = Math.max(kernel.clock.ns, BOOT_NS + 1000 * nowUs);
     this.first ??= this.start(this.program.path, context.args, context.log);
-    for (const request of this.requests.splice(0))
+    while (this.requests.length > 0) {
+      const request = this.requests.shift()!;
       this.requested.set(this.start(request.args[0]!, request.args, request), request);
+    }
     const next = kernel.scheduler.run(BOOT_NS + 1000 * nowUs);
     const { unusual } = kernel.gaps;
     if (unusual.size > 0)

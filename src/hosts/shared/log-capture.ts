@@ -40,6 +40,7 @@ export class LogCapture {
 
   /** Moves an unfinished line to the next event, in which the program may complete it. */
   holdUnfinishedLine(): void {
+    if (this.recent.length === 0) return;
     const { content } = this.recent;
     if (this.recentBytes < STDERR_BYTES_PER_EVENT) this.heldBytes = content.length - content.lastIndexOf(NEWLINE) - 1;
   }

@@ -1,3 +1,5 @@
+import { prefixOf } from '../data.js';
+
 /** A first-in, first-out queue of bytes. */
 export class ByteQueue {
   length = 0;
@@ -19,7 +21,7 @@ export class ByteQueue {
     for (let at = 0; at < size; ) {
       const first = this.#chunks[0]!;
       const count = Math.min(first.length, size - at);
-      bytes.set(first.subarray(0, count), at);
+      bytes.set(prefixOf(first, count), at);
       at += count;
       if (count === first.length) this.#chunks.shift();
       else this.#chunks[0] = first.subarray(count);

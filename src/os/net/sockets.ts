@@ -200,7 +200,7 @@ export class TcpSocket extends Socket implements Pollable, ConnectionListener {
   }
 
   get isWritable(): boolean {
-    return this.connection === null || this.connection.writableBytes > 0 || this.isShut.writing || this.error !== null;
+    return this.connection === null || this.connection.isWritable || this.isShut.writing || this.error !== null;
   }
 
   read(into: Uint8Array, peeks = false): number {

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../sim/message.js';
-import { copyToProgram } from '../data.js';
+import { copyToProgram, prefixOf } from '../data.js';
 import { ByteQueue } from './byte-queue.js';
 import { LINGER_US, type Occupation, type Reuse } from './lingering.js';
 import type { Address } from './names.js';
@@ -107,6 +107,12 @@ export class Connection {
     return Math.max(0, this.#freeSegments * segmentBytes + sendBufferBytes - this.#outbox.length);
   }
 
+  /** Whether `writableBytes` is positive. Polling asks this of every socket, and most have nothing to send. */
+  get isWritable(): boolean {
+    if (this.#state !== 'open' || this.#end !== null) return false;
+    return this.#outbox.length < this.#owner.sendBufferBytes || this.writableBytes > 0;
+  }
+
   /** The written bytes that the peer has not acknowledged. As on Linux, the end of the stream counts as one. */
   get unacknowledgedBytes(): number {
     if (this.#state === 'closed') return 0;
@@ -162,7 +168,7 @@ export class Connection {
   /** Copies as many bytes as fit into the send buffer, and returns their number. `flush` sends them. */
   write(bytes: Uint8Array): number {
     const count = Math.min(bytes.length, this.writableBytes);
-    this.#outbox.push(new Uint8Array(bytes.subarray(0, count)));
+    this.#outbox.push(new Uint8Array(prefixOf(bytes, count)));
     return count;
   }
 

@@ -79,18 +79,11 @@ export function withoutEffect(reason: string): Declaration {
 
 type Converter = (register: number, thread: Thread) => number;
 
-const CONVERTERS: Readonly<Record<Argument['type'], Converter>> = {
-  int: (register) => register | 0,
-  uint: (register) => register >>> 0,
-  long: (register) => register,
-};
-
 export function unionOf(names: readonly Constant[]): number {
   return names.reduce((union, name) => union | CONSTANTS[name], 0);
 }
 
-function converterOf(call: string, name: string, { type, support }: Argument): Converter {
-  if (support === undefined) return CONVERTERS[type];
+function converterOf(call: string, name: string, support: NonNullable<Argument['support']>): Converter {
   const { isSet, implemented = [], ignored = {}, missing = [], modifiers = [], others, error = E.EINVAL } = support;
   const accepted = [...implemented, ...(Object.keys(ignored) as Constant[])];
   const flags = unionOf(isSet ? accepted : modifiers);
@@ -106,11 +99,29 @@ function converterOf(call: string, name: string, { type, support }: Argument): C
   };
 }
 
+type Conversion = Argument['type'] | Converter | undefined;
+
+/** Plain types are not functions, because V8 can inline this comparison, but not a call to one of many closures. */
+function convert(how: Conversion, register: number, thread: Thread): number {
+  if (how === undefined) return 0;
+  if (typeof how === 'function') return how(register, thread);
+  if (how === 'long') return register;
+  return how === 'int' ? register | 0 : register >>> 0;
+}
+
 /** Returns a function that converts and checks the six registers, and calls the handler. It allocates nothing. */
 export function compileCall(call: string, { args, handler }: Declaration): Call {
-  const absent: Converter = () => 0;
-  const converters = Object.entries(args).map(([name, argument]) => converterOf(call, name, argument));
-  const [toA = absent, toB = absent, toC = absent, toD = absent, toE = absent, toF = absent] = converters;
+  const [toA, toB, toC, toD, toE, toF] = Object.entries(args).map(([name, { type, support }]) =>
+    support === undefined ? type : converterOf(call, name, support),
+  );
   return (thread, a, b, c, d, e, f) =>
-    handler(thread, toA(a, thread), toB(b, thread), toC(c, thread), toD(d, thread), toE(e, thread), toF(f, thread));
+    handler(
+      thread,
+      convert(toA, a, thread),
+      convert(toB, b, thread),
+      convert(toC, c, thread),
+      convert(toD, d, thread),
+      convert(toE, e, thread),
+      convert(toF, f, thread),
+    );
 }

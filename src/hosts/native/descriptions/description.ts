@@ -21,8 +21,8 @@ export abstract class Description implements Shared {
   /** What /proc/self/fd and `replay --stacks` show. */
   abstract get label(): string;
 
-  /** The poll events that apply to a thread now. */
-  events(_thread: Thread): number {
+  /** The poll events that apply to a thread now. Those that `reportedEvents` would drop for `wanted` may be left out. */
+  events(_thread: Thread, _wanted?: number): number {
     return C.POLLIN | C.POLLOUT;
   }
 

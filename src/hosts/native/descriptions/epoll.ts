@@ -6,6 +6,7 @@ import { intIn } from '../memory.js';
 import { Description, reportedEvents } from './description.js';
 
 class Interest {
+  readonly fd: number;
   readonly description: Description;
   /** The whole `epoll_event`, which includes the program's own data. */
   readonly record: Uint8Array;
@@ -16,7 +17,8 @@ class Interest {
   private seenInput = 0;
   private seenOutput = 0;
 
-  constructor(description: Description, record: Uint8Array) {
+  constructor(fd: number, description: Description, record: Uint8Array) {
+    this.fd = fd;
     this.description = description;
     this.record = record;
     this.wanted = intIn(record, EpollEvent.fields.events.offset);
@@ -25,7 +27,7 @@ class Interest {
   due(thread: Thread): number {
     const { description, wanted } = this;
     if (!this.isArmed || description.references === 0) return 0;
-    const events = reportedEvents(description.events(thread), wanted);
+    const events = reportedEvents(description.events(thread, wanted), wanted);
     if ((wanted & C.EPOLLET) === 0) return events;
     this.seenEvents &= events;
     if (events === 0) return 0;
@@ -66,7 +68,7 @@ export class Epoll extends Description {
   /** @param record null to remove the descriptor */
   set(fd: number, description: Description, record: Uint8Array | null): void {
     if (record === null) this.interests.delete(fd);
-    else this.interests.set(fd, new Interest(description, record));
+    else this.interests.set(fd, new Interest(fd, description, record));
   }
 
   override events(thread: Thread): number {
@@ -82,21 +84,21 @@ export class Epoll extends Description {
   take(limit: number, thread: Thread): readonly Uint8Array[] {
     const { interests } = this;
     const records: Uint8Array[] = [];
-    const reported: number[] = [];
-    for (const [fd, interest] of interests) {
-      if (interest.description.references === 0) interests.delete(fd);
+    const reported: Interest[] = [];
+    for (const interest of interests.values()) {
+      if (interest.description.references === 0) interests.delete(interest.fd);
       const events = interest.due(thread);
       if (events === 0) continue;
       records.push(interest.report(events));
-      if (reported.push(fd) === limit) break;
-    }
-    // If the program's array is too short, the reported descriptors go to the back so that none is starved.
-    for (const fd of records.length === limit ? reported : []) {
-      const interest = interests.get(fd)!;
-      interests.delete(fd);
-      interests.set(fd, interest);
+      if (reported.push(interest) === limit) break;
     }
     this.takes += records.length;
+    if (records.length < limit) return records;
+    // If the program's array is too short, the reported descriptors go to the back so that none is starved.
+    for (const interest of reported) {
+      interests.delete(interest.fd);
+      interests.set(interest.fd, interest);
+    }
     return records;
   }
 }

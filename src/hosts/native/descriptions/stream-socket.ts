@@ -149,7 +149,7 @@ export class StreamSocket extends InetSocket<TcpSocket> {
     return 0;
   }
 
-  override events(): number {
+  override events(_thread: Thread, wanted: number = C.POLLOUT): number {
     const { inner, hasEnded } = this;
     const { backlog, connection, isShut } = inner;
     if (backlog !== null) return backlog.length > 0 ? C.POLLIN : 0;
@@ -157,7 +157,7 @@ export class StreamSocket extends InetSocket<TcpSocket> {
     const isInputShut = hasEnded || isShut.reading || connection?.hasReceivedEnd === true;
     let events = inner.unreadBytes > 0 ? C.POLLIN : 0;
     if (isInputShut) events |= C.POLLIN | C.POLLRDHUP;
-    if (inner.isWritable) events |= C.POLLOUT;
+    if (wanted & (C.POLLOUT | C.POLLWRNORM) && inner.isWritable) events |= C.POLLOUT;
     if (connection === null || hasEnded || (isInputShut && isShut.writing)) events |= C.POLLHUP;
     if (inner.pendingError !== null) events |= C.POLLERR;
     return events;

@@ -1,3 +1,4 @@
+import { prefixOf } from '../../../os/data.js';
 import type { Inode } from '../../../os/fs/inodes.js';
 import type { OpenFile } from '../../../os/fs/open-file.js';
 import * as C from '../abi/constants.js';
@@ -88,7 +89,7 @@ export class DiskFile extends FileDescription {
 
   protected contentAt(offset: number, limit: number): Uint8Array {
     const bytes = new Uint8Array(Math.max(0, Math.min(limit, this.size - offset)));
-    return bytes.subarray(0, this.file.read(bytes, offset));
+    return prefixOf(bytes, this.file.read(bytes, offset));
   }
 
   /** RLIMIT_FSIZE of the calling process. */
@@ -107,7 +108,7 @@ export class DiskFile extends FileDescription {
   writeAt(at: number, bytes: Uint8Array): number {
     if (!this.isWritable) reject(E.EBADF);
     if (bytes.length > 0) this.requireSize(at + 1);
-    const count = this.file.write(bytes.subarray(0, Math.max(0, this.sizeLimit - at)), at);
+    const count = this.file.write(prefixOf(bytes, Math.max(0, this.sizeLimit - at)), at);
     this.kernel.files.watches.notify(this.place, C.IN_MODIFY);
     return count;
   }
@@ -139,6 +140,6 @@ export class VirtualFile extends FileDescription {
     if (content === undefined)
       return this.kernel.parts.software.read(path, offset, Math.max(0, Math.min(limit, size - offset)));
     if (offset === 0 || this.generated === null) this.generated = bytesOf(content());
-    return this.generated.subarray(offset, offset + limit);
+    return prefixOf(offset === 0 ? this.generated : this.generated.subarray(offset), limit);
   }
 }

@@ -33,7 +33,9 @@ export interface Intent {
 
 function installed({ kernel }: Caller, path: string): VirtualNode | undefined {
   const entry = kernel.parts.storage.copiedPaths.has(path) ? null : kernel.parts.software.entry(path);
-  return entry === null ? undefined : { type: 'virtual', path, ...entry };
+  if (entry === null) return undefined;
+  const { mode, size, modifiedSeconds, target, realPath } = entry;
+  return { type: 'virtual', path, mode, size, modifiedSeconds, target, realPath };
 }
 
 function scenarioFile({ kernel }: Caller, name: string): VirtualNode | undefined {

@@ -12,7 +12,8 @@ import { FileDescription } from './open-files.js';
 
 /** The real use of memory is not repeatable, so every process reports the same. */
 export const RESIDENT_PAGES = 8192;
-const STAT_FIELDS = 52;
+/** vsize, rss, and the 28 fields from rsslim to exit_code. */
+const END_OF_STAT = `${RESIDENT_PAGES * PAGE_BYTES} ${RESIDENT_PAGES}${' 0'.repeat(28)}\n`;
 
 function stateOf({ process, wait }: Thread): string {
   if (process.status !== null) return 'Z (zombie)';
@@ -55,24 +56,16 @@ const TEXTS: Readonly<Record<string, (thread: Thread) => string>> = {
   stat: (thread) => {
     const { parent, group, session, threads, startedNs, cpuNs } = thread.process;
     const ticks = (ns: number) => Math.floor(ns / 1e7);
-    // The keys are the numbers of the fields in proc(5). All other fields are zero.
-    const fields: Readonly<Record<number, string | number>> = {
-      1: thread.id, // pid
-      2: `(${thread.name})`, // comm
-      3: stateOf(thread)[0]!, // state
-      4: parent?.id ?? INIT_ID, // ppid
-      5: group, // pgrp
-      6: session,
-      8: -1, // tpgid
-      14: ticks(cpuNs), // utime
-      18: C.NZERO + thread.scheduling.nice, // priority
-      19: thread.scheduling.nice,
-      20: threads.length, // num_threads
-      22: ticks(startedNs), // starttime
-      23: RESIDENT_PAGES * PAGE_BYTES, // vsize
-      24: RESIDENT_PAGES, // rss
-    };
-    return `${Array.from({ length: STAT_FIELDS }, (_, index) => fields[index + 1] ?? 0).join(' ')}\n`;
+    const { nice } = thread.scheduling;
+    // The comments have the names from proc(5).
+    return (
+      `${thread.id} (${thread.name}) ${stateOf(thread)[0]} ` + // pid, comm, state
+      `${parent?.id ?? INIT_ID} ${group} ${session} 0 -1 ` + // ppid, pgrp, session, tty_nr, tpgid
+      '0 0 0 0 0 ' + // flags, minflt, cminflt, majflt, cmajflt
+      `${ticks(cpuNs)} 0 0 0 ` + // utime, stime, cutime, cstime
+      `${C.NZERO + nice} ${nice} ${threads.length} 0 ` + // priority, nice, num_threads, itrealvalue
+      `${ticks(startedNs)} ${END_OF_STAT}` // starttime
+    );
   },
   statm: () => `${RESIDENT_PAGES} ${RESIDENT_PAGES} 0 0 0 0 0\n`,
   status: (thread) => {

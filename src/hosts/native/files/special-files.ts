@@ -136,25 +136,29 @@ const TEXTS: Readonly<Record<string, string | ((thread: Caller) => string)>> = {
   '/sys/devices/system/cpu/present': cpuRange,
 };
 
+const FILES = new Set([...DEVICES, ...Object.keys(LINKS), ...Object.keys(TEXTS)]);
+
 /** The names in each directory that leads to one of the files above. */
 const DIRECTORIES = new Map<string, Set<string>>();
-for (const path of [...DEVICES, ...Object.keys(LINKS), ...Object.keys(TEXTS)]) {
+for (const path of FILES) {
   for (let end = 0; end >= 0; end = path.indexOf('/', end + 1)) {
     const parent = path.slice(0, end) || '/';
     DIRECTORIES.set(parent, (DIRECTORIES.get(parent) ?? new Set()).add(path.slice(end + 1).split('/')[0]!));
   }
 }
 
-const SPECIAL = /^\/(proc|sys|dev|etc)(\/|$)/;
+function fixedFile(thread: Caller, path: string): VirtualNode {
+  const link = LINKS[path];
+  if (link !== undefined) return linkNode(path, link(thread));
+  const text = TEXTS[path];
+  if (text === undefined) return { type: 'virtual', path, mode: C.S_IFCHR | 0o666, open: () => new Device(path) };
+  return textNode(path, () => `${typeof text === 'string' ? text : text(thread)}\n`.replace(/^\n/, ''));
+}
 
 export function specialFile(thread: Caller, path: string): VirtualNode | undefined {
-  if (!SPECIAL.test(path) && path !== '/') return undefined;
-  if (DEVICES.includes(path)) return { type: 'virtual', path, mode: C.S_IFCHR | 0o666, open: () => new Device(path) };
-  const [link, text, names] = [LINKS[path], TEXTS[path], DIRECTORIES.get(path)];
-  if (link !== undefined) return linkNode(path, link(thread));
-  if (text !== undefined)
-    return textNode(path, () => `${typeof text === 'string' ? text : text(thread)}\n`.replace(/^\n/, ''));
-  if (names === undefined) return processFile(thread, path);
+  if (FILES.has(path)) return fixedFile(thread, path);
+  const names = DIRECTORIES.get(path);
+  if (names === undefined) return path.startsWith('/proc/') ? processFile(thread, path) : undefined;
   return directoryNode(path, () => [
     ...names,
     ...(path === '/proc' ? [...thread.kernel.processes.keys()].map(String) : []),

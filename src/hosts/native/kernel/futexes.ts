@@ -58,12 +58,11 @@ export class Futexes {
   }
 
   wake(key: string, limit: number, bits = ANY_WAITER): number {
-    const woken =
-      this.queues
-        .get(key)
-        ?.filter((waiter) => (waiter.bits & bits) !== 0)
-        .slice(0, limit) ?? [];
-    for (const { thread } of woken) this.scheduler.wake(thread, 0);
+    const queue = this.queues.get(key);
+    if (queue === undefined) return 0;
+    const woken: Thread[] = [];
+    for (const waiter of queue) if (woken.length !== limit && waiter.bits & bits) woken.push(waiter.thread);
+    for (const thread of woken) this.scheduler.wake(thread, 0);
     return woken.length;
   }
 

@@ -37,7 +37,7 @@ const isWithin = (path: string, root: string) => path === root || path.startsWit
 const isFile = (entry: InstalledEntry | null): entry is InstalledEntry => ((entry?.mode ?? 0) & 0o170000) === 0o100000;
 /** Converts between Node's strings and those of programs, which have one character per byte. */
 const narrow = (text: string) => Buffer.from(text).toString('latin1');
-const wide = (text: string) => Buffer.from(text, 'latin1').toString();
+const wide = (text: string) => (/[^ -~]/.test(text) ? Buffer.from(text, 'latin1').toString() : text);
 
 function projectOf(directory: string): string {
   const ancestors: string[] = [];
@@ -198,7 +198,7 @@ export class InstalledSoftware implements Software {
         ...readdirSync(wide(this.realPathOf(path)), 'latin1'),
         ...(path === '/' ? [PROJECT.slice(1)] : []),
       ];
-      return names.filter((name) => this.entry(join(path, name)) !== null).sort();
+      return names.filter((name) => this.entry(`${path === '/' ? '' : path}/${name}`) !== null).sort();
     } catch {
       return [];
     }

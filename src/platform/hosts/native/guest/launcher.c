@@ -55,7 +55,8 @@ __attribute__((used)) static void launch(long *stack) {
   for (char *digit = argv[1]; *digit; digit++) supervisor = 10 * supervisor + *digit - '0';
   if (call(__NR_getppid, 0, 0, 0, 0, 0) != supervisor) call(__NR_exit_group, 100, 0, 0, 0, 0);
   call(__NR_rt_sigprocmask, 2, (long)none, 0, 8, 0);
-  call(__NR_setsid, 0, 0, 0, 0, 0);
+  // The terminal's signals must not reach the program. A new session would also be a new scheduling group, which is slower.
+  call(__NR_setpgid, 0, 0, 0, 0, 0);
   call(__NR_setrlimit, 3, (long)stackLimit, 0, 0, 0);
   call(__NR_setrlimit, 4, (long)none, 0, 0, 0);
   // Descriptor 0 is the shared pages, and it is the only real descriptor that a program keeps.

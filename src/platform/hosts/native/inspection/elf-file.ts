@@ -20,6 +20,8 @@ export class ElfFile {
   private readonly segments: readonly { readonly offset: number; readonly address: number; readonly size: number }[];
   private readonly sections: ReadonlyMap<string, number>;
   private readonly functions: readonly FunctionSymbol[];
+  /** A search decodes every name, and each run asks for the same few. */
+  private readonly found = new Map<string, number | null>();
 
   /** Returns null if the path names no readable ELF file. */
   static open(path: string): ElfFile | null {
@@ -88,7 +90,8 @@ export class ElfFile {
   /** Returns the address of a section or a function. */
   find(name: string): number | null {
     if (name.startsWith('.')) return this.sections.get(name) ?? null;
-    return this.functions.find((each) => each.name() === name)?.start ?? null;
+    if (!this.found.has(name)) this.found.set(name, this.functions.find((each) => each.name() === name)?.start ?? null);
+    return this.found.get(name)!;
   }
 }
 

@@ -1,5 +1,6 @@
 /** The supervisor's own system calls, which it makes through the FFI package koffi. */
 import { join } from 'node:path';
+import * as C from '../../../../hosts/native/abi/constants.js';
 import { packageRoot } from '../../../files/package-root.js';
 
 export const SYS = {
@@ -35,13 +36,15 @@ export const SYS = {
 export const AT = { registers: 0, status: 256, vectors: 272, small: 320, data: 4096 } as const;
 export const DATA_BYTES = 8 * 2 ** 20;
 
+const READ_WRITE = C.PROT_READ | C.PROT_WRITE;
+
 type Pointer = unknown;
 
 interface Koffi {
   load(library: string): { func<Signature>(declaration: string): Signature };
   address(pointer: Pointer): bigint;
   view(pointer: Pointer, length: number): ArrayBuffer;
-  proto(declaration: string): unknown;
+  proto(result: string, parameters: readonly string[]): unknown;
   decode<Signature>(pointer: Pointer, type: unknown): Signature;
 }
 
@@ -75,12 +78,18 @@ export class Linux {
   /** @throws Error if koffi is not installed */
   constructor() {
     this.call = this.libc.func('long syscall(long, long, long, long, long, long, long)');
-    const arena = this.mmap(0, AT.data + DATA_BYTES, 3, 0x22, -1, 0);
-    this.base = Number(this.koffi.address(arena));
-    this.bytes = Buffer.from(this.koffi.view(arena, AT.data + DATA_BYTES));
-    this.buffer = this.bytes.buffer;
+    const { address, buffer } = this.allocate(AT.data + DATA_BYTES);
+    this.base = address;
+    this.bytes = Buffer.from(buffer);
+    this.buffer = buffer;
     this.data = new DataView(this.buffer, AT.data, 16);
     this.words = new Int32Array(this.bytes.buffer, 0, AT.data / 4);
+  }
+
+  /** Returns zeroed memory that never moves and is never freed. */
+  allocate(length: number): { readonly address: number; readonly buffer: ArrayBuffer } {
+    const memory = this.mmap(0, length, READ_WRITE, C.MAP_PRIVATE | C.MAP_ANONYMOUS, -1, 0);
+    return { address: Number(this.koffi.address(memory)), buffer: this.koffi.view(memory, length) };
   }
 
   /** Creates an empty file that exists only in memory. Returns -1 on failure. */
@@ -95,14 +104,14 @@ export class Linux {
   }
 
   mapShared(fd: number, length: number): Buffer {
-    return Buffer.from(this.koffi.view(this.mmap(0, length, 3, 1, fd, 0), length));
+    return Buffer.from(this.koffi.view(this.mmap(0, length, READ_WRITE, C.MAP_SHARED, fd, 0), length));
   }
 
   /** Makes machine code callable. */
-  functionOf<Signature>(code: Buffer, declaration: string): Signature {
-    const page = this.mmap(0, 4096, 7, 0x22, -1, 0);
+  functionOf<Signature>(code: Buffer, result: string, parameters: readonly string[]): Signature {
+    const page = this.mmap(0, code.length, READ_WRITE | C.PROT_EXEC, C.MAP_PRIVATE | C.MAP_ANONYMOUS, -1, 0);
     Buffer.from(this.koffi.view(page, code.length)).set(code);
-    return this.koffi.decode(page, this.koffi.proto(declaration));
+    return this.koffi.decode(page, this.koffi.proto(result, parameters));
   }
 
   /** Returns the ID of the new process, or a negative error number. Strings have one character per byte. */

@@ -23,7 +23,7 @@ export class Processor {
     const { linux } = this;
     let result = this.leaves.get(`${leaf} ${subleaf}`);
     if (result !== undefined) return result;
-    this.realCpuid ??= linux.functionOf(CPUID, 'void splitbrain_cpuid(int, int, long)');
+    this.realCpuid ??= linux.functionOf(CPUID, 'void', ['int', 'int', 'long']);
     this.realCpuid!(leaf, subleaf, linux.base + AT.small);
     result = linux.words.slice(AT.small / 4, AT.small / 4 + 4);
     if (leaf === 1) [result[1], result[2]] = [result[1]! & 0xffffff, result[2]! & ~(1 << 30)];

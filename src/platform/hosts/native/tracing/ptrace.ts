@@ -1,4 +1,5 @@
 import * as C from '../../../../hosts/native/abi/constants.js';
+import { Batch } from './batch.js';
 import { AT, DATA_BYTES, get64, type Linux, SYS, set64 } from './linux.js';
 
 /** Indexes into `user_regs_struct`. */
@@ -35,9 +36,49 @@ const REQUEST = {
 /** Trace fork, vfork, clone, exec and seccomp, and kill the traced processes if the supervisor dies. */
 const OPTIONS = 0x2 | 0x4 | 0x8 | 0x10 | 0x80 | 0x100000;
 const WAIT_ALL = 0x40000000;
+const IOVEC_BYTES = 16;
+/** A placeholder in a batch. */
+const VARIES = 0;
 
 /** What `wait` reports. A positive number is a signal that is about to be delivered. */
 export const EVENT = { call: 0, exec: -11, other: -12, gone: -13 } as const;
+
+/** The requests that nearly every trapped call needs. All threads share them, and fill in their own IDs. */
+export class FrequentRequests {
+  readonly linux: Linux;
+  private readonly resumption: Batch;
+  private readonly copying: Batch;
+
+  constructor(linux: Linux) {
+    const { base } = linux;
+    this.linux = linux;
+    this.resumption = new Batch(linux, [
+      [SYS.ptrace, REQUEST.setRegisters, VARIES, 0, base + AT.registers],
+      [SYS.ptrace, REQUEST.cont, VARIES, 0, VARIES],
+      [SYS.wait4, VARIES, base + AT.status, WAIT_ALL],
+      [SYS.ptrace, REQUEST.getRegisters, VARIES, 0, base + AT.registers],
+    ]);
+    this.copying = new Batch(linux, [[VARIES, VARIES, base + AT.vectors, 1, base + AT.vectors + IOVEC_BYTES, 1]]);
+  }
+
+  /** Returns false if the thread is ending. */
+  resume(tid: number, signal: number): boolean {
+    const { resumption } = this;
+    resumption.set(0, 2, tid);
+    resumption.set(1, 2, tid);
+    resumption.set(1, 4, signal);
+    resumption.set(2, 1, tid);
+    resumption.set(3, 2, tid);
+    return resumption.run() >= 0;
+  }
+
+  /** Calls process_vm_readv or process_vm_writev with the two vectors in the supervisor's buffer. */
+  copy(call: number, tid: number): number {
+    this.copying.set(0, 0, call);
+    this.copying.set(0, 1, tid);
+    return this.copying.run();
+  }
+}
 
 /** The ptrace requests for one thread. */
 export class Ptrace {
@@ -46,9 +87,11 @@ export class Ptrace {
   readonly tid: number;
   /** The last status that wait4 has returned. */
   status = 0;
+  private readonly frequent: FrequentRequests;
 
-  constructor(linux: Linux, pid: number, tid: number) {
-    this.linux = linux;
+  constructor(frequent: FrequentRequests, pid: number, tid: number) {
+    this.frequent = frequent;
+    this.linux = frequent.linux;
     this.pid = pid;
     this.tid = tid;
   }
@@ -63,7 +106,11 @@ export class Ptrace {
       // Retry after EINTR, but not if the thread no longer exists.
       if (!this.send(0)) return EVENT.gone;
     }
-    const status = linux.words[AT.status / 4]!;
+    return this.takeStatus();
+  }
+
+  private takeStatus(): number {
+    const status = this.linux.words[AT.status / 4]!;
     this.status = status;
     if ((status & 0xff) !== 0x7f) return EVENT.gone;
     const event = status >> 16;
@@ -84,6 +131,11 @@ export class Ptrace {
   proceed(signal = 0): number {
     this.request(REQUEST.cont, 0, signal);
     return this.wait();
+  }
+
+  /** Does the same as `setRegisters`, `proceed` and `getRegisters`. */
+  proceedWithRegisters(signal: number): number {
+    return this.frequent.resume(this.tid, signal) ? this.takeStatus() : this.wait();
   }
 
   /** Executes one instruction. */
@@ -138,13 +190,12 @@ export class Ptrace {
 
   private transfer(call: number, address: number, length: number): boolean {
     if (length === 0) return true;
-    const { linux } = this;
-    const { words, base } = linux;
+    const { words, base } = this.linux;
     set64(words, AT.vectors / 8, base + AT.data);
     set64(words, AT.vectors / 8 + 1, length);
     set64(words, AT.vectors / 8 + 2, address);
     set64(words, AT.vectors / 8 + 3, length);
-    return linux.call(call, this.tid, base + AT.vectors, 1, base + AT.vectors + 16, 1, 0) === length;
+    return this.frequent.copy(call, this.tid) === length;
   }
 
   /** Returns null if the memory is not readable. The result is valid until the next access to any thread. */

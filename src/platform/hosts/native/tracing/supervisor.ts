@@ -14,7 +14,7 @@ import { coreDumpOf } from '../inspection/core-file.js';
 import { AT, Linux, SYS } from './linux.js';
 import { memoryFilesOf } from './memory-files.js';
 import { Processor } from './processor.js';
-import { EVENT, Ptrace } from './ptrace.js';
+import { EVENT, FrequentRequests, Ptrace } from './ptrace.js';
 import { SharedPages } from './shared-pages.js';
 import { Tracee } from './tracee.js';
 
@@ -43,6 +43,7 @@ export class FeatureRefused extends Error {
 /** Starts and owns the traced processes of one worker. */
 export class Supervisor implements Tracer {
   readonly linux = new Linux();
+  readonly requests = new FrequentRequests(this.linux);
   readonly shared = new SharedPages(this.linux);
   readonly processor = new Processor(this.linux);
   readonly memoryFiles: MemoryFiles = memoryFilesOf(this.linux);
@@ -72,7 +73,7 @@ export class Supervisor implements Tracer {
       if (pid === -7) return pid;
       throw new FeatureRefused('proc');
     }
-    const thread = new Ptrace(linux, pid, pid);
+    const thread = new Ptrace(this.requests, pid, pid);
     let event = thread.wait();
     if (event !== EVENT.gone) thread.setOptions();
     while (event !== EVENT.gone && event !== EVENT.exec) event = thread.proceed();

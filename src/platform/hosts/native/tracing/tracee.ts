@@ -156,9 +156,8 @@ export class Tracee implements TracedThread {
     set64(this.registers, register, value);
   }
 
-  private load(): void {
+  private load(words = this.thread.getRegisters()): void {
     const { registers } = this;
-    const words = this.thread.getRegisters();
     for (let index = 0; index < REGISTER_WORDS; index += 1) registers[index] = words[index]!;
   }
 
@@ -177,10 +176,9 @@ export class Tracee implements TracedThread {
     set64(words, R.ip, gadget);
     set64(words, R.bx, number);
     for (let index = 0; index < 6; index += 1) set64(words, ARGUMENTS[index]!, args[index] ?? 0);
-    thread.setRegisters();
     for (;;) {
-      const event = thread.proceed();
-      if (event === EVENT.call ? thread.register(R.call) === RETURN : event !== EVENT.other && event !== TICK)
+      const event = thread.proceedWithRegisters(0);
+      if (event === EVENT.call ? get64(words, R.call) === RETURN : event !== EVENT.other && event !== TICK)
         return event;
     }
   }
@@ -228,15 +226,24 @@ export class Tracee implements TracedThread {
   private run(signal: number): number {
     const { thread, loop } = this;
     this.loop = null;
-    this.stage();
+    const words = this.stage();
+    if (loop !== null && signal === 0) return this.retry(loop);
+    const event = thread.proceedWithRegisters(signal);
+    return event === TICK ? this.compute(event) : this.stopAt(event, words);
+  }
+
+  /** Lets a thread in a busy loop check its condition again. */
+  private retry(loop: Loop): number {
+    const { thread } = this;
     thread.setRegisters();
-    let event: number | null = null;
-    if (loop !== null && signal === 0) {
-      const stepper = new Stepper(thread);
-      if (stepper.repeats(loop)) return this.waitIn(loop, STOP.stillSpins);
-      event = stepper.event;
-    }
-    event ??= thread.proceed(signal);
+    const stepper = new Stepper(thread);
+    return stepper.repeats(loop) ? this.waitIn(loop, STOP.stillSpins) : this.compute(stepper.event ?? thread.proceed());
+  }
+
+  /** Lets the thread continue after each tick, unless it is in a busy loop. */
+  private compute(firstEvent: number): number {
+    const { thread } = this;
+    let event = firstEvent;
     for (let ticks = 1; event === TICK; ticks += 1) {
       this.onTick();
       // The first tick may come at any time. Later searches become rarer, so that they slow a long computation little.
@@ -245,8 +252,12 @@ export class Tracee implements TracedThread {
       if (found) return this.waitIn(found, STOP.spins);
       event = stepper?.event ?? thread.proceed();
     }
+    return this.stopAt(event, thread.getRegisters());
+  }
+
+  private stopAt(event: number, registers: Int32Array): number {
     if (event < 0) this.expect(event, EVENT.call);
-    this.load();
+    this.load(registers);
     if (event === EVENT.call) this.loadCall();
     return event;
   }
@@ -409,7 +420,7 @@ export class Tracee implements TracedThread {
     const shared = flags & C.CLONE_VM ? process.shared : new SharedRanges(process.shared.all);
     const child = new Tracee(
       supervisor,
-      new Ptrace(supervisor.linux, isThread ? thread.pid : tid, tid),
+      new Ptrace(supervisor.requests, isThread ? thread.pid : tid, tid),
       isThread ? process : { threads: [], cpuidStops: process.cpuidStops, provenLoops: new Set(), shared },
     );
     child.thread.wait();
