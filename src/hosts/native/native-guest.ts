@@ -39,6 +39,13 @@ export interface NativeProgram {
 
 type Output = Pick<ProcessRequest, 'write'>;
 
+/** The state that survives a kill, but not a crash. */
+interface Boot {
+  readonly segments: Segments;
+  /** What must be added to the node's own time to get its monotonic clock. */
+  readonly clockOffsetNs: number;
+}
+
 /** Standard output and standard error. */
 class Log extends Description {
   override mode = C.S_IFIFO | 0o600;
@@ -75,6 +82,7 @@ class NativeGuest implements Guest {
   private readonly context: GuestContext;
   private readonly program: NativeProgram;
   private readonly kernel: Kernel;
+  private readonly clockOffsetNs: number;
   private first: Process | null = null;
   /** The processes that a fault is about to kill. */
   private readonly victims: Process[] = [];
@@ -85,10 +93,11 @@ class NativeGuest implements Guest {
   /** The wait status of the node. */
   private status: number | null = null;
 
-  constructor(context: GuestContext, program: NativeProgram, survived: Survived, segments: Segments) {
+  constructor(context: GuestContext, program: NativeProgram, survived: Survived, { segments, clockOffsetNs }: Boot) {
     const { name, options, random, sockets, machine, processId } = context;
     this.context = context;
     this.program = program;
+    this.clockOffsetNs = clockOffsetNs;
     this.kernel = new Kernel({
       ...{
         hostName: name,
@@ -168,29 +177,35 @@ class NativeGuest implements Guest {
     const { kernel, context } = this;
     const { host } = context;
     kernel.scheduler.setWallOffset(this.wallOffsetUs);
-    kernel.clock.ns = Math.max(kernel.clock.ns, BOOT_NS + 1000 * nowUs);
+    const nowNs = this.clockOffsetNs + 1000 * nowUs;
+    kernel.clock.ns = Math.max(kernel.clock.ns, nowNs);
     this.first ??= this.start(this.program.path, context.args, context.log);
     while (this.requests.length > 0) {
       const request = this.requests.shift()!;
       this.requested.set(this.start(request.args[0]!, request.args, request), request);
     }
-    const next = kernel.scheduler.run(BOOT_NS + 1000 * nowUs);
+    const next = kernel.scheduler.run(nowNs);
     const { unusual } = kernel.gaps;
     if (unusual.size > 0)
       host.warn?.(`${context.name} asked for something that is not simulated: ${[...unusual].join('; ')}`);
     if (kernel.files.misses.hasSdk) warnOfUnreadAssertions(context);
     if (this.status !== null) {
+      if (kernel.failed[0]?.real.hasStarvedThreads)
+        host.warn?.(
+          `${context.name} computed for a long time before it failed. Its other threads could not run meanwhile, ` +
+            'because the simulator does not preempt a thread between system calls',
+        );
       kernel.mappings.collect();
       throw exitOf(this.status);
     }
     // The program itself may have triggered a jump, and begun to wait afterwards.
     if (kernel.clock.wallOffsetUs !== this.wallOffsetUs && this.watchesWallClock()) return nowUs;
-    return next === NEVER ? null : Math.ceil((next - BOOT_NS) / 1000);
+    return next === NEVER ? null : Math.ceil((next - this.clockOffsetNs) / 1000);
   }
 
   private get wallOffsetUs(): Microseconds {
     const { host, machine } = this.context;
-    return Math.round(machine.dateUs() - host.now()) - BOOT_NS / 1000;
+    return Math.round(machine.dateUs() - host.now()) - this.clockOffsetNs / 1000;
   }
 
   watchesWallClock(): boolean {
@@ -281,11 +296,17 @@ function usualDirectories(): DirectoryImage {
   });
 }
 
+/** A machine first boots with the run, even if its program starts later. */
+function bootOf({ host, machine }: GuestContext, { tracer }: NativeProgram): Boot {
+  const bootUs = machine.storage.crashes === 0 ? 0 : host.now();
+  return { segments: new Segments(tracer().memoryFiles), clockOffsetNs: BOOT_NS - 1000 * bootUs };
+}
+
 export function nativeServer(program: NativeProgram): ServerProgram {
   // The storage identifies a node within one run, because it outlives both processes and crashes.
   const survivedOn = new WeakMap<Storage, Survived>();
   // A machine outlives its processes, but each boot has a new one.
-  const segmentsOn = new WeakMap<GuestContext['machine'], Segments>();
+  const boots = new WeakMap<GuestContext['machine'], Boot>();
   return {
     // Without TZ, runtimes search thousands of files for the time zone. Python would try to write into its installation.
     variables: {
@@ -301,9 +322,9 @@ export function nativeServer(program: NativeProgram): ServerProgram {
     start(context) {
       const { machine } = context;
       const { storage } = machine;
-      if (!segmentsOn.has(machine)) segmentsOn.set(machine, new Segments(program.tracer().memoryFiles));
+      if (!boots.has(machine)) boots.set(machine, bootOf(context, program));
       if (!survivedOn.has(storage)) survivedOn.set(storage, new Map());
-      return new NativeGuest(context, program, survivedOn.get(storage)!, segmentsOn.get(machine)!);
+      return new NativeGuest(context, program, survivedOn.get(storage)!, boots.get(machine)!);
     },
   };
 }

@@ -121,6 +121,11 @@ export interface TracedThread {
   kill(): void;
   /** The base of the thread's local storage. */
   readonly threadPointer: number;
+  /**
+   * Whether one of several threads of the process has computed for a long time without a system call. This depends on
+   * the speed of the real machine, so it may explain a failure, but must not change a run or its verdict.
+   */
+  readonly hasStarvedThreads: boolean;
   /** Returns the thread's frames, innermost first. */
   stack(): readonly NativeFrame[];
   /** Returns the address of a function or an ELF section of the process, or null. */

@@ -1,10 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { PT_LOAD } from '../../../src/hosts/native/abi/constants.js';
+import { ElfHeader, ElfSegment } from '../../../src/hosts/native/abi/structs.js';
 import { binary, temporaryDirectory } from '../../cli/binary.js';
 import { written } from '../built.js';
-import { compiled, find, isSupported } from './scenarios.js';
+import { compiled, find, isSupported, shell } from './scenarios.js';
 
 const ADDRESSES = `#define _GNU_SOURCE
   #include <signal.h>
@@ -32,6 +34,18 @@ const ADDRESSES = `#define _GNU_SOURCE
     return sigprocmask(SIG_UNBLOCK, &all, 0);
   }`;
 
+/** Replaces the last program header by a segment that spans half of the usual range of random addresses. */
+function enlarge(executable: string): void {
+  const bytes = readFileSync(executable);
+  const last = ElfHeader.size + (ElfHeader.decode(bytes).e_phnum - 1) * ElfSegment.size;
+  const start = 2n ** 20n;
+  const size = 2n ** 39n;
+  // The type, the offset, the two addresses, the two sizes and the alignment.
+  const header = BigInt64Array.of(BigInt(PT_LOAD), start, start, 0n, size, size, 4096n);
+  bytes.set(new Uint8Array(header.buffer), last);
+  writeFileSync(executable, bytes);
+}
+
 describe.runIf(isSupported && find('gcc'))("under a container's seccomp profile", () => {
   let contained: string;
   beforeEach(() => {
@@ -50,6 +64,18 @@ describe.runIf(isSupported && find('gcc'))("under a container's seccomp profile"
     const file = compiled(ADDRESSES);
     const outside = traceOf('env', file);
     expect(outside).toContain('blocked, then handled');
+    expect(traceOf(contained, file)).toBe(outside);
+  });
+
+  it('a program is started again if its random addresses overlap the fixed ones', () => {
+    const file = compiled(
+      'int main() { printf("main at %p\\n", main); }',
+      {},
+      shell('for n in $(seq 40); do ./program; done'),
+    );
+    enlarge(join(dirname(file), 'program'));
+    const outside = traceOf('env', file);
+    expect(outside).toContain('main at 0x5555');
     expect(traceOf(contained, file)).toBe(outside);
   });
 

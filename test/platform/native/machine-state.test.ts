@@ -67,6 +67,15 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     expect([state, firstBoot === secondBoot]).toEqual([isKept ? '2 -1' : '1 0', isKept]);
   });
 
+  it.each([
+    ['kill', '1002 2'],
+    ['crash', '1000 2'],
+  ])('after a %s reads the uptime and the seconds of the date %s', async (verb, clocks) => {
+    const body = `struct timespec up; usleep(100000); clock_gettime(CLOCK_MONOTONIC, &up);
+      dprintf(1, "%ld %ld\\n", up.tv_sec, time(0) % 60); pause();`;
+    expect((await replay(program(body, restartedBy(verb)))).log).toEqual(['1000 0', clocks]);
+  });
+
   it.runIf(existsSync('/usr/bin/python3'))("gets Linux's results from blocked calls, locks and watches", async () => {
     const files = { 'cases.py': readFileSync(join(import.meta.dirname, 'edge-cases.py'), 'utf8') };
     const file = scenario(
@@ -110,6 +119,11 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     ]);
   });
 
+  it.runIf(find('ss'))('lists its listener with ss, which does not complain', async () => {
+    const body = 'listen(socket(AF_INET, SOCK_STREAM, 0), 1); system("ss -Hltn");';
+    expect((await replay(program(body))).log).toEqual([expect.stringMatching(/^LISTEN/)]);
+  });
+
   it('keeps a line of its log whole across stalls', async () => {
     const file = program('for (int i = 0; i < 500; i++) write(1, "abcd\\n" + i % 5, 1);');
     for (const seed of [1, 2, 3]) expect(new Set((await replay(file, seed)).log)).toEqual(new Set(['abcd']));
@@ -132,12 +146,24 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     expect(oneLine(stdout + stderr)).not.toContain('computed for');
   });
 
-  it("is not blamed for the real machine's limit on memory", async () => {
-    const file = program('return mmap(0, 256L << 30, PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0) == MAP_FAILED;');
+  const reserved = (protection: string) => `mmap(0, 256L << 30, ${protection}, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)`;
+
+  it.each([
+    ['mmap', reserved('PROT_WRITE')],
+    ['mprotect', `mprotect(${reserved('PROT_NONE')}, 256L << 30, PROT_WRITE)`],
+    ['brk', 'sbrk(256L << 30)'],
+  ])("is not blamed if %s meets the real machine's limit on memory", async (_, call) => {
+    const file = program(`return (long)${call} == -1;`);
     expect((await replay(file)).verdict).not.toBe('fail');
     const args = ['-c', 'ulimit -d 8000000; exec "$@"', 'sh', process.execPath, binary, 'run', file, '--seed', '1'];
     const { status, stdout } = spawnSync('sh', args, { cwd: dirname(file), encoding: 'utf8' });
     expect([status, oneLine(stdout)]).toEqual([3, expect.stringContaining('which this machine refused')]);
+  });
+
+  it('gets ENOMEM where every machine would give it', async () => {
+    const body = `char *end = sbrk(0); mmap(end + 8192, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+      dprintf(1, "%d %d\\n", brk(end + 8192), mprotect(end, 1 << 20, PROT_WRITE));`;
+    expect(await replay(program(body))).toMatchObject({ verdict: 'pass', log: ['-1 -1'] });
   });
 
   it('is replayed with the PATH of its artifact', () => {

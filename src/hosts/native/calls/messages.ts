@@ -7,7 +7,7 @@ import type { Description } from '../descriptions/description.js';
 import type { Received, Socket } from '../descriptions/socket.js';
 import { E, reject } from '../errno.js';
 import { NEVER } from '../kernel/scheduler.js';
-import type { Thread } from '../kernel/tasks.js';
+import type { Call, Thread } from '../kernel/tasks.js';
 import { deadlineAfter } from '../kernel/time.js';
 import { aligned, EMPTY, INT_BYTES, intIn, ints, joined, LONG_BYTES, lengthOf, longs, type Vector } from '../memory.js';
 import { anyOf, type Declarations, int, long, pointer, syscall, uint } from './declaration.js';
@@ -35,19 +35,11 @@ function destinationAt({ memory }: Thread, addr: number, addrlen: number): Uint8
   return addr === 0 || addrlen === 0 ? null : memory.bytes(addr, Math.min(SockaddrStorage.size, addrlen));
 }
 
-function sendto(
-  thread: Thread,
-  sockfd: number,
-  buf: number,
-  len: number,
-  flags: number,
-  addr: number,
-  addrlen: number,
-): number {
+const sendto: Call = (thread, sockfd, buf, len, flags, addr, addrlen) => {
   const socket = socketAt(thread, sockfd);
   const to = destinationAt(thread, addr, addrlen);
   return writeAll(thread, socket, thread.memory.gather([[buf, len]]), flags, (rest) => socket.send(rest, to, thread));
-}
+};
 
 function sendmsg(thread: Thread, socket: Socket, msg: number, flags: number): number {
   const { memory } = thread;
@@ -91,19 +83,11 @@ function receive(
   });
 }
 
-function recvfrom(
-  thread: Thread,
-  sockfd: number,
-  buf: number,
-  len: number,
-  flags: number,
-  addr: number,
-  addrlen: number,
-): number {
+const recvfrom: Call = (thread, sockfd, buf, len, flags, addr, addrlen) => {
   return receive(thread, socketAt(thread, sockfd), [[buf, len]], flags, ({ from = EMPTY }) =>
     putAddress(thread, from, addr, addrlen),
   );
-}
+};
 
 function recvmsg(thread: Thread, socket: Socket, msg: number, flags: number): number {
   const { memory } = thread;
@@ -165,18 +149,11 @@ function sendmmsg(thread: Thread, sockfd: number, msgvec: number, vlen: number, 
   );
 }
 
-function recvmmsg(
-  thread: Thread,
-  sockfd: number,
-  msgvec: number,
-  vlen: number,
-  flags: number,
-  timeout: number,
-): number {
+const recvmmsg: Call = (thread, sockfd, msgvec, vlen, flags, timeout) => {
   const socket = socketAt(thread, sockfd);
   const deadline = deadlineAfter(thread, timeout);
   return transferBatch(thread, socket, { msgvec, vlen, flags, timeoutNs: socket.receiveTimeoutNs, deadline }, recvmsg);
-}
+};
 
 const NO_ROUTERS = 'the network has no routers';
 const SEND_FLAGS = anyOf({

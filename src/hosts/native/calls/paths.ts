@@ -78,14 +78,7 @@ function remove(thread: Thread, dirfd: number, pathname: number, flags: number):
   return 0;
 }
 
-function rename(
-  thread: Thread,
-  olddirfd: number,
-  oldpath: number,
-  newdirfd: number,
-  newpath: number,
-  flags: number,
-): number {
+const rename: Call = (thread, olddirfd, oldpath, newdirfd, newpath, flags) => {
   const { files } = thread.kernel;
   const [from, to] = [changed(thread, olddirfd, oldpath), changed(thread, newdirfd, newpath)];
   files
@@ -96,16 +89,9 @@ function rename(
   files.watches.notify({ ...to, node: from.node }, C.IN_MOVED_TO);
   if (to.node !== undefined) files.watches.notifyUnlinked(to.node);
   return 0;
-}
+};
 
-function link(
-  thread: Thread,
-  olddirfd: number,
-  oldpath: number,
-  newdirfd: number,
-  newpath: number,
-  flags: number,
-): number {
+const link: Call = (thread, olddirfd, oldpath, newdirfd, newpath, flags) => {
   const { kernel } = thread;
   const node = nodeAt(
     thread,
@@ -117,7 +103,7 @@ function link(
   return create(thread, newdirfd, newpath, ({ directory, name }) =>
     kernel.files.systemOf(thread).linkInode(node, directory, name),
   );
-}
+};
 
 const mkdir: Call = (thread, dirfd, pathname, permissions) =>
   create(thread, dirfd, pathname, ({ directory, name }) =>
@@ -229,11 +215,11 @@ export const PATH_CALLS: Declarations = {
   renameat2: syscall({ ...TWO_PATHS, flags: RENAME_FLAGS }, rename),
   renameat: syscall(TWO_PATHS, rename),
   rename: syscall({ oldpath: pointer, newpath: pointer }, (thread, oldpath, newpath) =>
-    rename(thread, C.AT_FDCWD, oldpath, C.AT_FDCWD, newpath, 0),
+    rename(thread, C.AT_FDCWD, oldpath, C.AT_FDCWD, newpath, 0, 0),
   ),
   linkat: syscall({ ...TWO_PATHS, flags: allFlags('AT_SYMLINK_FOLLOW', 'AT_EMPTY_PATH') }, link),
   link: syscall({ oldpath: pointer, newpath: pointer }, (thread, oldpath, newpath) =>
-    link(thread, C.AT_FDCWD, oldpath, C.AT_FDCWD, newpath, 0),
+    link(thread, C.AT_FDCWD, oldpath, C.AT_FDCWD, newpath, 0, 0),
   ),
   mkdirat: syscall({ dirfd: int, pathname: pointer, mode: uint }, mkdir),
   mkdir: syscall({ pathname: pointer, mode: uint }, inWorkingDirectory(mkdir)),

@@ -8,7 +8,7 @@ import { type SocketOption, socketOption } from '../descriptions/socket-options.
 import { StreamSocket } from '../descriptions/stream-socket.js';
 import { UnixSocket } from '../descriptions/unix-socket.js';
 import { E, reject } from '../errno.js';
-import type { Thread } from '../kernel/tasks.js';
+import type { Call } from '../kernel/tasks.js';
 import { durationAt, MICROSECONDS } from '../kernel/time.js';
 import { USER_ID } from '../limits.js';
 import { intIn, ints } from '../memory.js';
@@ -46,14 +46,7 @@ function stateOf(socket: Socket, name: string): Uint8Array | undefined {
   }
 }
 
-function getsockopt(
-  thread: Thread,
-  sockfd: number,
-  level: number,
-  optname: number,
-  optval: number,
-  optlen: number,
-): number {
+const getsockopt: Call = (thread, sockfd, level, optname, optval, optlen) => {
   const { memory, kernel } = thread;
   const socket = socketAt(thread, sockfd);
   const { name, treatment, initial } = optionOf(socket, level, optname);
@@ -63,16 +56,9 @@ function getsockopt(
   const value = (stateOf(socket, name) ?? socket.options.get(name) ?? initial).subarray(0, room);
   memory.put(optval, value);
   return memory.put(optlen, ints(value.length));
-}
+};
 
-function setsockopt(
-  thread: Thread,
-  sockfd: number,
-  level: number,
-  optname: number,
-  optval: number,
-  optlen: number,
-): number {
+const setsockopt: Call = (thread, sockfd, level, optname, optval, optlen) => {
   const { memory, kernel, process } = thread;
   const socket = socketAt(thread, sockfd);
   const { name, treatment, initial, range } = optionOf(socket, level, optname);
@@ -90,7 +76,7 @@ function setsockopt(
   socket.options.set(name, value);
   socket.applyOptions();
   return 0;
-}
+};
 
 const SEE_OPTIONS = 'See [socket options](#socket-options).';
 

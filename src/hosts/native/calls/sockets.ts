@@ -50,7 +50,9 @@ function createSocket(thread: Thread, domain: number, type: number, protocol: nu
     return new UnixSocket(thread, kind === C.SOCK_RAW ? C.SOCK_DGRAM : kind);
   }
   if (domain === C.AF_NETLINK)
-    return protocol === C.NETLINK_ROUTE ? new Netlink(thread) : refuse(`netlink sockets with the protocol ${protocol}`);
+    return protocol === C.NETLINK_ROUTE || protocol === C.NETLINK_SOCK_DIAG
+      ? new Netlink(thread, protocol)
+      : refuse(`netlink sockets with the protocol ${protocol}`);
   const usual = IP_PROTOCOLS[kind];
   if (usual === undefined || (protocol !== 0 && protocol !== usual))
     refuse(`sockets of type ${kind} with the protocol ${protocol}`);

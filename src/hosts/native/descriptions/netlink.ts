@@ -70,15 +70,20 @@ function addressRecord({ index, name, ip }: NetworkInterface): Uint8Array {
   ]);
 }
 
-/** A routing socket that lists the interfaces and their addresses, as getifaddrs requires. Other tables are gaps. */
+/**
+ * A socket that lists the interfaces and their addresses, as getifaddrs requires. Other tables are gaps. A socket for
+ * sock_diag(7) refuses every request, and `ss` then reads /proc/net without a complaint.
+ */
 export class Netlink extends Socket {
+  private readonly protocol: number;
   private readonly ip: number;
   private readonly portId: number;
   private readonly replies: Uint8Array[] = [];
   private requests = 0;
 
-  constructor({ kernel, process }: Thread) {
+  constructor({ kernel, process }: Thread, protocol: number) {
     super(C.AF_NETLINK, C.SOCK_RAW);
+    this.protocol = protocol;
     this.ip = ipOf(kernel.parts.sockets.net.id);
     this.portId = process.id;
   }
@@ -133,7 +138,7 @@ export class Netlink extends Socket {
     };
     const refuse = () => kernel.gaps.refuseProbe(process, `the netlink request ${nlmsg_type}`, E.EOPNOTSUPP);
     this.requests += 1;
-    if (!(nlmsg_flags & C.NLM_F_DUMP)) {
+    if (this.protocol !== C.NETLINK_ROUTE || !(nlmsg_flags & C.NLM_F_DUMP)) {
       this.replies.push(message(C.NLMSG_ERROR, joined([ints(refuse()), bytes.subarray(0, Nlmsghdr.size)])));
       return bytes.length;
     }

@@ -8,7 +8,7 @@ import type { SharedClock } from '../tracer.js';
 import { DISTANT_NS, NEVER } from './scheduler.js';
 import type { Thread } from './tasks.js';
 
-/** The monotonic clock at the start of a run. Some runtimes treat a time of zero as missing. */
+/** The monotonic clock after each boot. Some runtimes treat a time of zero as missing. */
 export const BOOT_NS = 1000e9;
 /** How much longer Linux lets a sleep last by default. */
 export const TIMER_SLACK_NS = 50_000;

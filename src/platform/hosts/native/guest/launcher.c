@@ -3,7 +3,6 @@
 #include <asm/unistd.h>
 #include <linux/audit.h>
 #include <linux/filter.h>
-#include <linux/mman.h>
 #include <linux/personality.h>
 #include <linux/prctl.h>
 #include <linux/seccomp.h>
@@ -32,12 +31,11 @@ static inline long call(long number, long a, long b, long c, long d, long e) {
 #define PASS(name) UNLESS(__NR_##name, 1), ALLOW
 
 // Only calls that affect nothing but the process's own memory and signal stack reach Linux directly.
+// Those that can fail for lack of real memory go through tracing/memory-calls.ts.
 static struct sock_filter filter[] = {
     LOAD(4), BPF_JUMP(BPF_JMP | BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0), BPF_STMT(BPF_RET, SECCOMP_RET_KILL_PROCESS),
     LOAD(12), UNLESS(INJECTED >> 32, 3), LOAD(8), UNLESS(INJECTED & 0xffffffff, 1), ALLOW,
-    LOAD(0), PASS(brk), PASS(rt_sigreturn), PASS(sigaltstack), PASS(arch_prctl),
-    // With PROT_WRITE, the call may let a program change a mapped file (see tracing/memory-calls.ts).
-    UNLESS(__NR_mprotect, 4), ARGUMENT(2), BPF_JUMP(BPF_JMP | BPF_JSET, PROT_WRITE, 0, 1), TRAP, ALLOW,
+    LOAD(0), PASS(rt_sigreturn), PASS(sigaltstack), PASS(arch_prctl),
     // Advice from 100 on includes taking real memory offline.
     UNLESS(__NR_madvise, 4), ARGUMENT(2), BPF_JUMP(BPF_JMP | BPF_JGE, 100, 0, 1), TRAP, ALLOW,
     // A signal costs more, so it is not used for frequent calls that every container allows.

@@ -10,6 +10,7 @@ export const SYS = {
   mmap: 9,
   mprotect: 10,
   munmap: 11,
+  brk: 12,
   sigaction: 13,
   mremap: 25,
   msync: 26,

@@ -5,8 +5,9 @@
 
 import * as C from '../../../../hosts/native/abi/constants.js';
 import { E } from '../../../../hosts/native/errno.js';
-import type { SharedRanges } from '../../../../hosts/native/files/shared-ranges.js';
+import { type SharedRanges, wholePages } from '../../../../hosts/native/files/shared-ranges.js';
 import { LimitExceeded } from '../../../../os/errno.js';
+import { PAGE, regionsOf } from './address-space.js';
 import { SYS } from './linux.js';
 import { type Inject, injectMap, MAPPINGS_END, type MapRequest, placed } from './placement.js';
 
@@ -49,6 +50,8 @@ export class MemoryCalls {
         return this.mprotect(call[1]!, call[2]!, call[3]!);
       case SYS.mremap:
         return this.mremap(call[1]!, call[2]!, call[3]!, call[4]!, call[5]!);
+      case SYS.brk:
+        return this.brk(call[1]!);
       default:
         return null;
     }
@@ -66,12 +69,32 @@ export class MemoryCalls {
   munmap(address: number, length: number): number {
     const result = this.inject(SYS.munmap, [address, length]);
     if (result === 0) this.shared.remove(address, length);
+    // Splitting a mapping can exceed the limit on their number.
+    requireRealMemory(result, length);
     return result;
   }
 
   private mprotect(address: number, length: number, protection: number): number {
     if (protection & C.PROT_WRITE) for (const { memory } of this.shared.within(address, length)) memory.onWritable?.();
-    return this.inject(SYS.mprotect, [address, length, protection]);
+    const result = this.inject(SYS.mprotect, [address, length, protection]);
+    // ENOMEM is also the error for a range that the program has not mapped.
+    if (result === E.ENOMEM && this.isMapped(address, length)) requireRealMemory(result, length);
+    return result;
+  }
+
+  isMapped(address: number, length: number): boolean {
+    // With this flag, Linux only checks the range.
+    return this.inject(SYS.msync, [address, length, C.MS_ASYNC]) === 0;
+  }
+
+  /** Linux reports a refusal by returning the old end of the heap. */
+  private brk(wanted: number): number {
+    const result = this.inject(SYS.brk, [wanted]);
+    if (result >= wanted) return result;
+    // On any machine, the heap must end at least one page before the next mapping.
+    const isBlocked = regionsOf(this.pid).some(({ start, end }) => end > wholePages(result) && start < wanted + PAGE);
+    if (!isBlocked) requireRealMemory(E.ENOMEM, wanted - result);
+    return result;
   }
 
   private mremap(from: number, oldLength: number, length: number, flags: number, to: number): number {

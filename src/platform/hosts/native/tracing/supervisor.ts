@@ -19,6 +19,8 @@ import { SharedPages } from './shared-pages.js';
 import { Tracee } from './tracee.js';
 
 const SIGCHLD = 17;
+/** A start is repeated if its random addresses overlap the fixed ones, which is likely only for a huge executable. */
+const MOST_STARTS = 100;
 
 /** What the launcher needs from Linux, by the exit code with which it reports a refusal. */
 const FEATURES = {
@@ -62,7 +64,15 @@ export class Supervisor implements Tracer {
   }
 
   /** @throws FeatureRefused if this machine does not allow tracing */
-  launch({ executable, args, variables, random }: Launch): TracedThread | number {
+  launch(launch: Launch): TracedThread | number {
+    for (let starts = 0; starts < MOST_STARTS; starts += 1) {
+      const result = this.start(launch);
+      if (result !== 'again') return result;
+    }
+    throw new LimitExceeded('has an executable that is too large to move. Allow personality(ADDR_NO_RANDOMIZE)');
+  }
+
+  private start({ executable, args, variables, random }: Launch): TracedThread | number | 'again' {
     const { linux } = this;
     this.addProcess();
     const own = ['launcher', `${process.pid}`, linux.pathOf(this.shared.fd), this.pathOf(executable)];
@@ -80,7 +90,7 @@ export class Supervisor implements Tracer {
     if (event === EVENT.exec) {
       const tracee = Tracee.started(this, thread, random);
       if (tracee === 'refused') throw new FeatureRefused('layout');
-      return tracee === 'again' ? this.launch({ executable, args, variables, random }) : tracee;
+      return tracee;
     }
     this.removeProcess();
     const code = (thread.status >> 8) & 0xff;

@@ -29,6 +29,8 @@ import type { Supervisor } from './supervisor.js';
 const ARGUMENTS = [R.di, R.si, R.dx, R.r10, R.r8, R.r9];
 /** A timer interrupts each process after this much real computation. The program never sees the timer's signal. */
 const TICK_US = 20_000;
+/** Linux would have let other threads run many times during a computation of this length. */
+const STARVATION_US = 1_000_000;
 /** Tracing raises these signals. If one of them were blocked, Linux would remove the program's handler for it. */
 const NEVER_BLOCKED = bitOf(SIGTRAP) | bitOf(C.SIGSEGV) | bitOf(C.SIGSYS) | bitOf(TICK);
 /** Trapping CPUID slows every context switch, so it lasts only while new code is likely to probe the processor. */
@@ -45,6 +47,7 @@ interface RealProcess {
   readonly threads: Tracee[];
   /** The number of stops for which CPUID is still trapped. */
   cpuidStops: number;
+  hasStarvedThreads?: boolean;
   readonly provenLoops: Set<string>;
   readonly shared: SharedRanges;
 }
@@ -290,6 +293,7 @@ export class Tracee implements TracedThread {
     userCode.onProgress?.();
     this.checkMemory();
     this.ticks += 1;
+    if (this.ticks * TICK_US >= STARVATION_US && this.process.threads.length > 1) this.process.hasStarvedThreads = true;
     if (this.ticks * TICK_US < LIMITS.computeSeconds * 1e6) return;
     this.load();
     throw new LimitExceeded(
@@ -396,8 +400,7 @@ export class Tracee implements TracedThread {
   }
 
   isMapped(address: number, length: number): boolean {
-    // With this flag, Linux only checks the range.
-    return this.inject(SYS.msync, [address, length, C.MS_ASYNC]) === 0;
+    return this.memoryCalls.isMapped(address, length);
   }
 
   memoryMap(): string {
@@ -448,6 +451,10 @@ export class Tracee implements TracedThread {
     this.supervisor.linux.call(SYS.kill, this.thread.pid, C.SIGKILL, 0, 0, 0, 0);
     for (const { thread } of threads.reverse()) while (thread.wait() !== EVENT.gone);
     this.supervisor.removeProcess();
+  }
+
+  get hasStarvedThreads(): boolean {
+    return this.process.hasStarvedThreads === true;
   }
 
   get threadPointer(): number {
