@@ -142,4 +142,6 @@ export interface NemesisEntry {
   readonly mayStopOne?: true;
   /** The maximum number of concurrent episodes of this entry, or null for no limit. */
   readonly most: number | null;
+  /** The least time between the starts of two episodes of this entry. */
+  readonly cooldownUs?: Microseconds;
 }

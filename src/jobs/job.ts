@@ -1,6 +1,7 @@
 import type { Turn } from '../runner/turns.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { HistoryFiles } from './check-history/files.js';
+import type { ProbeCache } from './hunt/probe.js';
 import type { WriteEntries } from './inspect/exports.js';
 import type { Subject } from './subject.js';
 
@@ -24,6 +25,7 @@ export interface Isolation {
 export interface JobPlatform {
   moduleStateWatcher(): Promise<ModuleStateWatcher>;
   isolation(subject: Subject): Promise<Isolation | null>;
+  probeCache(subject: Subject): Promise<ProbeCache | null>;
   historyFiles(): Promise<HistoryFiles>;
   entryWriter(): Promise<WriteEntries>;
 }

@@ -9,10 +9,11 @@ export const jobs = {
     return (await import('./seeds/seeds-job.js')).seedsJob(isStrict ? await platform.isolation(subject) : null);
   },
   hunt: async () => (await import('./hunt/hunt-job.js')).huntJob,
-  probe: async () => (await import('./hunt/probe.js')).probeJob,
   'survey-points': async () => (await import('./crash-points/survey-job.js')).surveyJob,
   'attempt-point': async () => (await import('./crash-points/attempt-job.js')).attemptJob,
   'reduce-point': async () => (await import('./crash-points/reduce-job.js')).reduceJob,
+  probe: async (platform: JobPlatform, subject: Subject | null) =>
+    (await import('./hunt/probe.js')).probeJob(subject?.isUserCode ? await platform.probeCache(subject) : null),
   record: async () => (await import('./record.js')).recordJob,
   inspect: async (platform: JobPlatform) =>
     (await import('./inspect/inspect.js')).inspectJob(await platform.entryWriter()),

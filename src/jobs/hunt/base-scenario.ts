@@ -22,9 +22,12 @@ export class BaseScenario {
   readonly warnings: ReadonlySet<string>;
   /** The liveness properties that the user has listed. The user's time bounds do not suit generated scenarios. */
   readonly listedLiveness: readonly string[];
+  /** Whether generator 3 is in use. The earlier generators must keep their scenarios. */
+  readonly isVersion3: boolean;
   private readonly clusters = new Map<string, Scenario['nodes']>();
 
-  constructor(document: Document, file: string, registry: Registry) {
+  constructor(document: Document, file: string, registry: Registry, isVersion3 = false) {
+    this.isVersion3 = isVersion3;
     this.fixed = fixedIn(document);
     this.file = file;
     this.registry = registry;
@@ -32,8 +35,8 @@ export class BaseScenario {
     if (scenarios[0] === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
     this.scenario = scenarios[0];
     const { clients, protocol, nodes } = this.scenario;
-    // Programs that are their own clients know their servers, so further nodes would be unused or separate stores.
-    if (clients.from !== undefined)
+    // The programs of an application know their servers, so further nodes would be unused or separate stores.
+    if (clients.from !== undefined || (isVersion3 && this.hasTiers))
       this.fixed = { nodes: drawnFrom({ protocol, servers: nodes }).length, ...this.fixed };
     const listed =
       isMap(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
@@ -41,8 +44,8 @@ export class BaseScenario {
     this.warnings = new Set(warnings.map(({ message }) => message));
   }
 
-  static of({ document, source, registry }: Subject): BaseScenario {
-    return new BaseScenario(document, source.file, registry);
+  static of({ document, source, registry }: Subject, isVersion3 = false): BaseScenario {
+    return new BaseScenario(document, source.file, registry, isVersion3);
   }
 
   load(document: Document) {
@@ -65,6 +68,14 @@ export class BaseScenario {
    */
   get singleServer(): Document {
     return this.scenario.protocol.nodes === 1 ? { nodes: 1 } : {};
+  }
+
+  /** Whether the nodes are an application with several roles. A system's configuration, in contrast, suits any size. */
+  get hasTiers(): boolean {
+    const { protocol } = this.scenario;
+    return (
+      hostOf(protocol).hasTests && Object.keys(protocol.roles ?? {}).length > 1 && !this.sets('protocol', 'system')
+    );
   }
 
   /** Whether every scenario has a single server, which is a program that must survive crashes. */

@@ -63,7 +63,9 @@ export function sparingTests(document: Document, base: BaseScenario, draws: Draw
   const aimed = (entry: Document) => {
     if (written.includes(entry)) return entry;
     const { verb, disables, disablesLater } = faultOfEntry(entry);
-    if ((!disables && disablesLater === undefined) || harmless.includes(entry[verb])) return entry;
+    if (!disables && disablesLater === undefined) return entry;
+    const targets = entry[verb] === 'sender' ? (entry.when as Document).node : entry[verb];
+    if ([targets].flat().every((target) => target !== undefined && harmless.includes(target))) return entry;
     return { ...entry, [verb]: entry[verb] === 'all' ? names : draws.pick(names) };
   };
   const { faults, nemesis } = document;
@@ -91,6 +93,6 @@ export function onReportedOperations(document: Document, base: BaseScenario): Do
   return { ...document, nemesis: nemesis.map(translated) };
 }
 
-function faultOfEntry(entry: Document) {
+export function faultOfEntry(entry: Document) {
   return Object.keys(entry).flatMap((key) => faultNamed(key) ?? [])[0]!;
 }

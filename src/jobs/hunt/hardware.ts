@@ -8,10 +8,13 @@ import type { Timing } from './timing.js';
 
 /** The syncs of one restart take at most this many timeouts, so that the server recovers before the run ends. */
 const RESTART_TIMEOUTS = 10;
+/** The same limit in generator 3, whose runs of servers are shorter. */
+const BUDGETED_RESTART_TIMEOUTS = 3;
 
 /** Limits the time of a sync, in timeouts. PostgreSQL, for example, syncs a thousand files after a crash. */
-function tolerable(sync: number, protocol: ProtocolDefinition, { restartSyncs }: Profile): number {
-  return hostOf(protocol).runsExecutables ? Math.min(sync, RESTART_TIMEOUTS / restartSyncs) : sync;
+function tolerable(sync: number, protocol: ProtocolDefinition, { restartSyncs, programs }: Profile): number {
+  const timeouts = programs === undefined ? RESTART_TIMEOUTS : BUDGETED_RESTART_TIMEOUTS;
+  return hostOf(protocol).runsExecutables ? Math.min(sync, timeouts / restartSyncs) : sync;
 }
 
 export interface Hardware {

@@ -13,6 +13,8 @@ export interface PatternContext {
   readonly profile: Profile;
   /** The servers that have the counted role. */
   readonly replicas: readonly string[];
+  /** The servers of any role that are not tests. */
+  readonly stoppable: readonly string[];
   /** The leader role, or null if no server reports it. */
   readonly leader: string | null;
   /** The interval in which faults start, in timeouts. */

@@ -12,6 +12,7 @@ import type { Simulation } from '../../sim/simulation.js';
 import type { Job } from '../job.js';
 import { BaseScenario } from './base-scenario.js';
 import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
+import { ProgramWatch } from './programs/observations.js';
 
 /** Limits for one wait. They bound the cost of probing a protocol that never reacts. */
 const LONGEST_WAIT_US = 120_000_000;
@@ -31,7 +32,19 @@ const STALL_TIMEOUTS = 8;
 const MOST_CRASHES = 3;
 const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as const;
 
-export const probeJob: Job<null, never, Profile> = (subject) => probe(BaseScenario.of(subject));
+export interface ProbeSettings {
+  readonly isVersion3: boolean;
+}
+
+/** Returns the result of an earlier probe that must have been the same, or else runs the probe. */
+export type ProbeCache = (settings: ProbeSettings, probe: () => Interruptible<Profile>) => Interruptible<Profile>;
+
+export function probeJob(cache: ProbeCache | null): Job<ProbeSettings, never, Profile> {
+  return (subject, settings) => {
+    const run = () => probe(BaseScenario.of(subject, settings.isVersion3));
+    return cache === null ? run() : cache(settings, run);
+  };
+}
 
 /** Observes one run in which servers crash and links are cut, one at a time. The result is deterministic. */
 export function* probe(base: BaseScenario): Interruptible<Profile> {
@@ -47,9 +60,14 @@ export function* probe(base: BaseScenario): Interruptible<Profile> {
     expect: { always: [], eventually: [] },
   }).scenarios;
   if (scenario === undefined) return DEFAULT_PROFILE;
-  const observed = new Probe(scenario);
+  const { isDeclared, hasTests } = hostOf(protocol);
+  const { run } = base.scenario;
+  const watch = base.isVersion3 && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
+  const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
   try {
-    return yield* observed.profile();
+    const profile = yield* observed.profile();
+    if (watch === null || (!hasTests && watch.seen.writers.length === 0)) return profile;
+    return { ...profile, ...observed.names, programs: { ...watch.seen, eventsPerSecond: observed.eventsPerSecond } };
   } finally {
     observed.simulation.stop();
   }
@@ -64,7 +82,9 @@ interface Reactions {
 
 class Probe {
   readonly simulation: Simulation;
+  eventsPerSecond = 0;
   private readonly scenario: Scenario;
+  private readonly idleUs: Microseconds | null;
   private readonly run: Run;
   private isRunning = true;
   private isHealthy = false;
@@ -100,10 +120,16 @@ class Probe {
   private restarted: { readonly node: NodeId; syncs: number } | null = null;
   private restartSyncs = 0;
 
-  constructor(scenario: Scenario) {
+  /** @param idleUs the length of the user's run. A program's longer timers are housekeeping. With null, all timers count. */
+  constructor(scenario: Scenario, watch: ProgramWatch | null, idleUs: Microseconds | null) {
+    this.idleUs = idleUs;
     this.scenario = scenario;
-    this.run = new Run(scenario, 1, { listener: this.listener() });
+    this.run = new Run(scenario, 1, { listener: this.listener(), ...(watch && { observer: () => watch }) });
     this.simulation = this.run.simulation;
+  }
+
+  get names(): Pick<Profile, 'messages' | 'writes'> {
+    return { messages: occurrences(this.messages), writes: occurrences(this.writes) };
   }
 
   *profile(): Interruptible<Profile> {
@@ -114,13 +140,13 @@ class Probe {
     if (startsUp && !(yield* this.waitUntil(isReady))) return DEFAULT_PROFILE;
     const startupUs = this.simulation.now();
     yield* this.wait(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs / 2));
-    this.isHealthy = true;
-    yield* this.wait(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs));
-    this.isHealthy = false;
+    yield* this.observeHealthy(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs));
     // A leader with a fixed role, such as a coordinator, has no successor.
     const isElected = this.hasLeader && !Object.hasOwn(roles, leaderRole!);
     const isAlone = startsUp && this.scenario.nodes.length === 1;
     const { reactionUs, recovers } = yield* isAlone ? this.restartServer() : this.crashServers(isElected, startupUs);
+    // A single program that serves again at once has shown that its recovery waits for none of its timers.
+    if (isAlone && this.idleUs !== null) this.firedTimers.clear();
     const timeoutUs = reactionUs >= SHORTEST_TIMEOUT_US ? reactionUs : this.typicalTimerUs();
     // With fixed roles, the effect of a cut depends on the roles at its ends, so one trial says little about the others.
     const cuts = recovers && isElected && Object.keys(roles).length === 0 ? yield* this.cutLinks(timeoutUs) : [];
@@ -130,13 +156,20 @@ class Probe {
       responseUs: median(this.responsesUs),
       restartSyncs: this.restartSyncs,
       hasLeader: this.hasLeader,
-      messages: occurrences(this.messages),
+      ...this.names,
       votes: this.observedVotes(),
-      writes: occurrences(this.writes),
       replicatesToAll: replicasOf(this.scenario, this.simulation).every((node) => this.appenders.has(node)),
       allServe: replicasOf(this.scenario, this.simulation).every((node) => this.responders.has(node)),
       progressDespite: recovers ? ['minority-down', ...cuts] : [],
     };
+  }
+
+  private *observeHealthy(durationUs: Microseconds): Interruptible<void> {
+    const { events } = this.simulation;
+    this.isHealthy = true;
+    yield* this.wait(durationUs);
+    this.isHealthy = false;
+    this.eventsPerSecond = ((this.simulation.events - events) * 1_000_000) / durationUs;
   }
 
   /** Crashes the leader, or each server in turn if no leader is known. Returns the slowest reaction. */
@@ -283,7 +316,9 @@ class Probe {
     const { simulation, timerDelays } = this;
     for (const server of simulation.servers) {
       for (const { name, active, deadline } of simulation.timersOf(server)) {
-        if (active) timerDelays.set(name, Math.max(timerDelays.get(name) ?? 0, deadline - simulation.now()));
+        const delayUs = deadline - simulation.now();
+        const isIdle = this.idleUs !== null && delayUs > this.idleUs;
+        if (active && !isIdle) timerDelays.set(name, Math.max(timerDelays.get(name) ?? 0, delayUs));
       }
     }
   }

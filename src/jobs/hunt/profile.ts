@@ -1,5 +1,6 @@
 import type { PersistentFault, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import type { Microseconds } from '../../sim/message.js';
+import type { ProgramProfile } from './programs/observations.js';
 
 /** The observed behaviour of a protocol, from which the timing and the triggers of generated faults are derived. */
 export interface Profile {
@@ -28,6 +29,8 @@ export interface Profile {
   readonly allServe: boolean;
   /** The faults during which clients continued to get responses. */
   readonly progressDespite: readonly PersistentFault[];
+  /** Set in generator 3 if the nodes are programs with sockets or files. */
+  readonly programs?: ProgramProfile;
 }
 
 export interface Occurrences {

@@ -1,4 +1,5 @@
 // Scenarios with recurring faults. Durations are multiples of the timeout that the probe observed.
+
 import type { Field } from '../../options/fields.js';
 import type { PersistentFault, ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { hostOf } from '../../protocols/kit/host.js';
@@ -13,6 +14,9 @@ import { oneOffFaults } from './one-off-faults.js';
 import { decidesOnce, nodesWith } from './one-off-scenario.js';
 import type { PatternContext } from './pattern.js';
 import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
+import { affordableLength, type Budget, randomBudget, withCooldowns } from './programs/budget.js';
+import { stoppableNodes } from './programs/observations.js';
+import { throughAnyServer, withFirstFault } from './programs/triggers.js';
 import { inUs, randomOptions } from './random-options.js';
 import type { Strategy } from './strategies/strategy.js';
 import { Timing } from './timing.js';
@@ -28,7 +32,8 @@ export interface RecurringPlan {
 /** Returns a scenario without liveness expectations; see `withLiveness`. */
 export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const { base, protocol, profile, strategy } = plan;
-  const time = new Timing(draws, profile.timeoutUs);
+  const time = new Timing(draws, profile.timeoutUs, profile.programs !== undefined);
+  const budget = profile.programs !== undefined && hostOf(protocol).isSlow ? randomBudget(draws) : null;
   const checksLiveness = strategy.liveness !== 'none';
   // The probe's results are valid only for the configuration that was probed.
   const reliesOnProbe =
@@ -37,7 +42,12 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const keepsOptions = reliesOnProbe || base.scenario.preset !== undefined;
   const options = keepsOptions ? {} : effective(chosenOptions(draws, plan), base);
   const from = profile.startupUs / profile.timeoutUs;
-  const length = runLength(draws, plan);
+  const wanted = runLength(draws, plan);
+  // A stall can be seen during the fault phase only if that phase outlasts the bound.
+  const length =
+    budget === null || strategy.liveness === 'throughout'
+      ? wanted
+      : Math.min(wanted, affordableLength(budget, profile));
   const lastFixedUs = Math.max(
     0,
     ...base.scenario.faults.map(({ timing }) => (timing.kind === 'at' ? timing.at.min : 0)),
@@ -45,11 +55,12 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
   const forUs = base.fixedRun.forUs ?? time.us(Math.max(from + length, lastFixedUs / profile.timeoutUs + 2));
   const isReliable = checksLiveness || (strategy.prefersFastHardware === true && draws.chance(0.75));
   const hardware = strategy.hasSlowDisks
-    ? slowDisks(draws, time, protocol, profile)
+    ? slowDisks(draws, time.ofHardware, protocol, profile)
     : isReliable
       ? reliableHardware(draws)
-      : randomHardware(draws, time, protocol, profile);
-  const response = profile.responseUs / profile.timeoutUs + hardware.delay;
+      : randomHardware(draws, time.ofHardware, protocol, profile);
+  const response =
+    profile.responseUs / profile.timeoutUs + hardware.delay * (time.ofHardware.timeoutUs / time.timeoutUs);
   const clients = base.generatesClients ? draws.weighted(strategy.clients)({ draws, time, base, response }) : null;
   const environment = base.complete({
     protocol: options,
@@ -66,19 +77,37 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
     protocol,
     profile,
     replicas: base.replicasOf(environment),
+    stoppable: stoppableNodes({ nodes: base.clusterOf(environment), run: base.scenario.run }),
     leader: profile.hasLeader ? (protocol.leaderRole ?? null) : null,
     from,
     until: forUs / profile.timeoutUs,
   };
-  const entries = [
+  const drawn = [
     ...strategy.faults.flatMap(([pattern, probability]) => (draws.chance(probability) ? pattern(context) : [])),
     ...clientClockJumps(context),
     ...(strategy.liveness === 'none' && draws.chance(0.15) ? scaledOneOffFaults(context, plan, options, servers) : []),
   ].filter((entry) => isTolerated(entry, protocol) && !mayExceedLimit(entry, protocol));
+  const entries = profile.programs === undefined ? drawn : forPrograms(drawn, context, strategy, budget);
   const document = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
   return strategy.liveness === 'persistent'
     ? withPersistentFaults(document, entries, context, plan)
     : withFaults(document, entries, plan);
+}
+
+/** Makes the entries likely to fire, but not too often. */
+function forPrograms(
+  drawn: readonly Document[],
+  context: PatternContext,
+  { liveness }: Strategy,
+  budget: Budget | null,
+): readonly Document[] {
+  // An empty scenario is drawn again, and an added outage would not be a routine operation.
+  if (drawn.length === 0 || liveness === 'throughout') return drawn;
+  const entries = withFirstFault(
+    drawn.map((entry) => throughAnyServer(entry, context)),
+    context,
+  );
+  return budget === null ? entries : withCooldowns(entries, budget, context);
 }
 
 /** The length of the fault phase, in timeouts. */

@@ -20,6 +20,8 @@ import { needsFinalReads } from './final-reads.js';
 import { withLiveness } from './liveness.js';
 import { oneOffScenario } from './one-off-scenario.js';
 import type { Profile } from './profile.js';
+import { asObserved } from './programs/triggers.js';
+import { turnForPrograms } from './programs/turns.js';
 import { recurringScenario } from './recurring-scenario.js';
 import { seedsPerScenario } from './result.js';
 import { churn, fileChanges, recovery, restarts, type Strategy } from './strategies/index.js';
@@ -38,7 +40,7 @@ export interface GeneratorSettings {
   readonly name: string;
   /** The observed behaviour of the protocol, or null for generator 1, which has only one-off faults. */
   readonly profile: Profile | null;
-  /** Set for generator 3, which adds scenarios with workload phases and late replies to those of generator 2, and spares tests. */
+  /** Set for generator 3, which adds workload phases, late replies and the rules in `programs/` to generator 2. */
   readonly isVersion3?: boolean;
 }
 
@@ -47,7 +49,7 @@ export interface GeneratedScenario extends Draft {
   readonly kind: string;
   /** A shorter version of the scenario. A seed that passes this version and finishes its tests counts as passed. */
   readonly screening?: Scenario;
-  /** True unless the user has set the length of the settle phase. */
+  /** True unless the user has set the length of the settle phase, or a single server has no replica that could repair it. */
   readonly awaitsRepairs?: boolean;
 }
 
@@ -70,6 +72,15 @@ export class ScenarioGenerator {
   }
 
   private generate(index: number): GeneratedScenario {
+    const { name, profile } = this.settings;
+    if (profile?.programs === undefined) return this.forAnyProtocol(index);
+    const turn = turnForPrograms(index, this.base, profile.programs);
+    if (typeof turn === 'number') return this.forAnyProtocol(turn);
+    const draws = new Draws(randomStream(name, `programs ${index}`));
+    return this.recurring(draws, this.adapted(turn, draws), profile) ?? this.oneOff(draws, profile);
+  }
+
+  private forAnyProtocol(index: number): GeneratedScenario {
     const { name, profile, isVersion3 } = this.settings;
     const { scenario, isOneDurableProgram } = this.base;
     if (profile === null || !isVersion3 || isOneDurableProgram || scenario.clients.count === 0)
@@ -118,10 +129,11 @@ export class ScenarioGenerator {
   private recurring(draws: Draws, strategy: Strategy, profile: Profile): GeneratedScenario | null {
     const { base } = this;
     const { protocol } = base.scenario;
-    const varied = without(protocol, protocol.notFuzzed);
+    const varied = asObserved(without(protocol, protocol.notFuzzed), profile);
     for (let attempt = 0; attempt < MOST_ATTEMPTS.recurring; attempt += 1) {
       const plan = { base, protocol: withFewerOptions(draws, varied, attempt), profile, strategy };
       const document = this.aimed(recurringScenario(draws, plan), draws);
+      if (profile.programs !== undefined && !(document.faults ?? document.nemesis)) continue;
       const scenario = validated(base, document);
       if (scenario === null || checksTooMuch(base, scenario)) continue;
       const hasProperties = scenario.expect.always.length > 0;
@@ -144,7 +156,7 @@ export class ScenarioGenerator {
       survives: profile === null ? (nemesisFaults ?? tolerated) : tolerated,
     };
     for (let attempt = 0; attempt < MOST_ATTEMPTS.oneOff; attempt += 1) {
-      const varied = profile === null ? protocol : withFewerOptions(draws, protocol, attempt);
+      const varied = profile === null ? protocol : withFewerOptions(draws, asObserved(protocol, profile), attempt);
       const document = this.aimed(oneOffScenario(draws, base, varied), draws);
       // The released sequence of scenarios includes settings that have no effect, so rejecting them would change it.
       const scenario = validated(base, document, ['unused-setting', 'zero-fault']);
@@ -182,7 +194,7 @@ export class ScenarioGenerator {
         loaded ??= base.load(generated.document).scenarios[0]!;
         return loaded;
       },
-      awaitsRepairs: base.fixedRun.settleUs === null,
+      awaitsRepairs: base.fixedRun.settleUs === null && !(profile?.programs !== undefined && base.isOneDurableProgram),
     };
     return generated;
   }

@@ -15,6 +15,8 @@ import { severityOf } from '../../runner/verdict/table.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Document } from '../../scenario/text/document.js';
 import { isAboutLateReplies } from '../../workloads/late-replies.js';
+import type { Profile } from './profile.js';
+import { omittedFaults } from './programs/coverage.js';
 import type { Finding, HuntEvidence } from './result.js';
 
 /** A failing seed of a hunt. */
@@ -43,6 +45,8 @@ export class HuntTally {
   readonly marks = new Set<string>();
   /** The first run in which a checker reached no verdict, although clients were served. */
   firstUndecided: RunResult | null = null;
+  /** What the probe observed, if there was one. */
+  profile: Profile | null = null;
   private readonly scenario: Scenario;
   private readonly document: Document;
   private readonly examined: ExaminedTotals;
@@ -145,6 +149,7 @@ export class HuntTally {
     if (this.counts.failed === 0) {
       const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };
       facts.push(...idleFaults(this.scenario, { ...firings, seeds: this.counts, hasVerdict: true, swept: [] }));
+      facts.push(...omittedFaults(this.scenario, this.profile));
     }
     if (this.seeds.inconclusive > 0) {
       const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;

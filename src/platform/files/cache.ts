@@ -5,8 +5,8 @@ import { join } from 'node:path';
 
 const MAX_AGE_MS = 14 * 24 * 3_600_000;
 
-/** A folder of the cache: for what async programs need, or for the results of `prepare`. */
-type Area = 'async' | 'prepared';
+/** A folder of the cache: for what async programs need, for the results of `prepare`, or for the probes of hunts. */
+type Area = 'async' | 'prepared' | 'probes';
 
 const directory = (area: Area) => join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'splitbrain', area);
 const pathOf = (key: string, area: Area) =>

@@ -15,7 +15,7 @@ import type { AsyncPrograms, ProtocolDefinition } from '../../protocols/kit/defi
 import type { ServerSupport } from '../../scenario/registry.js';
 import { headerOf, problemWithInterpreterLine } from '../files/script-header.js';
 import { readDirectoryImage } from './native/directory-image.js';
-import { processorModel } from './native/installed-software.js';
+import { processorModel, softwareByNode } from './native/installed-software.js';
 import { isExecutable, NativePrograms, problemWithPlatform } from './native/native-programs.js';
 import { cachedPreparation } from './native/preparations.js';
 import { Systems } from './systems/systems.js';
@@ -77,6 +77,7 @@ export class Servers implements ServerSupport {
 
   define(run: Parameters<ServerSupport['define']>[0]): ProtocolDefinition {
     const protocol = defineServers(run, this.resources);
+    softwareByNode.set(protocol.node, () => this.native.software);
     registerBinaries(
       protocol,
       () => this.digests,

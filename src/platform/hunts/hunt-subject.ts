@@ -1,4 +1,5 @@
 import { DEFAULT_PROFILE } from '../../jobs/hunt/profile.js';
+import { uncheckedWarning } from '../../jobs/hunt/programs/coverage.js';
 import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../../jobs/hunt/result.js';
 import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
 import { type Failure, HuntTally } from '../../jobs/hunt/tally.js';
@@ -125,15 +126,19 @@ async function search(
     if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
   };
   void searching.when.then(stopIfDue);
+  const warning = uncheckedWarning(subject.scenario);
+  if (warning !== null) onWarning?.(warning);
+  const isVersion3 = generatorVersionOf(options) === LATEST_GENERATOR;
   try {
     // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
     // the same way and report the cause.
-    const probed = generatorVersionOf(options) === 1 ? null : await probe(subject, pool, stop.signal);
+    const probed = generatorVersionOf(options) === 1 ? null : await probe(subject, isVersion3, pool, stop.signal);
     const settings: GeneratorSettings = {
       name,
-      isVersion3: generatorVersionOf(options) === LATEST_GENERATOR,
+      isVersion3,
       profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
     };
+    tally.profile = settings.profile;
     const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
     const outcome = await runScenarios([sweep], {
       stop,
@@ -182,9 +187,9 @@ async function search(
 }
 
 /** The probe checks no property, so the code that it executes must not count as covered. */
-function probe(subject: Subject, pool: WorkerPool, signal: AbortSignal) {
+function probe(subject: Subject, isVersion3: boolean, pool: WorkerPool, signal: AbortSignal) {
   return withPool(pool.measuresCoverage ? undefined : pool, { size: 1 }, (each) =>
-    each.run('probe', subject, null, { signal }),
+    each.run('probe', subject, { isVersion3 }, { signal }),
   );
 }
 

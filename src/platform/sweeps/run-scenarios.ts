@@ -1,4 +1,4 @@
-import { SEEDS_PER_SCENARIO } from '../../jobs/hunt/result.js';
+import { seedsPerScenario } from '../../jobs/hunt/result.js';
 import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
 import { Collector, type CollectorPlan, type ScenarioSeeds } from '../../jobs/seeds/collector.js';
 import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
@@ -178,9 +178,12 @@ class SweepRun {
     const ahead = this.plan.jobs * BATCHES_AHEAD;
     // The seeds of a generated scenario stay in one batch, because the outcome of one seed may cause the others to be
     // skipped.
-    const unit = this.plan.hunt === undefined ? 1 : SEEDS_PER_SCENARIO;
-    // A hunt starts with small batches, because a batch reports its failures only when it ends.
-    let largest = this.plan.hunt === undefined ? MAX_BATCH : unit;
+    const { hunt } = this.plan;
+    const unit = hunt === undefined ? 1 : seedsPerScenario(this.sweeps[0]!.scenario.protocol, hunt);
+    // A hunt starts with small batches, because a batch reports its failures only when it ends. A seed that has
+    // a scenario of its own is slow, so it also gets its own batch.
+    const limit = hunt !== undefined && unit === 1 ? 1 : MAX_BATCH;
+    let largest = hunt === undefined ? MAX_BATCH : unit;
     let lostInARow = 0;
     for (;;) {
       while (!this.isOver && window.length < ahead && this.queue.left > 0) {
@@ -192,7 +195,7 @@ class SweepRun {
       if (head === undefined) return;
       const { job } = head;
       const { ends, cutOff } = await head.result;
-      largest = Math.min(MAX_BATCH, largest + unit);
+      largest = Math.min(limit, largest + unit);
       for (const end of ends) {
         if ('lost' in end) this.collector.lose(job, [end.seed], end.lost);
         else this.take(job, end);

@@ -179,6 +179,7 @@ export const ASYNC_FIELDS = {
     default: 'none',
   },
   options,
+  survives,
   env,
   fileSystem,
   transactions: {

@@ -9,7 +9,7 @@ import type { Problems } from '../text/problem.js';
 import { asMap, readGiven } from '../text/section.js';
 import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import type { ProtocolChoice, Reading } from './cast.js';
-import { readVariables } from './commands.js';
+import { readFaultModel, readVariables } from './commands.js';
 
 const ROLE_NAME = /^[a-z][a-z\d]*([-_][a-z\d]+)*$/;
 const FILE = 'a file such as ./server.ts';
@@ -84,7 +84,8 @@ export function readAsyncPrograms(tree: MapTree, root: MapTree, reading: Reading
     protocol: withAliases({
       ...registry.custom!,
       name,
-      survivesToo: () => registry.faults.map(({ verb }) => verb),
+      survivesToo: () => (given.survives == null ? registry.faults.map(({ verb }) => verb) : []),
+      ...readFaultModel(given.survives ?? null, reading),
       ...clientsOf(root, registry.custom!, reading),
     }),
     options: { ...(options && (dataOf(options) as ProtocolChoice['options'])), ...processOptionsOf(given, problems) },

@@ -1,4 +1,15 @@
-import { expect, it } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { BaseScenario } from '../../../src/jobs/hunt/base-scenario.js';
+import { probe } from '../../../src/jobs/hunt/probe.js';
+import { DEFAULT_PROFILE } from '../../../src/jobs/hunt/profile.js';
+import { uncheckedWarning } from '../../../src/jobs/hunt/programs/coverage.js';
+import { ScenarioGenerator } from '../../../src/jobs/hunt/scenario-generator.js';
+import { probeCacheOf } from '../../../src/platform/hunts/probe-cache.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { withoutPause } from '../../../src/runner/turns.js';
+import { load, project } from '../async/simulate.js';
 import { library } from '../built.js';
 import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
 
@@ -24,4 +35,51 @@ it.runIf(isSupported && find('gcc'))('names the window of a kill, with the nativ
   const file = compiled(source, { faults: [{ when: { rename: 'old' }, kill: 'n1', for: '20ms' }] });
   const { text } = (await library.shrink(file, { seed: 1, maxRuns: 2 })).shrunk!;
   expect(text).toMatch(/killed after renaming \S+data to \S+old, before creating \S+data\.\n# +at replace /);
+});
+
+describe.runIf(isSupported)('a hunt of a server', () => {
+  const protocol = { speaks: 'sockets', run: shell('. ./library.sh; exec sleep 100000'), survives: ['crash'] };
+  const writing = (file: string) => `echo 1 > /tmp/${file}`;
+  const subjectIn = async (directory: string, fields: object = {}) =>
+    (await load(directory, { protocol, run: { tests: [] }, ...fields })).subjects[0]!;
+
+  it('reuses a probe until a file that the server read has changed', async () => {
+    const directory = project({ 'library.sh': writing('old') });
+    let probes = 0;
+    const filesSeen = async () => {
+      const subject = await subjectIn(directory);
+      const counted = () => {
+        probes += 1;
+        return probe(BaseScenario.of(subject, true));
+      };
+      return withoutPause((await probeCacheOf(subject))!({ isVersion3: true }, counted)).programs!.files;
+    };
+    expect([await filesSeen(), await filesSeen(), probes]).toEqual([['/tmp/old'], ['/tmp/old'], 1]);
+    writeFileSync(join(directory, 'library.sh'), writing('newer'));
+    expect(await filesSeen()).toEqual(['/tmp/newer']);
+  });
+
+  it('limits the length and the crashes of a seed, although every start triggers a crash', async () => {
+    const base = BaseScenario.of(await subjectIn(project({ 'library.sh': writing('log') })), true);
+    const profile = withoutPause(probe(base));
+    const programs = { ...profile.programs!, eventsPerSecond: 1e6 };
+    const generator = new ScenarioGenerator(base, {
+      name: 'test',
+      profile: { ...profile, programs },
+      isVersion3: true,
+    });
+    const all = Array.from({ length: 30 }, (_, index) => generator.of(index + 1));
+    const restarts = all.filter(({ kind }) => kind === 'restarts');
+    expect(restarts.length).toBeGreaterThan(2);
+    for (const { scenario } of restarts) {
+      expect(scenario.run.forUs).toBeLessThan(20 * DEFAULT_PROFILE.timeoutUs);
+      expect(runSeed(scenario, 1).result.faults.length).toBeLessThan(40);
+    }
+  });
+
+  it('warns beforehand if nothing would be checked, unless that is intended', async () => {
+    const directory = project({});
+    expect(uncheckedWarning((await subjectIn(directory)).scenario)).toContain('no safety property');
+    expect(uncheckedWarning((await subjectIn(directory, { expect: { always: [] } })).scenario)).toBeNull();
+  });
 });

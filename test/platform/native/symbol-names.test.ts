@@ -4,6 +4,7 @@ import { readableName } from '../../../src/platform/hosts/native/inspection/symb
 
 it.each([
   ['_ZN5mongo4repl15OplogWriterImpl4_runEv', 'mongo::repl::OplogWriterImpl::_run'],
+  ['_ZN26_$LT$T$u20$as$u20$a..B$GT$4sync17h0123456789abcdefE', '<T as a::B>::sync'],
   ['_ZN5store3log6append17h0123456789abcdefE', 'store::log::append'],
   ['_ZL5flushi', 'flush'],
   ['_ZN5store3LogIiE6appendEv', '_ZN5store3LogIiE6appendEv'],

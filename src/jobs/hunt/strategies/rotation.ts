@@ -62,17 +62,32 @@ const INSERTION_PERIOD = 6;
 
 /** Maps the index of a scenario in generator 3 to an inserted kind of scenario, or to a turn of the rotation. */
 export function withInsertions(index: number, protocol: ProtocolDefinition): strategies.Strategy | number {
-  const earlier = Math.floor(index / INSERTION_PERIOD);
-  if ((index + 1) % INSERTION_PERIOD !== 0) return index - earlier;
   const supported = INSERTED.filter(({ disturbsNetwork }) => !disturbsNetwork || survives(protocol, 'network'));
-  return supported[earlier % supported.length]!;
+  return inserted(index, INSERTION_PERIOD, supported);
+}
+
+/** Gives the last turn of each period to the next of some kinds of scenario, and renumbers the other turns. */
+export function inserted(
+  index: number,
+  period: number,
+  kinds: readonly strategies.Strategy[],
+): strategies.Strategy | number {
+  const earlier = Math.floor(index / period);
+  return (index + 1) % period === 0 ? kinds[earlier % kinds.length]! : index - earlier;
 }
 
 /**
  * Whether a turn tests changes to files instead of following the rotation. The periods share no factor with the length
  * of a rotation, so every other kind of scenario still gets its turns.
  */
-export function isTurnOfFiles(index: number, protocol: ProtocolDefinition, { writes }: Profile, isAlone: boolean) {
+export function isTurnOfFiles(
+  index: number,
+  protocol: ProtocolDefinition,
+  { writes, programs }: Profile,
+  isAlone: boolean,
+) {
+  // In generator 3, `turnForPrograms` decides.
+  if (programs !== undefined) return false;
   const isProgram = hostOf(protocol).kind !== 'class';
   return isProgram && [...writes.frequent, ...writes.rare].includes('files') && index % (isAlone ? 3 : 7) === 2;
 }

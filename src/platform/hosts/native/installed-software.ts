@@ -80,6 +80,9 @@ type Question = 'entry' | 'list' | 'hides' | 'linker';
 /** What programs have learnt about the real machine. */
 export type Observations = readonly (readonly [Question, path: string, answer: string])[];
 
+/** The software that the servers of a protocol see. The key is the node class, because scenarios copy the definition. */
+export const softwareByNode = new WeakMap<object, () => InstalledSoftware>();
+
 export class InstalledSoftware implements Software {
   readonly searchPath: string;
   /** The real directories of `searchPath` that exist. */
@@ -91,7 +94,7 @@ export class InstalledSoftware implements Software {
   /** The real path of each executable under `BUILT`. */
   private readonly built = new Map<string, string>();
   private readonly digests = new Map<string, string>();
-  private asked: Record<Exclude<Question, 'linker'>, Set<string>> | null = null;
+  private readonly recordings = new Set<Record<Exclude<Question, 'linker'>, Set<string>>>();
 
   /** @param recordedPath replaces this machine's PATH */
   constructor(directory: string, recordedPath?: string) {
@@ -147,7 +150,7 @@ export class InstalledSoftware implements Software {
   }
 
   entry(path: string): InstalledEntry | null {
-    this.asked?.entry.add(path);
+    for (const asked of this.recordings) asked.entry.add(path);
     let entry = this.entries.get(path);
     if (entry === undefined) {
       entry = this.find(path);
@@ -192,7 +195,7 @@ export class InstalledSoftware implements Software {
   }
 
   list(path: string): readonly string[] {
-    this.asked?.list.add(path);
+    for (const asked of this.recordings) asked.list.add(path);
     try {
       const names = [
         ...readdirSync(wide(this.realPathOf(path)), 'latin1'),
@@ -216,7 +219,7 @@ export class InstalledSoftware implements Software {
 
   /** Every machine has its own settings and state, so programs cannot depend on those. */
   hides(path: string): boolean {
-    this.asked?.hides.add(path);
+    for (const asked of this.recordings) asked.hides.add(path);
     return !/^\/(etc|var|run|proc|sys|dev)(\/|$)/.test(path) && !isWithin(path, PROJECT) && existsSync(wide(path));
   }
 
@@ -228,19 +231,27 @@ export class InstalledSoftware implements Software {
   observe<Result extends { readonly loaded: readonly string[] }>(
     action: () => Result,
   ): { readonly result: Result; readonly observations: Observations } {
-    const asked = { entry: new Set<string>(), list: new Set<string>(), hides: new Set<string>() };
-    this.asked = asked;
+    const stop = this.startObserving();
     try {
       const result = action();
-      this.asked = null;
-      const questions = Object.entries({ ...asked, linker: result.loaded }) as [Question, Iterable<string>][];
-      const observations = questions.flatMap(([question, paths]) =>
+      return { result, observations: stop(result.loaded) };
+    } catch (error) {
+      stop([]);
+      throw error;
+    }
+  }
+
+  /** Returns a function that ends the recording. It takes the executables that programs have loaded meanwhile. */
+  startObserving(): (loaded: readonly string[]) => Observations {
+    const asked = { entry: new Set<string>(), list: new Set<string>(), hides: new Set<string>() };
+    this.recordings.add(asked);
+    return (loaded) => {
+      this.recordings.delete(asked);
+      const questions = Object.entries({ ...asked, linker: loaded }) as [Question, Iterable<string>][];
+      return questions.flatMap(([question, paths]) =>
         [...paths].map((path) => [question, path, this.answer(question, path)] as const),
       );
-      return { result, observations };
-    } finally {
-      this.asked = null;
-    }
+    };
   }
 
   isUnchanged(observations: Observations): boolean {

@@ -132,5 +132,11 @@ export const NEMESIS_FIELDS = {
     default: null,
     of: ['majority'],
   },
+  cooldown: {
+    kind: 'duration',
+    about: 'skips the faults of this entry for this long after one has started',
+    default: null,
+    positive: true,
+  },
   max: { kind: 'count', about: 'maximum number of concurrent faults from this entry', default: null, atLeast: 1 },
 } as const satisfies Shapes;

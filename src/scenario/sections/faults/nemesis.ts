@@ -125,6 +125,7 @@ function readEntry(map: MapTree, index: number, context: EntryContext): { entry:
     between: readBetween(given.between ?? null, context),
     keepMajority: given.keep === 'majority',
     most: given.max ?? null,
+    ...(given.cooldown != null && { cooldownUs: given.cooldown }),
   };
   const { lasts } = entry;
   if (often.kind === 'gap' && (lasts === null || lasts === 'forever' || lasts.mean + often.gap.mean < MIN_CYCLE_US)) {

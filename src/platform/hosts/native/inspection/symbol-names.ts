@@ -16,6 +16,19 @@ export function readableName(symbol: string): string {
     rest = rest.slice(end);
   }
   const isPlain = nesting === undefined ? !/^[IB]/.test(rest) : rest.startsWith('E');
+  if (isPlain && RUST_HASH.test(parts.at(-1) ?? '')) return parts.slice(0, -1).map(unescapeRust).join('::');
   if (parts.length === 0 || !isPlain || parts.some((part) => /\$|^_GLOBAL_/.test(part))) return symbol;
-  return parts.filter((part) => !RUST_HASH.test(part)).join('::');
+  return parts.join('::');
+}
+
+const RUST_ESCAPES: Readonly<Record<string, string>> = { LT: '<', GT: '>', RF: '&', BP: '*', LP: '(', RP: ')', C: ',' };
+
+/** Rust's legacy mangling writes `<T as a::B>` as `_$LT$T$u20$as$u20$a..B$GT$`. */
+function unescapeRust(part: string): string {
+  return part
+    .replace(/^_(?=\$)/, '')
+    .replaceAll('..', '::')
+    .replace(/\$(?:u([\da-f]{2})|([A-Z]+))\$/g, (text, code: string | undefined, name: string) =>
+      code === undefined ? (RUST_ESCAPES[name] ?? text) : String.fromCharCode(Number.parseInt(code, 16)),
+    );
 }

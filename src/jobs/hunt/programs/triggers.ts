@@ -1,0 +1,37 @@
+// A trigger that never matches wastes a seed. These rules keep generated triggers to the events that the probe saw.
+import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { Document } from '../../../scenario/index.js';
+import { faultOfEntry, isTolerated } from '../fault-entries.js';
+import { outage, type PatternContext } from '../pattern.js';
+import type { Profile } from '../profile.js';
+
+/** A host declares every role and every kind of storage that any of its programs might use. */
+export function asObserved(protocol: ProtocolDefinition, { programs, writes, hasLeader }: Profile): ProtocolDefinition {
+  if (programs === undefined) return protocol;
+  const disk = protocol.disk.filter((name) => [...writes.frequent, ...writes.rare].includes(name));
+  return { ...protocol, disk, ...(!hasLeader && { leaderRole: null, heldRoles: [] }) };
+}
+
+/** If every server responds to clients, they may never ask the leader. Any server's request or response then counts. */
+export function throughAnyServer(entry: Document, { profile, leader }: PatternContext): Document {
+  const { from, to, ...when } = (entry.when ?? {}) as Document;
+  const isAtLeader = (when.send === 'Reply' && from === leader) || (when.deliver === 'Request' && to === leader);
+  if (!profile.allServe || !isAtLeader) return entry;
+  const { verb } = faultOfEntry(entry);
+  return { ...entry, when, ...(['sender', 'receiver'].includes(entry[verb] as string) && { [verb]: leader }) };
+}
+
+/** If every entry waits for an event that only a fault causes, such as an election, adds an outage to start them off. */
+export function withFirstFault(entries: readonly Document[], context: PatternContext): readonly Document[] {
+  const { draws, time, protocol, profile, leader, stoppable, from, until } = context;
+  const routine: readonly unknown[] = [...profile.messages.frequent, ...profile.writes.frequent, 'Request', 'Reply'];
+  const firesAnyway = (entry: Document) => {
+    if (entry.when === undefined) return true;
+    const { send, deliver, write, durable, unsynced } = entry.when as Document;
+    return unsynced === undefined && routine.includes(send ?? deliver ?? write ?? durable);
+  };
+  if (entries.some(firesAnyway)) return entries;
+  const between = [time.exactly(Math.min(from, until / 4)), time.exactly(until / 2)];
+  const first = { ...outage(context, leader ?? draws.pick(stoppable)), times: 1, between };
+  return isTolerated(first, protocol) ? [...entries, first] : entries;
+}

@@ -1,0 +1,17 @@
+import type { BaseScenario } from '../base-scenario.js';
+import { fileChanges, type Strategy } from '../strategies/index.js';
+import { inserted } from '../strategies/rotation.js';
+import type { ProgramProfile } from './observations.js';
+import { diskErrors, fileOperations, survivesDiskErrors } from './storage.js';
+import { tierStrategies } from './tiers.js';
+
+/** One in this many scenarios is of the named kind. Replicas mask most mistakes in the storage of one server. */
+const PERIODS = { storageAlone: 2, storage: 7, tiers: 2 };
+
+/** Maps the index of a scenario to a kind of scenario that only programs get, or to an index among the other kinds. */
+export function turnForPrograms(index: number, base: BaseScenario, { writers }: ProgramProfile): Strategy | number {
+  const kinds = [...(survivesDiskErrors(base.scenario.protocol) ? [diskErrors] : []), fileOperations, fileChanges];
+  const period = base.scenario.nodes.length === 1 ? PERIODS.storageAlone : PERIODS.storage;
+  const turn = writers.length === 0 ? index : inserted(index, period, kinds);
+  return typeof turn === 'number' && base.hasTiers ? inserted(turn, PERIODS.tiers, tierStrategies) : turn;
+}
