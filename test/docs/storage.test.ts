@@ -1,0 +1,69 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { library } from '../platform/built.js';
+import { find, isSupported } from '../platform/native/scenarios.js';
+import { sized } from '../size.js';
+
+const examples = join(root, 'examples/storage');
+const guide = readFileSync(join(root, 'docs/real-software/storage.md'), 'utf8');
+const command = [.../^ {4}npx splitbrain (.*)$/m.exec(guide)![1]!.split(' '), '--jobs', '1'];
+const flat = (text: string) => text.replace(/\s+/g, ' ');
+
+function copy(file = 'store.yaml', from = '', to = '') {
+  const directory = temporaryDirectory();
+  cpSync(examples, directory, { recursive: true });
+  writeFileSync(join(directory, file), readFileSync(join(examples, file), 'utf8').replace(from, to));
+  return directory;
+}
+
+it('the guide shows the scenario of its example', () => {
+  expect(guide).toContain(readFileSync(join(examples, 'store.yaml'), 'utf8'));
+});
+
+describe.runIf(isSupported)('the guide to testing a storage engine', () => {
+  // A version manager's wrapper script would take most of the time of each start.
+  beforeAll(() => {
+    const python = execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' });
+    vi.stubEnv('PATH', `${dirname(python.trim())}:${process.env.PATH}`);
+    return () => vi.unstubAllEnvs();
+  });
+
+  it('names the window of the first mistake', () => {
+    const { code, stdout } = splitbrain(command, { directory: copy() });
+    const quoted = guide.match(/^ +(n1 was killed|at compact|- \{ when).*$/gm)!;
+    expect(quoted).toHaveLength(3);
+    for (const line of quoted) expect(flat(stdout)).toContain(flat(line));
+    expect(code).toBe(1);
+  });
+
+  it('finds the second mistake after the first is fixed', () => {
+    const { stdout } = splitbrain(command, { directory: copy('journal.py', '    os.remove("log")\n') });
+    expect(stdout).toMatch(/ValueError.*got EIO/s);
+  });
+
+  it('finds nothing in SQLite', async () => {
+    const file = join(copy('store.yaml', 'journal', 'on_sqlite'), 'store.yaml');
+    const runs = sized(8, 200);
+    const { seeds } = await library.hunt(file, { crashPoints: true, seeds: runs, jobs: 1 });
+    expect(seeds.passed).toBe(runs);
+  });
+
+  it.runIf(process.env.CI || find('beanstalkd'))(
+    'has a failing and a passing variant of each bug in the gallery',
+    async () => {
+      const directory = copy();
+      const install = ['-m', 'pip', 'install', '--target', '.', '--requirement', 'requirements.txt'];
+      execFileSync('python3', install, { cwd: directory, stdio: 'pipe' });
+      const symptoms = { beanstalkd: 'is missing', zodb: 'is missing', rocksdict: 'comparator', turso: 'Invalid page' };
+      for (const [name, symptom] of Object.entries(symptoms)) {
+        const { stdout } = splitbrain(['run', `${name}.yaml`, '--jobs', '1', '--reporter', 'json'], { directory });
+        const [failing, passing] = JSON.parse(stdout).scenarios;
+        expect([name, failing.verdict, passing.verdict]).toEqual([name, 'fail', 'pass']);
+        expect(JSON.stringify(failing)).toContain(symptom);
+      }
+    },
+  );
+});
