@@ -10,6 +10,8 @@ import type { LoadRequest, Request, Response } from './messages.js';
 import { type WorkerOptions, WorkerProcess } from './process.js';
 
 const GRACE_MS = 1000;
+/** A killed worker loses its coverage, and a worker that is still starting reacts late on a busy machine. */
+const COVERAGE_GRACE_MS = 15_000;
 
 /** Options of a `WorkerPool`. */
 export interface PoolOptions extends WorkerOptions {
@@ -59,7 +61,8 @@ export class WorkerPool {
     if (this.isClosed || signal?.aborted) return Promise.resolve(stopped(false));
     const target: Subject | null = subject;
     const ending = new Promise<JobEnd<ResultOf<Name>>>((resolve, reject) => {
-      const abort = () => this.stop(task, graceMs, target?.isUserCode ?? false);
+      const waitMs = this.measuresCoverage ? Math.max(graceMs, COVERAGE_GRACE_MS) : graceMs;
+      const abort = () => this.stop(task, waitMs, target?.isUserCode ?? false);
       const task: Task = {
         request: { kind: 'run', job, subject: target && loadRequest(target), input, maxBytes },
         onUpdate: (update, bytes) => onUpdate?.(update as UpdateOf<Name>, bytes),
