@@ -16,7 +16,7 @@ import type { PatternContext } from './pattern.js';
 import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 import { affordableLength, type Budget, randomBudget, withCooldowns } from './programs/budget.js';
 import { stoppableNodes } from './programs/observations.js';
-import { throughAnyServer, withFirstFault } from './programs/triggers.js';
+import { canTakeEffect, throughAnyServer, withFirstFault } from './programs/triggers.js';
 import { inUs, randomOptions } from './random-options.js';
 import type { Strategy } from './strategies/strategy.js';
 import { Timing } from './timing.js';
@@ -86,7 +86,10 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
     ...strategy.faults.flatMap(([pattern, probability]) => (draws.chance(probability) ? pattern(context) : [])),
     ...clientClockJumps(context),
     ...(strategy.liveness === 'none' && draws.chance(0.15) ? scaledOneOffFaults(context, plan, options, servers) : []),
-  ].filter((entry) => isTolerated(entry, protocol) && !mayExceedLimit(entry, protocol));
+  ].filter(
+    (entry) =>
+      isTolerated(entry, protocol) && !mayExceedLimit(entry, protocol) && canTakeEffect(entry, profile, servers.length),
+  );
   const entries = profile.programs === undefined ? drawn : forPrograms(drawn, context, strategy, budget);
   const document = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
   return strategy.liveness === 'persistent'
@@ -101,7 +104,7 @@ function forPrograms(
   { liveness }: Strategy,
   budget: Budget | null,
 ): readonly Document[] {
-  // An empty scenario is drawn again, and an added outage would not be a routine operation.
+  // An empty scenario is drawn again, and an added crash would not be a routine operation.
   if (drawn.length === 0 || liveness === 'throughout') return drawn;
   const entries = withFirstFault(
     drawn.map((entry) => throughAnyServer(entry, context)),

@@ -54,7 +54,7 @@ describe('a hunt of a store', () => {
   it('restarts it if it exits on a disk error, and finds that it kept everything', async () => {
     const { runsOf, base, profile } = await huntOfStore('process.exit(1);', ['crash', 'disk']);
     const runs = [...runsOf('disk-errors'), ...runsOf('file-operations')];
-    expect(runs.map(({ verdict }) => verdict)).toEqual(Array(8).fill('pass'));
+    expect(runs.map(({ verdict }) => verdict)).toEqual(Array(6).fill('pass'));
     expect(omittedFaults(base.scenario, profile)).toEqual([]);
   });
 

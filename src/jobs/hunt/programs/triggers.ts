@@ -2,7 +2,7 @@
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Document } from '../../../scenario/index.js';
 import { faultOfEntry, isTolerated } from '../fault-entries.js';
-import { outage, type PatternContext } from '../pattern.js';
+import { outageLength, type PatternContext } from '../pattern.js';
 import type { Profile } from '../profile.js';
 
 /** A host declares every role and every kind of storage that any of its programs might use. */
@@ -10,6 +10,11 @@ export function asObserved(protocol: ProtocolDefinition, { programs, writes, has
   if (programs === undefined) return protocol;
   const disk = protocol.disk.filter((name) => [...writes.frequent, ...writes.rare].includes(name));
   return { ...protocol, disk, ...(!hasLeader && { leaderRole: null, heldRoles: [] }) };
+}
+
+/** Cuts affect only the links between servers, and a single server has none. */
+export function canTakeEffect(entry: Document, { programs }: Profile, servers: number): boolean {
+  return programs === undefined || servers > 1 || !faultOfEntry(entry).cutsLinks;
 }
 
 /** If every server responds to clients, they may never ask the leader. Any server's request or response then counts. */
@@ -21,7 +26,7 @@ export function throughAnyServer(entry: Document, { profile, leader }: PatternCo
   return { ...entry, when, ...(['sender', 'receiver'].includes(entry[verb] as string) && { [verb]: leader }) };
 }
 
-/** If every entry waits for an event that only a fault causes, such as an election, adds an outage to start them off. */
+/** If every entry waits for an event that only a fault causes, such as an election, adds a crash, as in the probe. */
 export function withFirstFault(entries: readonly Document[], context: PatternContext): readonly Document[] {
   const { draws, time, protocol, profile, leader, stoppable, from, until } = context;
   const routine: readonly unknown[] = [...profile.messages.frequent, ...profile.writes.frequent, 'Request', 'Reply'];
@@ -32,6 +37,6 @@ export function withFirstFault(entries: readonly Document[], context: PatternCon
   };
   if (entries.some(firesAnyway)) return entries;
   const between = [time.exactly(Math.min(from, until / 4)), time.exactly(until / 2)];
-  const first = { ...outage(context, leader ?? draws.pick(stoppable)), times: 1, between };
+  const first = { crash: leader ?? draws.pick(stoppable), for: outageLength(context), times: 1, between };
   return isTolerated(first, protocol) ? [...entries, first] : entries;
 }

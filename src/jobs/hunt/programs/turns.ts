@@ -6,7 +6,7 @@ import { diskErrors, fileOperations, survivesDiskErrors } from './storage.js';
 import { tierStrategies } from './tiers.js';
 
 /** One in this many scenarios is of the named kind. Replicas mask most mistakes in the storage of one server. */
-const PERIODS = { storageAlone: 2, storage: 7, tiers: 2 };
+const PERIODS = { storageAlone: 3, storage: 7, tiers: 2 };
 
 /** Maps the index of a scenario to a kind of scenario that only programs get, or to an index among the other kinds. */
 export function turnForPrograms(index: number, base: BaseScenario, { writers }: ProgramProfile): Strategy | number {
