@@ -33,6 +33,8 @@ function asScript(module) {
     code = code.slice(0, importStart) + rewritten + code.slice(importEnd);
   }
   code = code.replace(/(?<=\n)export (\{.*\});\s*$/, (_, names) => `return ${renamed(names, '$2: $1')};`);
+  // The bundler declares classes with `var`. V8 can embed a constant in optimised code, but must load a variable.
+  code = code.replace(/^var (?=[\w$]+ = class\b)/gm, 'const ');
   // ASCII needs no decoding and takes half the memory.
   code = code.replace(/[\x80-\uffff]/g, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
   return `(function (importNow, importLater, importMeta) { 'use strict'; ${code}\n})`;

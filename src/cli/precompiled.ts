@@ -25,6 +25,10 @@ export const directory = join(dist, 'precompiled', `${process.versions.v8}-${pro
 /** The loaded modules, by path within `dist/`. */
 export const loaded = new Map<string, { readonly script: Script; readonly exports: Exports }>();
 
+// V8 accepts bytecode only under the flags of the build. This flag has already sized the heap, so it can be reset.
+if (process.execArgv.some((flag) => flag.startsWith('--max-semi-space-size=')))
+  process.getBuiltinModule('node:v8').setFlagsFromString('--max-semi-space-size=0');
+
 /** Imports a module from `dist/`, using cached bytecode if there is any for this Node version. */
 export async function importBuilt(file: string): Promise<Exports> {
   if (!process.env.NODE_DISABLE_COMPILE_CACHE && isUpToDate(storedAs(file))) return load(file);

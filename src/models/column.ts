@@ -24,6 +24,7 @@ export class Column<Array extends Numbers> {
     length: number,
   ) => Array;
   private readonly blocks: Array[] = [];
+  private capacity = 0;
 
   constructor(create: new (length: number) => Array) {
     this.create = create;
@@ -31,11 +32,17 @@ export class Column<Array extends Numbers> {
 
   push(value: number): void {
     const { length } = this;
-    const place = length & LAST;
-    if (place === 0) this.blocks.push(new this.create(length === 0 ? FEW : LAST + 1));
-    else if (length <= LAST && length === this.blocks[0]!.length) this.widen();
-    this.blocks[length >>> BITS]![place] = value;
+    if (length === this.capacity) this.grow();
+    this.blocks[length >>> BITS]![length & LAST] = value;
     this.length = length + 1;
+  }
+
+  private grow(): void {
+    const { length, blocks } = this;
+    if (length === 0) blocks.push(new this.create(FEW));
+    else if (length <= LAST) this.widen();
+    else blocks.push(new this.create(LAST + 1));
+    this.capacity = blocks.length * blocks[0]!.length;
   }
 
   /** Doubles the size of the first block, up to the size of the other blocks. */

@@ -52,7 +52,7 @@ export const availability = defineMetrics(
       return {
         availability: ifAny(service.availability()),
         'available-time': [availableTime(run)],
-        [ABORTS]: ifAny(abortRate(run)),
+        [ABORTS]: protocol.transactions ? ifAny(abortRate(run)) : [],
         throughput: [service.throughput()],
         ...faultRateSamples('throughput', run, throughputBetween(run), service.answers[0]),
         ...(protocol.transactions && faultRateSamples(ABORTS, run, abortRateBetween(run))),

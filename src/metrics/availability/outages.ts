@@ -60,7 +60,7 @@ export class Outages {
       const worst = goesOn ? longestOf(unfinished, 0) : longestOf(periods, startedUs);
       return { client, fromUs: worst.fromUs, lengthUs: lengthOf(worst), goesOn };
     };
-    const ofService = worstOf([...merged, ...stalls], null);
+    const ofService = worstOf(merged.concat(stalls), null);
     const byClient = [...groupBy(waits, ({ client }) => client)];
     const ofClients = byClient.map(([client, own]): Outage => {
       const worst = worstOf(own, client);

@@ -64,7 +64,7 @@ export class Service extends DeprecatedService {
 
   /** The fraction of finished operations that got a response, including an abort. */
   availability(): number | null {
-    const ended = this.operations.filter(({ outcome }) => outcome !== null).length;
+    const ended = this.operations.reduce((count, { outcome }) => count + Number(outcome !== null), 0);
     return ended === 0 ? null : this.answers.length / ended;
   }
 

@@ -151,8 +151,8 @@ export class LeadershipWatch implements Listener {
   onDeliver(from: NodeId, to: NodeId): void {
     if (this.silentSince.size === 0 && this.unheardSince.size === 0) return;
     const holder = this.acting?.node;
-    if (from === holder) this.unheardSince.delete(to);
-    else if (to === holder) this.silentSince.delete(from);
+    if (from === holder) forget(this.unheardSince, to);
+    else if (to === holder) forget(this.silentSince, from);
   }
 
   onCrash(): void {
@@ -283,4 +283,9 @@ export class LeadershipWatch implements Listener {
 
 function isSame(one: Holder | null, other: Holder | null): boolean {
   return one !== null && other !== null && one.node === other.node && one.epoch === other.epoch;
+}
+
+/** The node is nearly always absent, and V8 inlines `has` but not `delete`. */
+function forget(times: Map<NodeId, Microseconds>, node: NodeId): void {
+  if (times.has(node)) times.delete(node);
 }

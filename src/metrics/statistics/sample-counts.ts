@@ -3,7 +3,7 @@ import { type CountedValues, type Statistics, statisticsOf, type Unit } from './
 /** If there are many samples, integers below this limit (about one second in microseconds) are counted in a table. */
 const TABLE_SIZE = 1 << 20;
 /** If there are fewer samples than this threshold, sorting them is faster than filling and scanning the table. */
-const TABLE_WORTHWHILE = 1 << 16;
+const TABLE_WORTHWHILE = 1 << 14;
 /** The initial size of the buffer of unsorted samples. */
 const PENDING_LEAST = 16;
 /** The buffer grows to at least this size before its samples are merged into the sorted list. */
@@ -120,15 +120,12 @@ function mergeCounted(a: CountedValues, b: CountedValues): CountedValues {
 }
 
 function countedInTable(table: Uint32Array): CountedValues {
-  const different = table.reduce((sum, count) => sum + (count > 0 ? 1 : 0), 0);
-  const values = new Float64Array(different);
-  const counts = new Float64Array(different);
-  let length = 0;
-  for (let value = 0; value < table.length; value += 1) {
+  const values: number[] = [];
+  const counts: number[] = [];
+  for (let value = 0; value < TABLE_SIZE; value += 1) {
     if (table[value] === 0) continue;
-    values[length] = value;
-    counts[length] = table[value]!;
-    length += 1;
+    values.push(value);
+    counts.push(table[value]!);
   }
-  return { values, counts };
+  return { values: new Float64Array(values), counts: new Float64Array(counts) };
 }

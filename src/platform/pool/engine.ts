@@ -19,6 +19,15 @@ const FRUGAL = ['--optimize-for-size', '--heap-growing-percent=30', '--semi-spac
  */
 const FOR_RUNS = ['--no-lazy-feedback-allocation', '--max-valid-polymorphic-map-count=10', '--no-turbo-loop-peeling'];
 
+/** Much code runs only once per seed and is never optimised. This flag takes it out of the interpreter sooner. */
+const EARLY_BASELINE_CODE = '--no-baseline-batch-compilation';
+
+/**
+ * A worker delays optimisation until it has seen most of a run, because code that is optimised earlier is soon discarded.
+ * The other cores have workers of their own, so collecting garbage in parallel only adds work.
+ */
+const FOR_WORKERS = ['--interrupt-budget=200000', '--no-parallel-scavenge'];
+
 /**
  * Delays JIT optimisation. Most commands finish too soon to benefit from optimising every frequently called function,
  * and the optimisation would take a quarter of the time of a single-seed run.
@@ -46,7 +55,8 @@ export function allowEngineFlags(by: 'command' | 'worker'): void {
 export function tuneEngine(): void {
   if (owner === null || isTuned || !process.versions.node.startsWith('20.')) return;
   isTuned = true;
-  for (const flag of [...FOR_RUNS, ...(owner === 'command' ? FOR_SHORT_WORK : [])]) setFlagsFromString(flag);
+  const ownFlags = owner === 'command' ? FOR_SHORT_WORK : FOR_WORKERS;
+  for (const flag of [...ownFlags, EARLY_BASELINE_CODE, ...FOR_RUNS]) setFlagsFromString(flag);
 }
 
 /**

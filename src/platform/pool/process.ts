@@ -12,10 +12,7 @@ const OUT_OF_MEMORY = /<--- Last few GCs --->|FATAL ERROR|# Fatal/;
 export interface WorkerOptions {
   /** The heap limit of each worker in megabytes. Default: the heap limit of this process. */
   readonly heapMb?: number;
-  /**
-   * Gives workers a larger young generation. Such workers run about 10% faster, but cannot use cached bytecode at
-   * startup.
-   */
+  /** Gives workers a larger young generation. Such workers run 5 to 10% faster, but use more memory. */
   readonly isLongRunning?: boolean;
 }
 

@@ -3,7 +3,7 @@ import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { World } from '../../../../sim/world.js';
-import { largestReachedAmong, majorityOf } from '../../../kit/quorum.js';
+import { majorityOf } from '../../../kit/quorum.js';
 import type { Configuration } from '../membership.js';
 import type { Entry } from '../messages.js';
 import { ServerDisks } from './server-disks.js';
@@ -127,12 +127,11 @@ export class CommittedPrefix implements Listener {
    */
   private replicatedIn(term: number, held: readonly number[]): number {
     const configurations = this.configurations.of(term);
-    const heldBy = (member: NodeId) => held[member]!;
     let furthest = 0;
     let end = Number.POSITIVE_INFINITY;
     for (let at = configurations.length - 1; at >= 0 && end > this.length; at -= 1) {
       const { index, members } = configurations[at]!;
-      const reached = largestReachedAmong(members, majorityOf(members.length), heldBy, this.length);
+      const reached = heldByMajority(members, held, this.length);
       furthest = Math.max(furthest, Math.min(end, reached));
       end = index - 1;
     }
@@ -173,5 +172,15 @@ export class CommittedPrefix implements Listener {
       if (last !== undefined && last.term === entry.term && last.committedIn === term) last.end = index;
       else this.stretches.push({ end: index, term: entry.term, committedIn: term });
     }
+  }
+}
+
+/** Returns the highest index that a majority holds, or `known` if that is higher. The result is usually close to `known`. */
+function heldByMajority(members: readonly NodeId[], held: readonly number[], known: number): number {
+  const quorum = majorityOf(members.length);
+  for (let index = known; ; index += 1) {
+    let ahead = 0;
+    for (let at = 0; at < members.length; at += 1) if (held[members[at]!]! > index) ahead += 1;
+    if (ahead < quorum) return index;
   }
 }
