@@ -136,7 +136,10 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
 
   it('that polls the clock finishes, with a warning that names the loop', async () => {
     const { log, warnings } = await replay(program('for (long end = time(0) + 3; time(0) < end;); puts("done");'));
-    expect([log, warnings]).toEqual([['done'], [expect.stringContaining('reads the clock in a loop')]]);
+    expect([log, warnings]).toEqual([
+      ['done'],
+      [expect.stringMatching(/reads the clock in a loop.*: main \(program\)/)],
+    ]);
   });
 
   it('that computes is stopped by a time budget, before it reaches its own limit', () => {

@@ -1,9 +1,11 @@
 /** Walks the stack of a stopped thread. */
+
 import { basename } from 'node:path';
 import type { NativeFrame } from '../../../../hosts/native/tracer.js';
 import { type Region, regionsOf } from '../tracing/address-space.js';
 import { get64 } from '../tracing/linux.js';
 import type { Ptrace } from '../tracing/ptrace.js';
+import { SHARED, SHARED_BYTES } from '../tracing/shared-pages.js';
 import type { FrameRules } from './call-frames.js';
 import { ElfFile } from './elf-file.js';
 import { readableName } from './symbol-names.js';
@@ -24,6 +26,8 @@ const FRAME_POINTER: FrameRules = {
   ]),
   isSignal: false,
 };
+/** The rules for code that keeps nothing on the stack but its return address. */
+const NO_FRAME: FrameRules = { register: SP, offset: 8, saved: new Map([[IP, -8]]), isSignal: false };
 
 type Registers = readonly (number | null)[];
 
@@ -84,6 +88,9 @@ export function backtrace(thread: Ptrace, saved: Int32Array): readonly NativeFra
   const code = new LoadedCode(thread.pid);
   const frames: NativeFrame[] = [];
   let registers: Registers = IN_THREAD.map((index) => get64(saved, index));
+  // The virtual clock is not the program's code. Its functions have no tables, and do not use the stack.
+  while (registers[IP]! >= SHARED && registers[IP]! < SHARED + SHARED_BYTES)
+    registers = callerOf(thread, registers, NO_FRAME) ?? registers.map(() => null);
   while (frames.length < MOST_FRAMES && registers[IP] !== null && registers[SP] !== null) {
     // A return address follows its call, and may already belong to the next function.
     const isReturn = frames.length > 0 && !frames.at(-1)!.isSignal;
@@ -91,7 +98,7 @@ export function backtrace(thread: Ptrace, saved: Int32Array): readonly NativeFra
     if (found === null && isReturn) break;
     frames.push(found?.frame ?? { name: null, file: null, offset: registers[IP]!, isSignal: false });
     // After a call through a bad pointer, the return address is still on top of the stack.
-    const rules = found?.rules ?? { register: SP, offset: 8, saved: new Map([[IP, -8]]), isSignal: false };
+    const rules = found?.rules ?? NO_FRAME;
     const caller = callerOf(thread, registers, rules);
     if (caller === null) break;
     registers = caller;
