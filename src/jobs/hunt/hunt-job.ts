@@ -63,5 +63,6 @@ export function* runGenerated(
   const isDecided = verdict === 'pass' || isVacuous(first.result) || (screening === undefined && verdict !== 'fail');
   if (isDecided && !isCutShort) return first;
   yield 'events';
-  return yield* runOne(generated.scenario, seed, { ...options, awaitsRepairs: generated.awaitsRepairs }, isSample);
+  const full = yield* runOne(generated.scenario, seed, { ...options, awaitsRepairs: generated.awaitsRepairs });
+  return { ...full, doubt: first.doubt };
 }

@@ -16,7 +16,7 @@ import type { PatternContext } from './pattern.js';
 import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
 import { affordableLength, type Budget, randomBudget, withCooldowns } from './programs/budget.js';
 import { stoppableNodes } from './programs/observations.js';
-import { canTakeEffect, throughAnyServer, withFirstFault } from './programs/triggers.js';
+import { canTakeEffect, throughAnyServer, withFirstFault, withToleratedEnd } from './programs/triggers.js';
 import { inUs, randomOptions } from './random-options.js';
 import type { Strategy } from './strategies/strategy.js';
 import { Timing } from './timing.js';
@@ -86,10 +86,14 @@ export function recurringScenario(draws: Draws, plan: RecurringPlan): Document {
     ...strategy.faults.flatMap(([pattern, probability]) => (draws.chance(probability) ? pattern(context) : [])),
     ...clientClockJumps(context),
     ...(strategy.liveness === 'none' && draws.chance(0.15) ? scaledOneOffFaults(context, plan, options, servers) : []),
-  ].filter(
-    (entry) =>
-      isTolerated(entry, protocol) && !mayExceedLimit(entry, protocol) && canTakeEffect(entry, profile, servers.length),
-  );
+  ]
+    .map((entry) => withToleratedEnd(entry, context))
+    .filter(
+      (entry) =>
+        isTolerated(entry, protocol) &&
+        !mayExceedLimit(entry, protocol) &&
+        canTakeEffect(entry, profile, servers.length),
+    );
   const entries = profile.programs === undefined ? drawn : forPrograms(drawn, context, strategy, budget);
   const document = pinClients(spreadClients(environment, entries, context, plan), context.replicas, base);
   return strategy.liveness === 'persistent'

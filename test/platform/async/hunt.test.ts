@@ -64,6 +64,12 @@ describe('a hunt of a store', () => {
     expect(omittedFaults(base.scenario, profile)).toHaveLength(1);
   });
 
+  it('kills it instead of cutting its power if it must survive only kills', async () => {
+    const { runsOf } = await huntOfStore('', ['kill']);
+    const verbs = runsOf('unsynced-writes').flatMap(({ faults }) => faults.map(({ verb }) => verb));
+    expect(new Set(verbs)).toEqual(new Set(['kill']));
+  });
+
   it('does not take its time scale from an idle timer', async () => {
     expect((await huntOfStore('')).profile.timeoutUs).toBeLessThan(1_000_000);
   });

@@ -1,4 +1,4 @@
-// A trigger that never matches wastes a seed. These rules keep generated triggers to the events that the probe saw.
+// A fault that never takes effect wastes a seed. These rules fit generated faults to the programs that the probe saw.
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import type { Document } from '../../../scenario/index.js';
 import { faultOfEntry, isTolerated } from '../fault-entries.js';
@@ -10,6 +10,13 @@ export function asObserved(protocol: ProtocolDefinition, { programs, writes, has
   if (programs === undefined) return protocol;
   const disk = protocol.disk.filter((name) => [...writes.frequent, ...writes.rare].includes(name));
   return { ...protocol, disk, ...(!hasLeader && { leaderRole: null, heldRoles: [] }) };
+}
+
+/** A program may promise to survive the end of its process, but not a power failure. It is then killed instead. */
+export function withToleratedEnd(entry: Document, { protocol, profile }: PatternContext): Document {
+  if (profile.programs === undefined || entry.crash === undefined || isTolerated(entry, protocol)) return entry;
+  const { crash: target, torn: _torn, ...rest } = entry;
+  return { kill: target, ...rest };
 }
 
 /** Cuts affect only the links between servers, and a single server has none. */
@@ -37,6 +44,7 @@ export function withFirstFault(entries: readonly Document[], context: PatternCon
   };
   if (entries.some(firesAnyway)) return entries;
   const between = [time.exactly(Math.min(from, until / 4)), time.exactly(until / 2)];
-  const first = { crash: leader ?? draws.pick(stoppable), for: outageLength(context), times: 1, between };
+  const crash = { crash: leader ?? draws.pick(stoppable), for: outageLength(context), times: 1, between };
+  const first = withToleratedEnd(crash, context);
   return isTolerated(first, protocol) ? [...entries, first] : entries;
 }
