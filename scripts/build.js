@@ -157,7 +157,9 @@ async function precompile() {
 function declareTypes() {
   rmSync(`${root}dist/types`, { recursive: true, force: true });
   const compiler = fileURLToPath(new URL('../node_modules/typescript/bin/tsc', import.meta.url));
-  const { status } = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.build.json'], {
+  // Each further checker repeats much of the work, and the compiler's default settings collect garbage very often.
+  const { status } = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.build.json', '--checkers', '1'], {
+    env: { GOGC: '300', ...process.env },
     cwd: root,
     stdio: 'inherit',
   });

@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { transformSync } from 'esbuild';
+import { buildSync } from 'esbuild';
 import type { Plugin } from 'vitest/config';
 
 const root = resolve(import.meta.dirname, '..');
@@ -28,19 +28,28 @@ export function nativeSource(): Plugin {
 }
 
 function compileChangedFiles(): void {
-  for (const file of readdirSync(source, { recursive: true, encoding: 'utf8' })) {
-    if (!file.endsWith('.ts') || file.endsWith('.d.ts')) continue;
-    const [from, to] = [join(source, file), join(compiled, file.replace(/ts$/, 'js'))];
-    if (existsSync(to) && statSync(to).mtimeMs > statSync(from).ctimeMs) continue;
-    const { code } = transformSync(readFileSync(from, 'utf8'), {
-      loader: 'ts',
-      sourcefile: from,
-      sourcemap: 'inline',
-      tsconfigRaw: { compilerOptions: { useDefineForClassFields: false, verbatimModuleSyntax: true } },
-    });
-    mkdirSync(dirname(to), { recursive: true });
+  const changed = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(needsCompiling);
+  if (changed.length === 0) return;
+  const { outputFiles } = buildSync({
+    entryPoints: changed.map((file) => join(source, file)),
+    outbase: source,
+    outdir: compiled,
+    write: false,
+    platform: 'node',
+    sourcemap: 'inline',
+    sourcesContent: false,
+    tsconfigRaw: { compilerOptions: { useDefineForClassFields: false, verbatimModuleSyntax: true } },
+  });
+  for (const { path, contents } of outputFiles) {
+    mkdirSync(dirname(path), { recursive: true });
     // Another test run may be loading the file.
-    writeFileSync(`${to}.${process.pid}`, code);
-    renameSync(`${to}.${process.pid}`, to);
+    writeFileSync(`${path}.${process.pid}`, contents);
+    renameSync(`${path}.${process.pid}`, path);
   }
+}
+
+function needsCompiling(file: string): boolean {
+  if (!file.endsWith('.ts') || file.endsWith('.d.ts')) return false;
+  const output = join(compiled, file.replace(/ts$/, 'js'));
+  return !existsSync(output) || statSync(output).mtimeMs <= statSync(join(source, file)).ctimeMs;
 }

@@ -21,6 +21,8 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      - run: npm run typecheck
+      - run: npm run lint
       # Uses the browser and compilers that are installed on the runner.
       - run: npm run test:integration
       # Counted, not timed: to compare with the commit before.

@@ -22,10 +22,10 @@ export function scenarioFor(
   return load('conformance.yaml', lines.join('\n'))[0]!;
 }
 
-/** Loads every bundled scenario of a protocol, optionally with a planted bug. */
-export function galleryOf(protocol: string, bug: string | null): readonly Scenario[] {
+/** Loads the named bundled scenario of a protocol, or else all of them, optionally with a planted bug. */
+export function galleryOf(protocol: string, bug: string | null, name?: string): readonly Scenario[] {
   const folder = new URL(`../../scenarios/${protocol}/`, import.meta.url);
-  const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
+  const files = name === undefined ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [`${name}.yaml`];
   return files.sort().flatMap((file) => load(file, readFileSync(new URL(file, folder), 'utf8'), bug));
 }
 

@@ -99,13 +99,10 @@ function crashedAfter(scenario: Scenario, at: number): RunResult {
  * ignored.
  */
 function firstCatch(protocol: ProtocolDefinition, bug: BugDefinition): string | null {
-  const { shownBy } = bug;
-  const scenarios = galleryOf(protocol.name, bug.name).filter(
-    ({ file }) => shownBy === undefined || file === `${shownBy}.yaml`,
-  );
+  const scenarios = galleryOf(protocol.name, bug.name, bug.shownBy);
   for (let seed = 1; seed <= 20; seed += 1) {
     for (const scenario of scenarios) {
-      const { violations } = runSeed(scenario, seed).result;
+      const { violations } = runSeed(scenario, seed, { withoutMetrics: true }).result;
       const unexpected = violations.filter(({ expected }) => !expected);
       const caught = unexpected.find(({ kind, property }) => kind === 'safety' || property === bug.caughtBy);
       if (caught !== undefined) return caught.property;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceRow } from '../../src/runner/result.js';
+import { runSeed } from '../../src/runner/run.js';
 import { type Recorded, recorded, scenarioOf } from '../runner/scenario-of.js';
 import { roles } from './roles-protocol.js';
 
@@ -8,6 +9,12 @@ function run(faults: readonly string[], seed = 1): Recorded {
   const lines = faults.map((fault) => `  - ${fault}\n`).join('');
   const text = `network: { latency: 1ms }\nrun: { for: 3s, settle: 1s }\nfaults:\n${lines}expect: { always: [] }\n`;
   return recorded(scenarioOf(text, roles), seed);
+}
+
+/** Returns the nodes that a fault affects. The run ends soon after the fault has started. */
+function touched(fault: string, seed: number): readonly string[] | undefined {
+  const text = `network: { latency: 1ms }\nrun: { for: 1600ms, settle: 0 }\nfaults: [{ at: 1500ms, ${fault} }]\nexpect: { always: [] }\n`;
+  return runSeed(scenarioOf(text, roles), seed).result.faults[0]?.nodes;
 }
 
 function ofKind(trace: readonly TraceRow[], ...kinds: readonly string[]): string[] {
@@ -129,15 +136,12 @@ describe('cut links', () => {
 
   it('of a block between any and any are between two different nodes', () => {
     for (let seed = 1; seed <= 30; seed += 1) {
-      const { result } = run(['{ at: 1s, block: { from: any, to: any }, for: 1s }'], seed);
-      expect(result.faults[0]!.nodes).toHaveLength(2);
+      expect(touched('block: { from: any, to: any }', seed)).toHaveLength(2);
     }
   });
 });
 
 describe('the links of a target', () => {
-  const touched = (fault: string, seed: number) => run([`{ at: 1500ms, ${fault} }`], seed).result.faults[0]?.nodes;
-
   it('connect two different nodes with the same role', () => {
     for (let seed = 1; seed <= 30; seed += 1) {
       expect(touched('block: { from: follower, to: follower }', seed)).toHaveLength(2);

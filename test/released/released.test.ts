@@ -62,6 +62,18 @@ function words(command: string): readonly string[] {
   return [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
 }
 
+const listedInputs = new Set<string>();
+
+/** False if an earlier release has the same command line and exit code, with the same files and protocols. */
+function isNew(release: string, { command, code }: Commands['answers'][number]): boolean {
+  const folder = join(here, release, 'files');
+  const inputs = readdirSync(folder).filter((file) => /\.[jt]s$/.test(file) || command.includes(file));
+  const key = JSON.stringify([command, code, inputs.map((file) => readFileSync(join(folder, file), 'utf8'))]);
+  if (listedInputs.has(key)) return false;
+  listedInputs.add(key);
+  return true;
+}
+
 it('has at least one recorded release', () => {
   expect(releases).toContain('0.1.0');
 });
@@ -87,7 +99,7 @@ describe.each(releases)('backward compatibility with %s', (release) => {
     expect(known.filter((option) => !new RegExp(`(^|[ ,])${option}\\b`, 'm').test(stdout))).toEqual([]);
   });
 
-  it.each(answers)('splitbrain $command: exit code $code', ({ command, code }) => {
+  it.each(answers.filter((answer) => isNew(release, answer)))('splitbrain $command: exit code $code', ({ command, code }) => {
     const answer = splitbrain(words(command), { directory: folderOf(release) });
     expect(answer.code, `${answer.stdout}\n${answer.stderr}`).toBe(code);
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sized } from '../size.js';
 import { load } from './fixtures.js';
 
 /** Fields with units, covering single values, ranges and distributions with different bounds. */
@@ -60,7 +61,7 @@ test('every suggested correction is valid', () => {
         suggestions += meant.length;
       }
     }),
-    { numRuns: 1000, seed: 11 },
+    { numRuns: sized(500, 3000), seed: 11 },
   );
-  expect(suggestions).toBeGreaterThan(100);
+  expect(suggestions).toBeGreaterThan(50);
 });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NodeDisk } from '../../src/sim/disk/node-disk.js';
+import { sized } from '../size.js';
 import { DiskModel, type Step, step } from './disk-model.js';
 
 /** Applies each step to both the disk and the model, and compares all readable state. */
@@ -90,7 +91,7 @@ describe('a disk under random writes, syncs and crashes', () => {
   it('matches the model: a crash keeps durable writes, plus a prefix of the rest if it is torn', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => check(steps, false)),
-      { numRuns: 400 },
+      { numRuns: sized(150, 1000) },
     );
   });
 

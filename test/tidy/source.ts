@@ -52,7 +52,7 @@ type Frame = { readonly kind: 'code'; braces: number } | { readonly kind: 'templ
 export function blank(text: string, { strings }: { readonly strings: 'keep' | 'blank' }): string {
   let result = '';
   const frames: Frame[] = [{ kind: 'code', braces: 0 }];
-  const hide = (part: string) => part.replace(/[^\n]/g, ' ');
+  const hide = (part: string) => part.replace(/[^\n]+/g, (line) => ' '.repeat(line.length));
   const emitString = (part: string) => (strings === 'keep' ? part : hide(part));
   for (let index = 0; index < text.length; ) {
     const frame = frames.at(-1)!;
@@ -72,6 +72,10 @@ export function blank(text: string, { strings }: { readonly strings: 'keep' | 'b
       const width = text[index] === '`' ? 1 : 2;
       result += text.slice(index, index + width);
       index += width;
+    } else if (endOfPlainCode(text, index) > index) {
+      const stop = endOfPlainCode(text, index);
+      result += text.slice(index, stop);
+      index = stop;
     } else {
       const stop = endOfToken(text, index);
       const token = text.slice(index, stop);
@@ -83,6 +87,12 @@ export function blank(text: string, { strings }: { readonly strings: 'keep' | 'b
     }
   }
   return result;
+}
+
+/** Returns the position of the next brace, or of the next character that may start a comment or a literal. */
+function endOfPlainCode(text: string, start: number): number {
+  const length = text.slice(start).search(/[{}/'"`]/);
+  return length === -1 ? text.length : start + length;
 }
 
 function endOfComment(text: string, start: number): number {

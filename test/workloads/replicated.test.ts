@@ -20,18 +20,18 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
   });
 });
 
-/** The seeds, out of ten, in which clients saw an impossible result. */
-function caughtBy(property: string, workload: string, bug: string): number {
+/** Whether clients see an impossible result in one of ten seeds. */
+function isCaughtBy(property: string, workload: string, bug: string): boolean {
   const [scenario] = scenariosOf(
     `scenario: caught\nprotocol: raft\nbug: ${bug}\nclients: { count: 4, rate: 40/s, workload: ${workload}, keys: 2, timeout: 50ms }\n` +
       'network: { loss: 3% }\nrun: { for: 5s, settle: 2s }\nnemesis: default\n' +
       `expect: { always: [${property}], eventually: [] }`,
   );
-  return [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].filter((seed) => runSeed(scenario!, seed).result.violations.length > 0).length;
+  return [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].some((seed) => runSeed(scenario!, seed).result.violations.length > 0);
 }
 
 describe('the client history', () => {
   it.each(['kv', 'log', 'lock', 'bank'])('of a %s reveals commands that take effect twice', (workload) => {
-    expect(caughtBy('linearizable', workload, 'no-deduplication')).toBeGreaterThan(0);
+    expect(isCaughtBy('linearizable', workload, 'no-deduplication')).toBe(true);
   });
 });

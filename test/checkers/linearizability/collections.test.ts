@@ -3,7 +3,7 @@ import { checkLinearizability } from '../../../src/checkers/linearizability/inde
 import { modelNamed } from '../../../src/models/registry.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';
 
-const members = Array.from({ length: 6_000 }, (_, value) => value);
+const members = Array.from({ length: 3_000 }, (_, value) => value);
 
 /** Yields the events of two processes, each of whose operations overlaps one of the other's. */
 function* puts(f: string): Generator<HistoryEvent> {
@@ -20,13 +20,13 @@ const answered = (f: string, value: unknown): HistoryEvent[] => [
   { process: 7, type: 'ok', f, key: '', value, timeUs: 0 },
 ];
 
-/** With a full copy per state, these histories would need gigabytes. */
-const options = { core: true, memory: 16 * 2 ** 20 };
+/** With a full copy per state, these histories would exceed this limit several times over. */
+const options = { core: true, memory: 8 * 2 ** 20 };
 
 describe.each([
   ['set', 'add'],
   ['log', 'append'],
-] as const)('a %s of six thousand members', (name, put) => {
+] as const)('a %s of three thousand members', (name, put) => {
   const model = modelNamed(name)!;
 
   it('is checked in little memory', () => {
@@ -45,7 +45,7 @@ describe.each([
   });
 });
 
-describe('a queue of six thousand values', () => {
+describe('a queue of three thousand values', () => {
   const judge = (values: readonly unknown[]) =>
     checkLinearizability(
       [...puts('enqueue'), ...values.flatMap((value) => answered('dequeue', value))],

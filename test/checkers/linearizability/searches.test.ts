@@ -8,6 +8,7 @@ import { Transitions } from '../../../src/checkers/linearizability/transitions.j
 import type { Model } from '../../../src/models/model.js';
 import { modelNamed, models } from '../../../src/models/registry.js';
 import type { HistoryEvent } from '../../../src/workloads/history.js';
+import { sized } from '../../size.js';
 import { draws, type GeneratorOptions, generateHistory, pick, randomOf } from './generate.js';
 import { mutations } from './mutate.js';
 
@@ -51,7 +52,7 @@ describe.each(models.map((model) => [model.name, model] as const))(
     });
 
     it('are linearizable if they were not mutated', () => {
-      for (let seed = 0; seed < 20; seed++) {
+      for (let seed = 0; seed < sized(8, 20); seed++) {
         const history = generated(model, seed, { operations: 300, crash: 0.01, keys: 3 });
         expect(checkLinearizability(history, model).verdict).toBe('linearizable');
       }

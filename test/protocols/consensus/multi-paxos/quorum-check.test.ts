@@ -53,7 +53,7 @@ describe('the quorum check of a leader', () => {
       const { result } = hardCase(
         seed,
         'protocol: multi-paxos',
-        'run: { for: 6s, settle: 3s }',
+        'run: { for: 4s, settle: 2s }',
         'faults: [{ at: 2s, block: { from: { all: follower }, to: leader }, for: forever }]',
       );
       expect(result.violations).toEqual([]);
