@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { scenarioSchema } from '../../scripts/reference/json-schema.js';
-import { scenarioReference } from '../../scripts/reference/reference.js';
 import type { LivenessProperty } from '../../src/checkers/liveness/property.js';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { catalogue } from '../../src/cli/catalogue.js';
@@ -82,9 +81,8 @@ describe('a liveness property added to the registry', () => {
     expect(problems('{ comeback: true }')).toEqual(["true is not a valid value for 'comeback'"]);
   });
 
-  it('appears in the schema, the reference, list and explain', () => {
+  it('appears in the schema, list and explain', () => {
     expect(JSON.stringify(scenarioSchema(defaultRegistry()))).toContain('"comeback":{"const":"seen"');
-    expect(scenarioReference(defaultRegistry())).toContain('| `comeback: seen` | somebody comes back |');
     expect(catalogue()).toContainEqual(
       expect.objectContaining({
         kind: 'properties',

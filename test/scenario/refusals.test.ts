@@ -107,7 +107,7 @@ describe('validation', () => {
     ],
     [
       'faults: [{ at: 2s, crash: n1, clients: true }]',
-      "3:31  'clients' does not apply to 'crash'; it applies to isolate. Expected torn.",
+      "3:31  'clients' does not apply to 'crash'; it applies to isolate. Expected one of torn, unsynced, subset.",
     ],
     [
       'faults: [{ when: { send: RequestVot }, crash: n1 }]',
