@@ -23,12 +23,12 @@ function directoryWithProtocol(library: string, onStart: string): string {
 }
 
 describe('the cached bytecode', () => {
-  it('is accepted by V8 for every module that a run loads', () => {
+  it.each([[[]], [['--max-semi-space-size=42']]])('is accepted by V8 for every module, with the flags %j', (flags) => {
     const program = `const { importBuilt, loaded } = require('./dist/precompiled.cjs');
       importBuilt('cli.js')
         .then((cli) => cli.main(['run', 'scenarios/two-phase-commit/commit.yaml', '--seed', '1', '--quiet']))
         .then(() => console.log('refused:', ...new Set([...loaded.values()].map(({ script }) => script.cachedDataRejected))));`;
-    const printed = execFileSync(process.execPath, ['-e', program], { cwd: root, env: {}, encoding: 'utf8' });
+    const printed = execFileSync(process.execPath, [...flags, '-e', program], { cwd: root, env: {}, encoding: 'utf8' });
     expect(printed).toMatch(/refused: false\n$/);
   });
 

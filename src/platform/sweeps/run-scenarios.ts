@@ -64,7 +64,7 @@ const MANY_SEEDS = 100;
 /**
  * With at least about this many seeds per worker, a long-running worker saves more time than its slower start costs.
  */
-const LONG_RUNNING_SEEDS = 50;
+const LONG_RUNNING_SEEDS = 64;
 /**
  * The time that a new worker spends on JIT compilation. A small sweep moves to workers only if they would save more
  * time than this.
