@@ -161,7 +161,8 @@ function pointsText(kinds: readonly CrashPointKind[]): string {
   const total = (key: keyof CrashPointKind) => kinds.reduce((sum, kind) => sum + kind[key], 0);
   const triedKinds = kinds.filter(({ tried }) => tried > 0).length;
   const part = triedKinds < kinds.length ? `${withCommas(triedKinds)} of ` : '';
-  return `${withCommas(total('tried'))} of ${plural(total('points'), 'point')}, ${part}${plural(kinds.length, 'kind')}`;
+  const more = total('partlyTried') > 0 ? ` (${withCommas(total('partlyTried'))} more in part)` : '';
+  return `${withCommas(total('tried'))} of ${plural(total('points'), 'point')}${more}, ${part}${plural(kinds.length, 'kind')}`;
 }
 
 /** Formats a counterexample. A counterexample that was not saved is printed in full so that it is not lost. */

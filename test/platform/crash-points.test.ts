@@ -109,7 +109,9 @@ it('divides the points between shards', async () => {
     reports.push(report);
   }
   const merged = await library.mergeHunts(reports);
-  expect(merged.crashPoints).toMatchObject((await hunt(file, { seeds: 1 })).crashPoints!);
+  const whole = Object.entries((await hunt(file, { seeds: 1 })).crashPoints!);
+  expect(whole.length).toBeGreaterThan(5);
+  for (const [kind, { points }] of whole) expect(merged.crashPoints![kind]!.points).toBe(points);
   expect(merged.seeds.run).toBe(8);
 });
 

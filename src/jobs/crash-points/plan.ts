@@ -49,7 +49,7 @@ export class CrashPlan {
   private readonly settings: PlanSettings;
   private readonly names = new FileNames();
   private readonly counts = new Map<string, number>();
-  private readonly points = new Map<CrashPoint, { readonly kind: string; undecided: number }>();
+  private readonly points = new Map<CrashPoint, { readonly kind: string; readonly attempts: number; complete: number }>();
   /** The next attempt is the last. */
   private readonly waiting: Waiting[] = [];
 
@@ -71,7 +71,7 @@ export class CrashPlan {
 
   /** Records that an attempt has passed or failed, and plans the operations of its recovery that are of a new kind. */
   complete({ point, faults }: Attempt, recovery: readonly CrashPoint[]): void {
-    this.points.get(point)!.undecided -= 1;
+    this.points.get(point)!.complete += 1;
     const { size } = this;
     for (const each of recovery) {
       const kind = this.kindOf(each, true);
@@ -84,18 +84,19 @@ export class CrashPlan {
 
   /** A point counts as tried once all its attempts are complete. */
   get coverage(): Readonly<Record<string, CrashPointKind>> {
-    const kinds = new Map<string, { points: number; tried: number }>();
-    for (const { kind, undecided } of this.points.values()) {
-      const totals = entryOf(kinds, kind, () => ({ points: 0, tried: 0 }));
+    const kinds = new Map<string, Record<keyof CrashPointKind, number>>();
+    for (const { kind, attempts, complete } of this.points.values()) {
+      const totals = entryOf(kinds, kind, () => ({ points: 0, tried: 0, partlyTried: 0 }));
       totals.points += 1;
-      if (undecided === 0) totals.tried += 1;
+      if (complete === attempts) totals.tried += 1;
+      else if (complete > 0) totals.partlyTried += 1;
     }
     return Object.fromEntries(kinds);
   }
 
   private add(point: CrashPoint, kind: string, attempts: readonly Waiting[]): void {
     if (attempts.length === 0) return;
-    this.points.set(point, { kind, undecided: attempts.length });
+    this.points.set(point, { kind, attempts: attempts.length, complete: 0 });
     this.waiting.push(...attempts);
     this.size += attempts.length;
   }

@@ -70,6 +70,8 @@ export interface CrashPointKind {
   readonly points: number;
   /** The number of points at which every applicable fault has been tried. */
   readonly tried: number;
+  /** The number of points that have had only some of their faults. */
+  readonly partlyTried: number;
 }
 
 /** The findings and seed counts of a hunt. */

@@ -231,7 +231,7 @@ const search = v.object({
   isUnreliable: v.boolean(),
   seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),
   generatedScenarios: count,
-  crashPoints: v.optional(v.record(text, v.object({ points: count, tried: count }))),
+  crashPoints: v.optional(v.record(text, v.object({ points: count, tried: count, partlyTried: count }))),
   evidence: v.optional(
     v.object({ virtualTimeMs: count, operations: v.object({ invoked: count, succeeded: count }), faults: counts }),
   ),
