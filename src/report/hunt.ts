@@ -150,9 +150,11 @@ function scopeOf({
   generatedScenarios,
   crashPoints,
   stopped,
-}: HuntResult & { readonly stopped?: string | null }): string {
+  shard,
+}: HuntResult & { readonly stopped?: string | null; readonly shard?: object | null }): string {
   if (seeds.run + seeds.lost === 0) return 'stopped before the first seed had run';
-  if (crashPoints !== undefined) return `${pointsText(Object.values(crashPoints))}, in ${plural(seeds.run, 'run')}`;
+  if (crashPoints !== undefined)
+    return `${pointsText(Object.values(crashPoints))}, in ${plural(seeds.run, 'run')}${shard ? ' of this shard' : ''}`;
   const earlier = seeds.earlier === 0 ? '' : `, after ${plural(seeds.earlier, 'seed')} in earlier hunts`;
   return `${plural(seeds.run, 'seed')} in ${plural(generatedScenarios, 'generated scenario')}${earlier}${stopped === 'interrupt' ? ', then interrupted' : ''}`;
 }

@@ -36,7 +36,7 @@ export default (node) => {
     if (f === 'read') return { outcome: 'ok', value: [...numbers] };
     write('log', 'a', [value]);
     numbers.push(value);
-    if (numbers.length % 3 === 0 && !is('keeps-torn-tail')) compact();
+    if (numbers.length % 3 === 0) compact();
     return { outcome: 'ok', value: null };
   });
 };`;
@@ -121,6 +121,33 @@ it('restarts a test that has an embedded store', async () => {
     fs.writeFileSync('state', '{}', { flush: true });`;
   const { findings } = await hunt(store('none', { clients: undefined, expect: undefined }, program), { bail: true });
   expect(findings[0]!.message).toContain('JSON');
+});
+
+it('interrupts a recovery after each kind of point', async () => {
+  // Two files must be equal. The recovery removes the journal before it has applied it.
+  const program = `import fs from 'node:fs';
+    const read = (name) => (fs.existsSync(name) ? fs.readFileSync(name, 'utf8') : '');
+    const apply = (value) => ['a', 'b'].forEach((name) => fs.writeFileSync(name, value));
+    const journal = read('journal');
+    if (journal !== '') { fs.unlinkSync('journal'); if (read('a') !== read('b')) apply(journal); }
+    if (read('a') !== read('b')) throw new Error('the files differ');
+    for (const value of '12') { fs.writeFileSync('journal', value); apply(value); fs.unlinkSync('journal'); }`;
+  const fields = { clients: undefined, expect: undefined, protocol: { main: './store.mjs', survives: ['kill'] } };
+  const { findings } = await hunt(store('none', fields, program), { bail: true });
+  expect(findings[0]!.message).toContain('the files differ');
+});
+
+it('lets a program exit after a short write, and after an error that follows a kill', async () => {
+  const program = `import fs from 'node:fs';
+    const file = fs.openSync('log', 'w');
+    for (const size of [3000, 3000]) if (fs.writeSync(file, 'x'.repeat(size)) < size) throw new Error('short');`;
+  const { verdict } = await hunt(store('none', { clients: undefined, expect: undefined }, program));
+  expect(verdict).toBe('pass');
+});
+
+it('says that clients who only read cannot show a loss', async () => {
+  const clients = { count: 1, workload: 'g-set', mix: { read: 1 } };
+  expect((await hunt(store('none', { clients }), { seeds: 1 })).text).toContain('the clients only read');
 });
 
 it('is inconclusive if no program changes a file', async () => {

@@ -25,14 +25,15 @@ export class Activity {
   /** The operations of the fault phase, by the node's name. */
   readonly operations = new Map<string, FileOperation[]>();
   /** The successful client operations other than reads, in the order of their responses. */
-  readonly updates: { readonly invokedUs: Microseconds; readonly answeredUs: Microseconds }[] = [];
+  readonly updates: { readonly invokedUs: Microseconds; readonly answeredUs: Microseconds; readonly value: unknown }[] =
+    [];
   /** No fault can fire before the programs are ready. */
   readonly startUp = { operations: 0, durationUs: 0 };
   private readonly restartedUs = new Map<NodeId, Microseconds>();
   private readonly counters = new Map<NodeId, { readonly allocations: number; readonly flushes: number }>();
 
   listener(simulation: Simulation, untilUs: Microseconds): Listener {
-    const inFlight = new Map<number, Microseconds>();
+    const inFlight = new Map<number, { readonly invokedUs: Microseconds; readonly value: unknown }>();
     return {
       onAppend: (node, name, _index, record) => {
         const isOver = !simulation.isStartingUp && simulation.now() >= untilUs;
@@ -42,13 +43,13 @@ export class Activity {
       onRestart: (node) => {
         if (!simulation.isStartingUp) this.restartedUs.set(node, simulation.now());
       },
-      onInvoke: (_, { process, f }) => {
+      onInvoke: (_, { process, f, value }) => {
         if (f === 'read') inFlight.delete(process);
-        else inFlight.set(process, simulation.now());
+        else inFlight.set(process, { invokedUs: simulation.now(), value });
       },
       onOk: (_, { process }) => {
-        const invokedUs = inFlight.get(process);
-        if (invokedUs !== undefined) this.updates.push({ invokedUs, answeredUs: simulation.now() });
+        const update = inFlight.get(process);
+        if (update !== undefined) this.updates.push({ ...update, answeredUs: simulation.now() });
       },
     };
   }

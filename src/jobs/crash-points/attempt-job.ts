@@ -5,7 +5,7 @@ import type { Job } from '../job.js';
 import { observedRun, type PointRun } from './observed-run.js';
 import type { Attempt } from './plan.js';
 import { DOWNTIME_US } from './point-faults.js';
-import { type CrashPoint, pointsOf } from './points.js';
+import { type CrashPoint, DISCARDING, pointsOf } from './points.js';
 import { PointScenarios } from './scenarios.js';
 import type { Pace } from './survey-job.js';
 
@@ -26,30 +26,39 @@ export interface AttemptRun extends PointRun {
 }
 
 /** Injects a fault at a point, lets clients write again, and restarts the node once more. */
-export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subject, { attempt, pace, strict }) {
+export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subject, input) {
   const scenarios = new PointScenarios(subject);
-  const { point, faults } = attempt;
-  const times = restartTimesOf(attempt, pace);
-  for (;;) {
-    const restartUs = times.shift()!;
-    const added = [...faults, scenarios.restart(point.node, restartUs)];
-    const runWith = (graceUs: Microseconds) =>
-      observedRun(scenarios, scenarios.with(added, restartUs + DOWNTIME_US, inWholeMs(graceUs)), strict);
-    const quick = yield* runWith(pace.recoveryUs);
-    const { document, result, activity } = mayNeedTime(quick.result)
-      ? yield* runWith(SLOWER_RECOVERY * pace.recoveryUs)
-      : quick;
-    const hasWrittenAgain = activity.answersSince(point.timeUs).some((timeUs) => timeUs < restartUs);
-    if (!hasWrittenAgain && result.verdict !== 'fail' && times.length > 0) continue;
-    const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;
-    const isReached = result.faults.some((each) => each.entry === entry && each.startUs <= restartUs);
-    const points = faults.length === 1 && result.verdict === 'pass' ? pointsOf(point.node, activity) : [];
-    const recovery = points.filter(
-      ({ restartedUs, timeUs }) => (restartedUs ?? 0) > point.timeUs && timeUs < restartUs,
-    );
-    return { document, result, isReached, recovery };
+  const { point, faults } = input.attempt;
+  const [firstUs, ...later] = restartTimesOf(input.attempt, input.pace);
+  let run = yield* restartingAt(firstUs!, scenarios, input);
+  for (const restartUs of later) {
+    if (run.updatedUs !== undefined || run.result.verdict === 'fail') break;
+    run = yield* restartingAt(restartUs, scenarios, input);
   }
+  const points = run.result.verdict === 'pass' ? pointsOf(point.node, run.activity) : [];
+  const following = points.filter(({ timeUs }) => timeUs > point.timeUs && timeUs < run.restartUs);
+  const recovery = faults.length > 1 ? [] : following.filter(({ restartedUs }) => (restartedUs ?? 0) > point.timeUs);
+  // An update that follows a partial record may be unreadable, until a compaction rewrites it from memory.
+  const { updatedUs = run.restartUs } = run;
+  const mayBeRepaired = following.some(({ call, timeUs }) => DISCARDING.includes(call) && timeUs > updatedUs);
+  if (point.call === 'write' && mayBeRepaired) run = yield* restartingAt(updatedUs + 1, scenarios, input);
+  const { document, result, restartUs } = run;
+  const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;
+  const isReached = result.faults.some((each) => each.entry === entry && each.startUs <= restartUs);
+  return { document, result, isReached, recovery };
 };
+
+/** Runs an attempt. `updatedUs` is the first acknowledgement of an update between the fault and the last restart. */
+function* restartingAt(restartUs: Microseconds, scenarios: PointScenarios, { attempt, pace, strict }: AttemptInput) {
+  const { point, faults } = attempt;
+  const added = [...faults, scenarios.restart(point.node, restartUs)];
+  const runWith = (graceUs: Microseconds) =>
+    observedRun(scenarios, scenarios.with(added, restartUs + DOWNTIME_US, inWholeMs(graceUs)), strict);
+  const quick = yield* runWith(pace.recoveryUs);
+  const run = mayNeedTime(quick.result) ? yield* runWith(SLOWER_RECOVERY * pace.recoveryUs) : quick;
+  const updatedUs = run.activity.answersSince(point.timeUs).find((timeUs) => timeUs < restartUs);
+  return { ...run, restartUs, updatedUs };
+}
 
 function mayNeedTime({ verdict, violations }: RunResult): boolean {
   return verdict !== 'pass' && violations.every(({ kind }) => kind === 'liveness');

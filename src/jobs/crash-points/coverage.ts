@@ -10,6 +10,13 @@ import type { Survey } from './survey-job.js';
 type Coverage = NonNullable<HuntResult['crashPoints']>;
 
 const KINDS_NAMED = 3;
+const BLINDNESS = {
+  'no-updates': { message: 'the clients only read, so no run could lose a write', remedy: 'Let them write' },
+  'repeated-values': {
+    message: 'the clients add the same values again, which hides their loss',
+    remedy: 'Use new values at each start, for example from the time',
+  },
+} as const;
 
 /** Says what a search that has ended early left out. */
 export function omissionsOf(coverage: Coverage): readonly Fact[] {
@@ -26,7 +33,7 @@ export function omissionsOf(coverage: Coverage): readonly Fact[] {
 
 /** Says what even a complete search of this scenario leaves out. */
 export function* limitsOfSurvey(
-  { points, startUpOperations, spared, result }: Survey,
+  { points, startUpOperations, spared, blindness, result }: Survey,
   scenario: Scenario,
 ): Generator<Fact> {
   if (result.verdict !== 'pass') {
@@ -37,6 +44,7 @@ export function* limitsOfSurvey(
     const message = "no program changed a simulated file during 'run.for'";
     yield { kind: 'points-not-tried', message, remedy: 'Enable persistence, and let clients or a test write' };
   }
+  if (blindness !== null) yield { kind: 'points-not-tried', ...BLINDNESS[blindness] };
   if (startUpOperations > 0) {
     const message = `no fault can reach the ${plural(startUpOperations, 'file operation')} before the programs are first ready`;
     yield { kind: 'not-covered', message };

@@ -4,7 +4,7 @@ import type { CrashPointKind } from '../hunt/result.js';
 import type { Shard } from '../seeds/seeds.js';
 import { FileNames } from './file-names.js';
 import { entryFor, type LastRestart, POINT_FAULTS } from './point-faults.js';
-import type { CrashPoint } from './points.js';
+import { type CrashPoint, DISCARDING } from './points.js';
 
 /** One fault at one point. */
 export interface Attempt {
@@ -30,17 +30,7 @@ export interface PlanSettings {
 }
 
 /** Calls that give up data come first. */
-const CALLS: readonly CrashPoint['call'][] = [
-  'rename',
-  'remove',
-  'truncate',
-  'sync',
-  'write',
-  'create',
-  'link',
-  'mkdir',
-  'fail',
-];
+const CALLS: readonly CrashPoint['call'][] = [...DISCARDING, 'sync', 'write', 'create', 'link', 'mkdir', 'fail'];
 
 /** Orders the attempts so that every kind of point gets each fault before any kind gets one twice. */
 export class CrashPlan {
@@ -49,7 +39,12 @@ export class CrashPlan {
   private readonly settings: PlanSettings;
   private readonly names = new FileNames();
   private readonly counts = new Map<string, number>();
-  private readonly points = new Map<CrashPoint, { readonly kind: string; readonly attempts: number; complete: number }>();
+  private readonly points = new Map<
+    CrashPoint,
+    { readonly kind: string; readonly attempts: number; complete: number }
+  >();
+  /** The kinds that occur without a restart, once there is data. */
+  private readonly usualKinds = new Set<string>();
   /** The next attempt is the last. */
   private readonly waiting: Waiting[] = [];
 
@@ -58,6 +53,7 @@ export class CrashPlan {
     const { index, of } = settings.shard ?? { index: 1, of: 1 };
     const earlyLast = points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
     for (const [position, point] of earlyLast.entries()) {
+      if (!point.isEarly) this.usualKinds.add(this.kindOf(point, false));
       // Each shard counts all points, so that a point gets the same faults however the hunt is divided.
       const attempts = this.attemptsAt(point, []);
       if (position % of === index - 1) this.add(point, this.kindOf(point, false), attempts);
@@ -69,15 +65,13 @@ export class CrashPlan {
     return this.waiting.pop()?.attempt ?? null;
   }
 
-  /** Records that an attempt has passed or failed, and plans the operations of its recovery that are of a new kind. */
+  /** Records that an attempt has passed or failed, and plans the operations of its recovery that are worth trying. */
   complete({ point, faults }: Attempt, recovery: readonly CrashPoint[]): void {
     this.points.get(point)!.complete += 1;
     const { size } = this;
     for (const each of recovery) {
       const kind = this.kindOf(each, true);
-      const isNew = this.count(kind) === 0;
-      const isFirstWithData = !point.isEarly && this.count(`${kind} with data`) === 0;
-      if (isNew || isFirstWithData) this.add(each, kind, this.attemptsAt(each, faults));
+      if (this.isNewAfter(point, each, kind)) this.add(each, kind, this.attemptsAt(each, faults));
     }
     if (this.size > size) this.sort();
   }
@@ -92,6 +86,15 @@ export class CrashPlan {
       else if (complete > 0) totals.partlyTried += 1;
     }
     return Object.fromEntries(kinds);
+  }
+
+  private isNewAfter(interrupted: CrashPoint, point: CrashPoint, kind: string): boolean {
+    // Whether a recovery may discard a file depends on what the first fault has left unfinished.
+    const isRepair = DISCARDING.includes(point.call) && !this.usualKinds.has(this.kindOf(point, false));
+    const key = isRepair ? `${kind}, following ${this.kindOf(interrupted, false)}` : kind;
+    const isFirst = this.count(key) === 0;
+    const isFirstWithData = !interrupted.isEarly && this.count(`${key}, with data`) === 0;
+    return isFirst || isFirstWithData;
   }
 
   private add(point: CrashPoint, kind: string, attempts: readonly Waiting[]): void {

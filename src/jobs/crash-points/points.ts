@@ -8,6 +8,9 @@ import { FileNames } from './file-names.js';
 
 type Call = FileOperation['record']['op'];
 
+/** The calls that give up data. */
+export const DISCARDING: readonly Call[] = ['rename', 'remove', 'truncate'];
+
 /** A file operation, with what a scenario needs to inject a fault there. */
 export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'unsynced' | 'restartedUs'> {
   readonly node: string;

@@ -1,3 +1,4 @@
+import { nothingLost } from '../../checkers/nothing-lost.js';
 import { UsageError } from '../../options/usage-error.js';
 import { withCommas } from '../../report/terminal/text.js';
 import type { Interruptible } from '../../runner/turns.js';
@@ -29,6 +30,8 @@ export interface Survey extends PointRun {
   readonly startUpOperations: number;
   /** The tests and clients that have changed files, but get no faults. */
   readonly spared: readonly string[];
+  /** Why the workload could not show a loss, if it could not. */
+  readonly blindness: 'no-updates' | 'repeated-values' | null;
   /** Null if the run has not passed or has no points. */
   readonly pace: Pace | null;
 }
@@ -44,12 +47,19 @@ export const surveyJob: Job<{ readonly strict: boolean }, never, Survey> = funct
   requireFewPoints(nodes.flatMap((node) => activity.operations.get(node)!).length);
   const points = nodes.flatMap((node) => pointsOf(node, activity));
   const canSearch = run.result.verdict === 'pass' && points.length > 0;
+  const restart = canSearch ? yield* measureRestart(scenarios, points, activity) : null;
+  const onlyReads = run.result.operations.ok > 0 && activity.updates.length === 0;
+  const values = restart?.updates.map(({ value }) => JSON.stringify(value)) ?? [];
+  const checksSet = subject.scenario.expect.always.some(({ property }) => property === nothingLost.name);
+  const repeatsValues =
+    checksSet && subject.scenario.clients.from !== undefined && new Set(values).size < values.length;
   return {
     ...run,
     points,
     startUpOperations: activity.startUp.operations,
     spared: writers.filter((node) => !nodes.includes(node)),
-    pace: canSearch ? yield* measurePace(scenarios, points, activity) : null,
+    blindness: onlyReads ? 'no-updates' : repeatsValues ? 'repeated-values' : null,
+    pace: restart?.pace ?? null,
   };
 };
 
@@ -66,16 +76,17 @@ function requireFewPoints(count: number): void {
   );
 }
 
-function* measurePace(
+function* measureRestart(
   scenarios: PointScenarios,
   points: readonly CrashPoint[],
   activity: Activity,
-): Interruptible<Pace> {
+): Interruptible<{ readonly pace: Pace; readonly updates: Activity['updates'] }> {
   const busyUs = points.reduce((latest, { timeUs }) => Math.max(latest, timeUs), 0);
   // A second downtime is the margin for a program that takes almost no time.
   const restartUs = 2 * DOWNTIME_US + activity.startUp.durationUs;
   const { updates } = activity;
-  if (updates.length === 0) return { updatesUs: null, recoveryUs: restartUs + busyUs, repeatUs: restartUs + busyUs };
+  if (updates.length === 0)
+    return { pace: { updatesUs: null, recoveryUs: restartUs + busyUs, repeatUs: restartUs + busyUs }, updates };
   const updatesUs = (FURTHER_UPDATES * updates.at(-1)!.answeredUs) / updates.length;
   const { node, timeUs } = points[Math.floor(points.length / 2)]!;
   const allowedUs = restartUs + busyUs + scenarios.original.clients.timeoutUs;
@@ -83,5 +94,5 @@ function* measurePace(
   const restarted = yield* observedRun(scenarios, document, false);
   const [servedUs = timeUs + allowedUs] = restarted.activity.answersSince(timeUs);
   const recoveryUs = Math.max(restartUs, servedUs - timeUs) + updatesUs;
-  return { updatesUs, recoveryUs, repeatUs: recoveryUs + busyUs };
+  return { pace: { updatesUs, recoveryUs, repeatUs: recoveryUs + busyUs }, updates: restarted.activity.updates };
 }

@@ -45,18 +45,22 @@ function* inspectWindow(
 ): Interruptible<FileWindow> {
   let phase = 'before' as 'before' | 'inside' | 'after';
   let call: Wait | undefined;
+  let { firstLost } = window;
   let next: string | undefined;
   const isMeant = (node: NodeId) => run.simulation.nameOf(node) === window.node;
+  const callOn = (node: NodeId) =>
+    run.simulation.programsOf(node).flatMap((program) => program.currentCall?.() ?? [])[0];
   const listener: Listener = {
     onAppend(node, name, index, entry) {
       const operation = isMeant(node) ? fileOperationOf(name, entry) : null;
       if (operation === null) return;
+      if (index === firstLost?.index) firstLost = { ...firstLost, call: callOn(node) };
       if (phase === 'inside') {
         next = operationInWords(operation);
         phase = 'after';
       } else if (phase === 'before' && index === window.operation.index) {
         phase = 'inside';
-        call = run.simulation.programsOf(node).flatMap((program) => program.currentCall?.() ?? [])[0];
+        call = callOn(node);
         // The report of a failed call says what really followed it.
         if (!isFailedCall(window)) run.faults.suspend();
       }
@@ -75,5 +79,5 @@ function* inspectWindow(
   } finally {
     run.simulation.stop();
   }
-  return { ...window, next, call };
+  return { ...window, next, call, firstLost };
 }

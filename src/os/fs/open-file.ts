@@ -68,7 +68,8 @@ export class OpenFile implements Description {
     if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
     const count = this.file.roomAt(at, bytes.length, this.storage.freeBytesFor(this.file));
     if (count === 0) this.storage.failForSpace(this.file.path, this.file);
-    this.storage.write(this.file, at, count < bytes.length ? bytes.subarray(0, count) : bytes);
+    if (count < bytes.length) this.storage.writeShort(this.file, at, bytes.subarray(0, count));
+    else this.storage.write(this.file, at, bytes);
     if (offset === null) this.position = at + count;
     return count;
   }

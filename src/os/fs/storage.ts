@@ -23,7 +23,7 @@ export const FILES = 'files';
 export type FileRecord =
   | { readonly op: 'start'; readonly seed: number }
   | ({ readonly path: string; readonly inode: number } & (
-      | { readonly op: 'write'; readonly at: number; readonly data: string }
+      | { readonly op: 'write'; readonly at: number; readonly data: string; readonly short?: true }
       | { readonly op: 'truncate'; readonly size: number }
       | { readonly op: 'create' | 'mkdir' | 'link' | 'remove' | 'sync' }
       | { readonly op: 'fail'; readonly code: FileFault['code'] }
@@ -129,7 +129,7 @@ export class Storage implements FileStore {
     return file.read(at, into);
   }
 
-  write(file: RegularFile, at: number, bytes: Uint8Array): void {
+  write(file: RegularFile, at: number, bytes: Uint8Array, isShort = false): void {
     const { length } = bytes;
     if (length === 0) return;
     this.collect(file);
@@ -145,7 +145,14 @@ export class Storage implements FileStore {
     this.unsynced.addData(file, { sequence: step.sequence, timeUs: step.timeUs, at, length, sizeBefore, before });
     this.lastWrites.delete(file);
     this.lastWrites.set(file, { at, length });
-    this.record(() => ({ op: 'write', path: file.path, inode: file.number, at, data: textOf(bytes) }));
+    this.record(() => ({
+      op: 'write',
+      path: file.path,
+      inode: file.number,
+      at,
+      data: textOf(bytes),
+      ...(isShort && { short: true }),
+    }));
   }
 
   resize(file: RegularFile, size: number): void {
@@ -321,7 +328,9 @@ export class Storage implements FileStore {
 
   private faultOn(code: FileFault['code'], file: Pick<Inode, 'path' | 'isVolatile'>): FileFault | undefined {
     const applies = (fault: FileFault) => fault.code === code && matchesPath(fault.path ?? '/', file.path);
-    return file.isVolatile || this.firstUnreal !== null ? undefined : this.device.health.errors.find(applies);
+    return file.isVolatile || this.firstUnreal !== null || this.device.isEnding()
+      ? undefined
+      : this.device.health.errors.find(applies);
   }
 
   private noteError(code: FileFault['code'], path: string): void {
@@ -336,6 +345,15 @@ export class Storage implements FileStore {
 
   isFullFor(file: Pick<Inode, 'path' | 'isVolatile'>): boolean {
     return this.freeBytesFor(file) < PAGE_BYTES;
+  }
+
+  /** A program may treat a short write as the error, or get ENOSPC when it writes the rest. */
+  writeShort(file: RegularFile, at: number, bytes: Uint8Array): void {
+    const { mayExit = false, once = false } = this.faultOn('ENOSPC', file) ?? {};
+    if (mayExit) this.device.health.excusesExit = true;
+    this.device.onError?.();
+    // The stored payload hashes of other faults do not include the flag.
+    this.write(file, at, bytes, mayExit || once);
   }
 
   failForSpace(path: string, { number: inode }: Inode): never {

@@ -140,6 +140,9 @@ class PointSearch {
     const { scenario } = this.subject;
     this.count(survey, null);
     this.facts.push(...limitsOfSurvey(survey, scenario));
+    // The search may still find a program that fails, so it goes ahead.
+    for (const { severity, message } of survey.pace === null ? [] : this.diagnostics)
+      if (severity === 'inconclusive') this.options.onWarning?.(`warning: ${message}`);
     const points = new CrashPlan(survey.points, {
       verbs: verbsFor(scenario),
       shard: shardOf(this.options.shard),

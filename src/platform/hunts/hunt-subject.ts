@@ -195,6 +195,10 @@ function probe(subject: Subject, isVersion3: boolean, pool: WorkerPool, signal: 
 
 export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOptions): SavingPlan {
   const { name = '1', signal, onWarning } = options;
+  if (plan.corpus?.accepts(subject) === false)
+    onWarning?.(
+      `note: findings are not saved in ${plan.corpus.directory}, because they would not find their programs there`,
+    );
   const outputDir = options.writeArtifacts ? outputDirOf(options) : null;
   return {
     ...plan,

@@ -20,11 +20,13 @@ export type FileOperation = Exclude<FileRecord, { readonly op: 'start' }>;
 export interface FileWindow {
   readonly node: string;
   readonly timeUs: Microseconds;
-  readonly event: 'killed' | 'lost-power' | 'ENOSPC' | 'EIO';
+  readonly event: 'killed' | 'lost-power' | 'ENOSPC' | 'EIO' | 'short-write';
   /** The call that failed, or the last operation before the process ended. `index` identifies it within its node. */
   readonly operation: { readonly index: number; readonly timeUs: Microseconds; readonly text: string };
   /** The changes that a power failure has undone. */
   readonly lost: readonly string[];
+  /** The first operation that a power failure has undone, and where the program made it. */
+  readonly firstLost?: { readonly index: number; readonly text: string; readonly call?: Wait | undefined } | undefined;
   /** The operation that followed a failed call, or that would have followed if the process had not ended. */
   readonly next?: string | undefined;
   /** Where the program made the operation. */
@@ -32,7 +34,7 @@ export interface FileWindow {
 }
 
 export function isFailedCall({ event }: FileWindow): boolean {
-  return event === 'ENOSPC' || event === 'EIO';
+  return event !== 'killed' && event !== 'lost-power';
 }
 
 export function fileOperationOf(log: unknown, entry: unknown): FileOperation | null {
@@ -57,7 +59,9 @@ export function fileWindowsIn(
     const isRecent = window.timeUs - window.operation.timeUs <= RECENT_US;
     if (!isRecent && window.lost.length === 0 && fault.timeUs !== decisive?.startUs) continue;
     const known = windows.get(fault);
-    if (known === undefined || (nodes.includes(window.node) && !nodes.includes(known.node))) windows.set(fault, window);
+    const isClearer = known?.event === 'short-write' && window.event === 'ENOSPC';
+    if (known === undefined || isClearer || (nodes.includes(window.node) && !nodes.includes(known.node)))
+      windows.set(fault, window);
   }
   return [...windows.values()].slice(-MOST_WINDOWS);
 }
@@ -77,18 +81,36 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
     if (record !== null) latest.set(node, { index: Number(row.index), timeUs, text: operationInWords(record) });
     const operation = latest.get(node);
     if (operation === undefined) continue;
-    if (record?.op === 'fail') {
+    if (record?.op === 'fail' || (record?.op === 'write' && record.short)) {
+      const [error, event] = record.op === 'fail' ? [record.code, record.code] : (['ENOSPC', 'short-write'] as const);
       // A disk with a size fills up without a fault.
-      const fault = faultOn(node, ({ modifiers }) => Object(modifiers).error === record.code) ?? trace[0]!;
+      const fault = faultOn(node, ({ modifiers }) => Object(modifiers).error === error) ?? trace[0]!;
       const failed = { ...operation, text: pathInWords(record.path) };
-      yield { fault, window: { node, timeUs, event: record.code, operation: failed, lost: [] } };
+      yield { fault, window: { node, timeUs, event, operation: failed, lost: [] } };
     } else if (kind === 'crash' && row.exited !== true) {
       const fault = faultOn(node, (each) => each.timeUs === timeUs && isAbrupt(each));
       const lost = [...new Set(undoneIn(row).map(undoneInWords))];
       const event = row.killed === true ? 'killed' : 'lost-power';
-      if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost } };
+      const firstLost = firstLostIn(row, trace);
+      if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost, firstLost } };
     }
   }
+}
+
+/** A write whose sync has failed is left out, because the failed call has a window of its own. */
+function firstLostIn(crash: TraceRow, trace: readonly TraceRow[]): FileWindow['firstLost'] {
+  const change = undoneIn(crash).find(({ hasFailed }) => !hasFailed);
+  if (change === undefined) return undefined;
+  const { op, inode, at = 0, length = 0 } = change;
+  for (let position = trace.indexOf(crash); position >= 0; position -= 1) {
+    const { node, name, entry, index } = trace[position]!;
+    const record = node === crash.node ? fileOperationOf(name, entry) : null;
+    if (record?.op !== op || record.inode !== inode) continue;
+    if (record.op === 'write' && record.at + record.data.length !== at + length) continue;
+    const tear = record.op === 'write' && record.at < at ? `, which was cut off at offset ${at}` : '';
+    return { index: Number(index), text: operationInWords(record) + tear };
+  }
+  return undefined;
 }
 
 function isAbrupt({ verb }: TraceRow): boolean {
@@ -123,7 +145,8 @@ export function windowInWords(window: FileWindow): string {
   if (isFailedCall(window)) {
     const name = call?.reason == null ? (event === 'EIO' ? 'a sync' : 'a write') : `${call.reason}()`;
     const sequel = next === undefined ? '' : ` It continued by ${next}.`;
-    return `${start} got ${event} from ${name} on ${operation.text}.${sequel}`;
+    const result = event === 'short-write' ? 'a short count, because the disk was full,' : event;
+    return `${start} got ${result} from ${name} on ${operation.text}.${sequel}`;
   }
   const ending = event === 'killed' ? 'was killed' : 'lost power';
   const delay = timeUs === operation.timeUs ? '' : ` ${figure((timeUs - operation.timeUs) / 1000, 'ms')}`;
@@ -134,8 +157,17 @@ export function windowInWords(window: FileWindow): string {
 }
 
 export function windowLines(windows: readonly FileWindow[] | undefined, columns: number): readonly string[] {
-  return (windows ?? []).flatMap((window) => [
-    ...wrap(printable(windowInWords(window)), columns),
-    ...(window.call?.frames ?? []).slice(0, MOST_FRAMES).map((frame) => `    at ${printable(frame)}`),
-  ]);
+  const block = (text: string, call?: Wait) => [
+    ...wrap(printable(text), columns),
+    ...(call?.frames ?? []).slice(0, MOST_FRAMES).map((frame) => `    at ${printable(frame)}`),
+  ];
+  return (windows ?? []).flatMap((window) => {
+    const { firstLost, operation, timeUs, call } = window;
+    // After a delay, the program is no longer where it made the operation.
+    const showsCall = timeUs === operation.timeUs && firstLost?.index !== operation.index;
+    return [
+      ...block(windowInWords(window), showsCall ? call : undefined),
+      ...(firstLost === undefined ? [] : block(`The first loss came from ${firstLost.text}.`, firstLost.call)),
+    ];
+  });
 }

@@ -172,7 +172,7 @@ export class ServerHistory {
   private causeOf(step: Step): string | null {
     const trigger = triggerOf(step);
     if (trigger.kind === 'timeout') return `on its ${timerInWords(String(trigger.timer))}`;
-    if (trigger.kind === 'durable') return 'after a disk sync';
+    if (trigger.kind === 'durable') return 'when a disk sync ends';
     if (trigger.kind !== 'deliver') return null;
     const sentUs = this.senders.sendOf(trigger)?.timeUs ?? step.timeUs;
     const late = step.timeUs - sentUs >= LATE_US ? `, sent at ${moment(sentUs)}` : '';

@@ -39,6 +39,21 @@ describe('the report of a fault among file operations', () => {
     expect(windows[0]!.call!.frames[0]).toContain('main.ts:7:');
   });
 
+  it('names the line of the first change that a power failure loses', async () => {
+    const body = STORE.replace("'a', { flush: true }", "'a'");
+    const { windows } = await failureWith([{ at: '500ms', crash: 'n1', unsynced: 'lost', for: '20ms' }], body);
+    expect(windows[0]!.firstLost!.call!.frames[0]).toContain('main.ts:5:');
+  });
+
+  it('names a short write', async () => {
+    const body = STORE.replace(
+      /fs.writeFileSync\('new'.*/,
+      "fs.writeSync(fs.openSync('data', 'a'), 'x'.repeat(5000));",
+    );
+    const { text } = await failureWith([{ at: '50ms', disk: 'n1', error: 'ENOSPC', once: true }], body);
+    expect(text).toContain('got a short count');
+  });
+
   it('leaves out the kill of an idle program', async () => {
     expect((await failureWith([{ at: '500ms', kill: 'n1', for: '20ms' }])).windows).toEqual([]);
   });
