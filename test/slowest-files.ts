@@ -13,6 +13,8 @@ const SLOW = [
   'test/platform/wasm/host.test.ts',
   'test/docs/maelstrom.test.ts',
   'test/released/released.test.ts',
+  'test/conformance/other.test.ts',
+  'test/conformance/core.test.ts',
 ];
 
 /** Starts the slow files first, so that no core is idle at the end. In a fresh clone, Vitest sorts by file size. */
