@@ -145,6 +145,11 @@ it('lets a program exit after a short write, and after an error that follows a k
   expect(verdict).toBe('pass');
 });
 
+it('keeps the length of a run in which a node may start late', async () => {
+  const run = { for: '1s', settle: '200ms', seed: 1, start: '0..1s' };
+  expect((await hunt(store('none', { run }), { seeds: 4 })).seeds).toMatchObject({ passed: 4, lost: 0 });
+});
+
 it('says that clients who only read cannot show a loss', async () => {
   const clients = { count: 1, workload: 'g-set', mix: { read: 1 } };
   expect((await hunt(store('none', { clients }), { seeds: 1 })).text).toContain('the clients only read');

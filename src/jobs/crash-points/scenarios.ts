@@ -62,14 +62,17 @@ export class PointScenarios {
       faults: [...base.fixedFaults, ...faults],
       run: {
         ...(base.fixed.run as Document),
-        for: asDuration(this.mayEndEarly ? untilUs : Math.max(untilUs, run.forUs)),
+        for: asDuration(Math.max(untilUs, run.forUs)),
         settle: asDuration(run.settleUs + graceUs),
         seeds: `${seed}..${seed}`,
       },
       // If all the listed bounds follow particular faults, the default properties apply.
       expect: { ...(base.fixed.expect as Document), ...(eventually.length > 0 && { eventually }) },
     };
-    return withFinalReads(document, original, base) ?? document;
+    const shorter = { ...document, run: { ...document.run, for: asDuration(untilUs) } };
+    // Other fields, such as the start times of nodes, may need the whole fault phase.
+    const chosen = this.mayEndEarly && this.isValid(shorter) ? shorter : document;
+    return withFinalReads(chosen, original, base) ?? chosen;
   }
 
   isValid(document: Document): boolean {
