@@ -31,6 +31,15 @@ export class DiskSpace {
     this.size = size;
   }
 
+  get isLimited(): boolean {
+    return this.size !== undefined;
+  }
+
+  /** Stores to mappings can exceed the size, because they cannot fail. */
+  get isExceeded(): boolean {
+    return this.size !== undefined && this.usedBytes > this.size;
+  }
+
   freeBytesFor({ isVolatile }: Pick<Inode, 'isVolatile'>): number {
     return this.size === undefined || isVolatile ? Number.POSITIVE_INFINITY : Math.max(0, this.size - this.usedBytes);
   }

@@ -86,6 +86,10 @@ export class RegularFile extends BaseInode {
     return (this.#pages ?? this.#image.pages).size * PAGE_BYTES;
   }
 
+  get pageNumbers(): Iterable<number> {
+    return (this.#pages ?? this.#image.pages).keys();
+  }
+
   get allocatedBytes(): number {
     return Math.max(this.dataBytes, Math.ceil(this.reservedBytes / PAGE_BYTES) * PAGE_BYTES);
   }

@@ -2,7 +2,13 @@
  * The files of one node, for the whole run. Every change is also a record in the journal of the node's disk, which times
  * the syncs and shows the change in traces.
  */
-import type { Corruption, CrashState, DiskDamage, FileFault } from '../../sim/disk/disk-health.js';
+import {
+  type Corruption,
+  type CrashState,
+  type DiskDamage,
+  endErrors,
+  type FileFault,
+} from '../../sim/disk/disk-health.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../sim/disk/file-store.js';
 import { drawIndex, type RandomStream, randomStream } from '../../sim/random/random.js';
 import { assert } from '../assert.js';
@@ -335,7 +341,8 @@ export class Storage implements FileStore {
 
   private noteError(code: FileFault['code'], path: string): void {
     const fault = this.faultOn(code, { path, isVolatile: false });
-    if (fault !== undefined) this.device.health.noteError(fault);
+    if (fault?.mayExit) this.device.health.excusesExit = true;
+    if (fault?.once) endErrors(this.device.health, fault.id);
     this.device.onError?.();
   }
 
@@ -473,7 +480,7 @@ export class Storage implements FileStore {
   crash(kept: number, isTorn: boolean): readonly UndoneChange[] {
     this.crashes += 1;
     for (const directory of this.volatileRoots) directory.reset();
-    const { crashState } = this.device.health;
+    const { crashState = null } = this.device.health;
     const undone = crashState === null ? this.loseUnsynced(kept, isTorn) : this.leave(crashState);
     this.space.recount({ hasCrashed: true });
     return undone;

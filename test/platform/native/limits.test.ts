@@ -41,6 +41,23 @@ describe.runIf(isSupported && find('gcc'))('a native program', () => {
     for (int i = 1; i < ${count}; i++) if (pthread_create(&id, &small, idle, 0)) return 1;`;
   const processes = (count: number) => `for (int i = 1; i < ${count}; i++) if (fork() == 0) pause();`;
 
+  const mapped = (size: number) => `int file = open("f", O_RDWR | O_CREAT, 0600); ftruncate(file, ${size});
+    char *bytes = mmap(0, ${size}, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    memset(bytes, 1, ${size}); fsync(file);`;
+
+  it.each([
+    ['SIGBUS', mapped(2 ** 21)],
+    ['sparse file', 'fallocate(open("f", O_RDWR | O_CREAT, 0600), 0, 1 << 26, 4096);'],
+  ])('is not blamed if its disk has a size and %s is not simulated', async (gap, body) => {
+    expect(await whyInconclusive(program(`${body} return 1;`, { disk: { size: '1MB' } }))).toContain(gap);
+  });
+
+  it('reads zeros from a file after MADV_REMOVE', async () => {
+    const body = `${mapped(8192)} madvise(bytes, 4096, MADV_REMOVE);
+      char two[2]; pread(file, two, 2, 4095); return two[0] != 0 || two[1] != 1;`;
+    expect((await replay(program(body))).verdict).toBe('pass');
+  });
+
   it.each([
     ['512 processes', processes(512), processes(513)],
     ['2048 threads', threads(2048), threads(2049)],

@@ -108,6 +108,9 @@ function fallocate(thread: Thread, fd: number, mode: number, offset: number, len
   if (offset < 0 || len <= 0) return E.EINVAL;
   if (punches && mode !== (C.FALLOC_FL_PUNCH_HOLE | C.FALLOC_FL_KEEP_SIZE)) return E.EOPNOTSUPP;
   if (!file.isWritable) return E.EBADF;
+  const { gaps, parts } = thread.kernel;
+  if (parts.storage.space.isLimited && (punches || offset > file.size))
+    gaps.refuseForGood("the space of a sparse file after fallocate, with 'disk.size'");
   if (!punches) file.file.reserve(offset, len);
   if (punches || mode & C.FALLOC_FL_ZERO_RANGE) {
     const end = Math.min(offset + len, file.size);
@@ -148,7 +151,7 @@ export const FILE_CALLS: Declarations = {
   fallocate: syscall(
     { fd: int, mode: FALLOCATE_MODE, offset: long, len: long },
     fallocate,
-    'A reservation includes all earlier holes of the file, and punching a hole frees no space.',
+    'A reservation includes all earlier holes of the file, and punching a hole frees no space. With `disk.size`, both are gaps.',
   ),
   flock: FLOCK,
   fadvise64: CACHE_HINT,

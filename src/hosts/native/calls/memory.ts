@@ -193,7 +193,11 @@ const SHMCTL_COMMAND = oneOf({
 export const MEMORY_CALLS: Declarations = {
   mmap: syscall({ addr: pointer, length: long, prot: int, flags: MMAP_FLAGS, fd: int, offset: long }, mmap),
   msync: syscall({ addr: pointer, length: long, flags: MSYNC_FLAGS }, msync),
-  madvise: syscall({}, () => E.EINVAL, 'Linux performs the usual advice. From MADV_HWPOISON on, advice is invalid.'),
+  madvise: syscall(
+    {},
+    () => E.EINVAL,
+    'The real Linux performs all advice below MADV_HWPOISON. Other advice is invalid.',
+  ),
   mincore: syscall({ addr: pointer, length: long, vec: pointer }, mincore, 'Every mapped page counts as resident.'),
   mlock: withoutEffect(NO_SWAP),
   mlock2: withoutEffect(NO_SWAP),

@@ -65,7 +65,17 @@ class Mirror implements Mapping {
     const { tracer, storage } = this.kernel.parts;
     this.isCollecting = true;
     try {
-      for (const [at, bytes] of chunksOf(tracer.memoryFiles, handle)) storage.store(file, at, bytes);
+      const { allocations } = storage.space;
+      const holes = new Set(file.pageNumbers);
+      for (const [at, bytes] of chunksOf(tracer.memoryFiles, handle)) {
+        storage.store(file, at, bytes);
+        for (let done = 0; done < bytes.length; done += PAGE) holes.delete((at + done) / PAGE);
+      }
+      // MADV_REMOVE takes pages out of the mirror.
+      const zeros = new Uint8Array(PAGE);
+      for (const page of holes) storage.store(file, page * PAGE, zeros);
+      if (storage.space.allocations > allocations && storage.space.isExceeded)
+        this.kernel.gaps.refuseForGood("SIGBUS for a store to a mapping that exceeds 'disk.size'");
     } finally {
       this.isCollecting = false;
     }

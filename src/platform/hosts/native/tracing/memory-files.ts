@@ -5,16 +5,25 @@ import { type Linux, SYS } from './linux.js';
 
 const [SEEK_DATA, SEEK_HOLE] = [3, 4];
 
+function resize(file: number, size: number): void {
+  try {
+    ftruncateSync(file, size);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EFBIG') throw error;
+    throw new LimitExceeded('mapped a larger file than `ulimit -f` lets splitbrain create');
+  }
+}
+
 /** Files in memory. A handle is one of the supervisor's descriptors. */
 export function memoryFilesOf(linux: Linux): MemoryFiles {
   return {
     create(size) {
       const file = linux.memoryFile();
       if (file < 0) throw new LimitExceeded('mapped more files than `ulimit -n` lets splitbrain open');
-      ftruncateSync(file, size);
+      resize(file, size);
       return file;
     },
-    resize: (file, size) => ftruncateSync(file, size),
+    resize,
     read: (file, offset, into) => void into.fill(0, readSync(file, into, 0, into.length, offset)),
     write: (file, offset, bytes) => void writeSync(file, bytes, 0, bytes.length, offset),
     nextExtent(file, offset) {
