@@ -117,6 +117,8 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   readonly needs?: 'one' | 'some';
   /** If true, an entry may have at most one modifier. */
   readonly hasExclusiveModifiers?: boolean;
+  /** The modifiers that affect only the files of programs. */
+  readonly fileModifiers?: readonly string[];
   /** True if the fault is instantaneous. Other faults last until `for` expires or the settle phase begins. */
   readonly momentary: boolean;
   /** Modifiers that make the fault instantaneous, such as a clock's `jump`. */

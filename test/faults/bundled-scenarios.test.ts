@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../src/faults/registry.js';
-import { FILE_EVENTS } from '../../src/faults/trigger-watch.js';
+import { PATH_EVENTS } from '../../src/faults/trigger-watch.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
@@ -61,12 +61,20 @@ describe('the bundled fault scenarios', () => {
       ...Object.keys(modifiers).map((name) => `${verb} ${name}`),
     ]);
     // These modifiers apply to the processes and files of programs, and Raft has none.
-    expect(wanted.filter((name) => !shown.includes(name))).toEqual(['kill process', 'disk error', 'disk path']);
+    expect(wanted.filter((name) => !shown.includes(name))).toEqual([
+      'crash unsynced',
+      'crash subset',
+      'kill process',
+      'disk error',
+      'disk path',
+      'disk once',
+      'disk may-exit',
+    ]);
   });
 
   it('cover every trigger and trigger option', () => {
     // These scenarios run Raft, which has no files.
-    const events = Object.keys(TRIGGER_EVENTS).filter((event) => !FILE_EVENTS.includes(event));
+    const events = Object.keys(TRIGGER_EVENTS).filter((event) => !PATH_EVENTS.includes(event));
     expect(events.filter((event) => !triggers.some((trigger) => trigger.event === event))).toEqual([]);
     expect(triggers.some(({ nth }) => nth > 1)).toBe(true);
     expect(triggers.some(({ every }) => every)).toBe(true);

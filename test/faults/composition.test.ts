@@ -37,7 +37,7 @@ const faults: readonly string[] = [
   'at: 500ms, disk: any, lying-sync: true, for: 400ms',
   'at: 500ms, disk: n1, corrupt: tail',
   'at: 500ms, disk: n2, corrupt: random',
-  'at: 500ms, disk: n2, error: EIO, path: log, for: 400ms',
+  'at: 500ms, disk: n2, error: EIO, path: log, once: true, may-exit: true, for: 400ms',
   'at: 500ms, flood: leader, rate: 300/s, for: 300ms',
   'when: { send: AppendEntries, nth: 20 }, crash: sender, for: 200ms',
   'when: { deliver: AppendEntries, nth: 20 }, pause: receiver, for: 200ms',
@@ -84,7 +84,7 @@ describe('every pair of faults', () => {
     expect(met.filter((verb) => !faults.some((fault) => verbOf(fault) === verb))).toEqual([]);
     const modifiers = vocabulary
       .filter(({ verb }) => met.includes(verb))
-      .flatMap((fault) => Object.keys(fault.modifiers))
+      .flatMap((fault) => Object.keys(fault.modifiers).filter((name) => !fault.fileModifiers?.includes(name)))
       // Only native programs have named processes, so test/platform/native covers this modifier.
       .filter((name) => name !== 'process');
     expect(modifiers.filter((name) => !faults.some((fault) => fault.includes(` ${name}: `)))).toEqual([]);

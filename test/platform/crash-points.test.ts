@@ -164,3 +164,11 @@ it('is inconclusive if no program changes a file', async () => {
 it('refuses a protocol without files', async () => {
   await expect(hunt('raft')).rejects.toThrow('needs programs with simulated files');
 });
+
+it.each([
+  ['unsynced: kept', 'applies only to the files of programs'],
+  ['torn: true, subset: 1', 'cannot be used in one entry'],
+])('refuses a crash of a node class with %s', async (modifiers, message) => {
+  const text = `scenario: a\nprotocol: raft\nfaults: [{ at: 1s, crash: n1, ${modifiers} }]`;
+  await expect(library.run({ file: 'a.yaml', text })).rejects.toThrow(message);
+});

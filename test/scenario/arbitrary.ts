@@ -3,7 +3,7 @@ import type { FaultDefinition, Modifier, NamedParts } from '../../src/faults/def
 import type { FaultSubject } from '../../src/faults/fault.js';
 import { groupShapes } from '../../src/faults/groups.js';
 import { faults } from '../../src/faults/registry.js';
-import { FILE_EVENTS } from '../../src/faults/trigger-watch.js';
+import { PATH_EVENTS } from '../../src/faults/trigger-watch.js';
 import type { Field } from '../../src/options/fields.js';
 import { raft } from '../../src/protocols/consensus/raft/index.js';
 import type { Leaf } from '../../src/scenario/fields/leaf.js';
@@ -133,8 +133,9 @@ interface Verb {
 
 function verbOf(definition: FaultDefinition, nodes: number, timing: Shapes = {}): fc.Arbitrary<Verb> {
   // Raft is not a native program, so it has no processes or files to name.
+  const forPrograms = ['process', 'path', 'once', 'may-exit', ...(definition.fileModifiers ?? [])];
   const names = Object.keys(definition.modifiers).filter(
-    (name) => !Object.hasOwn(timing, name) && !['process', 'path'].includes(name),
+    (name) => !Object.hasOwn(timing, name) && !forPrograms.includes(name),
   );
   const least = definition.needs === undefined ? 0 : 1;
   const most = definition.needs === 'one' ? 1 : names.length;
@@ -186,7 +187,7 @@ function lasting(verb: Verb, words: readonly string[]): Text {
 function trigger(nodes: number): Text {
   // Raft has no files.
   const events = (Object.keys(TRIGGER_EVENTS) as (keyof typeof TRIGGER_EVENTS)[]).filter(
-    (event) => !FILE_EVENTS.includes(event),
+    (event) => !PATH_EVENTS.includes(event),
   );
   const who = fc.constantFrom('any', 'west', 'follower', 'leader', 'candidate', 'n1', `n${nodes}`);
   return fc.constantFrom(...events).chain((event) => {

@@ -39,9 +39,15 @@ function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEviden
 
 function totalCoverage(parts: readonly HuntResult[]): HuntResult['crashPoints'] {
   const totals = new Map<string, CrashPointKind>();
-  for (const [kind, { points, tried, partlyTried }] of parts.flatMap(({ crashPoints = {} }) => Object.entries(crashPoints))) {
+  for (const [kind, { points, tried, partlyTried }] of parts.flatMap(({ crashPoints = {} }) =>
+    Object.entries(crashPoints),
+  )) {
     const before = totals.get(kind) ?? { points: 0, tried: 0, partlyTried: 0 };
-    totals.set(kind, { points: before.points + points, tried: before.tried + tried, partlyTried: before.partlyTried + partlyTried });
+    totals.set(kind, {
+      points: before.points + points,
+      tried: before.tried + tried,
+      partlyTried: before.partlyTried + partlyTried,
+    });
   }
   return Object.fromEntries(totals);
 }

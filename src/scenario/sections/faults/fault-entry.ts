@@ -298,6 +298,12 @@ function readModifiers(
   };
   const set = written.filter(({ key }) => narrowedBy(key) === null);
   for (const { key, keySpan } of written) {
+    if (
+      definition.fileModifiers?.includes(key) &&
+      context.cast !== null &&
+      hostOf(context.cast.protocol).kind === 'class'
+    )
+      problems.error(keySpan, `'${key}' applies only to the files of programs`, { suggestion: 'Remove it.' });
     const narrowed = narrowedBy(key);
     if (narrowed !== null && !set.some((entry) => narrowed.includes(entry.key)))
       problems.error(keySpan, `'${key}' applies only to ${narrowed.map((name) => `'${name}'`).join(' and ')}`);
