@@ -83,9 +83,9 @@ const together = {
   command: ['cli/project', 'cli/terminal/painter'],
   sweep: ['platform/operations/sweep'],
   run: ['cli/commands/run'],
-  isolation: ['platform/labs/isolation'],
+  isolation: ['features/labs/node/isolation'],
   // Without a chunk of its own, the bundler moves the explorer into the grader's entry file, which runs when imported.
-  exploration: ['explorer/exploration', 'explorer/sampling'],
+  exploration: ['features/explore/exploration', 'features/explore/sampling'],
 };
 
 const groups = Object.entries(together).map(([name, modules], index, { length }) => {
@@ -105,7 +105,7 @@ async function bundle() {
       core: 'src/api/core.ts',
       cli: 'src/cli/main.ts',
       worker: 'src/platform/pool/worker.ts',
-      grader: 'src/platform/labs/grader.ts',
+      grader: 'src/features/labs/node/grader.ts',
       node: 'src/platform/index.ts',
       check: 'src/platform/testing/check.ts',
       'node-test': 'src/platform/testing/node-test.ts',

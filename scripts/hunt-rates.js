@@ -31,12 +31,12 @@ const isEndToEnd = !values['all-properties'] && values.none === undefined;
 
 const source = `
   export { protocols } from './src/protocols/registry.js';
-  export { BaseScenario } from './src/jobs/hunt/base-scenario.js';
-  export { runGenerated } from './src/jobs/hunt/hunt-job.js';
-  export { probe } from './src/jobs/hunt/probe.js';
-  export { SEEDS_PER_SCENARIO } from './src/jobs/hunt/result.js';
-  export { ScenarioGenerator } from './src/jobs/hunt/scenario-generator.js';
-  export { isVacuous } from './src/jobs/hunt/tally.js';
+  export { BaseScenario } from './src/features/hunt/generate/base-scenario.js';
+  export { runGenerated } from './src/features/hunt/generate/hunt-job.js';
+  export { probe } from './src/features/hunt/generate/probe.js';
+  export { SEEDS_PER_SCENARIO } from './src/features/hunt/generate/result.js';
+  export { ScenarioGenerator } from './src/features/hunt/generate/scenario-generator.js';
+  export { isVacuous } from './src/features/hunt/generate/tally.js';
   export { allowEngineFlags, tuneEngine } from './src/platform/pool/engine.js';
   export { withoutPause } from './src/runner/turns.js';
   export { defaultRegistry } from './src/scenario/index.js';

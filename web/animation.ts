@@ -1,4 +1,4 @@
-import type { Mark } from '../src/lessons/examine.js';
+import type { Mark } from '../src/features/lessons/examine.js';
 import { type Actor, type RecordedPicture, valueAt } from '../src/picture/tracks.js';
 import type { ClusterPicture, MessageLabel } from '../src/protocols/kit/picture.js';
 import type { TimelineRow, Tone } from '../src/report/counterexample/timeline.js';

@@ -1,7 +1,7 @@
+import type { HistoryFiles } from '../features/check/files.js';
+import type { ProbeCache } from '../features/hunt/generate/probe.js';
 import type { Turn } from '../runner/turns.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { HistoryFiles } from './check-history/files.js';
-import type { ProbeCache } from './hunt/probe.js';
 import type { WriteEntries } from './inspect/exports.js';
 import type { Subject } from './subject.js';
 

@@ -8,12 +8,14 @@ export const jobs = {
     const isStrict = subject?.isUserCode === true && (input as { readonly strict: boolean }).strict;
     return (await import('./seeds/seeds-job.js')).seedsJob(isStrict ? await platform.isolation(subject) : null);
   },
-  hunt: async () => (await import('./hunt/hunt-job.js')).huntJob,
-  'survey-points': async () => (await import('./crash-points/survey-job.js')).surveyJob,
-  'attempt-point': async () => (await import('./crash-points/attempt-job.js')).attemptJob,
-  'reduce-point': async () => (await import('./crash-points/reduce-job.js')).reduceJob,
+  hunt: async () => (await import('../features/hunt/generate/hunt-job.js')).huntJob,
+  'survey-points': async () => (await import('../features/hunt/crash-points/survey-job.js')).surveyJob,
+  'attempt-point': async () => (await import('../features/hunt/crash-points/attempt-job.js')).attemptJob,
+  'reduce-point': async () => (await import('../features/hunt/crash-points/reduce-job.js')).reduceJob,
   probe: async (platform: JobPlatform, subject: Subject | null) =>
-    (await import('./hunt/probe.js')).probeJob(subject?.isUserCode ? await platform.probeCache(subject) : null),
+    (await import('../features/hunt/generate/probe.js')).probeJob(
+      subject?.isUserCode ? await platform.probeCache(subject) : null,
+    ),
   record: async () => (await import('./record.js')).recordJob,
   inspect: async (platform: JobPlatform) =>
     (await import('./inspect/inspect.js')).inspectJob(await platform.entryWriter()),
@@ -22,10 +24,10 @@ export const jobs = {
   shrink: async () => (await import('./shrink/shrink-job.js')).shrinkJob,
   'describe-shrunk': async () => (await import('./shrink/shrink-job.js')).describeShrunkJob,
   explore: async (platform: JobPlatform) =>
-    (await import('./explore.js')).exploreJob(await platform.moduleStateWatcher()),
-  play: async () => (await import('./explore.js')).playJob,
+    (await import('../features/explore/job.js')).exploreJob(await platform.moduleStateWatcher()),
+  play: async () => (await import('../features/explore/job.js')).playJob,
   'check-history': async (platform: JobPlatform) =>
-    (await import('./check-history/job.js')).checkHistoryJob(await platform.historyFiles()),
+    (await import('../features/check/job.js')).checkHistoryJob(await platform.historyFiles()),
 } as const;
 
 export type JobName = keyof typeof jobs;

@@ -4,27 +4,32 @@
  *     import { run } from 'splitbrain/node';
  */
 
-export type { CheckProgress } from '../jobs/check-history/options.js';
-export type { Comparison, MetricComparison, ScenarioComparison } from '../jobs/compare/result.js';
-export type { Finding, HuntResult, Regression } from '../jobs/hunt/result.js';
-export { NothingSelected, UsageError } from '../options/usage-error.js';
-export type { GradeReport, ScenarioGrade, StageGrade, SubmissionGrade } from '../report/grades/grades.js';
-export type { ValidatedFile, ValidationProblem, ValidationResult } from '../report/validation.js';
-export { type CreatedLab, type CreateLabOptions, createLab } from './labs/create-lab.js';
-export { type GradeOptions, grade } from './labs/grade.js';
-export { reloadProtocols } from './load/load-settings.js';
-export { type InlineScenario, InvalidScenarioError, type ScenarioInput } from './load/select.js';
 export {
   type CheckHistoryOptions,
   type CheckHistoryReport,
   checkHistory,
   type HistoryResult,
-} from './operations/check-history.js';
-export { type CompareOptions, type CompareReport, compare } from './operations/compare.js';
-export { type ExploreOptions, type ExploreProgress, type ExploreResult, explore } from './operations/explore.js';
-export { type HuntOptions, type HuntProgress, type HuntReport, hunt } from './operations/hunt.js';
+} from '../features/check/node/index.js';
+export type { CheckProgress } from '../features/check/options.js';
+export { type CompareOptions, type CompareReport, compare } from '../features/compare/node/index.js';
+export type { Comparison, MetricComparison, ScenarioComparison } from '../features/compare/result.js';
+export {
+  type ExploreOptions,
+  type ExploreProgress,
+  type ExploreResult,
+  explore,
+} from '../features/explore/node/index.js';
+export type { Finding, HuntResult, Regression } from '../features/hunt/generate/result.js';
+export { type HuntOptions, type HuntProgress, type HuntReport, hunt } from '../features/hunt/node/index.js';
+export { mergeHunts } from '../features/hunt/node/merge.js';
+export { type CreatedLab, type CreateLabOptions, createLab } from '../features/labs/node/create-lab.js';
+export { type GradeOptions, grade } from '../features/labs/node/grade.js';
+export type { GradeReport, ScenarioGrade, StageGrade, SubmissionGrade } from '../features/labs/report/grades.js';
+export { NothingSelected, UsageError } from '../options/usage-error.js';
+export type { ValidatedFile, ValidationProblem, ValidationResult } from '../report/validation.js';
+export { reloadProtocols } from './load/load-settings.js';
+export { type InlineScenario, InvalidScenarioError, type ScenarioInput } from './load/select.js';
 export { type MergeOptions, merge } from './operations/merge.js';
-export { mergeHunts } from './operations/merge-hunts.js';
 export type { CommonOptions, TimeBudget } from './operations/options.js';
 export { type ReplayOptions, type ReplayResult, replay } from './operations/replay.js';
 export { type RunOptions, type RunReport, run, type ScenarioSummary } from './operations/run.js';

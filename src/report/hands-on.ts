@@ -1,4 +1,4 @@
-import type { Position } from '../explorer/interactive/position.js';
+import type { Position } from '../features/explore/interactive/position.js';
 import type { Status } from '../sim/world.js';
 import type { Notation } from './counterexample/notation.js';
 

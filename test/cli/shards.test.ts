@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { huntSeeds } from '../../src/jobs/hunt/shards.js';
+import { huntSeeds } from '../../src/features/hunt/generate/shards.js';
 import { library } from '../platform/built.js';
 import { passing, root, splitbrain, temporaryDirectory } from './binary.js';
 

@@ -1,4 +1,4 @@
-import type { Position } from '../../src/explorer/interactive/position.js';
+import type { Position } from '../../src/features/explore/interactive/position.js';
 
 /** Every command that a position offers. */
 export function commandsAt({ messages, events, nodes, faults, requests }: Position): readonly string[] {

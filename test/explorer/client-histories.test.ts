@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { orderedSequentialConsistency } from '../../src/checkers/ordered-sequential-consistency.js';
-import { ClientHistories } from '../../src/explorer/state/client-histories.js';
-import { HandlerRunner } from '../../src/explorer/state/handler-runner.js';
+import { ClientHistories } from '../../src/features/explore/state/client-histories.js';
+import { HandlerRunner } from '../../src/features/explore/state/handler-runner.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 
 it.each([

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { ProtocolDefinition } from '../../src/api/index.js';
 import { linearizable } from '../../src/checkers/linearizable.js';
-import { Observers } from '../../src/explorer/properties/property-listeners.js';
-import { Budgets } from '../../src/explorer/search/budgets.js';
-import { StepSearch } from '../../src/explorer/search/step-search.js';
-import { HandlerRunner } from '../../src/explorer/state/handler-runner.js';
+import { Observers } from '../../src/features/explore/properties/property-listeners.js';
+import { Budgets } from '../../src/features/explore/search/budgets.js';
+import { StepSearch } from '../../src/features/explore/search/step-search.js';
+import { HandlerRunner } from '../../src/features/explore/state/handler-runner.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import type { ExplorePlan } from '../../src/scenario/scenario.js';
 import { registerWorkload } from '../../src/workloads/register.js';

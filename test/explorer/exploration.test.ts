@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Exploration, type Question } from '../../src/explorer/exploration.js';
+import { Exploration, type Question } from '../../src/features/explore/exploration.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sampled, sized } from '../size.js';

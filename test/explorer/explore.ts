@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../src/api/index.js';
-import { Exploration, type ExplorationResult, type Question } from '../../src/explorer/exploration.js';
+import { Exploration, type ExplorationResult, type Question } from '../../src/features/explore/exploration.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import type { Scenario } from '../../src/scenario/scenario.js';

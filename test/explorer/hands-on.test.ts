@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { takenOverScenario } from '../../src/explorer/explored-scenario.js';
-import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/interactive/hands-on.js';
-import { playSchedule, ScheduleMismatch } from '../../src/explorer/replay/play.js';
+import { takenOverScenario } from '../../src/features/explore/explored-scenario.js';
+import { CommandError, HandsOnSession, takeoverAt } from '../../src/features/explore/interactive/hands-on.js';
+import { playSchedule, ScheduleMismatch } from '../../src/features/explore/replay/play.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { recorded, scenariosOf } from '../runner/scenario-of.js';
 import { commandsAt } from './by-hand.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PhaseNetwork } from '../../src/explorer/search/phase-network.js';
+import { PhaseNetwork } from '../../src/features/explore/search/phase-network.js';
 import { drawIndex, randomStream } from '../../src/sim/random/random.js';
 import { sized } from '../size.js';
 

@@ -1,10 +1,10 @@
-import { exploredScenario } from '../../src/explorer/explored-scenario.js';
-import { playSchedule } from '../../src/explorer/replay/play.js';
-import { scheduledSteps } from '../../src/explorer/replay/schedule.js';
-import { CRASH, FINISH_SYNC, RESTART } from '../../src/explorer/search/action.js';
-import type { PathStep } from '../../src/explorer/search/system.js';
-import { HandlerRunner } from '../../src/explorer/state/handler-runner.js';
-import type { Transition } from '../../src/explorer/state/local-state.js';
+import { exploredScenario } from '../../src/features/explore/explored-scenario.js';
+import { playSchedule } from '../../src/features/explore/replay/play.js';
+import { scheduledSteps } from '../../src/features/explore/replay/schedule.js';
+import { CRASH, FINISH_SYNC, RESTART } from '../../src/features/explore/search/action.js';
+import type { PathStep } from '../../src/features/explore/search/system.js';
+import { HandlerRunner } from '../../src/features/explore/state/handler-runner.js';
+import type { Transition } from '../../src/features/explore/state/local-state.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { randomStream } from '../../src/sim/random/random.js';
 import type { Status } from '../../src/sim/world.js';

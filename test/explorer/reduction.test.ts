@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { exploredScenario } from '../../src/explorer/explored-scenario.js';
-import { Observers } from '../../src/explorer/properties/property-listeners.js';
-import { Budgets } from '../../src/explorer/search/budgets.js';
-import { StepSearch } from '../../src/explorer/search/step-search.js';
-import { HandlerRunner } from '../../src/explorer/state/handler-runner.js';
+import { exploredScenario } from '../../src/features/explore/explored-scenario.js';
+import { Observers } from '../../src/features/explore/properties/property-listeners.js';
+import { Budgets } from '../../src/features/explore/search/budgets.js';
+import { StepSearch } from '../../src/features/explore/search/step-search.js';
+import { HandlerRunner } from '../../src/features/explore/state/handler-runner.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { scenarioOf } from '../runner/scenario-of.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, Node, type NodeId } from '../../src/api/index.js';
 import type { PropertyContext } from '../../src/checkers/property.js';
-import { exploredScenario } from '../../src/explorer/explored-scenario.js';
-import { playSchedule } from '../../src/explorer/replay/play.js';
-import { exploredHeadline } from '../../src/report/explored.js';
+import { exploredScenario } from '../../src/features/explore/explored-scenario.js';
+import { playSchedule } from '../../src/features/explore/replay/play.js';
+import { exploredHeadline } from '../../src/features/explore/report.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { byDeviations, explore, smallScenario, someSeedFails } from './explore.js';
 

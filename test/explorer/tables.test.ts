@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { KeySet, PairTable } from '../../src/explorer/search/tables.js';
-import { Draws, HIGH, LOW } from '../../src/explorer/state/draws.js';
+import { KeySet, PairTable } from '../../src/features/explore/search/tables.js';
+import { Draws, HIGH, LOW } from '../../src/features/explore/state/draws.js';
 import { randomStream } from '../../src/sim/random/random.js';
 
 describe('tables', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Exploration } from '../../src/explorer/exploration.js';
-import { sampleSchedules, WalkTally, withWalks } from '../../src/explorer/sampling.js';
+import { Exploration } from '../../src/features/explore/exploration.js';
+import { sampleSchedules, WalkTally, withWalks } from '../../src/features/explore/sampling.js';
 import { explorationVerdict } from '../../src/runner/verdict/verdicts.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../src/lessons/witness.js';
+import { scenarioOf } from '../../src/features/lessons/witness.js';
 import { runSeed } from '../../src/runner/run.js';
 import { edited } from '../../src/scenario/fixes/apply.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkLesson } from '../../src/lessons/check-lesson.js';
-import { withoutAnswers } from '../../src/lessons/lesson.js';
-import { blockLines } from '../../src/lessons/lesson-text.js';
-import { readLesson } from '../../src/lessons/read-lesson.js';
-import { saysSo } from '../../src/lessons/witness.js';
+import { checkLesson } from '../../src/features/lessons/check-lesson.js';
+import { withoutAnswers } from '../../src/features/lessons/lesson.js';
+import { blockLines } from '../../src/features/lessons/lesson-text.js';
+import { readLesson } from '../../src/features/lessons/read-lesson.js';
+import { saysSo } from '../../src/features/lessons/witness.js';
 import { plainPainter } from '../../src/report/painter.js';
 
 /** A valid lesson. Each test breaks one part of it. */

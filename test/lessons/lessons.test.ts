@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkLesson } from '../../src/lessons/check-lesson.js';
-import { readLesson } from '../../src/lessons/read-lesson.js';
+import { checkLesson } from '../../src/features/lessons/check-lesson.js';
+import { readLesson } from '../../src/features/lessons/read-lesson.js';
 
 const directory = new URL('../../lessons/', import.meta.url);
 const files = readdirSync(directory).filter((name) => name.endsWith('.md'));

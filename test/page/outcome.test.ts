@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { examine } from '../../src/lessons/examine.js';
+import { examine } from '../../src/features/lessons/examine.js';
 import { recordingOf } from '../../src/platform/formats/recording.js';
 import { runSeed } from '../../src/runner/run.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';

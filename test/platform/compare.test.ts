@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { chanceOfOnlyNew } from '../../src/jobs/compare/slow-seeds.js';
-import { compare } from '../../src/platform/operations/compare.js';
-import { comparisonReport } from '../../src/report/comparison/report.js';
+import { compare } from '../../src/features/compare/node/index.js';
+import { comparisonReport } from '../../src/features/compare/report/report.js';
+import { chanceOfOnlyNew } from '../../src/features/compare/slow-seeds.js';
 import { plainPainter } from '../../src/report/painter.js';
 import { textFor } from '../../src/report/reporters/default-text.js';
 import type { ReportContext } from '../../src/report/reporters/reporter.js';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FileNames } from '../../src/jobs/crash-points/file-names.js';
-import { CrashPlan } from '../../src/jobs/crash-points/plan.js';
-import type { CrashPoint } from '../../src/jobs/crash-points/points.js';
+import { FileNames } from '../../src/features/hunt/crash-points/file-names.js';
+import { CrashPlan } from '../../src/features/hunt/crash-points/plan.js';
+import type { CrashPoint } from '../../src/features/hunt/crash-points/points.js';
 import type { Shard } from '../../src/jobs/seeds/seeds.js';
 import { textOf } from '../../src/os/data.js';
 import { matchesPath } from '../../src/os/fs/path-pattern.js';

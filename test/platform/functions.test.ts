@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { bytesOf } from '../../src/platform/operations/explore.js';
+import { bytesOf } from '../../src/features/explore/node/index.js';
 import { inheritedFlags } from '../../src/platform/pool/process.js';
 import type { RunResult } from '../../src/runner/result.js';
 import { passing } from '../cli/binary.js';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { huntReport } from '../../src/features/hunt/report.js';
 import { type HuntReport, hunt, replay, run, validate, WorkerPool } from '../../src/platform/index.js';
-import { huntReport } from '../../src/report/hunt.js';
 import { plainPainter, reporters } from '../../src/report/index.js';
 import { temporaryDirectory } from '../cli/binary.js';
 import { writeLock } from './locks.js';

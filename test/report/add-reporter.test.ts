@@ -1,8 +1,8 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { catalogue } from '../../src/cli/catalogue.js';
-import { writeCheckReports } from '../../src/cli/checking/check-output.js';
 import { parseReporters } from '../../src/cli/reporters.js';
 import { Reporting } from '../../src/cli/reporting.js';
+import { writeCheckReports } from '../../src/features/check/cli/check-output.js';
 import { Stop } from '../../src/platform/pool/stop.js';
 import { plainPainter, type Reporter, reporters } from '../../src/report/index.js';
 import { failed, leaderCrash, passed, runOf } from './fixtures.js';

@@ -9,12 +9,12 @@ const observations = [
   ...[
     'src/runner/recording/trace-recorder.ts',
     'src/scenario/sections/faults/trigger.ts',
-    'src/jobs/hunt/one-off-faults.ts',
+    'src/features/hunt/generate/one-off-faults.ts',
   ],
 ];
 
 /** The files that describe the next step of a schedule. */
-const schedules = ['src/explorer/', 'src/report/explored.ts'];
+const schedules = ['src/features/explore/'];
 
 /** The files that write corrected fault entries, which have to spell out a verb. */
 const suggestions = ['fixes', 'hints'].map((name) => `src/scenario/sections/faults/fault-${name}.ts`);
@@ -31,9 +31,9 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   restart: observations,
   pause: [...observations, ...schedules],
   // Replacing a state machine with a snapshot.
-  restore: [...observations, 'src/workloads/applied-commands.ts', 'src/explorer/search/'],
+  restore: [...observations, 'src/workloads/applied-commands.ts', 'src/features/explore/search/'],
   // A kind of search in a lab.
-  partition: ['src/platform/labs/'],
+  partition: ['src/features/labs/node/'],
   // A copy of a disk.
   backup: ['src/sim/'],
   // A message to a worker, or the outcome of a job.

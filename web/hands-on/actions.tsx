@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { PendingMessage } from '../../src/explorer/interactive/position.js';
+import type { PendingMessage } from '../../src/features/explore/interactive/position.js';
 import { act } from './session.js';
 import type { Steered } from './steered.js';
 

@@ -1,6 +1,6 @@
 import { signal, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Position } from '../../src/explorer/interactive/position.js';
+import type { Position } from '../../src/features/explore/interactive/position.js';
 import { inWords, span } from '../words.js';
 import { Action, Faults, Messages } from './actions.js';
 import { isPlaying } from './session.js';

@@ -1,5 +1,5 @@
-import type { Position } from '../../src/explorer/interactive/position.js';
-import type { Takeover } from '../../src/explorer/replay/schedule.js';
+import type { Position } from '../../src/features/explore/interactive/position.js';
+import type { Takeover } from '../../src/features/explore/replay/schedule.js';
 import type { MessageLabel } from '../../src/protocols/kit/picture.js';
 import type { Order } from '../../src/report/page/opening.js';
 import type { Animation, TimelineRow } from '../animation.js';

@@ -1,4 +1,4 @@
-import type { CheckVerdict } from '../../src/report/histories/checked-history.js';
+import type { CheckVerdict } from '../../src/features/check/report/histories/checked-history.js';
 import type { HistoriesPage } from '../../src/report/page/opening.js';
 import { Preformatted } from '../preformatted.js';
 import { HistoryDiagram } from './diagram.js';

@@ -1,6 +1,6 @@
 import { batch, signal } from '@preact/signals';
-import { momentsIn } from '../../src/lessons/blocks.js';
-import { type Lesson, type Step, solved } from '../../src/lessons/lesson.js';
+import { momentsIn } from '../../src/features/lessons/blocks.js';
+import { type Lesson, type Step, solved } from '../../src/features/lessons/lesson.js';
 import type { Animation } from '../animation.js';
 import { leave as leaveHandsOn, takeOver } from '../hands-on/session.js';
 import { orderOf, seedIn } from '../player/order.js';

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import { Fragment } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { type Exercise, type Option, solved } from '../../src/lessons/lesson.js';
+import { type Exercise, type Option, solved } from '../../src/features/lessons/lesson.js';
 import { arrive } from '../player/playback.js';
 import { examine } from '../player/simulator.js';
 import * as state from '../player/state.js';

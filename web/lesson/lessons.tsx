@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { abstractOf, type Lesson } from '../../src/lessons/lesson.js';
+import { abstractOf, type Lesson } from '../../src/features/lessons/lesson.js';
 import { Board, SaveSchedule } from '../hands-on/board.js';
 import { isBusy, session } from '../hands-on/session.js';
 import { animation } from '../player/state.js';

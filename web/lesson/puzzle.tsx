@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import type { Puzzle } from '../../src/lessons/lesson.js';
+import type { Puzzle } from '../../src/features/lessons/lesson.js';
 import { session, steered } from '../hands-on/session.js';
 import { solve } from './course.js';
 

@@ -1,5 +1,5 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { Mark } from '../../src/lessons/examine.js';
+import type { Mark } from '../../src/features/lessons/examine.js';
 import type { Order } from '../../src/report/page/opening.js';
 import {
   type Animation,

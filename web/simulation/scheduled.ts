@@ -1,5 +1,5 @@
-import { scheduledScenario } from '../../src/explorer/explored-scenario.js';
-import { SchedulePlayer } from '../../src/explorer/replay/play.js';
+import { scheduledScenario } from '../../src/features/explore/explored-scenario.js';
+import { SchedulePlayer } from '../../src/features/explore/replay/play.js';
 import type { ScheduleFile } from '../../src/report/page/opening.js';
 import { outcomeOfSchedule } from '../../src/report/page/outcome.js';
 import { replayFileCommand } from '../../src/report/reproduce.js';

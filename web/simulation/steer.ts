@@ -1,5 +1,5 @@
-import { CommandError, HandsOnSession, takeoverAt } from '../../src/explorer/interactive/hands-on.js';
-import { withCommand } from '../../src/explorer/interactive/play-command.js';
+import { CommandError, HandsOnSession, takeoverAt } from '../../src/features/explore/interactive/hands-on.js';
+import { withCommand } from '../../src/features/explore/interactive/play-command.js';
 import { artifactOf } from '../../src/platform/formats/artifact-document.js';
 import type { PicturedMessage } from '../../src/protocols/kit/picture.js';
 import { contentOf } from '../../src/report/counterexample/message-fields.js';

@@ -100,7 +100,7 @@ async function valuesOf(option: string, flags: string, command: string): Promise
   if (command === 'maelstrom' && option === 'workload')
     return Object.keys((await import('../../workloads/maelstrom/generators.js')).generators);
   if (command === 'grade' && option === 'reporter')
-    return Object.keys((await import('../../report/grades/formats.js')).gradeFormats);
+    return Object.keys((await import('../../features/labs/report/formats.js')).gradeFormats);
   if (['bug', 'reporter', 'protocol', 'workload'].includes(option)) return namesOf(`${option}s`);
   if (option === 'trend') return namesOf('metrics');
   return /file|directory|report/i.test(flags) ? [FILES] : [];

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { playedReport } from '../../features/explore/report.js';
 import { hasStacks, type Inspection } from '../../jobs/inspect/inspect.js';
 import { UsageError } from '../../options/usage-error.js';
 import { parseDuration, parseMoment } from '../../platform/duration.js';
@@ -14,7 +15,6 @@ import {
 import { hostOf } from '../../protocols/kit/host.js';
 import { fileWindowsIn } from '../../report/counterexample/file-windows.js';
 import { notationOf } from '../../report/counterexample/notation.js';
-import { playedReport } from '../../report/explored.js';
 import { defaultReport, diagnose, formatTimeline } from '../../report/index.js';
 import { formatCores, formatExport, formatStacks } from '../../report/inspection.js';
 import { formatSummary } from '../../report/narration/summary.js';

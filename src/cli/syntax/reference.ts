@@ -70,7 +70,7 @@ export function addLearn(program: Command, answer: Answer): void {
       ),
     )
     .action(async (lessons: readonly string[], _options, self: Command) => {
-      const { learnCommand } = await import('../commands/learn.js');
+      const { learnCommand } = await import('../../features/lessons/cli/command.js');
       answer(await learnCommand(lessons, self.optsWithGlobals()));
     });
   command
@@ -80,7 +80,7 @@ export function addLearn(program: Command, answer: Answer): void {
     )
     .argument('[lessons...]', 'lesson names or Markdown files (default: all bundled lessons)')
     .action(async (lessons: readonly string[], _options, self: Command) => {
-      const { checkCommand } = await import('../commands/learn.js');
+      const { checkCommand } = await import('../../features/lessons/cli/command.js');
       answer(await checkCommand(lessons, self.optsWithGlobals()));
     });
 }

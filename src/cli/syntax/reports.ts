@@ -67,7 +67,7 @@ a scenario, check or metric is missing from the new report, or if a scenario is 
       ),
     )
     .action(async (baseline: string, report: string, _options, self: Command) => {
-      const { compareCommand } = await import('../commands/compare.js');
+      const { compareCommand } = await import('../../features/compare/cli/command.js');
       answer(await compareCommand(baseline, report, self.optsWithGlobals()));
     });
 }

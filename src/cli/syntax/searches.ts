@@ -34,7 +34,7 @@ export function addExplore(program: Command, answer: Answer): void {
       ),
     )
     .action(async (scenario: string, _options, self: Command) => {
-      const { exploreCommand } = await import('../commands/explore.js');
+      const { exploreCommand } = await import('../../features/explore/cli/command.js');
       answer(await exploreCommand(scenario, self.optsWithGlobals()));
     });
 }
@@ -87,7 +87,7 @@ export function addHunt(program: Command, answer: Answer): void {
       ),
     )
     .action(async (targets: readonly string[], _options, self: Command) => {
-      const { huntCommand } = await import('../commands/hunt.js');
+      const { huntCommand } = await import('../../features/hunt/cli/command.js');
       const flags = self.optsWithGlobals();
       if (!flags.coverage) return answer(await huntCommand(targets, flags));
       const { withCoverage } = await import('../sweep/coverage.js');

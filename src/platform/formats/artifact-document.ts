@@ -1,5 +1,5 @@
 // This module imports nothing from Node, because the player also writes artifacts.
-import type { Schedule } from '../../explorer/replay/schedule.js';
+import type { Schedule } from '../../features/explore/replay/schedule.js';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import type { RunResult } from '../../runner/result.js';
 import type { Scenario } from '../../scenario/scenario.js';

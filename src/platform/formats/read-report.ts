@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ReportedRun, ReportedScenario } from '../../jobs/compare/series.js';
+import type { ReportedRun, ReportedScenario } from '../../features/compare/series.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { UsageError } from '../../options/usage-error.js';

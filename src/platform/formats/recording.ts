@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import { scheduledScenario } from '../../explorer/explored-scenario.js';
+import { scheduledScenario } from '../../features/explore/explored-scenario.js';
 import { SHORTEN_RUN, tooLongForPage } from '../../jobs/record.js';
 import { UsageError } from '../../options/usage-error.js';
 import { hostOf } from '../../protocols/kit/host.js';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Comparison } from '../../jobs/compare/result.js';
+import type { Comparison } from '../../features/compare/result.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import type { RemarkKind } from '../../runner/verdict/facts.js';

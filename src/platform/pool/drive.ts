@@ -10,11 +10,11 @@ const SLICE_MS = 20;
 const platform: JobPlatform = {
   moduleStateWatcher: async () => (await import('../load/module-state.js')).watchModuleState,
   isolation: async (subject) => (await import('../load/isolated-scenario.js')).isolationOf(subject),
-  probeCache: async (subject) => (await import('../hunts/probe-cache.js')).probeCacheOf(subject),
+  probeCache: async (subject) => (await import('../../features/hunt/node/probe-cache.js')).probeCacheOf(subject),
   entryWriter: async () => (await import('../files/export-directory.js')).writeEntries,
   historyFiles: async () => ({
-    loadModel: (await import('../load/custom-model.js')).loadModel,
-    readHistoryFile: (await import('../formats/history-file.js')).readHistoryFile,
+    loadModel: (await import('../../features/check/node/custom-model.js')).loadModel,
+    readHistoryFile: (await import('../../features/check/node/history-file.js')).readHistoryFile,
   }),
 };
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { TOLERANCE } from '../../jobs/compare/tolerance.js';
+import { TOLERANCE } from '../../features/compare/tolerance.js';
 import { atLeastOne, selectSeeds } from '../../jobs/seeds/seeds.js';
 import { UsageError } from '../../options/usage-error.js';
 import { reporters } from '../../report/reporters/registry.js';

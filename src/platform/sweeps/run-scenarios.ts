@@ -1,5 +1,5 @@
-import { seedsPerScenario } from '../../jobs/hunt/result.js';
-import type { GeneratorSettings } from '../../jobs/hunt/scenario-generator.js';
+import { seedsPerScenario } from '../../features/hunt/generate/result.js';
+import type { GeneratorSettings } from '../../features/hunt/generate/scenario-generator.js';
 import { Collector, type CollectorPlan, type ScenarioSeeds } from '../../jobs/seeds/collector.js';
 import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
 import { type Batch, SeedQueue } from '../../jobs/seeds/seed-queue.js';

@@ -1,7 +1,7 @@
-import type { Lesson } from '../../lessons/lesson.js';
-import type { ComparisonPage } from '../comparison/page.js';
-import type { CheckVerdict } from '../histories/checked-history.js';
-import type { HistoryPicture } from '../histories/picture.js';
+import type { CheckVerdict } from '../../features/check/report/histories/checked-history.js';
+import type { HistoryPicture } from '../../features/check/report/histories/picture.js';
+import type { ComparisonPage } from '../../features/compare/report/page.js';
+import type { Lesson } from '../../features/lessons/lesson.js';
 import type { Order } from './order.js';
 import type { SweepPage } from './sweep-page.js';
 

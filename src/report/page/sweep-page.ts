@@ -1,8 +1,8 @@
+import type { ComparisonPage } from '../../features/compare/report/page.js';
 import { type Bin, histogramOf } from '../../metrics/statistics/histogram.js';
 import type { Diagnostic, ExpectationResult, ScenarioResult, Verdict } from '../../runner/result.js';
 import type { Axis } from '../../scenario/scenario.js';
 import { displayLabel, displayName } from '../../text/names.js';
-import type { ComparisonPage } from '../comparison/page.js';
 import { failureBlocks } from '../failure.js';
 import { labelOf } from '../label.js';
 import { plainPainter } from '../painter.js';

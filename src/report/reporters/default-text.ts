@@ -1,5 +1,5 @@
+import { historiesReport } from '../../features/check/report/histories/combined-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
-import { historiesReport } from '../histories/combined-report.js';
 import { labelOf } from '../label.js';
 import { skippedLines } from '../skipped.js';
 import { defaultReport } from '../terminal/default-report.js';

@@ -1,4 +1,4 @@
-import { worstOf } from '../histories/combined-report.js';
+import { worstOf } from '../../features/check/report/histories/combined-report.js';
 import { pageOf } from '../page/opening.js';
 import { sweepPage } from '../page/sweep-page.js';
 import { plainPainter } from '../painter.js';

@@ -1,6 +1,6 @@
+import { worstOf } from '../../features/check/report/histories/combined-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { jsonText } from '../../text/display.js';
-import { worstOf } from '../histories/combined-report.js';
 import { gateVerdict } from './gate.js';
 import {
   commandDocument,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { BaseScenario } from '../../../src/jobs/hunt/base-scenario.js';
-import { probe } from '../../../src/jobs/hunt/probe.js';
-import { ScenarioGenerator } from '../../../src/jobs/hunt/scenario-generator.js';
+import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/features/hunt/generate/probe.js';
+import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { scenariosOf } from '../../runner/scenario-of.js';

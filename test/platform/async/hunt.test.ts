@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { BaseScenario } from '../../../src/jobs/hunt/base-scenario.js';
-import { probe } from '../../../src/jobs/hunt/probe.js';
-import { omittedFaults } from '../../../src/jobs/hunt/programs/coverage.js';
-import { SEEDS_PER_SCENARIO } from '../../../src/jobs/hunt/result.js';
-import { ScenarioGenerator } from '../../../src/jobs/hunt/scenario-generator.js';
+import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/features/hunt/generate/probe.js';
+import { omittedFaults } from '../../../src/features/hunt/generate/programs/coverage.js';
+import { SEEDS_PER_SCENARIO } from '../../../src/features/hunt/generate/result.js';
+import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { type Files, load, program, project, simulateBody } from './simulate.js';

@@ -1,7 +1,7 @@
 import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { gradeFormats } from '../../../src/report/grades/formats.js';
+import { gradeFormats } from '../../../src/features/labs/report/formats.js';
 import { plainPainter } from '../../../src/report/painter.js';
 import { root, splitbrain, temporaryDirectory } from '../../cli/binary.js';
 import { library } from '../built.js';

@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { BaseScenario } from '../../../src/jobs/hunt/base-scenario.js';
-import { probe } from '../../../src/jobs/hunt/probe.js';
-import { DEFAULT_PROFILE } from '../../../src/jobs/hunt/profile.js';
-import { uncheckedWarning } from '../../../src/jobs/hunt/programs/coverage.js';
-import { ScenarioGenerator } from '../../../src/jobs/hunt/scenario-generator.js';
-import { probeCacheOf } from '../../../src/platform/hunts/probe-cache.js';
+import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
+import { probe } from '../../../src/features/hunt/generate/probe.js';
+import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
+import { uncheckedWarning } from '../../../src/features/hunt/generate/programs/coverage.js';
+import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
+import { probeCacheOf } from '../../../src/features/hunt/node/probe-cache.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { withoutPause } from '../../../src/runner/turns.js';
 import { load, project } from '../async/simulate.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { faults } from '../../../src/faults/registry.js';
-import { scenarioOf, seedOf } from '../../../src/lessons/witness.js';
+import { scenarioOf, seedOf } from '../../../src/features/lessons/witness.js';
 import { notationOf } from '../../../src/report/counterexample/notation.js';
 import { diagnose } from '../../../src/report/diagnosis/index.js';
 import { violationBlocks } from '../../../src/report/failure.js';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { compare } from '../../../src/platform/operations/compare.js';
+import { compare } from '../../../src/features/compare/node/index.js';
 import { reportDocument } from '../../../src/report/reporters/json-report.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { Sweep } from '../../../src/runner/sweep/sweep.js';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HistoryReader } from '../../../src/checkers/histories/reader.js';
-import { BaseScenario } from '../../../src/jobs/hunt/base-scenario.js';
-import { DEFAULT_PROFILE } from '../../../src/jobs/hunt/profile.js';
-import { ScenarioGenerator } from '../../../src/jobs/hunt/scenario-generator.js';
+import { BaseScenario } from '../../../src/features/hunt/generate/base-scenario.js';
+import { DEFAULT_PROFILE } from '../../../src/features/hunt/generate/profile.js';
+import { ScenarioGenerator } from '../../../src/features/hunt/generate/scenario-generator.js';
 import type { SCENARIO_FIELDS } from '../../../src/scenario/fields/table.js';
 import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';

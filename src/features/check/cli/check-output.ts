@@ -1,0 +1,22 @@
+import { writeReports } from '../../../cli/command-output.js';
+import type { ReporterChoice } from '../../../cli/reporters.js';
+import { createPainter } from '../../../cli/terminal/painter.js';
+import { warn } from '../../../cli/terminal/terminal.js';
+import { playerPage } from '../../../platform/load/player.js';
+import type { CheckReport } from '../../../report/index.js';
+
+/** Writes the reports of `check`. Returns true if every report was written. */
+export async function writeCheckReports(
+  reports: readonly CheckReport[],
+  choices: readonly ReporterChoice[],
+  color: boolean | undefined,
+): Promise<boolean> {
+  return writeReports(
+    choices,
+    await createPainter(color),
+    ({ reporter }, layout) =>
+      reporter.histories(reports, { ...layout, page: reporter.needsPlayer ? playerPage() : '' }),
+    ({ file, reporter }) =>
+      file !== null && warn(`Wrote ${file}.${reporter.needsPlayer ? ' Open it in a browser.' : ''}`),
+  );
+}

@@ -1,0 +1,50 @@
+import type { GlobalFlags } from '../../../cli/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../../cli/exit-code.js';
+import { checkWritable } from '../../../cli/outputs.js';
+import { parseReporters } from '../../../cli/reporters.js';
+import { signals } from '../../../cli/signals.js';
+import { statusLine, warn } from '../../../cli/terminal/terminal.js';
+import { checkHistories } from '../node/index.js';
+import type { CheckOptions, CheckProgress } from '../options.js';
+import { worstOf } from '../report/histories/combined-report.js';
+import { writeCheckReports } from './check-output.js';
+
+interface CheckFlags extends CheckOptions, GlobalFlags {
+  readonly reporter?: readonly string[];
+}
+
+const REDRAW_EVERY_MS = 100;
+
+/** `splitbrain check`: checks client histories from any source. */
+export async function checkCommand(paths: readonly string[], flags: CheckFlags): Promise<ExitCode> {
+  const reporters = parseReporters(flags.reporter ?? []);
+  checkWritable(reporters.map(({ file }) => file).filter((file) => file !== null));
+  // The search is synchronous and blocks timers, so the progress callback draws the progress line itself.
+  let drawnMs = performance.now();
+  const onProgress = (progress: CheckProgress) => {
+    if (!process.stderr.isTTY || performance.now() - drawnMs < REDRAW_EVERY_MS) return;
+    drawnMs = performance.now();
+    statusLine(progressLine(progress));
+  };
+  const withPicture = reporters.some(({ reporter }) => reporter.needsPlayer);
+  const { reports, unreadable } = await checkHistories(paths, { ...flags, withPicture, onProgress, onWarning: warn });
+  statusLine(null);
+  // From here on, a signal does not end the process until the reports have been written.
+  signals.listen();
+  const isWritten = await writeCheckReports(reports, reporters, flags.color);
+  return exitCodeOf({ verdict: worstOf(reports), isWritten, hasInvalidInput: unreadable > 0 });
+}
+
+/**
+ * Formats the progress line, such as `reading 1.5 MB of 20.0 MB` or `checking linearizable · 3 of 5 keys · 12 % of the
+ * budget`.
+ */
+export function progressLine(progress: CheckProgress): string {
+  const megabytes = (bytes: number) => `${(bytes / 1_000_000).toFixed(1)} MB`;
+  if (progress.phase === 'read') {
+    return `reading ${megabytes(progress.bytes)}${progress.of === null ? '' : ` of ${megabytes(progress.of)}`}`;
+  }
+  if (progress.search === null) return `checking ${progress.condition}`;
+  const { keys, decided, steps, budget } = progress.search;
+  return `checking ${progress.condition} · ${decided} of ${keys} keys · ${Math.floor((100 * steps) / budget)} % of the budget`;
+}

@@ -1,0 +1,64 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname } from 'node:path/posix';
+import { UsageError } from '../../../options/usage-error.js';
+import { expand, forwardSlashes, noSuchFile } from '../../../platform/files/files.js';
+import { isPattern } from '../../../platform/files/glob.js';
+
+/** File extensions of histories, optionally gzipped. */
+const historyFile = /\.(edn|ndjson|jsonl|json|log|txt|jepsen|fressian)(\.gz)?$/i;
+
+/** The files in a Jepsen test directory that contain its history, in order of preference. */
+const ofOneTest = [
+  'history.edn',
+  'history.edn.gz',
+  'history.txt',
+  'history.txt.gz',
+  'jepsen.log',
+  'test.jepsen',
+  'test.fressian',
+];
+
+/**
+ * Expands files, directories and patterns to distinct histories. A test directory counts once.
+ *
+ * @throws UsageError if an argument matches no history
+ */
+export function findHistories(paths: readonly string[]): readonly string[] {
+  return [...new Set(paths.flatMap(historiesBehind))];
+}
+
+function historiesBehind(path: string): readonly string[] {
+  if (path === '-') return [path];
+  if (!isPattern(path) && !existsSync(path))
+    throw noSuchFile(path, 'To record a history, run: splitbrain run FILE --seed N --history out.ndjson');
+  const found = expand(forwardSlashes(path), historyFile);
+  if (found instanceof UsageError) throw found;
+  if (found.length === 1 && found[0] === forwardSlashes(path)) return found;
+  const chosen = onePerTest(found);
+  if (chosen.length === 0)
+    throw new UsageError(
+      `There is no history in ${path}.`,
+      'The name of a history file must end in .edn, .json, .jsonl, .ndjson, .log or .txt, optionally followed by .gz.',
+    );
+  return chosen;
+}
+
+function onePerTest(files: readonly string[]): readonly string[] {
+  const rankOf = (file: string) => ofOneTest.indexOf(basename(file));
+  const best = new Map<string, string>();
+  for (const file of files.filter((each) => rankOf(each) >= 0)) {
+    const known = best.get(dirname(file));
+    if (known === undefined || rankOf(file) < rankOf(known)) best.set(dirname(file), file);
+  }
+  return files.filter((file) => {
+    // A test may store parts of its history in subdirectories.
+    const tests = [...best.keys()].filter(
+      (directory) => dirname(file) === directory || file.startsWith(`${directory}/`),
+    );
+    const outermost = tests.reduce<string | null>(
+      (left, right) => (left === null || right.length < left.length ? right : left),
+      null,
+    );
+    return outermost === null || best.get(outermost) === file;
+  });
+}

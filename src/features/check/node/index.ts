@@ -1,0 +1,188 @@
+import { buffer } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { dedicatedConditions } from '../../../checkers/conditions/registry.js';
+import type { HistoryReader, ParsedEvent } from '../../../checkers/histories/index.js';
+import { transactionModels } from '../../../checkers/transactions/index.js';
+import { UsageError } from '../../../options/usage-error.js';
+import { forwardSlashes } from '../../../platform/files/files.js';
+import type { CommonOptions } from '../../../platform/operations/options.js';
+import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
+import { plainPainter } from '../../../report/painter.js';
+import type { CheckReport, HistoryVerdict } from '../../../report/reporters/reporter.js';
+import type { Verdict } from '../../../runner/result.js';
+import { worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { version } from '../../../version.js';
+import type { CheckHistoryInput } from '../job.js';
+import { type AskedModel, checkOf, inferModel } from '../model.js';
+import { reportOf } from '../operations-check.js';
+import type { CheckHooks, CheckOptions } from '../options.js';
+import { historiesReport, worstOf } from '../report/histories/combined-report.js';
+import { Excerpt } from '../report/histories/index.js';
+import { uncheckedHistory } from '../report/histories/unchecked.js';
+import { isPath, loadModel } from './custom-model.js';
+import { readHistoryFile } from './history-file.js';
+import { findHistories } from './history-paths.js';
+
+/** Options of `checkHistory`. */
+export interface CheckHistoryOptions
+  extends CheckOptions,
+    Pick<CheckHooks, 'onProgress'>,
+    Pick<CommonOptions, 'signal' | 'onWarning' | 'painter' | 'pool'> {}
+
+/** The result of checking one history. */
+export interface HistoryResult {
+  readonly file: string;
+  readonly model: string;
+  readonly verdict: Verdict;
+  /** One entry per condition or isolation level. */
+  readonly verdicts: readonly HistoryVerdict[];
+  /** The JSON report of this history. */
+  readonly details: Readonly<Record<string, unknown>>;
+}
+
+/** The result of `checkHistory`. */
+export interface CheckHistoryReport {
+  readonly verdict: Verdict;
+  readonly histories: readonly HistoryResult[];
+  readonly stopped: 'interrupt' | null;
+  /** The report that `splitbrain check` prints. */
+  readonly text: string;
+}
+
+/**
+ * Checks recorded client histories. A model file runs in a worker, which `signal` can stop at any time. With a built-in
+ * model, the search runs in the calling thread and is limited by `budget`; `signal` then takes effect only while a file
+ * is being read and between files. If one of several histories cannot be read, that history is inconclusive.
+ *
+ * @param inputs files, directories or glob patterns
+ * @throws UsageError if an option is invalid, or the only history cannot be read
+ */
+export async function checkHistory(
+  inputs: string | URL | readonly (string | URL)[],
+  options: CheckHistoryOptions = {},
+): Promise<CheckHistoryReport> {
+  const paths = [inputs].flat().map((input) => (input instanceof URL ? fileURLToPath(input) : input));
+  const { reports } = await checkHistories(paths, options);
+  const histories = reports.map((report): HistoryResult => {
+    const { file, model, verdicts } = report;
+    return { file, model, verdict: worstOf([report]), verdicts, details: report.document() };
+  });
+  return {
+    verdict: worstVerdict(histories.map(({ verdict }) => verdict)),
+    histories,
+    stopped: options.signal?.aborted ? 'interrupt' : null,
+    text: historiesReport(reports, { painter: options.painter ?? plainPainter, columns: 80 }),
+  };
+}
+
+/**
+ * Like `checkHistory`, but returns the results in the form that reporters expect. `unreadable` counts the histories
+ * with errors.
+ */
+export async function checkHistories(paths: readonly string[], options: CheckHistoryOptions & CheckHooks) {
+  const { model } = options;
+  if (model !== undefined && isPath(model)) {
+    return withPool(options.pool, { size: 1 }, async (pool) =>
+      checkEach(paths, await modelFileCheck(model, pool, options), options),
+    );
+  }
+  const asked = await askedModel(model);
+  // Invalid options are reported before a long history is read.
+  if (asked !== null) checkOf(asked, options);
+  return checkEach(paths, (file) => checkFile(file, asked, options), options);
+}
+
+async function checkEach(
+  paths: readonly string[],
+  check: (file: string) => Promise<CheckReport>,
+  { signal, onWarning }: CheckHistoryOptions,
+) {
+  const files = findHistories(paths);
+  const reports: CheckReport[] = [];
+  let unreadable = 0;
+  for (const file of files) {
+    try {
+      signal?.throwIfAborted();
+      reports.push(await check(file));
+    } catch (error) {
+      if (signal?.aborted) {
+        reports.push(uncheckedHistory(forwardSlashes(file), 'the check was stopped', version));
+        continue;
+      }
+      if (files.length === 1 || !(error instanceof UsageError)) throw error;
+      onWarning?.(`${error.text}\n`);
+      reports.push(uncheckedHistory(forwardSlashes(file), error.message, version));
+      unreadable += 1;
+    }
+  }
+  return { reports, unreadable };
+}
+
+async function checkFile(
+  file: string,
+  asked: AskedModel | null,
+  options: CheckHistoryOptions & CheckHooks,
+): Promise<CheckReport> {
+  let check: ReturnType<typeof checkOf> | null = null;
+  const begin = (first: readonly ParsedEvent[], reader: HistoryReader) => {
+    check = checkOf(asked ?? inferModel(first, file, options, reader), options, asked === null);
+    return check.begin(first, reader);
+  };
+  const reader = await readHistoryFile(file, begin, (bytes, of) => {
+    options.signal?.throwIfAborted();
+    options.onProgress?.({ phase: 'read', bytes, of });
+  });
+  return check!.judge(nameOf(file), reader, options);
+}
+
+/** Returns a function that checks a history in a worker. If the worker is lost, the history is inconclusive. */
+async function modelFileCheck(modelFile: string, pool: WorkerPool, given: CheckHistoryOptions & CheckHooks) {
+  const { signal, onProgress, onWarning, painter, pool: _pool, withPicture = false, ...options } = given;
+  const run = (history: CheckHistoryInput['history']) =>
+    pool.run(
+      'check-history',
+      null,
+      { modelFile, history, options, withPicture },
+      { signal, onUpdate: (progress) => onProgress?.(progress) },
+    );
+  // Reports an invalid model or option before a long history is read.
+  const loaded = await run(null);
+  if (loaded.kind === 'lost') throw new UsageError(`Cannot load ${modelFile}: ${loaded.reason}`);
+  return async (file: string): Promise<CheckReport> => {
+    const end = await run({ file, name: nameOf(file), stdin: file === '-' ? await buffer(process.stdin) : undefined });
+    if (end.kind !== 'done') {
+      const why =
+        end.kind === 'lost' ? `the check with ${modelFile} did not finish: ${end.reason}` : 'the check was stopped';
+      return uncheckedHistory(nameOf(file), why, version);
+    }
+    const { shown, lines, picture, ...checked } = end.result!;
+    return reportOf({ ...checked, excerpt: Excerpt.from(shown), lineOf: (event) => lines[event]! }, picture);
+  };
+}
+
+function nameOf(file: string): string {
+  return file === '-' ? 'standard input' : forwardSlashes(file);
+}
+
+/** The names that other checkers use for splitbrain's data models. */
+const elsewhere: Readonly<Record<string, { readonly model: string; readonly condition?: string }>> = {
+  'fifo-queue': { model: 'queue' },
+  'unordered-queue': { model: 'queue', condition: 'every-element' },
+  'total-queue': { model: 'queue', condition: 'every-element' },
+  bag: { model: 'queue', condition: 'every-element' },
+  mutex: { model: 'lock' },
+  broadcast: { model: 'set', condition: 'set-full' },
+  'g-set': { model: 'set', condition: 'set-full' },
+  'g-counter': { model: 'counter', condition: 'counter-bounds' },
+  'pn-counter': { model: 'counter', condition: 'counter-bounds' },
+};
+
+/** The model that `--model` names; null if the option is absent. */
+async function askedModel(name: string | undefined): Promise<AskedModel | null> {
+  if (name === undefined) return null;
+  const dedicated = dedicatedConditions.find(({ model }) => model.name === name);
+  if (dedicated !== undefined) return dedicated;
+  const { model = name, condition = 'linearizable' } = Object.hasOwn(elsewhere, name) ? elsewhere[name]! : {};
+  const transactions = transactionModels.find((each) => each === model);
+  return { model: transactions ?? (await loadModel(model)), condition };
+}

@@ -1,0 +1,283 @@
+import { checkBank } from '../../checkers/check-bank.js';
+import { type ConditionVerdict, checkHistory, conditionNames, refusalOf } from '../../checkers/check-history.js';
+import {
+  ColumnHistory,
+  type HistoryReader,
+  haveKeysInValues,
+  mayReturn,
+  OperationEvents,
+  type ParsedEvent,
+} from '../../checkers/histories/index.js';
+import { MalformedHistory } from '../../checkers/linearizability/index.js';
+import { transactionModels } from '../../checkers/transactions/index.js';
+import type { Balances } from '../../models/bank.js';
+import { isRecord } from '../../models/json.js';
+import type { Json, Model } from '../../models/model.js';
+import { modelNamed } from '../../models/registry.js';
+import { nearest } from '../../options/nearest.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { CheckReport } from '../../report/index.js';
+import { version } from '../../version.js';
+import type { HistoryEvent } from '../../workloads/history.js';
+import { eventualConditionOf, hintsOf } from './hints.js';
+import {
+  budgetOf,
+  type CheckHooks,
+  type CheckOptions,
+  choice,
+  historyError,
+  initialOf,
+  memoryOf,
+  totalOf,
+} from './options.js';
+import {
+  type CheckedHistory,
+  Excerpt,
+  type HistoryCounts,
+  type HistoryPicture,
+  historyDocument,
+  historyReport,
+  pictureOf,
+  shownEvents,
+  withLines,
+} from './report/histories/index.js';
+
+/** The limit on the total number of steps across all searches. Reaching this limit takes about ten seconds. */
+const DEFAULT_BUDGET = 100_000_000;
+
+/** The minimum memory limit for searches. For long histories, the limit grows with the number of events. */
+const LEAST_MEMORY = 160 * 2 ** 20;
+const MEMORY_OF_EVENT = 128;
+
+/** Checks a history of non-transactional operations against a model and a list of consistency conditions. */
+export class OperationsCheck {
+  private readonly asked: Model;
+  private readonly model: Model;
+  private conditions: readonly string[];
+  private readonly options: CheckOptions;
+  private readonly isGuessed: boolean;
+  private readonly history = new ColumnHistory();
+  /** If true, each key is checked as a separate object, regardless of the model. */
+  private keysAreApart: boolean;
+  private readonly remarks: string[] = [];
+  private events: OperationEvents | null = null;
+
+  /**
+   * @param condition the default condition
+   * @param isGuessed whether the model was inferred
+   * @throws UsageError if an option does not apply to the model
+   */
+  constructor(model: Model, condition: string, options: CheckOptions, isGuessed = false) {
+    this.isGuessed = isGuessed;
+    refuseLevel(model, options);
+    this.asked = model;
+    this.options = options;
+    this.keysAreApart = options.independent ?? false;
+    this.model = startingWith(initialOf(options), model);
+    this.conditions = conditionsOf(options.condition ?? [condition], model);
+    for (const option of ['total', 'allowOverdraft'] as const) {
+      if (options[option] === undefined || options[option] === false || model === modelNamed('bank')) continue;
+      const name = option === 'total' ? '--total' : '--allow-overdraft';
+      throw new UsageError(`${name} applies only to the bank model, not to a ${model.name}.`);
+    }
+    // Reports invalid options before a long history is read.
+    this.judgingOptions();
+    choice('--nil', options.nil, ['observed', 'unknown']);
+  }
+
+  /** Starts reading a history, given its first events. */
+  begin(first: readonly ParsedEvent[], reader: HistoryReader): OperationEvents {
+    const { options } = this;
+    this.history.nameOf = reader.nameOf;
+    const independent = this.keysAreApart || haveKeysInValues(first);
+    if (independent && !this.keysAreApart)
+      this.remarks.push('The values are pairs [key value], so each key is checked separately, as with --independent.');
+    this.keysAreApart = independent;
+    const nil = choice('--nil', options.nil, ['observed', 'unknown']) ?? reader.nil;
+    this.events = new OperationEvents({ model: this.model, independent, nil }, this.history);
+    return this.events;
+  }
+
+  /** @throws UsageError if the history is malformed */
+  judge(file: string, reader: HistoryReader, hooks: CheckHooks): CheckReport {
+    const { checked, picture } = this.check(file, reader, hooks);
+    return reportOf(checked, picture);
+  }
+
+  /** Returns the number of events, and the results from which `reportOf` builds the report. */
+  check(file: string, reader: HistoryReader, { onProgress, withPicture }: CheckHooks) {
+    const { history, asked } = this;
+    this.waiveOrder();
+    if (this.isGuessed) this.refuseOtherReads(file);
+    const finalReads = this.expectEventualConsistency() ? { finalReads: this.events!.finalReads } : {};
+    const options = { ...this.judgingOptions(), ...finalReads };
+    const judgements = this.conditions.map((name) => {
+      if (history.length === 0) return nothingIn(reader, name);
+      onProgress?.({ phase: 'check', condition: name, search: null });
+      return this.judgeOne(file, name, {
+        ...options,
+        onTurn: (search) => onProgress?.({ phase: 'check', condition: name, search }),
+      });
+    });
+    const hints = hintsOf({ history, model: this.model, judgements, nils: this.events!.nils, options: this.options });
+    const checked: CheckedHistory = {
+      ...{ file, format: reader.format, model: asked.name },
+      excerpt: new Excerpt(history, shownEvents(judgements)),
+      lineOf: (event) => history.lineOf(event),
+      counts: countsOf(history, reader.ignored),
+      judgements,
+      remarks: [...this.remarks, ...hints],
+    };
+    const picture = withPicture ? pictureOf(history, judgements, checked.lineOf) : null;
+    return { checked, picture, events: history.length };
+  }
+
+  /**
+   * Rejects a read that contradicts the inferred model. Such a contradiction is possible if the model was inferred from
+   * initial operations that contained no reads.
+   */
+  private refuseOtherReads(file: string): void {
+    const { history, model } = this;
+    for (let index = 0; index < history.length; index++) {
+      const { type, f, value } = history.at(index) as HistoryEvent;
+      if (type !== 'ok' || value === undefined || value === null || !model.operations[f]?.readOnly) continue;
+      if (mayReturn(model, value as Json)) return;
+      const message = `'${f}' returned ${JSON.stringify(value).slice(0, 60)}, which does not fit the model ${model.name} that was inferred from the earlier operations`;
+      throw historyError(file, history.lineOf(index), `${message}; choose one with --model`);
+    }
+  }
+
+  /**
+   * If a test drains its queue, checks only that every element was dequeued. A test of queue ordering would not need to
+   * drain the queue.
+   */
+  private waiveOrder(): void {
+    if (!this.events!.hasDrains || this.options.condition !== undefined || this.conditions[0] !== 'linearizable')
+      return;
+    this.conditions = ['every-element'];
+    this.remarks.push(
+      'This test drains its queue, so the check requires only that every element was dequeued, in any order. Use --condition linearizable to check the order too.',
+    );
+  }
+
+  /**
+   * Maelstrom's broadcast, g-set and counter workloads require only eventual consistency. A history from one of these
+   * workloads can be recognised by its broadcasts or final reads.
+   *
+   * @returns whether the default condition checks only eventual consistency
+   */
+  private expectEventualConsistency(): boolean {
+    const { hasBroadcasts, finalReads } = this.events!;
+    const condition = eventualConditionOf(this.asked);
+    if (condition === null || this.options.condition !== undefined) return false;
+    if (this.isGuessed && (hasBroadcasts || finalReads.size > 0)) {
+      this.conditions = [condition];
+      this.remarks.push(
+        `This looks like a test of eventual consistency, so it is checked with ${condition}. Use --condition linearizable for a stricter check.`,
+      );
+    }
+    return this.conditions[0] === condition;
+  }
+
+  /** Reports a malformed history with the line of the first invalid event. */
+  private judgeOne(file: string, name: string, options: Parameters<typeof checkHistory>[3]): ConditionVerdict {
+    const { history, model } = this;
+    try {
+      if (this.asked !== modelNamed('bank')) return checkHistory(history, model, name, options);
+      return checkBank(history, model === this.asked ? null : (model.initial as Balances), name, options);
+    } catch (error) {
+      if (!(error instanceof MalformedHistory)) throw error;
+      const message = withLines(error.message, (event) => history.lineOf(event));
+      throw historyError(file, history.lineOf(error.event), message);
+    }
+  }
+
+  private judgingOptions() {
+    const { options, history } = this;
+    const total = totalOf(options);
+    return {
+      ...(this.keysAreApart ? { perKey: true } : {}),
+      refusals: choice('--fail', options.fail, ['dropped', 'observed']) ?? 'dropped',
+      budget: budgetOf(options, DEFAULT_BUDGET),
+      memory: memoryOf(options) ?? Math.max(LEAST_MEMORY, MEMORY_OF_EVENT * history.length),
+      witness: options.witness ?? false,
+      ...(total === undefined ? {} : { total }),
+      allowOverdraft: options.allowOverdraft ?? false,
+    };
+  }
+}
+
+/** The result for a history without operations. */
+function nothingIn({ format }: HistoryReader, condition: string): ConditionVerdict {
+  const detail = format === null ? 'the file is empty' : 'the file has no client operations';
+  return { condition, verdict: 'inconclusive', detail, events: [], linearizability: null };
+}
+
+/** The same model with a different initial value. */
+function startingWith(initial: Json | undefined, model: Model): Model {
+  if (initial === undefined) return model;
+  const read = Object.keys(model.operations).find((f) => model.operations[f]!.readOnly) ?? '';
+  const state = model.observed?.(read, initial) ?? initial;
+  const shape = (value: Json) => (Array.isArray(value) ? 'a list' : isRecord(value) ? 'a map' : `a ${typeof value}`);
+  if (model.initial !== null && shape(state) !== shape(model.initial))
+    throw new UsageError(`--initial: a ${model.name} holds ${shape(model.initial)}, not ${JSON.stringify(initial)}.`);
+  return { ...model, initial: state };
+}
+
+function refuseLevel(model: Model, { level }: CheckOptions): void {
+  if (level === undefined) return;
+  throw new UsageError(
+    `--level applies only to transactional models (${transactionModels.join(', ')}), not to '${model.name}'.`,
+    `To check this model against another condition, use --condition ${conditionNames.slice(1).join(', ')}.`,
+  );
+}
+
+function conditionsOf(texts: readonly string[], model: Model): readonly string[] {
+  for (const text of texts) {
+    if (!conditionNames.includes(text)) {
+      const meant = nearest(text, conditionNames);
+      const hint = meant === null ? `Conditions: ${conditionNames.join(', ')}.` : `Did you mean '${meant}'?`;
+      throw new UsageError(`Unknown condition '${text}'.`, hint);
+    }
+    const why = refusalOf(text, model);
+    if (why !== null) throw new UsageError(`The condition '${text}' does not apply to a ${model.name}: ${why}.`);
+  }
+  return [...new Set(texts)];
+}
+
+export function reportOf(checked: CheckedHistory, picture: HistoryPicture | null): CheckReport {
+  return {
+    ...judgedHistory(checked),
+    text: (how) => historyReport(checked, how),
+    document: () => historyDocument(checked, version),
+    picture,
+  };
+}
+
+function judgedHistory({
+  file,
+  model,
+  judgements,
+  lineOf,
+}: CheckedHistory): Pick<CheckReport, 'file' | 'model' | 'verdicts'> {
+  const verdicts = judgements.map(({ condition, verdict, detail, events, linearizability }) => {
+    const last = linearizability?.violation?.event ?? events.at(-1);
+    const line = last === undefined ? null : lineOf(last);
+    return { name: condition, verdict, detail: withLines(detail, lineOf), line };
+  });
+  return { file, model, verdicts };
+}
+
+function countsOf(history: ColumnHistory, ignored: number): HistoryCounts {
+  const counts = { invoke: 0, ok: 0, fail: 0, info: 0 };
+  const processes = new Set<number>();
+  const keys = new Set<string>();
+  for (let index = 0; index < history.length; index++) {
+    const { type, process, key } = history.at(index) as HistoryEvent;
+    counts[type]++;
+    processes.add(process);
+    if (type === 'invoke') keys.add(key);
+  }
+  const { invoke, ok, fail, info } = counts;
+  return { ok, fail, info, open: invoke - ok - fail - info, processes: processes.size, keys: keys.size, ignored };
+}

@@ -1,0 +1,186 @@
+import { seedsInWords } from '../../jobs/seeds/seeds.js';
+import { figure } from '../../report/quantities.js';
+import { replayCommand } from '../../report/reproduce.js';
+import { plural } from '../../report/terminal/text.js';
+import { worstVerdict } from '../../runner/verdict/verdicts.js';
+import { displayLabel } from '../../text/names.js';
+import { ALPHA, compareMetric, isTestable } from './compare-metric.js';
+import type { Comparison, ScenarioComparison } from './result.js';
+import { LEAST_SEEDS, type ReportedScenario, type Skipped, SLOW_SEEDS, seriesOf } from './series.js';
+import { slowSeeds } from './slow-seeds.js';
+import type { Tolerance } from './tolerance.js';
+import { type WorseSeed, worseSeeds } from './worse-seeds.js';
+
+type Remark = ScenarioComparison['remarks'][number];
+
+/** The number of much worse seeds that get a remark of their own. */
+const LISTED_SEEDS = 3;
+
+/** The results of one scenario in the two reports. At least one of the two results is present. */
+interface Pair {
+  readonly before: ReportedScenario | null;
+  readonly after: ReportedScenario | null;
+}
+
+/** Compares the verdicts and metrics of two sweeps. */
+export function compareScenarios(
+  baseline: readonly ReportedScenario[],
+  current: readonly ReportedScenario[],
+  tolerance: Tolerance,
+): Comparison {
+  const pairs = pairsOf(baseline, current).map(({ before, after }) => {
+    const isComparable = before && after && Math.min(before.runs.length, after.runs.length) >= LEAST_SEEDS;
+    return { before, after, ...(isComparable ? seriesOf(before, after) : { series: [], unmeasured: [], skipped: [] }) };
+  });
+  const tests = pairs.flatMap(({ series }) => series).filter(isTestable).length;
+  const changed = pairs.filter(({ series }) => series.some(isTestable)).length;
+  const scenarios = pairs.map(({ before, after, series, unmeasured, skipped }): ScenarioComparison => {
+    const scenario = (after ?? before)!;
+    const replayOf = (seed: number) => replayCommand(scenario, seed);
+    const means = series.map((each) => compareMetric(each, { tests, tolerance: tolerance(each.name), replayOf }));
+    const worse = before && after ? worseSeeds(before, after, means) : [];
+    const tails = series.flatMap((each) => {
+      return slowSeeds(each, worse, { tests: changed, tolerance: tolerance(each.name + SLOW_SEEDS), replayOf }) ?? [];
+    });
+    const metrics = [...means, ...tails];
+    const remarks = [
+      ...remarksOn({ before, after }),
+      ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
+      ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
+      ...skipped.map(skippedRemark),
+      // A regression of a mean already names its worst seed.
+      ...(means.some(({ outcome }) => outcome === 'regression') ? [] : worseRemarks(worse, replayOf)),
+    ];
+    const verdict = worstVerdict([
+      metrics.some(({ outcome }) => outcome === 'regression') ? 'fail' : 'pass',
+      ...remarks.map(({ severity }) => (severity === 'note' ? 'pass' : severity)),
+    ]);
+    const { name, variant, file } = scenario;
+    const compared = {
+      name,
+      variant,
+      file,
+      verdict,
+      before: summaryOf(before),
+      after: summaryOf(after),
+      remarks,
+      metrics,
+    };
+    return worse.length === 0 ? compared : { ...compared, worseSeeds: worse.map(({ seed }) => seed) };
+  });
+  return { verdict: worstVerdict(scenarios.map(({ verdict }) => verdict)), confidence: 1 - ALPHA, tests, scenarios };
+}
+
+/**
+ * Matches scenarios by name and variant. The file path is used only to distinguish scenarios with the same name, so
+ * scenario files may be moved.
+ */
+function pairsOf(baseline: readonly ReportedScenario[], current: readonly ReportedScenario[]): readonly Pair[] {
+  const unmatched = new Set(baseline);
+  const take = (after: ReportedScenario, isSameFile: boolean) => {
+    const before = [...unmatched].find(
+      ({ name, variant, file }) =>
+        name === after.name && variant === after.variant && (!isSameFile || file === after.file),
+    );
+    if (before !== undefined) unmatched.delete(before);
+    return before ?? null;
+  };
+  const exact = current.map((after) => take(after, true));
+  const pairs = current.map((after, index) => ({ before: exact[index] ?? take(after, false), after }));
+  return [...pairs, ...[...unmatched].map((before) => ({ before, after: null }))];
+}
+
+function remarksOn({ before, after }: Pair): readonly Remark[] {
+  if (after === null) return [remark('inconclusive', 'missing from the new report')];
+  const remarks: Remark[] = [];
+  if (after.verdict === 'fail') remarks.push(failureOf(before, after));
+  else if (after.verdict === 'inconclusive') remarks.push(remark('inconclusive', 'inconclusive in the new report'));
+  else if (before?.verdict === 'fail') remarks.push(remark('note', 'no longer fails'));
+  if (after.runs.length < after.plannedSeeds)
+    remarks.push(remark('inconclusive', `${plural(after.plannedSeeds - after.runs.length, 'seed')} did not run`));
+  if (after.kept) return remarks;
+  if (before === null)
+    remarks.push(remark('note', 'the scenario is not in the baseline, so its metrics were not compared'));
+  const [where, fewest] =
+    before !== null && before.runs.length < after.runs.length ? ['the baseline', before] : ['the new report', after];
+  if (fewest.runs.length < LEAST_SEEDS) {
+    const message = `${where} has ${plural(fewest.runs.length, 'seed')}; comparing metrics requires at least ${LEAST_SEEDS}`;
+    remarks.push(remark('inconclusive', message));
+  }
+  if (before?.hash && after.hash && before.hash !== after.hash)
+    remarks.push(remark('note', 'the scenario or its flags changed since the baseline'));
+  return remarks;
+}
+
+/** A failure counts as known if every check that fails now also failed in the baseline. */
+function failureOf(before: ReportedScenario | null, after: ReportedScenario): Remark {
+  const known = before === null ? [] : failedChecksOf(before);
+  const added = failedChecksOf(after).filter((name) => !known.includes(name));
+  if (before?.verdict === 'fail' && added.length === 0)
+    return remark('note', 'the scenario fails, but it also failed in the baseline');
+  const run = after.runs.find(({ violated }) => violated.some((name) => added.includes(name)));
+  const message = added.length === 0 ? 'new failure' : `new failure: ${added.map(displayLabel).join(', ')}`;
+  return { severity: 'fail', message, replay: run === undefined ? null : replayCommand(after, run.seed) };
+}
+
+/** Returns the checks that have a verdict in the baseline, but not in the new report. */
+function uncheckedOf(before: ReportedScenario, after: ReportedScenario): readonly string[] {
+  const remaining = [...after.expectations];
+  const decided = before.expectations.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
+  const unchecked = decided.filter(({ kind, name, examined }) => {
+    // Reports without `examined` come from earlier versions, which passed a safety property even if it had examined
+    // nothing. For such a property, `not-judged` in the new report does not count as a lost check.
+    const mayBeIdle = kind === 'always' && examined === undefined;
+    const index = remaining.findIndex((each) => {
+      return each.kind === kind && each.name === name && (each.verdict !== 'not-judged' || mayBeIdle);
+    });
+    if (index >= 0) remaining.splice(index, 1);
+    return index < 0;
+  });
+  const roles = Object.keys(before.mainFunctions).filter(
+    (role) => before.mainFunctions[role] && !after.mainFunctions[role],
+  );
+  return [...unchecked.map(({ name }) => name), ...roles.map((role) => `the main function of ${role}`)];
+}
+
+function skippedRemark({ reason, remedy, names }: Skipped): Remark {
+  const list = names.map(displayLabel).join(', ');
+  return remedy === null
+    ? remark('note', `skipped, because ${reason}: ${list}`)
+    : remark('inconclusive', `not compared, because ${reason}: ${list}. ${remedy}`);
+}
+
+function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => string): readonly Remark[] {
+  const listed = seeds.slice(0, LISTED_SEEDS).map(({ seed, metrics: [first, ...others] }): Remark => {
+    const { name, unit, value, worstBefore } = first!;
+    const also = others.length === 0 ? '' : ` (also ${others.map((other) => displayLabel(other.name)).join(', ')})`;
+    const message =
+      `seed ${seed} is much worse than any seed of the baseline: ` +
+      `${displayLabel(name)} is ${figure(value, unit)}, against ${figure(worstBefore, unit)} at worst${also}`;
+    return { severity: 'note', message, replay: replayOf(seed) };
+  });
+  const rest = seeds
+    .slice(LISTED_SEEDS)
+    .map(({ seed }) => seed)
+    .sort((a, b) => a - b);
+  return rest.length === 0
+    ? listed
+    : [...listed, remark('note', `other seeds that are much worse: ${seedsInWords(rest)}`)];
+}
+
+function listed(what: string, names: readonly string[]): readonly Remark[] {
+  return names.length === 0 ? [] : [remark('inconclusive', `${what}: ${names.map(displayLabel).join(', ')}`)];
+}
+
+function failedChecksOf({ runs, expectations }: ReportedScenario): readonly string[] {
+  const failedExpectations = expectations.filter(({ verdict }) => verdict === 'fail').map(({ name }) => name);
+  return [...new Set([...runs.flatMap(({ violated }) => violated), ...failedExpectations])];
+}
+
+function remark(severity: Remark['severity'], message: string): Remark {
+  return { severity, message, replay: null };
+}
+
+function summaryOf(scenario: ReportedScenario | null): ScenarioComparison['before'] {
+  return scenario && { verdict: scenario.verdict, seeds: scenario.runs.length };
+}

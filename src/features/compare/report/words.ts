@@ -1,0 +1,139 @@
+import { LOST_WRITES } from '../../../metrics/availability/lost-writes.js';
+import { metricsOf } from '../../../metrics/registry.js';
+import { figure } from '../../../report/quantities.js';
+import { plural, printable } from '../../../report/terminal/text.js';
+import { displayLabel } from '../../../text/names.js';
+import type { Comparison, MetricComparison, ScenarioComparison } from '../result.js';
+
+// This module defines the wording that all comparison reports share.
+
+export const COLUMNS = ['before', 'after', 'change', 'interval'] as const;
+
+const outcomes = { unchanged: '', better: 'better', worse: 'tolerated', regression: 'REGRESSION' } as const;
+
+const WORST_FIRST: readonly MetricComparison['outcome'][] = ['regression', 'worse', 'better'];
+const RELATED = { regression: 'also regressed', worse: 'worse, but tolerated', better: 'better' } as const;
+const CORRECTNESS = ['failing-seeds', 'known-seeds', LOST_WRITES];
+
+export const ACCEPT = 'If the change is intended, or a scenario was renamed or removed, record a new baseline:';
+
+/** Formats a summary, such as `3 scenarios against the baseline: 1 regression`. It counts scenarios, not metrics. */
+export function summaryOf({ scenarios }: Comparison): string {
+  const withRemark = (wanted: string) =>
+    scenarios.filter(({ remarks }) => remarks.some(({ severity }) => severity === wanted)).length;
+  const regressions = scenarios.filter((each) => regressionsOf(each).length > 0).length;
+  const [failures, open] = [withRemark('fail'), withRemark('inconclusive')];
+  const parts = [
+    ...(failures === 0 ? [] : [plural(failures, 'new failure')]),
+    ...(regressions === 0 ? [] : [plural(regressions, 'regression')]),
+    ...(open === 0 ? [] : [`${open} inconclusive`]),
+  ];
+  const worse = scenarios.flatMap(({ worseSeeds = [] }) => worseSeeds).length;
+  const tail = worse === 0 ? '' : `; ${plural(worse, 'seed')} much worse`;
+  return `${plural(scenarios.length, 'scenario')} against the baseline: ${parts.join(', ') || 'no regression'}${tail}`;
+}
+
+export function legendOf({ confidence, tests }: Comparison): string {
+  const intervals = `${Math.round(confidence * 100)} % confidence, corrected for ${plural(tests, 'test')}`;
+  return (
+    "Each value is the mean over all seeds. Durations use the geometric mean, unless a seed's value is 0. " +
+    `Intervals: ${intervals}. Metrics without a significant change are omitted.`
+  );
+}
+
+export function labelOfCompared({ name, variant }: ScenarioComparison): string {
+  return printable(variant === null ? name : `${name}[${variant}]`);
+}
+
+/** Formats the scope of a comparison, such as `pass → fail, 100 seeds, paired`. */
+export function scopeOf({ before, after, metrics }: ScenarioComparison): string {
+  // Beside a regression, `pass → pass` would read as a second verdict.
+  const passesBoth = before?.verdict === 'pass' && after?.verdict === 'pass';
+  const verdicts = passesBoth ? '' : `${before?.verdict ?? 'absent'} → ${after?.verdict ?? 'absent'}, `;
+  const { seeds } = (after ?? before)!;
+  const earlier = before !== null && before.seeds !== seeds ? `${before.seeds} → ` : '';
+  return `${verdicts}${earlier}${plural(seeds, 'seed')}${metrics.some(({ isPaired }) => isPaired) ? ', paired' : ''}`;
+}
+
+/** Returns the metrics with a significant change, starting with the one that matters most. */
+export function changedOf({ metrics }: ScenarioComparison): readonly MetricComparison[] {
+  const severity = ({ outcome }: MetricComparison) => WORST_FIRST.indexOf(outcome);
+  return metrics
+    .filter(({ outcome }) => outcome !== 'unchanged')
+    .sort(
+      (a, b) =>
+        severity(a) - severity(b) || rankOf(a) - rankOf(b) || a.name.split('.').length - b.name.split('.').length,
+    );
+}
+
+/** Wrong results come first, and then the figures in the order that other reports use. A part ranks as its metric does. */
+function rankOf({ name }: MetricComparison): number {
+  const whole = name.split('.')[0]!;
+  if (CORRECTNESS.includes(whole)) return CORRECTNESS.indexOf(whole) - CORRECTNESS.length;
+  return metricsOf({}).find((each) => each.name === whole)?.mainFigure?.rank ?? Number.MAX_SAFE_INTEGER;
+}
+
+/** Lists the changes other than the main one, in lines such as `also regressed: failover-time +25.6%, …`. */
+export function relatedLines(scenario: ScenarioComparison): readonly string[] {
+  const related = changedOf(scenario).slice(1);
+  return Object.entries(RELATED).flatMap(([outcome, label]) => {
+    const changes = related
+      .filter((each) => each.outcome === outcome)
+      .map((each) => `${nameOf(each)} ${cellsOf(each)[2]}`);
+    return changes.length === 0 ? [] : [`${label}: ${changes.join(', ')}`];
+  });
+}
+
+/** The main reason for a scenario's verdict, such as `recovery-time regressed: 301 ms → 412 ms (+36.9%)`. */
+export function reasonOf(scenario: ScenarioComparison): string {
+  const deciding = scenario.remarks.find(({ severity }) => severity === scenario.verdict);
+  if (deciding !== undefined) return deciding.message;
+  const [main] = regressionsOf(scenario);
+  if (main === undefined) return 'no regression';
+  const [before, after, change] = cellsOf(main);
+  return `${nameOf(main)} regressed: ${before} → ${after}${main.before === 0 ? '' : ` (${change})`}`;
+}
+
+export function hasTable(scenario: ScenarioComparison): boolean {
+  return changedOf(scenario).length > 0;
+}
+
+export function nameOf({ name }: MetricComparison): string {
+  return printable(displayLabel(name));
+}
+
+/** Returns one table cell for each entry of `COLUMNS`, followed by a cell for the outcome. */
+export function cellsOf(metric: MetricComparison): readonly [string, string, string, string, string] {
+  const { before, after, unit, change, outcome } = metric;
+  const amount = (value: number) => {
+    const percent = Math.abs(value) * 100;
+    const size =
+      before === 0 ? figure(Math.abs(value), unit) : `${percent.toFixed(percent < 1 ? 2 : percent < 100 ? 1 : 0)}%`;
+    return `${value < 0 ? '-' : '+'}${size}`;
+  };
+  return [
+    figure(before, unit),
+    figure(after, unit),
+    outcome === 'unchanged' ? '~' : amount(change.estimate),
+    change.low === change.high ? '' : `[${amount(change.low)}, ${amount(change.high)}]`,
+    outcomes[outcome],
+  ];
+}
+
+/** Returns a line such as `worst seed 17: recovery-time 301 ms → 912 ms`, and the command that replays that seed. */
+export function worstSeedLines(metric: MetricComparison): readonly string[] {
+  if (metric.worstSeed === null) return [];
+  const { seed, before, after, replay } = metric.worstSeed;
+  const earlier = before === null ? '' : `${figure(before, metric.unit)} → `;
+  return [`Worst seed ${seed}: ${nameOf(metric)} ${earlier}${figure(after, metric.unit)}`, `Reproduce: ${replay}`];
+}
+
+/** Describes the worst seed of the scenario's main regression. */
+export function worstSeedOf(scenario: ScenarioComparison): readonly string[] {
+  const [main] = regressionsOf(scenario);
+  return main === undefined ? [] : worstSeedLines(main);
+}
+
+function regressionsOf(scenario: ScenarioComparison): readonly MetricComparison[] {
+  return changedOf(scenario).filter(({ outcome }) => outcome === 'regression');
+}

@@ -1,0 +1,467 @@
+import { entering } from '../../runner/checks/running-property.js';
+import { isWrittenByUser, needsHistory, whyNothingIsChecked } from '../../runner/sweep/missing-evidence.js';
+import type { Interruptible } from '../../runner/turns.js';
+import { explorationVerdict } from '../../runner/verdict/verdicts.js';
+import type { ExplorePlan, Scenario } from '../../scenario/scenario.js';
+import { listenerMethod } from '../../sim/listening/listener.js';
+import type { Observation } from '../../sim/listening/observation.js';
+import { exploredScenario } from './explored-scenario.js';
+import { outOfScope } from './out-of-scope.js';
+import { Observers } from './properties/property-listeners.js';
+import { watchingTime } from './properties/time-watch.js';
+import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
+import { Divergence } from './replay/replay.js';
+import { type Schedule, scheduledSteps } from './replay/schedule.js';
+import type { Coverage, ExplorationResult, FoundRun, PartCovered } from './result.js';
+import { type Method, Pass } from './search/bounded-search.js';
+import { type BudgetLevel, budgetLevels } from './search/budget-levels.js';
+import { NEVER } from './search/budgets.js';
+import type { Finding } from './search/search.js';
+import type { Question } from './search/search-goal.js';
+import { validate } from './search/validation.js';
+import { READS_HISTORY } from './state/client-histories.js';
+import { Unexplorable } from './unexplorable.js';
+
+export type { Coverage, ExplorationResult, FoundRun, PartCovered } from './result.js';
+export { type Question, twoLeaders } from './search/search-goal.js';
+
+/**
+ * The maximum number of states for a preliminary search, which is a search that uses smaller budgets or a different
+ * initial state.
+ */
+const PRELIMINARY_STATES: Readonly<Record<Method, number>> = { snapshots: 150_000, 're-execution': 2000 };
+const START_STATES = 10_000;
+/**
+ * The number of states of a custom protocol to cross-check by re-execution. The higher limit applies if the protocol
+ * may have hidden state.
+ */
+const CROSS_CHECK_STATES = { plain: 500, opaque: 5000 };
+/** The number of paths to replay each time the state count doubles, and at the end of the search. */
+const SAMPLES = { during: 4, atEnd: 64 };
+
+/**
+ * Runs bounded model checking on one scenario. The search uses snapshots of the nodes, and validates the snapshots by
+ * replaying sampled paths. If a replay diverges, the search restarts using re-execution instead of snapshots.
+ */
+export class Exploration {
+  readonly scenario: Scenario;
+  readonly plan: ExplorePlan;
+  readonly question: Question;
+  private readonly original: Scenario;
+  /** A copy of the scenario in which custom properties are instrumented to detect whether they use time. */
+  private readonly watched: Scenario;
+  private readonly levels: readonly BudgetLevel[];
+  private pass: Pass;
+  private readonly firstObservers: Observers;
+  private part: PartCovered | null = null;
+  /** A violation that the kernel detected while replaying a sampled path. */
+  private sampledFinding: Finding | null = null;
+  /**
+   * A violation that was found on a sampled path at a depth that the search has not reached yet. This violation is
+   * reported only if the search finds no shorter counterexample.
+   */
+  private deeperFinding: Finding | null = null;
+  private fallback: string | null = null;
+  private replayed = 0;
+  /** True if no states have been searched since the last full validation. */
+  private isValidated = true;
+  /** True if re-execution covered the same runs as the snapshot search. */
+  private isCrossChecked = false;
+  private readonly timeUses = new Map<string, string>();
+  /** The handlers for which an abandoned search pass tried only a sample of the random outcomes. */
+  private readonly sampled = new Set<string>();
+
+  private readonly changedVariables: () => readonly string[];
+
+  /**
+   * @param changedVariables lists the user's module variables that have changed, if the platform can read them
+   * @throws Unexplorable if the protocol depends on more than the order of events
+   */
+  constructor(scenario: Scenario, question: Question, changedVariables: () => readonly string[] = () => []) {
+    this.changedVariables = changedVariables;
+    const plan = scenario.explore ?? defaultPlan;
+    refuseTimed(scenario);
+    this.question = question;
+    this.plan = plan;
+    this.original = scenario;
+    this.scenario = exploredScenario(scenario, plan);
+    this.watched = watchingTime(this.scenario, (property, method) => this.timeUses.set(property, method));
+    this.levels = question.by === 'steps' ? [{ plan, hasRequests: true, runs: null }] : budgetLevels(plan);
+    this.pass = this.newPass('snapshots', this.levels[0]!);
+    this.firstObservers = this.pass.monitor as Observers;
+  }
+
+  private newPass(method: Method, level: BudgetLevel, startDraws?: Schedule['startDraws']): Pass {
+    return new Pass(this.watched, this.question, method, level, startDraws);
+  }
+
+  /** @throws Unexplorable */
+  *run(): Interruptible<void> {
+    try {
+      yield* this.searchWithSnapshots();
+      return;
+    } catch (error) {
+      if (error instanceof Unexplorable) throw error;
+      this.abandonSnapshots(error);
+    }
+    try {
+      yield* this.searchLevels();
+    } catch (error) {
+      throw error instanceof Divergence ? nondeterministic(error) : error;
+    }
+  }
+
+  /**
+   * Falls back to re-execution, because any error may be caused by state that a snapshot cannot copy. If the error has
+   * a different cause, the same error will occur during re-execution.
+   */
+  private abandonSnapshots(error: unknown): void {
+    for (const handler of this.pass.runner.outcomes.sampled) this.sampled.add(handler);
+    const cause = error instanceof Divergence ? error.message : `a snapshot failed (${String(error)})`;
+    const { opaque } = this;
+    this.fallback = opaque === null ? cause : `${cause}; snapshots cannot save ${opaque}`;
+    this.part = null;
+    this.pass = this.newPass('re-execution', this.levels[0]!, this.pass.runner.startDraws);
+  }
+
+  private *searchWithSnapshots(): Interruptible<void> {
+    yield* this.searchOtherStarts();
+    if (this.finding === null) yield* this.searchLevels();
+    if (this.finding !== null) {
+      if (this.reproduce(this.finding) === null)
+        throw new Divergence(`a replay did not reproduce ${this.finding.property}`);
+    } else if (this.plan.builtIn?.nodes !== 'all') {
+      yield* this.crossCheck();
+    }
+  }
+
+  /** Runs a short search from each alternative initial state that random draws in `onStart` can produce. */
+  private *searchOtherStarts(): Interruptible<void> {
+    const main = this.pass;
+    const { runner, monitor } = main;
+    monitor.start();
+    const outcomes = runner.simulation.servers.map((node) => runner.startOutcomes(node));
+    if (monitor.finding !== null || outcomes.every(({ length }) => length === 1)) return;
+    this.sampled.add('onStart');
+    const oneDiffers = outcomes.flatMap((each, node) =>
+      each.slice(1).map((draws) => outcomes.map((_, at) => (at === node ? draws : []))),
+    );
+    for (const startDraws of [outcomes.map((each) => each.at(-1)!), ...oneDiffers]) {
+      const pass = this.newPass('snapshots', this.levels.at(-1)!, startDraws);
+      yield* this.searchUpTo(pass, START_STATES);
+      if (pass.search.finding === null) continue;
+      this.pass = pass;
+      return;
+    }
+  }
+
+  private *searchLevels(): Interruptible<void> {
+    const { pass } = this;
+    for (const level of this.levels) {
+      if (level !== pass.level) pass.begin(level);
+      let validatedAt = 0;
+      for (const turn of this.searchUpTo(
+        pass,
+        level.runs === null ? Number.POSITIVE_INFINITY : PRELIMINARY_STATES[pass.method],
+      )) {
+        this.isValidated = false;
+        if (pass.search.states > 2 * validatedAt) {
+          validatedAt = pass.search.states;
+          this.validate(SAMPLES.during);
+        }
+        if (this.finding !== null) return;
+        yield turn;
+      }
+      this.validate(SAMPLES.atEnd);
+      this.isValidated = true;
+      if (this.finding !== null) return;
+      this.part = this.partCovered() ?? this.part;
+    }
+  }
+
+  /** Returns true if the search finished before it reached the limit on the number of states. */
+  private *searchUpTo({ search }: Pass, states: number): Interruptible<boolean> {
+    for (const turn of search.run(this.question.most)) {
+      yield turn;
+      if (search.states > states) return false;
+    }
+    return true;
+  }
+
+  /** @throws Divergence */
+  private validate(paths: number): void {
+    const { runner, monitor, budgets, search } = this.pass;
+    if (!(monitor instanceof Observers) || this.finding !== null || search.states === 0) return;
+    const { goal, most } = this.question;
+    const { expect } = this.scenario;
+    const scenario =
+      goal === null ? this.scenario : { ...this.scenario, expect: { ...expect, always: [], violated: [] } };
+    const sampled = validate({ scenario, runner, observers: monitor, budgets, search }, paths);
+    if (sampled?.wasMissed === true) this.sampledFinding = sampled.finding;
+    else if (!Number.isFinite(most)) this.deeperFinding ??= sampled?.finding ?? null;
+    this.replayed += paths;
+  }
+
+  /**
+   * Repeats the search by re-execution. For a small protocol, the result then no longer depends on snapshots being
+   * accurate.
+   */
+  private *crossCheck(): Interruptible<void> {
+    const pass = this.newPass('re-execution', this.levels.at(-1)!);
+    const isDone = yield* this.searchUpTo(pass, CROSS_CHECK_STATES[this.opaque === null ? 'plain' : 'opaque']);
+    const { isComplete } = this.pass.search;
+    if (pass.search.finding === null) {
+      this.isCrossChecked = isDone && pass.monitor.undecided.size === 0 && (pass.search.isComplete || !isComplete);
+      for (const handler of pass.runner.outcomes.sampled) this.sampled.add(handler);
+      for (const [property, why] of pass.monitor.undecided) this.pass.monitor.undecided.set(property, why);
+      // If all of a protocol's state is hidden from snapshots, the search sees only a single state.
+      if (isDone && this.pass.search.states === 1) this.pass = pass;
+      return;
+    }
+    this.fallback = 'the snapshot-based search missed this run';
+    this.pass = pass;
+  }
+
+  private get finding(): Finding | null {
+    return this.pass.search.finding ?? this.sampledFinding;
+  }
+
+  /**
+   * A description of a construct in the user's code that may hold state that snapshots do not capture, or null if none
+   * was found.
+   */
+  private get opaque(): string | null {
+    const { runner, monitor } = this.pass;
+    const { builtIn } = this.plan;
+    if (builtIn?.nodes === 'all' || !(monitor instanceof Observers)) return null;
+    return runner.opaque ?? monitor.opaqueExcept(builtIn?.properties ?? []);
+  }
+
+  /** Returns the coverage of the current search if its budgets are smaller than those of the plan. */
+  private partCovered(): PartCovered | null {
+    const { runs } = this.pass.level;
+    const { covered, isComplete } = this.pass.search;
+    if (runs === null || (!isComplete && covered <= (this.part?.covered ?? -1))) return null;
+    return { runs, covered, isComplete };
+  }
+
+  /** The number of states and the depth that the search has reached so far. */
+  get standing(): { readonly states: number; readonly depth: number } {
+    return { states: this.pass.search.states, depth: this.pass.search.depth };
+  }
+
+  get coverage(): Coverage {
+    const { search, system, budgets, level } = this.pass;
+    const timers = new Set<string>();
+    for (const { node, timers: set } of system.nodes.all) {
+      if (system.simulation.clients.includes(node)) continue;
+      for (const timer of set) if (budgets.ofTimer(timer) === NEVER) timers.add(timer.name);
+    }
+    // A violation found within smaller budgets is valid for the whole plan, but the coverage of that search does not
+    // apply to the whole plan.
+    const isWhole = level.runs === null || this.finding !== null;
+    const covered = isWhole ? search.covered : -1;
+    const part = this.partCovered() ?? this.part;
+    return {
+      states: search.states,
+      isComplete: isWhole && search.isComplete && this.finding === null,
+      covered,
+      part: part !== null && (part.isComplete || part.covered > covered) ? part : null,
+      idleTimers: [...timers].sort(),
+      unchecked: this.unchecked(),
+      warnings: this.evidenceGaps().warnings,
+      assumptions: this.assumptions(),
+      fallback: this.fallback,
+      replayed: this.replayed,
+      isUnanswered: isWhole && this.hasRequests && !this.wasObserved(({ kind }) => kind === 'ok' || kind === 'fail'),
+    };
+  }
+
+  private get hasRequests(): boolean {
+    return this.plan.commands.some((commands) => commands.length > 0);
+  }
+
+  /** A history without a successful operation satisfies every consistency model. */
+  private emptyHistory(): readonly string[] {
+    const { level, search } = this.pass;
+    // A limit on the number of steps is meant to cut runs short, and the report's headline states that limit.
+    const areRunsWhole =
+      level.runs === null && (search.isComplete || (this.question.by !== 'steps' && search.covered >= 0));
+    if (!areRunsWhole || !this.hasRequests || !needsHistory(this.original)) return [];
+    if (this.wasObserved(({ kind }) => kind === 'ok')) return [];
+    return ['the client history: no client operation succeeded in any run'];
+  }
+
+  private observations(): readonly Observation[] {
+    const { system, monitor, search } = this.pass;
+    if (search.states === 0) return [];
+    return [monitor.start(), ...system.transitions].flatMap(({ observations }) => observations);
+  }
+
+  private wasObserved(matches: (observation: Observation) => boolean): boolean {
+    return this.observations().some(matches);
+  }
+
+  /**
+   * Lists the checks that examined nothing, and warnings about the properties. As in a sweep, a check that examined
+   * nothing cannot pass.
+   */
+  private evidenceGaps(): { readonly unchecked: readonly string[]; readonly warnings: readonly string[] } {
+    const { monitor, search } = this.pass;
+    // After a fallback to re-execution, use the observers of the abandoned search, which recorded the callbacks that
+    // the handlers trigger.
+    const observers = monitor instanceof Observers ? monitor : this.firstObservers;
+    if (search.states === 0 || this.question.goal !== null || this.finding !== null)
+      return { unchecked: [], warnings: [] };
+    const { expect } = this.original;
+    const { idle, problems } = observers.gaps(
+      this.observations().flatMap((each) => [
+        listenerMethod(each.kind),
+        ...('role' in each && each.kind === 'role' ? [entering(String(each.role))] : []),
+      ]),
+    );
+    const isNamed = (name: string) =>
+      expect.always.some(({ property, position }) => property === name && position !== null);
+    const isIdle = (name: string) => idle.some(({ property }) => property === name);
+    const hasCheck =
+      expect.never.length + expect.violated.length > 0 || expect.always.some(({ property }) => !isIdle(property));
+    const inWords = ({ property, why }: (typeof idle)[number]) => `${property}: ${why}`;
+    return {
+      unchecked: [
+        ...idle.filter(({ property }) => isNamed(property)).map(inWords),
+        ...problems.filter(({ isDecisive }) => isDecisive).map(inWords),
+        ...(hasCheck || expect.isUnchecked ? [] : [whyNothingIsChecked(this.original)]),
+      ],
+      warnings: [
+        ...idle.filter(({ property }) => !isNamed(property) && isWrittenByUser(property, this.original)),
+        ...problems.filter(({ isDecisive }) => !isDecisive),
+      ].map(inWords),
+    };
+  }
+
+  private unchecked(): readonly string[] {
+    const { runner, monitor } = this.pass;
+    const sampled = [...new Set([...this.sampled, ...runner.outcomes.sampled])];
+    const undecided = [...monitor.undecided].filter(([, why]) => !(why === READS_HISTORY && this.isCrossChecked));
+    const variables = this.changedVariables();
+    const ofCode = [
+      ...(variables.length === 0
+        ? []
+        : [`module variables (${variables.join(', ')}): state outside of the nodes is not explored`]),
+      ...(sampled.length === 0 ? [] : [`random() in ${sampled.join(', ')}: only some values were tried`]),
+      ...(runner.readsClock && !this.hasBuiltInClocks ? ['now() in nodes: only some clock values were tried'] : []),
+    ];
+    if (this.question.goal !== null) return ofCode;
+    const unreached = this.original.expect.sometimes
+      .map(({ mark }) => mark)
+      .filter((mark) => !this.wasObserved((each) => each.kind === 'mark' && each.name === mark));
+    return [
+      ...ofCode,
+      ...this.evidenceGaps().unchecked,
+      ...this.emptyHistory(),
+      ...undecided.map(([property, why]) => `${property}: ${why}`),
+      ...[...this.timeUses].map(
+        ([property, method]) => `${property}: it depends on world.${method}(), which is not explored`,
+      ),
+      ...(unreached.length === 0 ? [] : [`expect.sometimes (${unreached.join(', ')}): not reached`]),
+      ...outOfScope(this.original, this.plan),
+    ];
+  }
+
+  /**
+   * Nodes of the built-in protocols use their clocks only to test whether a timeout has expired, and the explorer's
+   * stepped clocks exercise both outcomes of that test.
+   */
+  private get hasBuiltInClocks(): boolean {
+    return (this.plan.builtIn?.nodes ?? 'none') !== 'none';
+  }
+
+  private assumptions(): readonly string[] {
+    const opaque = this.isCrossChecked ? null : this.opaque;
+    return [
+      ...(this.pass.runner.readsClock && this.hasBuiltInClocks
+        ? ['nodes read their clocks only to test timeouts']
+        : []),
+      ...(opaque === null
+        ? []
+        : [`${opaque} holds no state that affects the run (replays of sampled paths found no such state)`]),
+    ];
+  }
+
+  /**
+   * Replays a run that the search found. The replay uses accurate clocks instead of stepped clocks if both give the
+   * same result.
+   */
+  private reproduce(finding: Finding): FoundRun | null {
+    const { runner, search } = this.pass;
+    const { startDraws } = runner;
+    const steps = scheduledSteps(finding.path, (node) => runner.simulation.nameOf(node));
+    const deviations = this.question.by === 'steps' || finding !== search.finding ? null : search.covered + 1;
+    for (const clocks of ['true', 'stepped'] as const) {
+      const schedule: Schedule = { clocks, steps, ...(startDraws === undefined ? {} : { startDraws }) };
+      try {
+        const played = playSchedule(this.scenario, schedule);
+        if (this.shows(played, finding.property)) return { finding, schedule, played, deviations };
+      } catch (error) {
+        if (!(error instanceof ScheduleMismatch)) throw error;
+      }
+    }
+    return null;
+  }
+
+  private shows({ result }: PlayedRun, property: string): boolean {
+    if (property !== this.question.goal) return result.violations.some((violation) => violation.property === property);
+    return !Object.hasOwn(this.scenario.protocol.marks, property) || result.marks.includes(property);
+  }
+
+  /** Returns the result so far, including its verdict. Call this method after `run` has ended or has been abandoned. */
+  result(): ExplorationResult {
+    try {
+      if (!this.isValidated) this.validate(SAMPLES.atEnd);
+    } catch (error) {
+      // No time is left to repeat the search by re-execution, so the result does not claim that any runs were covered.
+      this.abandonSnapshots(error);
+    }
+    this.isValidated = true;
+    this.sampledFinding ??= this.deeperFinding;
+    const { question, plan, finding, coverage } = this;
+    const found = finding === null ? null : this.reproduce(finding);
+    const facts = { question, plan, coverage, found, unconfirmed: found === null ? (finding?.property ?? null) : null };
+    return { ...facts, verdict: explorationVerdict(facts) };
+  }
+}
+
+function nondeterministic({ message }: Divergence): Unexplorable {
+  return new Unexplorable(
+    `the protocol is not deterministic: ${message} of the same events on fresh nodes`,
+    'Keep state in the node, not in module variables or static fields, and use this.random() and this.now()',
+  );
+}
+
+/** The plan to use if a scenario was built programmatically without a plan. */
+const defaultPlan: ExplorePlan = {
+  crashes: 1,
+  pauses: 0,
+  duplicates: 0,
+  retries: 0,
+  tornWrites: false,
+  timers: {},
+  otherTimers: 1,
+  commands: [],
+};
+
+function refuseTimed({ protocol, options, network }: Scenario): void {
+  const why = protocol.isDetector === true ? 'a failure detector depends on timing' : protocol.needsTime?.(options);
+  if (why != null) {
+    throw new Unexplorable(
+      `${protocol.name} cannot be explored: ${why}, and exploration models only the order of events`,
+      'Run seeds instead: splitbrain run',
+    );
+  }
+  if (network.fifo) {
+    throw new Unexplorable(
+      "links with 'fifo' cannot be explored: exploration delivers messages in any order",
+      "Remove it from the scenario's 'network', or use --set network.fifo=false",
+    );
+  }
+}

@@ -1,0 +1,102 @@
+import type { PropertyContext, PropertyDefinition } from '../../checkers/property.js';
+import type { ExplorePlan, Scenario } from '../../scenario/scenario.js';
+import type { NodeId } from '../../sim/message.js';
+import { constant } from '../../sim/random/distributions.js';
+import type { Schedule } from './replay/schedule.js';
+
+/** The time between two steps of a replayed schedule, in microseconds. */
+export const STEP_US = 1000;
+
+/**
+ * Adapts a scenario for exploration. The protocol, nodes, workload and safety properties are kept, but the search
+ * controls faults and timing.
+ */
+export function exploredScenario(scenario: Scenario, { commands, changes = [] }: ExplorePlan): Scenario {
+  const { clients, run, disk, network, nodes } = scenario;
+  const added = changes.filter(({ change, node }) => change === 'add' && !nodes.some(({ name }) => name === node));
+  const never = constant(0);
+  return {
+    ...withSafetyOnly(scenario),
+    nodes: [...nodes, ...added.map(({ node }) => ({ name: node, role: null, joins: true }))],
+    clients: { ...clients, count: commands.length, commands, isOpen: false, ask: 'any' },
+    network: { ...network, latency: constant(STEP_US), loss: 0, duplicate: 0, corrupt: 0, links: [], between: [] },
+    disk: { sync: constant(disk.sync.max === 0 ? 0 : STEP_US) },
+    clocks: { offset: never, drift: never },
+    run: { ...run, start: never },
+    faults: [],
+    nemesis: null,
+  };
+}
+
+/**
+ * Adapts a scenario for a takeover, in which a schedule continues an ordinary run. The run stays the same, but only
+ * safety properties are checked, and a violation fails the run even if the scenario expects it. `expect.never` is
+ * dropped, because it assumes the scenario's own faults.
+ */
+export function takenOverScenario(scenario: Scenario): Scenario {
+  const { expect } = scenario;
+  const violated = expect.violated
+    .filter(({ property }) => !expect.eventually.some((liveness) => liveness.property === property))
+    .map((expectation) => ({ ...expectation, isJudged: true }));
+  return withSafetyOnly({
+    ...scenario,
+    expect: { ...expect, always: [...expect.always, ...violated], violated: [], never: [] },
+  });
+}
+
+/** Adapts a scenario for a saved schedule, which either `explore` or the hands-on mode wrote. */
+export function scheduledScenario(scenario: Scenario, { takeover, steps }: Schedule): Scenario {
+  if (takeover !== undefined) return takenOverScenario(scenario);
+  return steps.some((step) => 'request' in step)
+    ? requestedScenario(scenario)
+    : exploredScenario(scenario, scenario.explore!);
+}
+
+/** Adapts a scenario for schedules with `request` steps, whose clients draw operations from the workload. */
+export function requestedScenario(scenario: Scenario): Scenario {
+  return { ...exploredScenario(scenario, scenario.explore!), clients: { ...scenario.clients, isOpen: false } };
+}
+
+function withSafetyOnly(scenario: Scenario): Scenario {
+  const { expect, protocol } = scenario;
+  const forbidden = expect.never
+    .filter(({ mark }) => Object.hasOwn(protocol.marks, mark))
+    .map(({ mark }) => neverReached(mark));
+  const always = forbidden.map(({ name }) => ({ property: name, isJudged: true, position: null }));
+  return {
+    ...scenario,
+    protocol: { ...protocol, properties: [...protocol.properties, ...forbidden] },
+    expect: { ...expect, always: [...expect.always, ...always], eventually: [], sometimes: [], never: [], metrics: [] },
+  };
+}
+
+/**
+ * Converts `expect.never` to a safety property, so that its violations are found, reported and replayed in the usual
+ * way.
+ */
+function neverReached(mark: string): PropertyDefinition {
+  return {
+    name: `never-${mark}`,
+    about: `No node reaches the mark ${mark}.`,
+    source: 'expect.never',
+    create: (context) => new MarkWatch(context, mark),
+  };
+}
+
+class MarkWatch {
+  private readonly context: PropertyContext;
+  private readonly mark: string;
+
+  constructor(context: PropertyContext, mark: string) {
+    this.context = context;
+    this.mark = mark;
+  }
+
+  onMark(node: NodeId, { name }: { readonly name: string }): void {
+    if (name !== this.mark) return;
+    this.context.violate(
+      [node],
+      `${this.context.world.nameOf(node)} reached the mark ${name}, which is listed in expect.never.`,
+    );
+  }
+}

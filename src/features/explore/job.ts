@@ -1,0 +1,88 @@
+import type { Job, ModuleStateWatcher, StopCause } from '../../jobs/job.js';
+import { withPlainStates } from '../../jobs/record.js';
+import { UsageError } from '../../options/usage-error.js';
+import type { SeedRun } from '../../runner/run.js';
+import type { ExplorePlan } from '../../scenario/scenario.js';
+import { type Coverage, Exploration, type FoundRun, type Question } from './exploration.js';
+import { scheduledScenario } from './explored-scenario.js';
+import { playSchedule, ScheduleMismatch } from './replay/play.js';
+import type { Schedule } from './replay/schedule.js';
+import { findByWalks, WalkTally, withWalks } from './sampling.js';
+import { Unexplorable } from './unexplorable.js';
+
+/** The intermediate state of an exploration. */
+export interface ExploreState {
+  readonly plan: ExplorePlan;
+  readonly coverage: Coverage;
+  /** The current search depth, in deviations or steps. */
+  readonly depth: number;
+}
+
+export interface ExploreEnd extends ExploreState {
+  readonly found: FoundRun | null;
+  /** A property that was violated during the search, but not when the kernel replayed the same schedule. */
+  readonly unconfirmed: string | null;
+  readonly stop: StopCause | null;
+}
+
+/**
+ * Computing the coverage is expensive, so coverage is reported only at each new depth and whenever the number of states
+ * has grown by this factor.
+ */
+const REPORT_GROWTH = 1.05;
+
+/** Model-checks a scenario. If the job is stopped early, it still returns the coverage reached so far. */
+export const exploreJob = (watchModuleState: ModuleStateWatcher): Job<Question, ExploreState, ExploreEnd> =>
+  function* ({ scenario }, question, control) {
+    try {
+      const exploration = new Exploration(scenario, question, watchModuleState(scenario));
+      const tally = new WalkTally();
+      const withTally = (coverage: Coverage) => (question.walks === undefined ? coverage : withWalks(coverage, tally));
+      const state = () => ({
+        plan: exploration.plan,
+        coverage: withTally(exploration.coverage),
+        depth: exploration.standing.depth,
+      });
+      let reported = exploration.standing;
+      yield state();
+      const walked: { found?: FoundRun | null } = {};
+      const walkAndSearch = function* () {
+        walked.found = yield* findByWalks({ ...scenario, explore: exploration.plan }, question.walks ?? 0, tally);
+        if (walked.found === null) yield* exploration.run();
+      };
+      for (const turn of walkAndSearch()) {
+        const { states, depth } = exploration.standing;
+        if (depth !== reported.depth || states < reported.states || states > reported.states * REPORT_GROWTH + 1000) {
+          reported = { states, depth };
+          yield state();
+        }
+        yield turn;
+        if (control.stop !== null) break;
+      }
+      const { coverage, unconfirmed, ...searched } = exploration.result();
+      const found = walked.found ?? searched.found;
+      const plain = found && { ...found, played: withPlainStates(found.played) };
+      return { ...state(), coverage: withTally(coverage), found: plain, unconfirmed, stop: control.stop };
+    } catch (error) {
+      if (!(error instanceof Unexplorable)) throw error;
+      throw new UsageError(`${error.message.charAt(0).toUpperCase()}${error.message.slice(1)}.`, `${error.advice}.`);
+    }
+  };
+
+/** Replays a schedule that an exploration found, or that a user saved in the hands-on mode. */
+export const playJob: Job<Schedule, never, SeedRun> = function* ({ scenario }, schedule) {
+  yield 'events';
+  const isByHand = schedule.takeover !== undefined;
+  try {
+    const { result, record } = playSchedule(scheduledScenario(scenario, schedule), schedule);
+    return withPlainStates({ result, record });
+  } catch (error) {
+    if (!(error instanceof ScheduleMismatch)) throw error;
+    throw new UsageError(
+      `This run is no longer possible: ${error.message}.`,
+      isByHand
+        ? 'The protocol or the file has changed since the schedule was saved: take over the run again.'
+        : 'The protocol has changed since the schedule was found: explore the scenario again.',
+    );
+  }
+};

@@ -1,0 +1,236 @@
+import { totalmem } from 'node:os';
+import { parseInteger } from '../../../jobs/seeds/seeds.js';
+import type { Subject } from '../../../jobs/subject.js';
+import { nearest } from '../../../options/nearest.js';
+import { UsageError } from '../../../options/usage-error.js';
+import { OutputError } from '../../../platform/files/write-all.js';
+import {
+  artifactNames,
+  artifactOf,
+  artifactPath,
+  type OutputOptions,
+  outputDirOf,
+  writeArtifact,
+} from '../../../platform/formats/artifact.js';
+import { parseChanges } from '../../../platform/load/changes.js';
+import { onlySubject, type ScenarioInput, selectScenarios } from '../../../platform/load/select.js';
+import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
+import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
+import { Stop, type StopReason } from '../../../platform/pool/stop.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { labelOf } from '../../../report/label.js';
+import { plainPainter } from '../../../report/painter.js';
+import { explorationVerdict } from '../../../runner/verdict/verdicts.js';
+import { type Question, twoLeaders } from '../exploration.js';
+import type { ExploreEnd, ExploreState } from '../job.js';
+import { type Explored, exploredReport } from '../report.js';
+
+/** The progress of an exploration. */
+export interface ExploreProgress {
+  readonly states: number;
+  /** The current search depth, in deviations or steps. */
+  readonly depth: number;
+  /** The resident memory of the search. */
+  readonly bytes: number;
+}
+
+/** Options of `explore`. */
+export interface ExploreOptions extends CommonOptions, OutputOptions {
+  /** Searches runs with up to this many deviations from the default schedule. Default: no limit. */
+  readonly maxDeviations?: number | string | undefined;
+  /** Searches all runs of up to this many steps instead, shortest first. */
+  readonly steps?: number | string | undefined;
+  /** Searches for a run that reaches this coverage mark, or `two-leaders`, instead of searching for violations. */
+  readonly reach?: string | undefined;
+  /** First spends this many steps on random walks, which reach deeper than the search but prove nothing. */
+  readonly walks?: number | string | undefined;
+  /** Default: one minute. */
+  readonly timeBudget?: TimeBudget | undefined;
+  /**
+   * The memory limit, as a number of bytes or a size such as `'500MB'`. Default: 4 GB, or half of the machine's or
+   * container's memory if that is less.
+   */
+  readonly memory?: number | string | undefined;
+  /** Writes the run that was found to `outputDir`, for `replay`. */
+  readonly writeArtifact?: boolean | undefined;
+  readonly onProgress?: ((progress: ExploreProgress) => void) | undefined;
+}
+
+/** The result of `explore`. */
+export interface ExploreResult extends Pick<Explored, 'verdict' | 'question' | 'found' | 'unconfirmed' | 'artifact'> {
+  readonly name: string;
+  readonly file: string;
+  /** Null if the search ended before it had an initial state. */
+  readonly coverage: Explored['coverage'] | null;
+  readonly stopped: StopReason | 'memory' | null;
+  /** The reason why the worker was lost, such as a handler that never returns. */
+  readonly lost: string | null;
+  /** The report that `splitbrain explore` prints. */
+  readonly text: string;
+}
+
+/** A large search can spend seconds in garbage collection before it sees a stop request. */
+const GRACE_MS = 5000;
+
+const ENDED_BY = { interrupt: 'Ctrl-C', budget: '--time-budget', memory: '--memory' } as const;
+
+/**
+ * Runs bounded model checking on one scenario. The result always states what the search covered, even if it ended
+ * early.
+ */
+export async function explore(input: ScenarioInput, options: ExploreOptions = {}): Promise<ExploreResult> {
+  const { format, ...result } = await exploreUnformatted(input, options);
+  return { ...result, text: format(options.painter ?? plainPainter, 80) };
+}
+
+/** The variant of `explore` for the command line, where each reporter chooses its own colours and width. */
+export async function exploreUnformatted(input: ScenarioInput, options: ExploreOptions) {
+  const question = { ...questionOf(options), ...walksOf(options) };
+  // An invalid output directory must be rejected before the search starts.
+  outputDirOf(options);
+  const maxBytes = bytesOf(options.memory);
+  const changes = parseChanges(options);
+  const stop = new Stop(options.signal, budgetMsOf(options.timeBudget ?? '1m'));
+  try {
+    return await withPool(options.pool, { size: 1 }, async (pool) => {
+      const subject = onlySubject(await selectScenarios(input, changes, { ...options, pool }), 'explore');
+      refuseUnexplorable(subject, question);
+      return resultOf(subject, question, await search(subject, question, { pool, stop, maxBytes }, options), options);
+    });
+  } finally {
+    stop.release();
+  }
+}
+
+interface Searched extends Pick<ExploreResult, 'stopped' | 'lost'> {
+  readonly state: Omit<ExploreEnd, 'stop'> | null;
+}
+
+async function search(
+  subject: Subject,
+  question: Question,
+  { pool, stop, maxBytes }: { readonly pool: WorkerPool; readonly stop: Stop; readonly maxBytes: number },
+  { onProgress }: ExploreOptions,
+): Promise<Searched> {
+  let latest = null as ExploreState | null;
+  const end = await pool.run('explore', subject, question, {
+    signal: stop.signal,
+    graceMs: GRACE_MS,
+    maxBytes,
+    onUpdate: (state, bytes) => {
+      latest = state;
+      onProgress?.({ states: state.coverage.states, depth: state.depth, bytes });
+    },
+  });
+  if (end.kind === 'done') {
+    const cause = end.result.stop;
+    return { state: end.result, stopped: cause === 'aborted' ? stop.reason : cause, lost: null };
+  }
+  const state = latest && { ...latest, found: null, unconfirmed: null };
+  if (end.kind === 'stopped') return { state, stopped: stop.reason ?? 'interrupt', lost: null };
+  // With a built-in protocol, only the search itself can exhaust the heap, so the coverage reached so far is a valid
+  // result.
+  if (end.reason.startsWith('out of memory') && !subject.isUserCode) return { state, stopped: 'memory', lost: null };
+  return { state, stopped: stop.reason, lost: end.reason };
+}
+
+async function resultOf(subject: Subject, question: Question, searched: Searched, options: ExploreOptions) {
+  const { scenario } = subject;
+  const { state, stopped, lost } = searched;
+  const endedBy = lost?.split('\n')[0] ?? (stopped === null ? null : ENDED_BY[stopped]);
+  const { found = null, unconfirmed = null, coverage = null } = state ?? {};
+  const verdict = state === null || lost !== null ? 'inconclusive' : explorationVerdict({ ...state, question });
+  const artifact = found !== null && options.writeArtifact ? await keep(found, question, subject, options) : null;
+  const name = labelOf(scenario);
+  const format: (painter: typeof plainPainter, columns: number) => string = (painter, columns) =>
+    state === null
+      ? `◌ INCONCLUSIVE  ${name}  nothing was explored; ended by ${endedBy}`
+      : exploredReport({ ...state, scenario, question, verdict, endedBy, artifact }, painter, columns);
+  return {
+    name,
+    file: scenario.file,
+    verdict,
+    question,
+    coverage,
+    found,
+    unconfirmed,
+    artifact,
+    stopped,
+    lost,
+    format,
+  };
+}
+
+async function keep(
+  { schedule, played }: NonNullable<Explored['found']>,
+  { goal }: Question,
+  { scenario, source }: Subject,
+  { onWarning, outputDir }: ExploreOptions,
+): Promise<string | null> {
+  const what = goal === null ? 'explored' : `reached-${goal.replace(/[^A-Za-z0-9.]+/g, '-')}`;
+  const path = artifactPath(outputDirOf({ outputDir }), `${artifactNames([scenario]).get(scenario)!}-${what}`);
+  try {
+    await writeArtifact(path, { ...artifactOf(scenario, source, played.result, true), kind: 'schedule', schedule });
+    return path;
+  } catch (error) {
+    if (!(error instanceof OutputError)) throw error;
+    onWarning?.(`warning: ${error.message}`);
+    return null;
+  }
+}
+
+function questionOf({ maxDeviations, steps, reach }: ExploreOptions): Question {
+  if (maxDeviations !== undefined && steps !== undefined) {
+    throw new UsageError(
+      '--max-deviations and --steps are mutually exclusive.',
+      'They select different search orders.',
+    );
+  }
+  const goal = reach ?? null;
+  if (steps !== undefined) return { by: 'steps', most: parseInteger(String(steps), '--steps'), goal };
+  const most =
+    maxDeviations === undefined ? Number.POSITIVE_INFINITY : parseInteger(String(maxDeviations), '--max-deviations');
+  return { by: 'deviations', most, goal };
+}
+
+function walksOf({ walks, reach }: ExploreOptions): Pick<Question, 'walks'> {
+  if (walks === undefined) return {};
+  if (reach !== undefined)
+    throw new UsageError('--walks and --reach are mutually exclusive.', 'Random walks look only for violations.');
+  return { walks: parseInteger(String(walks), '--walks') };
+}
+
+function refuseUnexplorable({ scenario, source }: Subject, { goal }: Question): void {
+  if (hostOf(scenario.protocol).kind === 'async') {
+    throw new UsageError(
+      'Async programs cannot be explored, because a suspended function cannot be saved and restored.',
+      `Search with random faults instead: splitbrain hunt ${source.file}`,
+    );
+  }
+  if (hostOf(scenario.protocol).runsExecutables) {
+    throw new UsageError(
+      'Programs cannot be explored, because their state cannot be saved and restored.',
+      `Run seeds instead: splitbrain run ${source.file}`,
+    );
+  }
+  const two = twoLeaders(scenario);
+  const known = [...Object.keys(scenario.protocol.marks), ...(two === null ? [] : [two])];
+  if (goal === null || known.includes(goal)) return;
+  const close = nearest(goal, known);
+  throw new UsageError(
+    `${scenario.protocol.name} has no mark '${goal}'.`,
+    close === null ? `Marks: ${known.join(', ') || 'none'}.` : `Did you mean '${close}'?`,
+  );
+}
+
+const UNITS: Readonly<Record<string, number>> = { MB: 2 ** 20, GB: 2 ** 30 };
+
+/** @param containerBytes the cgroup's memory limit; 0 or undefined if there is none */
+export function bytesOf(memory: ExploreOptions['memory'], containerBytes = process.constrainedMemory()): number {
+  if (memory === undefined)
+    return Math.min(4 * 2 ** 30, totalmem() / 2, containerBytes / 2 || Number.POSITIVE_INFINITY);
+  const match = /^(\d+(?:\.\d+)?)\s*([MG]B)$/i.exec(String(memory));
+  const bytes = typeof memory === 'number' ? memory : Number(match?.[1]) * UNITS[match?.[2]?.toUpperCase() ?? '']!;
+  if (bytes > 0) return bytes;
+  throw new UsageError(`--memory takes a size such as 4GB or 500MB, not '${memory}'.`);
+}

@@ -1,0 +1,54 @@
+import { faultOf } from '../../faults/traits.js';
+import type { ExplorePlan, Scenario } from '../../scenario/scenario.js';
+
+/** Lists the parts of a scenario that an exploration within `plan` does not check, with one phrase for each. */
+export function outOfScope(scenario: Scenario, plan: ExplorePlan): readonly string[] {
+  return [...expectations(scenario), ...faults(scenario, plan)];
+}
+
+function expectations({ expect, protocol }: Scenario): readonly string[] {
+  const eventually = expect.eventually.filter(({ position }) => position !== null).map(({ property }) => property);
+  const bounds = expect.metrics.filter(({ atLeast, atMost }) => atLeast !== null || atMost !== null);
+  const never = expect.never.map(({ mark }) => mark).filter((mark) => !Object.hasOwn(protocol.marks, mark));
+  const violated = expect.violated.map(({ property }) => property);
+  return [
+    ...listed('expect.eventually', eventually, 'liveness needs time'),
+    ...listed(
+      'expect.metrics',
+      bounds.map(({ name }) => name),
+      'metrics need time',
+    ),
+    ...listed('expect.never', never, 'only injected faults set these marks'),
+    ...listed('expect.violated', violated, 'no violation was found'),
+  ];
+}
+
+function faults({ faults, nemesis, network, protocol }: Scenario, plan: ExplorePlan): readonly string[] {
+  const isCovered: Readonly<Record<string, boolean>> = {
+    always: true,
+    crashes: plan.crashes > 0,
+    pauses: plan.pauses > 0,
+    changes: (plan.changes ?? []).length > 0,
+    torn: plan.tornWrites,
+    duplicate: plan.duplicates > 0,
+  };
+  const entries = [...faults, ...(nemesis?.entries ?? [])];
+  const modifiers = [
+    network,
+    ...network.links,
+    nemesis?.network?.atMost ?? {},
+    ...entries.map((entry) => entry.modifiers),
+  ];
+  const effects = modifiers.flatMap((each) => Object.entries(each).filter(([, value]) => Boolean(value)));
+  const actions = entries.flatMap(({ subject }) => (subject.kind === 'message' ? [subject.action] : []));
+  const missing = [
+    ...entries.filter((entry) => isCovered[faultOf(entry).explored ?? ''] !== true).map(({ verb }) => verb),
+    ...[...effects.map(([name]) => name), ...actions].filter((name) => isCovered[name] === false),
+    ...(protocol.links === 'connections' ? ['broken connections'] : []),
+  ];
+  return listed('faults', missing, "the budgets under 'explore' do not include these faults");
+}
+
+function listed(field: string, names: readonly string[], why: string): readonly string[] {
+  return names.length === 0 ? [] : [`${field} (${[...new Set(names)].join(', ')}): ${why}`];
+}

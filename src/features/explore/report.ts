@@ -1,0 +1,218 @@
+import { formatTimeline } from '../../report/counterexample/format-timeline.js';
+import { notationOf } from '../../report/counterexample/notation.js';
+import { diagnose } from '../../report/diagnosis/index.js';
+import { type Blocks, violationBlocks } from '../../report/failure.js';
+import { labelOf } from '../../report/label.js';
+import type { Painter } from '../../report/painter.js';
+import { moment } from '../../report/quantities.js';
+import { replayFileCommand } from '../../report/reproduce.js';
+import { flow, hang, plural, printable, stack, withCommas, wrap } from '../../report/terminal/text.js';
+import { verdictLine } from '../../report/terminal/verdict.js';
+import type { RunResult } from '../../runner/result.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { ExplorationResult, FoundRun, PartCovered, Question } from './exploration.js';
+import type { Schedule } from './replay/schedule.js';
+
+/** The result of model checking a scenario, in the form that the command reports. */
+export interface Explored extends ExplorationResult {
+  readonly scenario: Scenario;
+  /** The reason why the search stopped early, or null if it did not. */
+  readonly endedBy: string | null;
+  /**
+   * The path of the artifact for the run that violates a property or reaches the goal, or null if no artifact was
+   * written.
+   */
+  readonly artifact: string | null;
+}
+
+/**
+ * Formats the model checking result for the terminal. The report shows either the coverage of the search or a run that
+ * violates a property or reaches the goal.
+ */
+export function exploredReport(explored: Explored, painter: Painter, columns: number): string {
+  const { verdict, found } = explored;
+  return stack([
+    header(explored, painter, columns),
+    verdictLine(verdict, exploredHeadline(explored), painter, columns),
+    ...(found === null ? [] : foundBlocks(found, explored, painter, columns)),
+    scope(explored, painter, columns),
+    exploredNotes(explored).flatMap((note) => wrap(printable(note), columns)),
+  ]);
+}
+
+function header({ scenario, plan }: Explored, painter: Painter, columns: number): readonly string[] {
+  const { protocol, nodes, bug, about } = scenario;
+  const facts = [
+    `${protocol.name} on ${plural(nodes.length, 'node')}`,
+    ...(plan.commands.length > 0 ? [plural(plan.commands.length, 'client')] : []),
+    ...(bug === null ? [] : [`planted bug ${bug.name}`]),
+  ];
+  return [
+    ...hang(`${painter.bold(labelOf(scenario))}  `, [facts.join(' · ')]),
+    ...(about === null ? [] : wrap(printable(about), columns).map(painter.dim)),
+  ];
+}
+
+/** Returns the summary sentence that follows the verdict. */
+export function exploredHeadline(explored: Explored): string {
+  return explored.found === null ? coveredSentence(explored) : foundSentence(explored.found, explored.question);
+}
+
+function coveredSentence({ coverage, question, endedBy, unconfirmed }: Explored): string {
+  if (unconfirmed !== null) return `${unconfirmed} cannot be checked by exploration`;
+  const { isComplete, covered, states, unchecked, assumptions } = coverage;
+  const result = question.goal === null ? 'no violation' : `${question.goal} was not reached`;
+  const gaps = unchecked.length === 0 ? '' : ', but not everything was checked';
+  if (isComplete && states === 1) return 'nothing can happen within these budgets';
+  if (isComplete) {
+    const claim = gaps || (assumptions.length === 0 ? ': every state was tried' : ', under the assumptions below');
+    return `${result} in any order of events${claim}`;
+  }
+  const why = endedBy === null ? '' : `; ended by ${endedBy}`;
+  if (covered < 0) {
+    return `the search did not finish the runs ${question.by === 'steps' ? 'of 1 step' : 'without deviations'}${why}`;
+  }
+  const runs = question.by === 'steps' ? `runs of up to ${plural(covered, 'step')}` : runsWith(covered);
+  return `${result} in ${runs}${gaps}${why}`;
+}
+
+function runsWith(deviations: number): string {
+  return deviations === 0 ? 'runs without deviations' : `runs with up to ${plural(deviations, 'deviation')}`;
+}
+
+function foundSentence({ finding, schedule, deviations }: FoundRun, { goal, walks }: Question): string {
+  if (walks !== undefined && finding.path.length === 0)
+    return `after ${plural(schedule.steps.length, 'step')} of a random walk`;
+  const among =
+    deviations === null ? '' : deviations === 0 ? ' without deviations' : ` with ${plural(deviations, 'deviation')}`;
+  const after = `after ${plural(finding.path.length, 'step')}${among}`;
+  return finding.property === goal ? `${goal} is reached ${after}` : after;
+}
+
+function foundBlocks(
+  { finding, schedule, played }: FoundRun,
+  { scenario, artifact }: Explored,
+  painter: Painter,
+  columns: number,
+): Blocks {
+  const { result, record } = played;
+  const { leaderRole } = scenario.protocol;
+  const notation = notationOf(scenario);
+  const trace = record?.trace ?? [];
+  const violation = result.violations.find(({ property }) => property === finding.property);
+  const options = { painter, columns: columns - 2, leaderRole, notation, verbose: false };
+  const counterexample =
+    violation === undefined
+      ? [formatTimeline(trace, { ...options, violations: [] }).split('\n')]
+      : violationBlocks(
+          violation,
+          { ...diagnose(trace, violation, [], leaderRole, notation), decisive: null },
+          painter,
+          columns,
+        );
+  const { overtaken } = played;
+  const clocks =
+    schedule.clocks === 'true'
+      ? overtaken === null
+        ? 'This run is possible with accurate clocks.'
+        : `This run needs a late timer: ${printable(overtaken.timer)} of ${printable(overtaken.node)} was due at ${moment(overtaken.dueUs)}, before a timer that fired.`
+      : "This run needs skewed clocks: a node's clock advances only when one of its timers fires.";
+  return [
+    ...counterexample,
+    wrap(clocks, columns),
+    artifact === null ? [] : [`Reproduce: ${replayFileCommand(artifact)}`],
+  ];
+}
+
+/** Formats the report for a replayed schedule. */
+export function playedReport(
+  {
+    scenario,
+    schedule,
+    result,
+  }: { readonly scenario: Scenario; readonly schedule: Schedule; readonly result: RunResult },
+  painter: Painter,
+  columns: number,
+): string {
+  const [violation] = result.violations;
+  const label = `${labelOf(scenario)}  a schedule of ${plural(schedule.steps.length, 'event')}`;
+  return stack([
+    verdictLine(result.verdict, label, painter, columns),
+    ...(violation === undefined ? [] : violationBlocks(violation, null, painter, columns)),
+  ]);
+}
+
+/** Describes the size of the search and its budgets. */
+function scope({ scenario, plan, coverage, found }: Explored, painter: Painter, columns: number): readonly string[] {
+  const named = Object.entries(plan.timers).filter(([, count]) => count > 0);
+  const others = Object.keys(scenario.protocol.timers).filter((name) => !Object.hasOwn(plan.timers, name));
+  const allowed = [
+    ...(plan.crashes > 0 ? [plural(plan.crashes, 'crash', 'crashes') + (plan.tornWrites ? ', torn writes' : '')] : []),
+    ...(plan.pauses > 0 ? [plural(plan.pauses, 'pause')] : []),
+    'any message lost or late',
+    ...(plan.changes ?? []).map(({ change, node }) => `${change} ${printable(node)}`),
+    ...(plan.duplicates === Number.POSITIVE_INFINITY ? ['any message duplicated'] : []),
+    ...(plan.duplicates > 0 && Number.isFinite(plan.duplicates) ? [plural(plan.duplicates, 'duplicated message')] : []),
+    ...(plan.commands.length > 0 && plan.retries > 0 ? [plural(plan.retries, 'retry', 'retries')] : []),
+    ...named.map(([name, count]) => `${printable(name)} ${count}×`),
+    ...(plan.otherTimers > 0 && others.length > 0
+      ? [`${named.length > 0 ? 'other timers' : 'each timer'} ${plan.otherTimers}×`]
+      : []),
+  ];
+  const never = [
+    ...coverage.idleTimers.map((name) => `timer ${printable(name)}`),
+    ...(plan.crashes === 0 ? ['crashes'] : []),
+    ...(plan.pauses === 0 ? ['pauses'] : []),
+    ...(plan.duplicates === 0 ? ['duplicated messages'] : []),
+  ];
+  const row = (label: string, pieces: readonly string[]) =>
+    pieces.length === 0 ? [] : hang(painter.dim(label.padEnd(10)), flow(pieces, ' · ', columns - 10));
+  return [
+    ...row('tried', [
+      ...(coverage.walked === undefined ? [] : [`${withCommas(coverage.walked)} steps of random walks`]),
+      `${withCommas(coverage.states)} states`,
+      ...(coverage.replayed === 0 || coverage.fallback !== null || found !== null
+        ? []
+        : [`${withCommas(coverage.replayed)} paths replayed on fresh nodes`]),
+    ]),
+    ...row('allowed', allowed),
+    ...row('never', never),
+  ];
+}
+
+/**
+ * Describes how much of a restricted subset of the runs the search covered. This description is printed if the full
+ * search covered very little.
+ */
+function partSentence({ runs, covered, isComplete }: PartCovered, { goal }: Question): string {
+  const result = goal === null ? 'No violation' : `${goal} was not reached`;
+  return `${result} in ${isComplete ? 'any run' : runsWith(covered)} in which ${runs}.`;
+}
+
+/** Returns notes on the limitations of the result, with one paragraph per note. */
+function exploredNotes({ coverage, found, unconfirmed, scenario, question, plan }: Explored): readonly string[] {
+  const { covered, isComplete, part, unchecked, assumptions, fallback, isUnanswered } = coverage;
+  const method = fallback === null ? [] : [`The search used re-execution, which is much slower: ${fallback}.`];
+  if (found !== null) return method;
+  if (unconfirmed !== null) {
+    const why = `The search saw a violation of ${unconfirmed} that a replay did not reproduce. The property may depend on time or on a module variable.`;
+    return [
+      `${why} To explore the other properties, remove ${unconfirmed} from 'expect.always'. Check ${unconfirmed} with a sweep instead.`,
+    ];
+  }
+  const hasNoProperty = question.goal === null && scenario.expect.isUnchecked && scenario.expect.never.length === 0;
+  const fewer = scenario.nodes.length > 3 ? 'use --set nodes=3, or allow fewer' : 'allow fewer';
+  return [
+    ...method,
+    ...(part !== null && !isComplete ? [partSentence(part, question)] : []),
+    ...(covered < 1 && !isComplete ? [`To search deeper, ${fewer} commands and timers under 'explore'.`] : []),
+    ...(isUnanswered ? ['No operation completed in any run. Allow more timers to fire, or search for longer.'] : []),
+    ...(hasNoProperty ? ['No property is checked: the search can find only exceptions.'] : []),
+    ...(coverage.warnings ?? []).map((warning) => `Warning: ${warning}.`),
+    ...assumptions.map((assumption) => `Assumed: ${assumption}.`),
+    ...unchecked.map((gap) => `Not checked: ${gap}.`),
+    ...(unchecked.length > 0 && plan.allowUnchecked !== true
+      ? ['Check these with `splitbrain run`. To accept the rest of the result, set explore.allowUnchecked to true.']
+      : []),
+  ];
+}

@@ -1,0 +1,66 @@
+import type { Verdict } from '../../runner/result.js';
+import type { ExplorePlan } from '../../scenario/scenario.js';
+import type { PlayedRun } from './replay/play.js';
+import type { Schedule } from './replay/schedule.js';
+import type { Finding } from './search/search.js';
+import type { Question } from './search/search-goal.js';
+
+/** The search coverage that was achieved for a subset of the possible runs. */
+export interface PartCovered {
+  /** The condition that defines the subset. */
+  readonly runs: string;
+  readonly covered: number;
+  readonly isComplete: boolean;
+}
+
+/** The coverage of an exploration. */
+export interface Coverage {
+  readonly states: number;
+  /**
+   * True if the search visited every state that is reachable within the budgets. A complete search is a proof only if
+   * `unchecked` and `assumptions` are empty.
+   */
+  readonly isComplete: boolean;
+  /**
+   * The search tried all runs with up to this many deviations (or steps). The value is -1 if the search did not even
+   * finish depth 0.
+   */
+  readonly covered: number;
+  /** The largest subset of runs that was searched to a greater depth than `covered`, or null if there is none. */
+  readonly part: PartCovered | null;
+  /** The timers that were set but never fired, because their budget was zero. */
+  readonly idleTimers: readonly string[];
+  /** The features that the scenario or the code depends on but that the search did not check, each with a reason. */
+  readonly unchecked: readonly string[];
+  /** Probable errors in the user's properties, which do not change the verdict. */
+  readonly warnings?: readonly string[];
+  /** The assumptions that the result relies on, in addition to the budgets. */
+  readonly assumptions: readonly string[];
+  /** The reason why the search switched from snapshots to re-execution, or null if it did not switch. */
+  readonly fallback: string | null;
+  /** How many sampled paths were replayed on fresh nodes. */
+  readonly replayed: number;
+  /** The number of steps that random walks took, if they were requested. */
+  readonly walked?: number;
+  /** True if clients sent requests but no operation completed in any run. */
+  readonly isUnanswered: boolean;
+}
+
+/** A run that the search found and the kernel reproduced. */
+export interface FoundRun {
+  readonly finding: Finding;
+  readonly schedule: Schedule;
+  readonly played: PlayedRun;
+  /** The number of deviations in the run, or null if the search did not count them. */
+  readonly deviations: number | null;
+}
+
+export interface ExplorationResult {
+  readonly question: Question;
+  readonly plan: ExplorePlan;
+  readonly coverage: Coverage;
+  readonly found: FoundRun | null;
+  /** A property that was violated during the search, but not when the kernel replayed the run. */
+  readonly unconfirmed: string | null;
+  readonly verdict: Verdict;
+}

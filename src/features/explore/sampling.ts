@@ -1,0 +1,128 @@
+import type { Interruptible } from '../../runner/turns.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { randomStream } from '../../sim/random/random.js';
+import { exploredScenario, requestedScenario, scheduledScenario } from './explored-scenario.js';
+import { type PlayedRun, playSchedule, ScheduleMismatch } from './replay/play.js';
+import type { Schedule } from './replay/schedule.js';
+import { shortened } from './replay/shorten.js';
+import type { Coverage, FoundRun } from './result.js';
+import { PartitionWalk } from './search/partition-walk.js';
+import { RandomWalk } from './search/random-walk.js';
+
+/** Setting up a run costs about as much as this many steps. */
+const SETUP_STEPS = 20;
+const STEPS_A_TURN = 10_000;
+/**
+ * Sampling stops after this many violations that a replay could not reproduce, because the runs must then depend on
+ * something other than their schedules.
+ */
+const MOST_UNCONFIRMED = 20;
+
+const walks = {
+  /** Short runs within the scenario's `explore` budgets, in which any message or timer may be late. */
+  reorder: { Walk: RandomWalk, adapt: (scenario: Scenario) => exploredScenario(scenario, scenario.explore!) },
+  /** Long runs with accurate timers, in which the network changes whenever a server makes progress. */
+  partition: { Walk: PartitionWalk, adapt: requestedScenario },
+};
+
+export interface Sampling {
+  readonly walk: keyof typeof walks;
+  readonly seed: string;
+  /** The total length of the walks. */
+  readonly steps: number;
+}
+
+/** What the walks have done so far. The walks update it, so that it is valid even if they are interrupted. */
+export class WalkTally {
+  steps = 0;
+  /** The number of violations that a replay did not reproduce. */
+  unconfirmed = 0;
+  /** The properties that those violations name. */
+  readonly properties = new Set<string>();
+  /** True if such violations ended some walks before they had taken their steps. */
+  hasGivenUp = false;
+}
+
+/**
+ * Takes random walks, and returns a short schedule that fails. Returns null if no walk found one, which does not prove
+ * that the protocol is correct.
+ *
+ * @param fails plays a schedule and returns true if it fails
+ */
+export function* sampleSchedules(
+  written: Scenario,
+  { walk: kind, seed, steps }: Sampling,
+  fails: (schedule: Schedule) => boolean,
+  tally: WalkTally = new WalkTally(),
+): Interruptible<Schedule | null> {
+  const { Walk, adapt } = walks[kind];
+  const scenario = adapt(written);
+  let nextTurn = 0;
+  for (let count = 0, taken = 0, unconfirmed = 0; taken < steps; count += 1) {
+    if (unconfirmed >= MOST_UNCONFIRMED) {
+      tally.hasGivenUp = true;
+      break;
+    }
+    if (taken >= nextTurn) {
+      nextTurn = taken + STEPS_A_TURN;
+      yield 'events';
+    }
+    const walkOf = (isRecorded: boolean) => new Walk(scenario, randomStream(seed, `walk ${count}`), isRecorded);
+    const walk = walkOf(false);
+    const hasFailed = walk.fails();
+    taken += SETUP_STEPS + walk.run.length;
+    tally.steps += walk.run.length;
+    if (hasFailed) {
+      const recorded = walkOf(true);
+      recorded.fails();
+      const schedule = [recorded.run.schedule(true), recorded.run.schedule(false)].find(fails);
+      if (schedule !== undefined) return [yield* shortened(written, schedule)].find(fails) ?? schedule;
+      unconfirmed += 1;
+      tally.unconfirmed += 1;
+      for (const property of walk.run.violated) tally.properties.add(property);
+    }
+  }
+  return null;
+}
+
+/** Returns the run of a schedule if it violates a property, and null if it passes or is no longer possible. */
+export function failureOf(scenario: Scenario, schedule: Schedule): PlayedRun | null {
+  try {
+    const played = playSchedule(scheduledScenario(scenario, schedule), schedule);
+    return played.result.violations.length > 0 ? played : null;
+  } catch (error) {
+    if (error instanceof ScheduleMismatch) return null;
+    throw error;
+  }
+}
+
+/** Divides the steps between the kinds of walk, and returns the first violation that the kernel reproduces. */
+export function* findByWalks(scenario: Scenario, steps: number, tally: WalkTally): Interruptible<FoundRun | null> {
+  const kinds = Object.keys(walks) as Sampling['walk'][];
+  const fails = (schedule: Schedule) => failureOf(scenario, schedule) !== null;
+  for (const walk of kinds) {
+    const schedule = yield* sampleSchedules(
+      scenario,
+      { walk, seed: 'explore', steps: steps / kinds.length },
+      fails,
+      tally,
+    );
+    if (schedule === null) continue;
+    const played = failureOf(scenario, schedule)!;
+    const { property, message } = played.result.violations[0]!;
+    return { finding: { property, message, path: [] }, schedule, played, deviations: null };
+  }
+  return null;
+}
+
+/** Adds the walks to the coverage of a search. Walks that gave up did not do what was asked, so they are a gap. */
+export function withWalks(coverage: Coverage, { steps, unconfirmed, properties, hasGivenUp }: WalkTally): Coverage {
+  const walked = { ...coverage, walked: steps };
+  if (unconfirmed === 0) return walked;
+  const violations = `${unconfirmed} ${unconfirmed === 1 ? 'violation' : 'violations'} that a replay did not reproduce (${[...properties].join(', ')})`;
+  const cause = 'A node or a property may depend on a module variable or on Math.random()';
+  if (!hasGivenUp)
+    return { ...walked, warnings: [...(coverage.warnings ?? []), `the random walks saw ${violations}. ${cause}`] };
+  const gap = `the rest of the random walks, which stopped after ${violations}. ${cause}`;
+  return { ...walked, unchecked: [...coverage.unchecked, gap] };
+}

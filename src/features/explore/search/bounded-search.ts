@@ -1,0 +1,99 @@
+import { checkedProperties } from '../../../runner/checks/observers.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Reconfigure } from '../../../sim/membership.js';
+import { Observers } from '../properties/property-listeners.js';
+import { isCheckedByHistory, isCheckedLive } from '../properties/when-checked.js';
+import { ReplayRunner } from '../replay/replay-runner.js';
+import type { Schedule } from '../replay/schedule.js';
+import { HandlerRunner } from '../state/handler-runner.js';
+import { Unexplorable } from '../unexplorable.js';
+import { DELIVER } from './action.js';
+import type { BudgetLevel } from './budget-levels.js';
+import { Budgets } from './budgets.js';
+import { DeviationSearch } from './deviation-search.js';
+import type { MembershipChanges, Search } from './search.js';
+import { type Question, twoLeaders } from './search-goal.js';
+import { StepSearch } from './step-search.js';
+import type { PropertyMonitor, TransitionSystem } from './system.js';
+
+/** How a search returns to a state that it has visited. */
+export type Method = 'snapshots' | 're-execution';
+
+/**
+ * Runs searches that use the same method and initial state. Searches at different budget levels share the computed
+ * transitions.
+ */
+export class Pass {
+  readonly method: Method;
+  readonly runner: HandlerRunner;
+  readonly system: TransitionSystem;
+  readonly monitor: PropertyMonitor;
+  level!: BudgetLevel;
+  budgets!: Budgets;
+  search!: Search;
+  private readonly scenario: Scenario;
+  private readonly question: Question;
+
+  constructor(
+    scenario: Scenario,
+    question: Question,
+    method: Method,
+    level: BudgetLevel,
+    startDraws?: Schedule['startDraws'],
+  ) {
+    const { goal } = question;
+    const runner = new HandlerRunner(scenario, startDraws);
+    const checked = goal === null ? checkedProperties(scenario) : [];
+    const atEnd = checked.filter((property) => {
+      return (
+        !isCheckedLive(property, scenario, runner.simulation) &&
+        isCheckedByHistory(property, scenario, runner.simulation)
+      );
+    });
+    this.scenario = scenario;
+    this.question = question;
+    this.method = method;
+    this.runner = runner;
+    if (method === 'snapshots') {
+      const live = checked.filter((property) => !atEnd.includes(property));
+      this.system = runner;
+      this.monitor = new Observers({ live, atEnd }, scenario, runner, goal);
+    } else {
+      const replays = new ReplayRunner(scenario, runner, { goal, byHistory: atEnd.map(({ name }) => name) });
+      this.system = replays;
+      this.monitor = replays;
+    }
+    this.begin(level);
+  }
+
+  /** Replaces the current search with a new one. */
+  begin(level: BudgetLevel): void {
+    const { system, monitor, question, scenario } = this;
+    const { plan, hasRequests } = level;
+    this.level = level;
+    this.budgets = new Budgets(plan, system.simulation.clients, hasRequests);
+    const options = {
+      budgets: this.budgets,
+      changes: this.changes(),
+      leaderRole: question.goal === twoLeaders(scenario) ? scenario.protocol.leaderRole : null,
+    };
+    const isSet = plan.duplicates === Number.POSITIVE_INFINITY && this.method === 'snapshots';
+    this.search =
+      question.by === 'steps'
+        ? new StepSearch(system, monitor, { ...options, isSet, isReduced: isSet })
+        : new DeviationSearch(system, monitor, options);
+  }
+
+  /** The membership changes of the plan, as the messages that an operator sends to each server. */
+  private changes(): MembershipChanges {
+    const { runner } = this;
+    const { servers } = runner.simulation;
+    const changes = (this.level.plan.changes ?? []).map(({ change, node: name }) => {
+      const node = servers.find((server) => runner.simulation.nameOf(server) === name);
+      if (node === undefined) throw new Unexplorable(`there is no node ${name} to ${change}`, 'Name one of the nodes');
+      const message: Reconfigure = { type: 'Reconfigure', change, node };
+      return servers.map((server) => runner.action(DELIVER, server, message.type, { message }).id);
+    });
+    return { role: this.scenario.protocol.leaderRole ?? null, changes };
+  }
+}

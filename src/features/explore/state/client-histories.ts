@@ -1,0 +1,132 @@
+import type { PropertyDefinition } from '../../../checkers/property.js';
+import { PropertyChecker } from '../../../runner/checks/violations.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Observation, StandardObservation } from '../../../sim/listening/observation.js';
+import type { NodeId } from '../../../sim/message.js';
+import type { Simulation } from '../../../sim/simulation.js';
+import type { World } from '../../../sim/world.js';
+import { HistoryRecorder } from '../../../workloads/history-recorder.js';
+import { WatchedWorld } from '../properties/watched-world.js';
+import type { Violation } from '../search/system.js';
+
+type Call = Extract<StandardObservation, { readonly kind: 'invoke' | 'ok' | 'fail' }>;
+type Apply = Extract<StandardObservation, { readonly kind: 'apply' }>;
+
+export const READS_HISTORY = 'it reads both the client history and other state';
+
+interface ClientHistory {
+  readonly calls: readonly Call[];
+  /** The first command applied at each index. Some properties check responses against this order. */
+  readonly order: readonly Apply[];
+}
+
+/**
+ * Represents client histories as search states. Two histories are equal if the same operations had completed before
+ * each invocation, because clients can observe nothing else about the order of events. History properties are checked
+ * once per distinct history.
+ */
+export class ClientHistories {
+  /** The reason why each inconclusive property could not be checked, keyed by property name. */
+  readonly undecided = new Map<string, string>();
+  private hasReadNodes = false;
+  private readonly properties: readonly PropertyDefinition[];
+  private readonly scenario: Scenario;
+  private readonly world: World;
+  private readonly numbers = new Map<string, number>();
+  private readonly histories: ClientHistory[] = [];
+  private readonly verdicts: (Violation | null)[] = [];
+
+  constructor(properties: readonly PropertyDefinition[], scenario: Scenario, simulation: Simulation) {
+    this.properties = properties;
+    this.scenario = scenario;
+    const look = () => {
+      this.hasReadNodes = true;
+    };
+    this.world = new WatchedWorld(simulation, { look, lend: () => {} });
+  }
+
+  /** Returns the history that results from appending these observations. */
+  after(state: number | null, observations: readonly Observation[]): number {
+    const before = state === null ? { calls: [], order: [] } : this.histories[state]!;
+    const news = observations.filter(isCall);
+    const order = this.properties.length === 0 ? before.order : extended(before.order, observations);
+    if (news.length === 0 && order === before.order && state !== null) return state;
+    const calls = [...before.calls];
+    for (const call of news) insert(calls, call);
+    const history = { calls, order };
+    const name = JSON.stringify(history);
+    const known = this.numbers.get(name);
+    if (known !== undefined) return known;
+    const number = this.histories.length;
+    this.numbers.set(name, number);
+    this.histories.push(history);
+    this.verdicts.push(this.judge(history));
+    return number;
+  }
+
+  /** Returns the property violation that a client history contains, or null if there is none. */
+  verdictOf(state: number): Violation | null {
+    return this.verdicts[state]!;
+  }
+
+  private judge({ calls, order }: ClientHistory): Violation | null {
+    // An invocation alone cannot violate a property.
+    if (this.properties.length === 0 || calls.at(-1)?.kind === 'invoke') return null;
+    const { world } = this;
+    const { clients, protocol, options } = this.scenario;
+    const history = new HistoryRecorder(world);
+    const client = 0 as NodeId;
+    for (const call of calls) {
+      if (call.kind === 'invoke') history.onInvoke(client, call);
+      else if (call.kind === 'ok') history.onOk(client, call);
+      else history.onFail(client, call);
+    }
+    const context = {
+      world,
+      history,
+      leaderRole: protocol.leaderRole,
+      options,
+      model: clients.workload?.model ?? null,
+    };
+    for (const property of this.properties) {
+      this.hasReadNodes = false;
+      const judge = new PropertyChecker([property], context);
+      for (const listener of judge.listeners) for (const apply of order) listener.onApply?.(world.servers[0]!, apply);
+      for (const listener of judge.listeners) listener.onEnd?.();
+      const [violation] = judge.violations;
+      if (violation !== undefined) return { property: violation.property, message: violation.message };
+      const [first] = [...judge.inconclusive, ...judge.ignoredVerdicts.filter(({ isDecisive }) => isDecisive)];
+      const why = this.hasReadNodes ? READS_HISTORY : first?.why;
+      if (why !== undefined) this.undecided.set(property.name, why);
+    }
+    return null;
+  }
+}
+
+function isCall(observation: Observation): observation is Call {
+  const { kind } = observation;
+  return kind === 'invoke' || kind === 'ok' || kind === 'fail';
+}
+
+/** Extends the order of applied commands. Returns the original list if no new log index was applied. */
+function extended(order: readonly Apply[], observations: readonly Observation[]): readonly Apply[] {
+  let longer = order;
+  for (const observation of observations) {
+    if (observation.kind !== 'apply') continue;
+    const apply = observation as Apply;
+    if (apply.index > (longer.at(-1)?.index ?? -1)) longer = [...longer, apply];
+  }
+  return longer;
+}
+
+/**
+ * Adjacent invocations commute, and so do adjacent responses. Each sequence of adjacent invocations or responses is
+ * therefore sorted by client.
+ */
+function insert(history: Call[], call: Call): void {
+  const isInvoke = call.kind === 'invoke';
+  let at = history.length;
+  while (at > 0 && (history[at - 1]!.kind === 'invoke') === isInvoke && history[at - 1]!.process > call.process)
+    at -= 1;
+  history.splice(at, 0, call);
+}

@@ -1,0 +1,40 @@
+import { commandReporters, writeCommandReport } from '../../../cli/command-output.js';
+import { commonOptions, type GlobalFlags } from '../../../cli/common-options.js';
+import { type ExitCode, exitCodeOf } from '../../../cli/exit-code.js';
+import { projectOf, scenariosOf } from '../../../cli/project.js';
+import { finalLine } from '../../../cli/sweep/progress.js';
+import { checkDeferral, resolveShard, type ShardFlags } from '../../../cli/sweep/shard-flags.js';
+import { warn } from '../../../cli/terminal/terminal.js';
+import { type HuntOptions, hunt } from '../node/index.js';
+import { huntReport } from '../report.js';
+import { withHuntProgress } from './gate.js';
+
+interface HuntFlags extends HuntOptions, ShardFlags, GlobalFlags {}
+
+/** `splitbrain hunt`: fuzzing with generated scenarios. */
+export async function huntCommand(args: readonly string[], flags: HuntFlags): Promise<ExitCode> {
+  const startedMs = performance.now();
+  const reporters = commandReporters(resolveShard(flags).reporter);
+  checkDeferral(flags, reporters);
+  const options = await commonOptions(flags);
+  const { target, defaults } = await targetOf(args, flags);
+  const {
+    text: _text,
+    isSaved,
+    ...result
+  } = await withHuntProgress((onProgress) =>
+    hunt(target, { ...defaults, ...options, writeArtifacts: true, onProgress }),
+  );
+  const isReported = await writeCommandReport(huntReport(result), reporters, options.painter);
+  warn(finalLine(result.seeds.run, performance.now() - startedMs, flags.crashPoints ? 'run' : 'seed'));
+  return exitCodeOf({ ...result, isWritten: isSaved && isReported, isDeferred: flags.deferVerdict ?? false });
+}
+
+/** Without arguments, the project file supplies the scenarios, the number of seeds and the corpus. */
+async function targetOf(args: readonly string[], flags: HuntFlags) {
+  if (args.length > 0) return { target: args.length === 1 ? args[0]! : args, defaults: {} };
+  const { hunt: { scenarios = [], seeds, corpus } = {}, jobs } = await projectOf(flags, true);
+  // A hunt with a time budget searches on from its last position. Any other hunt repeats the seeds of `run --hunt`.
+  const extent = flags.timeBudget === undefined ? { seeds, resume: flags.corpus !== undefined } : {};
+  return { target: await scenariosOf(scenarios, flags), defaults: { ...extent, corpus, jobs } };
+}

@@ -1,0 +1,71 @@
+import { type ProjectFlags, projectOf } from '../../../cli/project.js';
+import { signals } from '../../../cli/signals.js';
+import { spokenRate, spokenSeconds, whileShown } from '../../../cli/sweep/progress.js';
+import type { SweepContext } from '../../../cli/sweep/sweep-reporting.js';
+import { forSweep, selectScenarios } from '../../../platform/load/select.js';
+import type { CommandReport } from '../../../report/reporters/command-report.js';
+import { plural, withCommas } from '../../../report/terminal/text.js';
+import { afterRegressions, huntSelection } from '../node/hunt-selection.js';
+import type { HuntOptions, HuntProgress } from '../node/options.js';
+import { huntReport } from '../report.js';
+
+/**
+ * Prepares the hunt of `run --hunt` or `merge --hunt`. It always runs the same seeds, and one failure settles the
+ * verdict of a configuration.
+ */
+export async function prepareHunt(
+  { selection, changes, strict, pool }: SweepContext,
+  flags: ProjectFlags & Pick<HuntOptions, 'outputDir' | 'onWarning' | 'painter'>,
+): Promise<(signal: AbortSignal) => Promise<CommandReport>> {
+  const { outputDir, onWarning, painter } = flags;
+  const { scenarios, seeds, corpus } = (await projectOf(flags)).hunt ?? {};
+  // The sweep itself reports the arguments that match no file.
+  const hunted = scenarios
+    ? forSweep(await selectScenarios(scenarios, changes, { painter }), null)
+    : { ...selection, emptyPaths: [] };
+  const fixed = { seeds, corpus, strict, pool, outputDir, onWarning, resume: false, bail: true, writeArtifacts: true };
+  return async (signal) => {
+    const { result } = await withHuntProgress((onProgress) => {
+      const options = { ...fixed, signal, onProgress };
+      return afterRegressions([], options, (plan) => huntSelection(hunted, plan, options));
+    });
+    return huntReport(result);
+  };
+}
+
+/** Shows the progress of a hunt while it runs. */
+export function withHuntProgress<Result>(
+  start: (onProgress: (progress: HuntProgress) => void) => Promise<Result>,
+): Promise<Result> {
+  let current = { scenario: '', sinceMs: performance.now() };
+  let line = (): string | null => null;
+  const work = start((progress) => {
+    // Ignore further signals while shrinking. Shrinking stops within seconds of the first signal, and exiting
+    // immediately would lose the findings.
+    signals.isFinishing = progress.phase === 'shrink';
+    const reportedMs = performance.now();
+    if (progress.scenario !== current.scenario) current = { scenario: progress.scenario, sinceMs: reportedMs };
+    line = () => progressLine(progress, performance.now() - current.sinceMs, performance.now() - reportedMs);
+  });
+  return whileShown(() => line(), work);
+}
+
+/**
+ * Formats the progress line, such as `4,212 seeds · 230 per second · 2 failed · 40 s left · raft-hunt` or `shrinking 3
+ * failures · 12 s left`.
+ */
+function progressLine(
+  { phase, scenario, done, planned, failed, leftMs }: HuntProgress,
+  elapsedMs: number,
+  ageMs: number,
+): string {
+  const left = leftMs === null ? [] : [`${spokenSeconds(Math.max(0, Math.ceil((leftMs - ageMs) / 1000)))} left`];
+  if (phase === 'shrink') return [`shrinking ${plural(failed, 'failure')}`, ...left].join(' · ');
+  return [
+    planned === undefined ? plural(done, 'seed') : `${withCommas(done)} of ${plural(planned, 'run')}`,
+    `${spokenRate((done * 1000) / elapsedMs)} per second`,
+    ...(failed === 0 ? [] : [`${withCommas(failed)} failed`]),
+    ...left,
+    scenario,
+  ].join(' · ');
+}

@@ -1,0 +1,62 @@
+import { crash } from '../../../faults/verbs/crash.js';
+import { disk } from '../../../faults/verbs/disk.js';
+import { plural } from '../../../report/terminal/text.js';
+import type { Fact } from '../../../runner/verdict/facts.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { HuntResult } from '../generate/result.js';
+import { verbsFor } from './scenarios.js';
+import type { Survey } from './survey-job.js';
+
+type Coverage = NonNullable<HuntResult['crashPoints']>;
+
+const KINDS_NAMED = 3;
+const BLINDNESS = {
+  'no-updates': { message: 'the clients only read, so no run could lose a write', remedy: 'Let them write' },
+  'repeated-values': {
+    message: 'the clients add the same values again, which hides their loss',
+    remedy: 'Use new values at each start, for example from the time',
+  },
+} as const;
+
+/** Says what a search that has ended early left out. */
+export function omissionsOf(coverage: Coverage): readonly Fact[] {
+  const kinds = Object.entries(coverage);
+  const untried = kinds.filter(([, { tried }]) => tried === 0).map(([name]) => name);
+  const left = kinds.reduce((sum, [, { points, tried }]) => sum + points - tried, 0);
+  if (left === 0) return [];
+  const leftOut = `the search did not finish ${plural(left, 'point')}`;
+  if (untried.length === 0) return [{ kind: 'budget-spent', message: `${leftOut}, but it tried every kind` }];
+  const examples = untried.slice(0, KINDS_NAMED).join('; ');
+  const message = `${leftOut}, including all those of ${plural(untried.length, 'kind')}, such as: ${examples}`;
+  return [{ kind: 'points-not-tried', message, remedy: 'Allow more time or runs, or divide the search with --shard' }];
+}
+
+/** Says what even a complete search of this scenario leaves out. */
+export function* limitsOfSurvey(
+  { points, startUpOperations, spared, blindness, result }: Survey,
+  scenario: Scenario,
+): Generator<Fact> {
+  if (result.verdict !== 'pass') {
+    yield { kind: 'remark', message: 'no point was tried, because the scenario does not pass without added faults' };
+    return;
+  }
+  if (points.length === 0) {
+    const message = "no program changed a simulated file during 'run.for'";
+    yield { kind: 'points-not-tried', message, remedy: 'Enable persistence, and let clients or a test write' };
+  }
+  if (blindness !== null) yield { kind: 'points-not-tried', ...BLINDNESS[blindness] };
+  if (startUpOperations > 0) {
+    const message = `no fault can reach the ${plural(startUpOperations, 'file operation')} before the programs are first ready`;
+    yield { kind: 'not-covered', message };
+  }
+  for (const [verb, faults] of [
+    [crash.verb, 'power failures'],
+    [disk.verb, 'disk errors'],
+  ] as const) {
+    if (verbsFor(scenario).includes(verb)) continue;
+    yield { kind: 'not-covered', message: `no ${faults} were injected`, remedy: `Add ${verb} to 'protocol.survives'` };
+  }
+  if (spared.length > 0)
+    yield { kind: 'not-covered', message: `the files of tests and clients got no faults: ${spared.join(', ')}` };
+  if (scenario.nemesis !== null) yield { kind: 'remark', message: 'the nemesis was turned off' };
+}

@@ -1,0 +1,146 @@
+import type { Shard } from '../../../jobs/seeds/seeds.js';
+import { entryOf } from '../../../runner/sweep/tally.js';
+import type { Document } from '../../../scenario/index.js';
+import type { CrashPointKind } from '../generate/result.js';
+import { FileNames } from './file-names.js';
+import { entryFor, type LastRestart, POINT_FAULTS } from './point-faults.js';
+import { type CrashPoint, DISCARDING } from './points.js';
+
+/** One fault at one point. */
+export interface Attempt {
+  readonly point: CrashPoint;
+  /** The fault at the point. If the point is part of a recovery, the fault that led to the recovery comes first. */
+  readonly faults: readonly Document[];
+  /** The type of the fault at the point, or its error. */
+  readonly name: string;
+  readonly lastRestart: LastRestart;
+}
+
+interface Waiting {
+  readonly attempt: Attempt;
+  /** Compared element by element; lower values come first. */
+  readonly order: readonly number[];
+}
+
+export interface PlanSettings {
+  /** The types of fault that may be injected. */
+  readonly verbs: readonly string[];
+  readonly shard: Shard | null;
+  roleOf(node: string): string | null;
+}
+
+/** Calls that give up data come first. */
+const CALLS: readonly CrashPoint['call'][] = [...DISCARDING, 'sync', 'write', 'create', 'link', 'mkdir', 'fail'];
+
+/** Orders the attempts so that every kind of point gets each fault before any kind gets one twice. */
+export class CrashPlan {
+  /** The number of attempts, including those that have been taken. It grows when a recovery shows new operations. */
+  size = 0;
+  private readonly settings: PlanSettings;
+  private readonly names = new FileNames();
+  private readonly counts = new Map<string, number>();
+  private readonly points = new Map<
+    CrashPoint,
+    { readonly kind: string; readonly attempts: number; complete: number }
+  >();
+  /** The kinds that occur without a restart, once there is data. */
+  private readonly usualKinds = new Set<string>();
+  /** The next attempt is the last. */
+  private readonly waiting: Waiting[] = [];
+
+  constructor(points: readonly CrashPoint[], settings: PlanSettings) {
+    this.settings = settings;
+    const { index, of } = settings.shard ?? { index: 1, of: 1 };
+    const earlyLast = points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
+    for (const [position, point] of earlyLast.entries()) {
+      if (!point.isEarly) this.usualKinds.add(this.kindOf(point, false));
+      // Each shard counts all points, so that a point gets the same faults however the hunt is divided.
+      const attempts = this.attemptsAt(point, []);
+      if (position % of === index - 1) this.add(point, this.kindOf(point, false), attempts);
+    }
+    this.sort();
+  }
+
+  take(): Attempt | null {
+    return this.waiting.pop()?.attempt ?? null;
+  }
+
+  /** Records that an attempt has passed or failed, and plans the operations of its recovery that are worth trying. */
+  complete({ point, faults }: Attempt, recovery: readonly CrashPoint[]): void {
+    this.points.get(point)!.complete += 1;
+    const { size } = this;
+    for (const each of recovery) {
+      const kind = this.kindOf(each, true);
+      if (this.isNewAfter(point, each, kind)) this.add(each, kind, this.attemptsAt(each, faults));
+    }
+    if (this.size > size) this.sort();
+  }
+
+  /** A point counts as tried once all its attempts are complete. */
+  get coverage(): Readonly<Record<string, CrashPointKind>> {
+    const kinds = new Map<string, Record<keyof CrashPointKind, number>>();
+    for (const { kind, attempts, complete } of this.points.values()) {
+      const totals = entryOf(kinds, kind, () => ({ points: 0, tried: 0, partlyTried: 0 }));
+      totals.points += 1;
+      if (complete === attempts) totals.tried += 1;
+      else if (complete > 0) totals.partlyTried += 1;
+    }
+    return Object.fromEntries(kinds);
+  }
+
+  private isNewAfter(interrupted: CrashPoint, point: CrashPoint, kind: string): boolean {
+    // Whether a recovery may discard a file depends on what the first fault has left unfinished.
+    const isRepair = DISCARDING.includes(point.call) && !this.usualKinds.has(this.kindOf(point, false));
+    const key = isRepair ? `${kind}, following ${this.kindOf(interrupted, false)}` : kind;
+    const isFirst = this.count(key) === 0;
+    const isFirstWithData = !interrupted.isEarly && this.count(`${key}, with data`) === 0;
+    return isFirst || isFirstWithData;
+  }
+
+  private add(point: CrashPoint, kind: string, attempts: readonly Waiting[]): void {
+    if (attempts.length === 0) return;
+    this.points.set(point, { kind, attempts: attempts.length, complete: 0 });
+    this.waiting.push(...attempts);
+    this.size += attempts.length;
+  }
+
+  private attemptsAt(point: CrashPoint, earlier: readonly Document[]): readonly Waiting[] {
+    const kind = this.kindOf(point, earlier.length > 0);
+    return POINT_FAULTS.flatMap((fault, index) => {
+      if (!this.settings.verbs.includes(fault.verb) || !fault.appliesTo(point)) return [];
+      const { name, lastRestart, rank } = fault;
+      const repeats = this.count(`fault ${index} at ${kind}`);
+      if (lastRestart === 'late' && repeats > 0) return [];
+      // Among new kinds, prefer a new call or file to new neighbours.
+      const similar = repeats === 0 ? this.count(`fault ${index} at ${this.operationOf(point)}`) : 0;
+      const number = this.count('attempts') + 1;
+      const attempt = { point, faults: [...earlier, entryFor(fault, point, number)], name, lastRestart };
+      return { attempt, order: [repeats, similar + rank, CALLS.indexOf(point.call), number] };
+    });
+  }
+
+  private operationOf({ node, call, file }: CrashPoint): string {
+    const role = this.settings.roleOf(node);
+    return `${call} ${this.names.patternOf(file)}${role === null ? '' : ` on ${role}`}`;
+  }
+
+  private kindOf(point: CrashPoint, isRecovery: boolean): string {
+    const [previous, next] = point.neighbours;
+    const between = `between ${previous ?? 'the start'} and ${next ?? 'the end'}`;
+    return `${this.operationOf(point)}, ${between}${isRecovery ? ', after a restart' : ''}`;
+  }
+
+  /** Returns how often the key has been counted before. */
+  private count(key: string): number {
+    const before = this.counts.get(key) ?? 0;
+    this.counts.set(key, before + 1);
+    return before;
+  }
+
+  private sort(): void {
+    this.waiting.sort((a, b) => {
+      const at = a.order.findIndex((value, index) => value !== b.order[index]);
+      return b.order[at]! - a.order[at]!;
+    });
+  }
+}

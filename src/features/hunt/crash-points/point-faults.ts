@@ -1,0 +1,74 @@
+// The faults that are tried at a crash point.
+import { crash } from '../../../faults/verbs/crash.js';
+import { disk } from '../../../faults/verbs/disk.js';
+import { kill } from '../../../faults/verbs/terminate.js';
+import { asDuration } from '../../../jobs/shrink/times.js';
+import type { Document } from '../../../scenario/index.js';
+import type { CrashPoint } from './points.js';
+
+export const DOWNTIME_US = 20_000;
+
+/**
+ * When the node restarts once more. Later writes can repair damage, as when they rewrite a page whose sync has failed.
+ * They can also be needed to cause it, as when a compaction appends to a leftover file.
+ */
+export type LastRestart = 'at-once' | 'soon' | 'late';
+
+export interface PointFault {
+  readonly verb: string;
+  readonly name: string;
+  /** `number` differs between all runs of a hunt. */
+  modifiers(number: number): Document;
+  /** Late restarts make long runs, so they are tried only at the first point of each kind. */
+  readonly lastRestart: LastRestart;
+  /** Faults with a lower rank are tried earlier. */
+  readonly rank: number;
+  appliesTo(point: CrashPoint): boolean;
+}
+
+type Outcome = Omit<PointFault, 'rank' | 'lastRestart'>;
+
+const killed: Outcome = { verb: kill.verb, name: kill.verb, modifiers: () => ({}), appliesTo: () => true };
+
+function powerFailure(unsynced: string, appliesTo: Outcome['appliesTo']): Outcome {
+  return { verb: crash.verb, name: crash.verb, modifiers: () => ({ unsynced }), appliesTo };
+}
+
+function failedCall(error: 'EIO' | 'ENOSPC'): Outcome {
+  return {
+    verb: disk.verb,
+    name: error,
+    modifiers: () => ({ error, once: true, 'may-exit': true }),
+    appliesTo: (point) => point.error === error,
+  };
+}
+
+const allLost = powerFailure('lost', () => true);
+const allKept = powerFailure('kept', ({ unsynced }) => unsynced > 0);
+const latestKept = powerFailure('latest', ({ unsynced, call }) => unsynced > 1 && call !== 'sync');
+const partlyWritten = powerFailure('partial', ({ canTear }) => canTear);
+const subsetKept: Outcome = { ...allKept, modifiers: (subset) => ({ subset }) };
+
+export const POINT_FAULTS: readonly PointFault[] = [
+  { ...killed, lastRestart: 'soon', rank: 0 },
+  { ...failedCall('EIO'), lastRestart: 'soon', rank: 0 },
+  { ...allLost, lastRestart: 'soon', rank: 1 },
+  { ...failedCall('ENOSPC'), lastRestart: 'soon', rank: 1 },
+  { ...latestKept, lastRestart: 'soon', rank: 1 },
+  { ...partlyWritten, lastRestart: 'soon', rank: 1 },
+  { ...failedCall('EIO'), lastRestart: 'at-once', rank: 2 },
+  { ...failedCall('ENOSPC'), lastRestart: 'at-once', rank: 2 },
+  { ...subsetKept, lastRestart: 'soon', rank: 2 },
+  { ...killed, lastRestart: 'late', rank: 3 },
+  { ...failedCall('ENOSPC'), lastRestart: 'late', rank: 3 },
+  { ...failedCall('EIO'), lastRestart: 'late', rank: 3 },
+  { ...allKept, lastRestart: 'soon', rank: 4 },
+];
+
+/** Returns the entry of `faults` that injects a fault at a point. */
+export function entryFor({ verb, modifiers }: PointFault, point: CrashPoint, number: number): Document {
+  const fault = { [verb]: point.node, ...modifiers(number) };
+  return verb === disk.verb
+    ? { ...point.before, ...fault }
+    : { ...point.after, ...fault, for: asDuration(DOWNTIME_US) };
+}

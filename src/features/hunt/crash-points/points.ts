@@ -1,0 +1,75 @@
+import { eventOf, isChangeOf } from '../../../faults/trigger-watch.js';
+import { tearingPointOf } from '../../../os/fs/file-crash.js';
+import { entryOf } from '../../../runner/sweep/tally.js';
+import type { Document } from '../../../scenario/index.js';
+import type { Microseconds } from '../../../sim/message.js';
+import type { Activity, FileOperation } from './activity.js';
+import { FileNames } from './file-names.js';
+
+type Call = FileOperation['record']['op'];
+
+/** The calls that give up data. */
+export const DISCARDING: readonly Call[] = ['rename', 'remove', 'truncate'];
+
+/** A file operation, with what a scenario needs to inject a fault there. */
+export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'unsynced' | 'restartedUs'> {
+  readonly node: string;
+  readonly call: Call;
+  /** A pattern for the file's path. */
+  readonly file: string;
+  /** The previous and the next call since the node's start. */
+  readonly neighbours: readonly [Call | null, Call | null];
+  readonly canTear: boolean;
+  /** Whether there may be nothing to lose yet: no update is acknowledged or, without updates, under half the work is done. */
+  readonly isEarly: boolean;
+  /** The timing of a fault that directly follows the operation. */
+  readonly after: Document;
+  /** The timing of a disk fault whose first failing call is this operation. */
+  readonly before: Document;
+  /** When a client next got an acknowledgement. Without one, when the node's next operation came. */
+  readonly answeredUs: Microseconds;
+}
+
+/** Lists the crash points of one node, in order. */
+export function pointsOf(node: string, activity: Activity): readonly CrashPoint[] {
+  const operations = activity.operations.get(node) ?? [];
+  const names = new FileNames();
+  const triggerOf = triggersFor(node, operations);
+  const lastThatCanFail = new Map<FileOperation['error'], Document>();
+  let answered = 0;
+  return operations.map(({ record, written, ...operation }, index): CrashPoint => {
+    const { timeUs, error } = operation;
+    const next = operations[index + 1];
+    const callOf = (other?: FileOperation) => (other?.restartedUs === operation.restartedUs ? other.record.op : null);
+    const file = names.patternOf(record.path);
+    const after = { when: triggerOf(index, file) };
+    const before = lastThatCanFail.get(error) ?? { at: '0s' };
+    lastThatCanFail.set(error, after);
+    while ((activity.updates[answered]?.answeredUs ?? timeUs) < timeUs) answered += 1;
+    return {
+      ...operation,
+      node,
+      call: record.op,
+      file,
+      neighbours: [callOf(operations[index - 1]), callOf(next)],
+      canTear: written !== null && tearingPointOf(written) !== null,
+      isEarly: activity.updates.length > 0 ? answered === 0 : index < operations.length / 2,
+      after,
+      before,
+      answeredUs: activity.updates[answered]?.answeredUs ?? next?.timeUs ?? timeUs,
+    };
+  });
+}
+
+/** Returns a function that gives the trigger of an operation. It must be called for the operations in order. */
+function triggersFor(node: string, operations: readonly FileOperation[]): (index: number, file: string) => Document {
+  const counts = new Map<string, { examined: number; matches: number }>();
+  return (index, subject) => {
+    const event = eventOf(operations[index]!.record.op);
+    const count = entryOf(counts, `${event} ${subject}`, () => ({ examined: 0, matches: 0 }));
+    const added = operations.slice(count.examined, index + 1);
+    count.matches += added.filter(({ record }) => isChangeOf({ event, subject }, record)).length;
+    count.examined = index + 1;
+    return { [event]: subject, node, nth: count.matches };
+  };
+}

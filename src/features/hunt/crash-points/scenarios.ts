@@ -1,0 +1,94 @@
+import { findLiveness } from '../../../checkers/liveness/registry.js';
+import { crash } from '../../../faults/verbs/crash.js';
+import { disk } from '../../../faults/verbs/disk.js';
+import { kill } from '../../../faults/verbs/terminate.js';
+import { asDuration } from '../../../jobs/shrink/times.js';
+import type { Subject } from '../../../jobs/subject.js';
+import type { Document } from '../../../scenario/index.js';
+import { survives } from '../../../scenario/model-boundary.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Microseconds } from '../../../sim/message.js';
+import { BaseScenario } from '../generate/base-scenario.js';
+import { withFinalReads } from '../generate/final-reads.js';
+import { DOWNTIME_US } from './point-faults.js';
+
+/** The types of fault that the programs claim to tolerate. */
+export function verbsFor(scenario: Scenario): readonly string[] {
+  const listed = [kill.verb, crash.verb, disk.verb].filter((verb) => survives(scenario, verb));
+  return listed.includes(crash.verb) ? [...new Set([kill.verb, ...listed])] : listed;
+}
+
+/** Derives scenarios that behave like the first seed of the user's scenario until an added fault fires. */
+export class PointScenarios {
+  readonly original: Scenario;
+  readonly seed: number;
+  private readonly base: BaseScenario;
+
+  constructor({ scenario, document, source, registry }: Subject) {
+    // The faults of a nemesis depend on the length of the run, which varies.
+    const { nemesis: _nemesis, ...rest } = document;
+    this.base = new BaseScenario(rest, source.file, registry);
+    this.original = scenario;
+    this.seed = scenario.run.seeds[0]!.first;
+  }
+
+  /** The number of faults that the user has listed. They come before the added ones. */
+  get ownFaults(): number {
+    return this.base.fixedFaults.length;
+  }
+
+  /** Returns a fault that restarts a node, and loses all that the programs may lose. */
+  restart(node: string, atUs: Microseconds): Document {
+    const fault = survives(this.original, crash.verb) ? { crash: node, unsynced: 'lost' } : { kill: node };
+    return { at: asDuration(atUs), ...fault, for: asDuration(DOWNTIME_US) };
+  }
+
+  /**
+   * @param untilUs the end of the added faults
+   * @param graceUs the time that a restart adds to the settle phase and to each liveness bound
+   */
+  with(faults: readonly Document[], untilUs: Microseconds, graceUs: Microseconds): Document {
+    const { base, original, seed } = this;
+    const { run, expect, protocol } = original;
+    const eventually = expect.eventually
+      .filter(({ after }) => after.kind === 'settle')
+      .map(({ property, withinUs }) => ({
+        [property]: findLiveness(property, protocol)?.value ?? true,
+        within: asDuration(withinUs + graceUs),
+        after: 'settle',
+      }));
+    const document = {
+      ...base.fixed,
+      faults: [...base.fixedFaults, ...faults],
+      run: {
+        ...(base.fixed.run as Document),
+        for: asDuration(Math.max(untilUs, run.forUs)),
+        settle: asDuration(run.settleUs + graceUs),
+        seeds: `${seed}..${seed}`,
+      },
+      // If all the listed bounds follow particular faults, the default properties apply.
+      expect: { ...(base.fixed.expect as Document), ...(eventually.length > 0 && { eventually }) },
+    };
+    const shorter = { ...document, run: { ...document.run, for: asDuration(untilUs) } };
+    // Other fields, such as the start times of nodes, may need the whole fault phase.
+    const chosen = this.mayEndEarly && this.isValid(shorter) ? shorter : document;
+    return withFinalReads(chosen, original, base) ?? chosen;
+  }
+
+  isValid(document: Document): boolean {
+    return this.base.load(document).scenarios.length > 0;
+  }
+
+  load(document: Document): Scenario {
+    const { scenarios, problems } = this.base.load(document);
+    if (scenarios[0] === undefined) throw new Error(`a derived scenario is invalid: ${problems[0]?.message}`);
+    return scenarios[0];
+  }
+
+  /** Only splitbrain's own clients can stop at any time. */
+  private get mayEndEarly(): boolean {
+    const { base, original } = this;
+    const hasSchedule = this.ownFaults > 0 || ['from', 'until', 'phases'].some((field) => base.sets('clients', field));
+    return original.clients.count > 0 && !hasSchedule && !original.run.tests?.length;
+  }
+}

@@ -1,0 +1,154 @@
+import type { FaultDefinition } from '../../../faults/definition.js';
+import { crash } from '../../../faults/verbs/crash.js';
+import type { Subject } from '../../../jobs/subject.js';
+import { equalJson } from '../../../models/json.js';
+import type { Json } from '../../../models/model.js';
+import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { type Document, loadScenarios, type Registry } from '../../../scenario/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { drawnFrom } from '../../../scenario/sections/cast.js';
+import type { Microseconds } from '../../../sim/message.js';
+
+/** The part of a scenario that the user wrote, which all generated scenarios share. */
+export class BaseScenario {
+  readonly fixed: Document;
+  readonly registry: Registry;
+  /** The path from which a protocol file is resolved. */
+  readonly file: string;
+  /** The fixed fields, with defaults for all other fields. */
+  readonly scenario: Scenario;
+  /** The warnings that the fixed fields cause. */
+  readonly warnings: ReadonlySet<string>;
+  /** The liveness properties that the user has listed. The user's time bounds do not suit generated scenarios. */
+  readonly listedLiveness: readonly string[];
+  /** Whether generator 3 is in use. The earlier generators must keep their scenarios. */
+  readonly isVersion3: boolean;
+  private readonly clusters = new Map<string, Scenario['nodes']>();
+
+  constructor(document: Document, file: string, registry: Registry, isVersion3 = false) {
+    this.isVersion3 = isVersion3;
+    this.fixed = fixedIn(document);
+    this.file = file;
+    this.registry = registry;
+    const { scenarios, problems, warnings } = this.load(this.fixed);
+    if (scenarios[0] === undefined) throw new Error(problems.map(({ message }) => message).join('; '));
+    this.scenario = scenarios[0];
+    const { clients, protocol, nodes } = this.scenario;
+    // The programs of an application know their servers, so further nodes would be unused or separate stores.
+    if (clients.from !== undefined || (isVersion3 && this.hasTiers))
+      this.fixed = { nodes: drawnFrom({ protocol, servers: nodes }).length, ...this.fixed };
+    const listed =
+      isMap(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
+    this.listedLiveness = listed?.expect.eventually.map(({ property }) => property) ?? [];
+    this.warnings = new Set(warnings.map(({ message }) => message));
+  }
+
+  static of({ document, source, registry }: Subject, isVersion3 = false): BaseScenario {
+    return new BaseScenario(document, source.file, registry, isVersion3);
+  }
+
+  load(document: Document) {
+    return loadScenarios({ file: this.file, text: JSON.stringify(document), registry: this.registry });
+  }
+
+  /** Merges the fixed fields into generated ones, section by section. Fixed values take precedence. */
+  complete(generated: Document): Document {
+    const sections = Object.keys(generated).flatMap((key) => {
+      const [one, other] = [generated[key], this.fixed[key]];
+      return isMap(one) && isMap(other) ? [[key, { ...one, ...other }] as const] : [];
+    });
+    const document: Document = { ...generated, ...this.singleServer, ...this.fixed, ...Object.fromEntries(sections) };
+    return { ...document, run: { ...(document.run as Document), seeds: '1..1' } };
+  }
+
+  /**
+   * Returns `{ nodes: 1 }` if the protocol is defined for one server, and no fields otherwise. Several servers of such
+   * a protocol would be independent systems.
+   */
+  get singleServer(): Document {
+    return this.scenario.protocol.nodes === 1 ? { nodes: 1 } : {};
+  }
+
+  /** Whether the nodes are an application with several roles. A system's configuration, in contrast, suits any size. */
+  get hasTiers(): boolean {
+    const { protocol } = this.scenario;
+    return (
+      hostOf(protocol).hasTests && Object.keys(protocol.roles ?? {}).length > 1 && !this.sets('protocol', 'system')
+    );
+  }
+
+  /** Whether every scenario has a single server, which is a program that must survive crashes. */
+  get isOneDurableProgram(): boolean {
+    const { nodes, protocol } = this.scenario;
+    const isAlone = this.fixed.nodes !== undefined && nodes.length === 1;
+    return isAlone && hostOf(protocol).runsExecutables && protocol.survives.includes(crash.verb);
+  }
+
+  /** Whether the user has set a field of a section, such as `timeout` of `clients`. */
+  sets(section: string, field: string): boolean {
+    const fields = this.fixed[section];
+    return isMap(fields) && fields[field] !== undefined;
+  }
+
+  /** Whether a hunt may choose what clients do. With `clients.from`, the user's programs choose. */
+  get generatesClients(): boolean {
+    return this.scenario.protocol.workloads.length > 0 && this.scenario.clients.from === undefined;
+  }
+
+  get fixedFaults(): readonly Document[] {
+    return Array.isArray(this.fixed.faults) ? this.fixed.faults : [];
+  }
+
+  /** The lengths of the two phases of a run, or null for a length that may be generated. */
+  get fixedRun(): { readonly forUs: Microseconds | null; readonly settleUs: Microseconds | null } {
+    const { forUs, settleUs } = this.scenario.run;
+    return { forUs: this.sets('run', 'for') ? forUs : null, settleUs: this.sets('run', 'settle') ? settleUs : null };
+  }
+
+  /** The faults that a protocol is designed to tolerate. */
+  faultsOf({ survives, cooperates }: ProtocolDefinition): readonly FaultDefinition[] {
+    return this.registry.faults.filter(
+      ({ verb, needsProtocol }) => survives.includes(verb) && (needsProtocol !== true || cooperates.includes(verb)),
+    );
+  }
+
+  /** Whether the protocol relies on clocks if these options are added to the fixed ones. */
+  reliesOnClocks(options: Document): boolean {
+    return (this.scenario.protocol.needsTime?.({ ...this.scenario.options, ...options }) ?? null) !== null;
+  }
+
+  /** The names of the servers in a cluster of the document's size. */
+  serversOf(document: Document): readonly string[] {
+    return this.clusterOf(document).map(({ name }) => name);
+  }
+
+  /** Like `serversOf`, but without secondary roles such as a coordinator. */
+  replicasOf(document: Document): readonly string[] {
+    const { countedRole } = this.scenario.protocol;
+    return this.clusterOf(document)
+      .filter(({ role, joins }) => !joins && (role === null || role === (countedRole ?? role)))
+      .map(({ name }) => name);
+  }
+
+  clusterOf({ nodes }: Document): Scenario['nodes'] {
+    const key = JSON.stringify(nodes);
+    const cluster = this.clusters.get(key) ?? (this.load({ ...this.fixed, nodes }).scenarios[0] ?? this.scenario).nodes;
+    this.clusters.set(key, cluster);
+    return cluster;
+  }
+}
+
+/** Removes the seeds, and the expectations that depend on a particular scenario. `eventually: []` is kept. */
+function fixedIn({ run, expect, ...rest }: Document): Document {
+  const { seeds: _seeds, seed: _seed, ...lengths } = (run ?? {}) as Document;
+  const kept = Object.entries((expect ?? {}) as Document).filter(
+    ([kind, list]) =>
+      ['always', 'never', 'known'].includes(kind) || (kind === 'eventually' && equalJson(list as Json, [])),
+  );
+  return { ...rest, run: lengths, ...(kept.length === 0 ? {} : { expect: Object.fromEntries(kept) }) };
+}
+
+function isMap(value: unknown): value is Document {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,101 @@
+// Decides how a generated scenario ends: what its clients do in the settle phase, and how long that phase may become.
+import { converged } from '../../../checkers/liveness/converged.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import { findLiveness } from '../../../checkers/liveness/registry.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import type { Document } from '../../../scenario/index.js';
+import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario.js';
+import type { Draws } from '../../../sim/random/draws.js';
+import type { BaseScenario } from './base-scenario.js';
+import { validated } from './fault-model.js';
+import { needsFinalReads, withFinalReads } from './final-reads.js';
+import { needsQuietClients } from './liveness.js';
+import type { Profile } from './profile.js';
+import { inUs } from './random-options.js';
+import type { Strategy } from './strategies/index.js';
+
+/** The length of the settle phase, in timeouts, for a seed that has not passed with a short one. */
+const LONG_SETTLE = 20;
+/**
+ * The probability that a scenario without permanent faults ends with reads from every server, even though no property
+ * needs those reads.
+ */
+const FINAL_READS = 0.25;
+/** The probability that clients stop, so that `converged` can be checked instead of `progress`. */
+const QUIET_CLIENTS = 0.5;
+
+/** A generated scenario as data, and after validation. */
+export interface Draft {
+  readonly document: Document;
+  readonly scenario: Scenario;
+}
+
+/**
+ * Adds final reads if `reads-converge` needs them. Some other scenarios also get final reads, so that sticky clients
+ * contact the other servers. If `converged` needs the writers to stop, some of the remaining scenarios stop them.
+ */
+export function withEnding(draws: Draws, draft: Draft, { liveness }: Strategy, base: BaseScenario): Draft {
+  const { document, scenario } = draft;
+  const isNeeded = liveness === 'healed' && needsFinalReads(scenario, base);
+  const isWanted = isNeeded || (['none', 'healed'].includes(liveness) && draws.chance(FINAL_READS));
+  const mayStop =
+    ['healed', 'persistent'].includes(liveness) && promisesConvergence(scenario) && !base.sets('clients', 'until');
+  const stopped = () =>
+    mayStop && needsQuietClients(scenario) && draws.chance(QUIET_CLIENTS)
+      ? { ...document, clients: { ...(document.clients as Document), until: 'settle' } }
+      : null;
+  const changed = (isWanted ? withFinalReads(document, scenario, base) : null) ?? stopped();
+  const loaded = changed && validated(base, changed);
+  return changed && loaded ? { document: changed, scenario: loaded } : draft;
+}
+
+function promisesConvergence({ protocol, options }: Scenario): boolean {
+  return [...(protocol.promisesEventually?.(options) ?? protocol.liveness)].includes(converged.name);
+}
+
+/**
+ * Gives a seed more time after the faults have healed, for example to spread its last writes before the final reads.
+ * Returns null if the scenario cannot use more time.
+ */
+export function withLongSettle(
+  { document, scenario }: Draft,
+  { timeoutUs }: Profile,
+  base: BaseScenario,
+): Document | null {
+  if (base.fixedRun.settleUs !== null || scenario.clients.count === 0) return null;
+  const settle = inUs(Math.max(scenario.run.settleUs, Math.ceil((LONG_SETTLE * timeoutUs) / 1_000_000) * 1_000_000));
+  return { ...document, run: { ...(document.run as Document), settle } };
+}
+
+/**
+ * Gives test programs time to run from the start, because a fault may restart them or block them until the settle phase.
+ * A test may take longer than a continuation lasts.
+ * Returns null if the scenario has no such programs, or cannot use more time.
+ */
+export function withTimeForTests(document: Document, { timeoutUs }: Profile, base: BaseScenario): Document | null {
+  const { protocol, clients, run } = base.scenario;
+  if (!hostOf(protocol).hasTests || clients.count > 0 || run.tests?.length === 0) return null;
+  if (base.fixedRun.settleUs !== null) return null;
+  const settleUs = Math.max(run.forUs + run.settleUs, LONG_SETTLE * timeoutUs);
+  if (base.load(document).scenarios[0]!.run.settleUs >= settleUs) return null;
+  return { ...document, run: { ...(document.run as Document), settle: inUs(settleUs) } };
+}
+
+/**
+ * Clients that stop when the settle phase begins may abandon their last operations, so `progress` could fail even for
+ * a correct protocol.
+ */
+export function withoutProgress(draft: Draft, base: BaseScenario): Draft {
+  const kept = draft.scenario.expect.eventually.filter(({ property }) => property !== progress.name);
+  const document = withEventually(draft, kept);
+  return { document, scenario: base.load(document).scenarios[0]! };
+}
+
+/** Replaces the liveness expectations, which must all start with the settle phase. */
+function withEventually({ document, scenario }: Draft, expectations: readonly EventuallyExpectation[]): Document {
+  const eventually = expectations.map(({ property, withinUs }) => ({
+    [property]: findLiveness(property, scenario.protocol)!.value ?? true,
+    within: inUs(withinUs),
+  }));
+  return { ...document, expect: { ...(document.expect as Document), eventually } };
+}

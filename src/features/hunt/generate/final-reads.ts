@@ -1,0 +1,38 @@
+// Decides when generated clients end a run with reads from every server, and what those reads must show.
+import { conservation } from '../../../checkers/conservation.js';
+import { linearizable } from '../../../checkers/linearizable.js';
+import { progress } from '../../../checkers/liveness/progress.js';
+import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
+import { readYourWrites } from '../../../checkers/session-guarantees.js';
+import type { Document } from '../../../scenario/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { finalReadOf } from '../../../workloads/workload.js';
+import type { BaseScenario } from './base-scenario.js';
+
+function checks({ expect }: Scenario, { name }: { readonly name: string }): boolean {
+  return expect.always.some(({ property }) => property === name);
+}
+
+/** Whether the user or the protocol requires `reads-converge`, or the protocol has guarantees that imply it. */
+export function mustConvergeOnReads(scenario: Scenario, base: BaseScenario): boolean {
+  const { protocol, options } = scenario;
+  const liveness = [...(protocol.promisesEventually?.(options) ?? protocol.liveness)];
+  if ([...liveness, ...base.listedLiveness].includes(readsConverge.name)) return true;
+  if (!liveness.includes(progress.name)) return false;
+  const convergesWithSessions = checks(scenario, readYourWrites) && protocol.convergesOn !== undefined;
+  return checks(scenario, linearizable) || checks(scenario, conservation) || convergesWithSessions;
+}
+
+/** Whether only final reads can reveal a lost update. With linearizability, any read can. */
+export function needsFinalReads(scenario: Scenario, base: BaseScenario): boolean {
+  return mustConvergeOnReads(scenario, base) && !checks(scenario, linearizable);
+}
+
+/**
+ * Returns null if the workload has no operation for final reads, or if the user has configured how the clients finish.
+ */
+export function withFinalReads(document: Document, { clients }: Scenario, base: BaseScenario): Document | null {
+  const isFixed = ['finalReads', 'until', 'maelstrom', 'from'].some((field) => base.sets('clients', field));
+  if (isFixed || clients.count === 0 || finalReadOf(clients.workload!) === undefined) return null;
+  return { ...document, clients: { ...(document.clients as Document), finalReads: true } };
+}

@@ -1,0 +1,407 @@
+import { currentLeader } from '../../../faults/targets.js';
+import type { Job } from '../../../jobs/job.js';
+import type { PersistentFault } from '../../../protocols/kit/definition.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { replicasOf } from '../../../runner/replicas.js';
+import { Run } from '../../../runner/run.js';
+import { EVENTS_A_TURN, type Interruptible } from '../../../runner/turns.js';
+import type { Document } from '../../../scenario/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Listener } from '../../../sim/listening/listener.js';
+import type { Microseconds, NodeId } from '../../../sim/message.js';
+import type { Simulation } from '../../../sim/simulation.js';
+import { BaseScenario } from './base-scenario.js';
+import { DEFAULT_PROFILE, type Profile, probedNodes } from './profile.js';
+import { ProgramWatch } from './programs/observations.js';
+
+/** Limits for one wait. They bound the cost of probing a protocol that never reacts. */
+const LONGEST_WAIT_US = 120_000_000;
+const MOST_EVENTS = { external: 20_000, other: 200_000 } as const;
+/**
+ * If the protocol reacts faster than this, no timeout caused the reaction, so the probe estimates the timeout from the
+ * protocol's timers instead.
+ */
+const SHORTEST_TIMEOUT_US = 10_000;
+/**
+ * The probe ignores shorter outages when it estimates the protocol's reaction time, because the clients' own timeout
+ * may cause them.
+ */
+const SHORTEST_OUTAGE_US = 400_000;
+/** The number of timeouts after which a cluster counts as stalled. */
+const STALL_TIMEOUTS = 8;
+const MOST_CRASHES = 3;
+const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as const;
+
+export interface ProbeSettings {
+  readonly isVersion3: boolean;
+}
+
+/** Returns the result of an earlier probe that must have been the same, or else runs the probe. */
+export type ProbeCache = (settings: ProbeSettings, probe: () => Interruptible<Profile>) => Interruptible<Profile>;
+
+export function probeJob(cache: ProbeCache | null): Job<ProbeSettings, never, Profile> {
+  return (subject, settings) => {
+    const run = () => probe(BaseScenario.of(subject, settings.isVersion3));
+    return cache === null ? run() : cache(settings, run);
+  };
+}
+
+/** Observes one run in which servers crash and links are cut, one at a time. The result is deterministic. */
+export function* probe(base: BaseScenario): Interruptible<Profile> {
+  const { protocol, options, clients } = base.scenario;
+  if (protocol.keepsRealTime?.(options)) return DEFAULT_PROFILE;
+  const { faults: _faults, nemesis: _nemesis, expect: _expect, ...fixed } = base.fixed;
+  const [scenario] = base.load({
+    nodes: probedNodes(protocol),
+    ...base.singleServer,
+    ...fixed,
+    ...(clients.count > 0 && { clients: { ...CLIENTS, ...(fixed.clients as Document) } }),
+    run: { for: '30m', settle: '0s', seeds: 1 },
+    expect: { always: [], eventually: [] },
+  }).scenarios;
+  if (scenario === undefined) return DEFAULT_PROFILE;
+  const { isDeclared, hasTests } = hostOf(protocol);
+  const { run } = base.scenario;
+  const watch = base.isVersion3 && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
+  const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
+  try {
+    const profile = yield* observed.profile();
+    if (watch === null || (!hasTests && watch.seen.writers.length === 0)) return profile;
+    return { ...profile, ...observed.names, programs: { ...watch.seen, eventsPerSecond: observed.eventsPerSecond } };
+  } finally {
+    observed.simulation.stop();
+  }
+}
+
+/** The first time at which each kind of reaction was observed since the latest fault. */
+interface Reactions {
+  leaderUs?: Microseconds;
+  suspicionUs?: Microseconds;
+  responseUs?: Microseconds;
+}
+
+class Probe {
+  readonly simulation: Simulation;
+  eventsPerSecond = 0;
+  private readonly scenario: Scenario;
+  private readonly idleUs: Microseconds | null;
+  private readonly run: Run;
+  private isRunning = true;
+  private isHealthy = false;
+  private hasLeader = false;
+  private sinceUs = 0;
+  private reactions: Reactions = {};
+  private readonly invokedUs = new Map<NodeId, Microseconds>();
+  /** The number of operations that each client began and completed since the latest fault. */
+  private readonly completed = new Map<NodeId, number>();
+  private readonly responsesUs: Microseconds[] = [];
+  /** For each name, whether it occurred while the cluster was healthy. */
+  private readonly messages = new Map<string, boolean>();
+  private readonly writes = new Map<string, boolean>();
+  /** The messages between servers since the latest fault or election. */
+  private recent: { readonly from: NodeId; readonly to: NodeId; readonly type: string }[] = [];
+  private readonly appenders = new Set<NodeId>();
+  private readonly responders = new Set<NodeId>();
+  /**
+   * A score for how likely each message type is to be a vote. An election adds 1 if its winner only received the type,
+   * and subtracts 1 if its winner sent the type.
+   */
+  private readonly votes = new Map<string, number>();
+  /** The longest delay of each timer. */
+  private readonly timerDelays = new Map<string, Microseconds>();
+  /**
+   * `delivered` is the type of the message that is being delivered. `deciding` is the type of the message that
+   * completed the latest election.
+   */
+  private delivered: string | null = null;
+  private deciding: string | null = null;
+  private readonly firedTimers = new Set<string>();
+  /** The server that the latest fault has restarted, and its syncs since then. */
+  private restarted: { readonly node: NodeId; syncs: number } | null = null;
+  private restartSyncs = 0;
+
+  /** @param idleUs the length of the user's run. A program's longer timers are housekeeping. With null, all timers count. */
+  constructor(scenario: Scenario, watch: ProgramWatch | null, idleUs: Microseconds | null) {
+    this.idleUs = idleUs;
+    this.scenario = scenario;
+    this.run = new Run(scenario, 1, { listener: this.listener(), ...(watch && { observer: () => watch }) });
+    this.simulation = this.run.simulation;
+  }
+
+  get names(): Pick<Profile, 'messages' | 'writes'> {
+    return { messages: occurrences(this.messages), writes: occurrences(this.writes) };
+  }
+
+  *profile(): Interruptible<Profile> {
+    if (!this.run.start()) return DEFAULT_PROFILE;
+    const { leaderRole = null, roles = {} } = this.scenario.protocol;
+    const isReady = () => (this.hasClients ? this.reactions.responseUs !== undefined : this.hasLeader);
+    const startsUp = this.hasClients || leaderRole !== null;
+    if (startsUp && !(yield* this.waitUntil(isReady))) return DEFAULT_PROFILE;
+    const startupUs = this.simulation.now();
+    yield* this.wait(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs / 2));
+    yield* this.observeHealthy(Math.max(startupUs / 2, DEFAULT_PROFILE.startupUs));
+    // A leader with a fixed role, such as a coordinator, has no successor.
+    const isElected = this.hasLeader && !Object.hasOwn(roles, leaderRole!);
+    const isAlone = startsUp && this.scenario.nodes.length === 1;
+    const { reactionUs, recovers } = yield* isAlone ? this.restartServer() : this.crashServers(isElected, startupUs);
+    // A single program that serves again at once has shown that its recovery waits for none of its timers.
+    if (isAlone && this.idleUs !== null) this.firedTimers.clear();
+    const timeoutUs = reactionUs >= SHORTEST_TIMEOUT_US ? reactionUs : this.typicalTimerUs();
+    // With fixed roles, the effect of a cut depends on the roles at its ends, so one trial says little about the others.
+    const cuts = recovers && isElected && Object.keys(roles).length === 0 ? yield* this.cutLinks(timeoutUs) : [];
+    return {
+      timeoutUs,
+      startupUs,
+      responseUs: median(this.responsesUs),
+      restartSyncs: this.restartSyncs,
+      hasLeader: this.hasLeader,
+      ...this.names,
+      votes: this.observedVotes(),
+      replicatesToAll: replicasOf(this.scenario, this.simulation).every((node) => this.appenders.has(node)),
+      allServe: replicasOf(this.scenario, this.simulation).every((node) => this.responders.has(node)),
+      progressDespite: recovers ? ['minority-down', ...cuts] : [],
+    };
+  }
+
+  private *observeHealthy(durationUs: Microseconds): Interruptible<void> {
+    const { events } = this.simulation;
+    this.isHealthy = true;
+    yield* this.wait(durationUs);
+    this.isHealthy = false;
+    this.eventsPerSecond = ((this.simulation.events - events) * 1_000_000) / durationUs;
+  }
+
+  /** Crashes the leader, or each server in turn if no leader is known. Returns the slowest reaction. */
+  private *crashServers(isElected: boolean, startupUs: Microseconds) {
+    const { simulation } = this;
+    const { isDetector = false } = this.scenario.protocol;
+    let reactionUs = 0;
+    for (const server of replicasOf(this.scenario, simulation).slice(0, isElected ? 2 : MOST_CRASHES)) {
+      const target = isElected ? this.leader : server;
+      if (target === null) break;
+      this.inject(() => simulation.crash(target));
+      const isOver = () =>
+        this.hasClients
+          ? this.allClientsProgress
+          : this.reactions[isElected ? 'leaderUs' : 'suspicionUs'] !== undefined;
+      const isWatched = this.hasClients || isElected || isDetector;
+      // Use a shorter limit if there is no reaction to wait for. For example, no node replaces a leader whose role is
+      // fixed, so the wait would always reach its limit.
+      const limitUs =
+        !isWatched || (this.hasLeader && !isElected)
+          ? STALL_TIMEOUTS * Math.max(startupUs, this.typicalTimerUs())
+          : LONGEST_WAIT_US;
+      const recovers = yield* this.waitUntil(isOver, limitUs);
+      const { leaderUs, suspicionUs = 0, responseUs = 0 } = this.reactions;
+      const outageUs = responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs;
+      reactionUs = Math.max(reactionUs, leaderUs ?? Math.max(outageUs, isDetector ? suspicionUs : 0));
+      // An executable restarts in any case, so that its syncs are counted.
+      if (recovers || hostOf(this.scenario.protocol).runsExecutables) {
+        this.restart(target);
+        yield* this.wait(Math.max(reactionUs, startupUs, DEFAULT_PROFILE.startupUs));
+      }
+      if (!recovers) return { reactionUs, recovers };
+    }
+    return { reactionUs, recovers: true };
+  }
+
+  /**
+   * Measures the reaction time of a one-server cluster. Such a cluster cannot fail over, so this method crashes and
+   * restarts the server several times and returns the longest time until it works again.
+   */
+  private *restartServer() {
+    const { simulation } = this;
+    let reactionUs = 0;
+    for (let crashes = 0; crashes < MOST_CRASHES; crashes += 1) {
+      this.inject(() => simulation.crash(simulation.servers[0]!));
+      this.restart(simulation.servers[0]!);
+      const isOver = () => (this.hasClients ? this.allClientsProgress : this.reactions.leaderUs !== undefined);
+      if (!(yield* this.waitUntil(isOver))) break;
+      const { leaderUs = 0, responseUs = 0 } = this.reactions;
+      reactionUs = Math.max(reactionUs, leaderUs, responseUs < SHORTEST_OUTAGE_US ? 0 : responseUs);
+    }
+    return { reactionUs, recovers: false };
+  }
+
+  /** Returns the kinds of link failure at the leader during which every client gets responses. */
+  private *cutLinks(timeoutUs: Microseconds): Interruptible<readonly PersistentFault[]> {
+    const { simulation } = this;
+    const tolerated: PersistentFault[] = [];
+    for (const kind of this.hasClients ? (['link-cut', 'one-way-cut'] as const) : []) {
+      const { leader } = this;
+      if (leader === null) break;
+      const others = replicasOf(this.scenario, simulation).filter((node) => node !== leader);
+      const trials =
+        kind === 'link-cut'
+          ? others.slice(0, 2).map(
+              (other) =>
+                [
+                  [leader, other],
+                  [other, leader],
+                ] as const,
+            )
+          : [others.map((other) => [other, leader] as const)];
+      let isTolerated = true;
+      for (const links of trials) {
+        this.inject(() => {
+          for (const [from, to] of links) simulation.block(from, to);
+        });
+        // Operations may succeed until the cut is noticed.
+        yield* this.wait(2 * timeoutUs);
+        this.inject(() => {});
+        isTolerated &&= yield* this.waitUntil(() => this.allClientsProgress, STALL_TIMEOUTS * timeoutUs);
+        this.inject(() => {
+          for (const [from, to] of links) simulation.unblock(from, to);
+        });
+        yield* this.wait(timeoutUs);
+      }
+      if (isTolerated) tolerated.push(kind);
+    }
+    return tolerated;
+  }
+
+  private get hasClients(): boolean {
+    return this.scenario.clients.count > 0;
+  }
+
+  /** Several operations are required, because a cluster may serve reads while it cannot serve writes. */
+  private get allClientsProgress(): boolean {
+    return this.simulation.clients.every((client) => (this.completed.get(client) ?? 0) >= 3);
+  }
+
+  private get leader(): NodeId | null {
+    return currentLeader(this.simulation, this.scenario.protocol.leaderRole!);
+  }
+
+  /** The median delay of the servers' timers that fired. */
+  private typicalTimerUs(): Microseconds {
+    const medianUs = median([...this.firedTimers].map((name) => this.timerDelays.get(name) ?? 0));
+    // A short delay is more likely a polling interval than a timeout.
+    return Math.max(medianUs, DEFAULT_PROFILE.timeoutUs / 2);
+  }
+
+  private inject(fault: () => void): void {
+    this.sinceUs = this.simulation.now();
+    this.reactions = {};
+    this.completed.clear();
+    this.recent = [];
+    this.restarted = null;
+    this.isRunning &&= this.run.intervene(this.sinceUs, fault);
+  }
+
+  private restart(node: NodeId): void {
+    this.inject(() => this.simulation.restart(node));
+    this.restarted = { node, syncs: 0 };
+  }
+
+  private *wait(durationUs: Microseconds): Interruptible<void> {
+    yield* this.waitUntil(() => false, durationUs);
+  }
+
+  private *waitUntil(condition: () => boolean, limitUs = LONGEST_WAIT_US): Interruptible<boolean> {
+    const { simulation } = this;
+    const untilUs = simulation.now() + limitUs;
+    const most = MOST_EVENTS[hostOf(this.scenario.protocol).kind === 'external' ? 'external' : 'other'];
+    for (let events = 1; this.isRunning && events <= most && simulation.now() < untilUs; events += 1) {
+      if (condition()) return true;
+      this.isRunning = this.run.advance();
+      if (!hostOf(this.scenario.protocol).runsExecutables || events % EVENTS_A_TURN === 0) this.sampleTimers();
+      if (events % EVENTS_A_TURN === 0) yield 'events';
+    }
+    return false;
+  }
+
+  private sampleTimers(): void {
+    const { simulation, timerDelays } = this;
+    for (const server of simulation.servers) {
+      for (const { name, active, deadline } of simulation.timersOf(server)) {
+        const delayUs = deadline - simulation.now();
+        const isIdle = this.idleUs !== null && delayUs > this.idleUs;
+        if (active && !isIdle) timerDelays.set(name, Math.max(timerDelays.get(name) ?? 0, delayUs));
+      }
+    }
+  }
+
+  private noteVotes(leader: NodeId): void {
+    const sent = new Set(this.recent.filter(({ from }) => from === leader).map(({ type }) => type));
+    // Scores accumulate over all elections, because in a single election a rival's request can look like a vote.
+    for (const type of new Set(
+      this.recent.filter(({ to, from }) => to === leader || from === leader).map(({ type }) => type),
+    ))
+      this.votes.set(type, (this.votes.get(type) ?? 0) + (sent.has(type) ? -1 : 1));
+    this.deciding = this.delivered;
+    this.recent = [];
+  }
+
+  private observedVotes(): readonly string[] {
+    const votes = [...this.votes.keys()].filter(
+      (type) => this.votes.get(type)! > 0 && this.messages.get(type) === false,
+    );
+    return votes.sort((a, b) => Number(a === this.deciding) - Number(b === this.deciding));
+  }
+
+  private listener(): Listener {
+    const isServer = (node: NodeId) => node < this.scenario.nodes.length;
+    const elapsedUs = () => this.simulation.now() - this.sinceUs;
+    const note = (names: Map<string, boolean>, name: string) => void names.set(name, names.get(name) || this.isHealthy);
+    const onWrite = (_node: NodeId, name: string) => note(this.writes, name);
+    let sender: NodeId | null = null;
+    const onResponse = (client: NodeId) => {
+      const invokedUs = this.invokedUs.get(client)!;
+      if (this.isHealthy) this.responsesUs.push(this.simulation.now() - invokedUs);
+      if (invokedUs < this.sinceUs) return;
+      this.reactions.responseUs ??= elapsedUs();
+      this.completed.set(client, (this.completed.get(client) ?? 0) + 1);
+    };
+    return {
+      onSend: (from, to, { type }) => {
+        if (!isServer(from) || !isServer(to) || from === to) return;
+        note(this.messages, type);
+        this.recent.push({ from, to, type });
+      },
+      onCell: onWrite,
+      onAppend: (node, name) => {
+        onWrite(node, name);
+        if (this.isHealthy && name === this.scenario.protocol.replicatedLog) this.appenders.add(node);
+      },
+      // An external program stores all its keys in one map. Keys that contain a number are too specific for a trigger.
+      onMap: (node, name, key) =>
+        onWrite(node, hostOf(this.scenario.protocol).runsExecutables && !/\d/.test(String(key)) ? String(key) : name),
+      onDurable: (node) => {
+        if (node === this.restarted?.node) this.restartSyncs = Math.max(this.restartSyncs, ++this.restarted.syncs);
+      },
+      onTimeout: (node, timer) => {
+        if (isServer(node)) this.firedTimers.add(timer);
+      },
+      onRole: (node, { role }) => {
+        if (role !== this.scenario.protocol.leaderRole) return;
+        this.hasLeader = true;
+        this.noteVotes(node);
+        this.reactions.leaderUs ??= elapsedUs();
+      },
+      onSuspect: () => {
+        this.reactions.suspicionUs ??= elapsedUs();
+      },
+      onInvoke: (client) => void this.invokedUs.set(client, this.simulation.now()),
+      onDeliver: (from, _to, { type }) => {
+        sender = from;
+        this.delivered = type;
+      },
+      onOk: (client) => {
+        if (this.isHealthy && sender !== null) this.responders.add(sender);
+        onResponse(client);
+      },
+      onFail: onResponse,
+    };
+  }
+}
+
+function occurrences(names: ReadonlyMap<string, boolean>): Profile['messages'] {
+  const having = (isFrequent: boolean) => [...names.keys()].filter((name) => names.get(name) === isFrequent);
+  return { frequent: having(true), rare: having(false) };
+}
+
+function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+}

@@ -1,0 +1,61 @@
+import type { PersistentFault, ProtocolDefinition } from '../../../protocols/kit/definition.js';
+import type { Microseconds } from '../../../sim/message.js';
+import type { ProgramProfile } from './programs/observations.js';
+
+/** The observed behaviour of a protocol, from which the timing and the triggers of generated faults are derived. */
+export interface Profile {
+  /** How long the protocol takes to react to a crash, such as its election timeout. */
+  readonly timeoutUs: Microseconds;
+  /** The time from the start of a run to the first completed operation. */
+  readonly startupUs: Microseconds;
+  /** The median response time without faults. */
+  readonly responseUs: Microseconds;
+  /** The most syncs that a server made while it recovered from a crash. */
+  readonly restartSyncs: number;
+  /** Whether any server reported the leader role. */
+  readonly hasLeader: boolean;
+  /** The types of the messages between servers. */
+  readonly messages: Occurrences;
+  /**
+   * The message types that are probably votes: rare types that a node received, but did not send, before it became
+   * leader. The type that completed the election comes last.
+   */
+  readonly votes: readonly string[];
+  /** The names of the cells, logs and maps that servers wrote. */
+  readonly writes: Occurrences;
+  /** Whether every replica appended to the replicated log while the cluster was healthy. */
+  readonly replicatesToAll: boolean;
+  /** Whether every replica completed operations for clients while the cluster was healthy. */
+  readonly allServe: boolean;
+  /** The faults during which clients continued to get responses. */
+  readonly progressDespite: readonly PersistentFault[];
+  /** Set in generator 3 if the nodes are programs with sockets or files. */
+  readonly programs?: ProgramProfile;
+}
+
+export interface Occurrences {
+  /** Names that occurred while the cluster was healthy. */
+  readonly frequent: readonly string[];
+  /** Names that occurred only at startup or after a fault. */
+  readonly rare: readonly string[];
+}
+
+/** The profile of a protocol that could not be observed. */
+export const DEFAULT_PROFILE: Profile = {
+  timeoutUs: 250_000,
+  startupUs: 250_000,
+  responseUs: 20_000,
+  restartSyncs: 0,
+  hasLeader: false,
+  messages: { frequent: [], rare: [] },
+  votes: [],
+  writes: { frequent: [], rare: [] },
+  replicatesToAll: false,
+  allServe: false,
+  progressDespite: [],
+};
+
+/** The smallest cluster size that tolerates a failure. */
+export function probedNodes({ tolerates, nodes }: ProtocolDefinition): number {
+  return tolerates === undefined ? 3 : nodes;
+}

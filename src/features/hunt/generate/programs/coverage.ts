@@ -1,0 +1,26 @@
+// Tells the user what a hunt of programs cannot find.
+import { hostOf } from '../../../../protocols/kit/host.js';
+import type { Fact } from '../../../../runner/verdict/facts.js';
+import type { Scenario } from '../../../../scenario/scenario.js';
+import type { Profile } from '../profile.js';
+import { survivesDiskErrors } from './storage.js';
+
+/** Returns a warning if a slow hunt is about to run without a safety property or a test, and null otherwise. */
+export function uncheckedWarning({ name, protocol, expect, clients, run }: Scenario): string | null {
+  const { isSlow, hasTests } = hostOf(protocol);
+  const mayHaveTest = hasTests && (run.tests === undefined ? clients.count === 0 : run.tests.length > 0);
+  const hasProperty = expect.always.some(
+    ({ property, position }) => position !== null || !protocol.checkedIfReported?.includes(property),
+  );
+  if (!isSlow || mayHaveTest || hasProperty || expect.never.length > 0 || expect.isUnchecked) return null;
+  return (
+    `warning: ${name}: no safety property is checked, so this hunt can find only exits, failed assertions and hangs. ` +
+    "List properties under 'expect.always', or set it to [] to confirm this."
+  );
+}
+
+export function omittedFaults({ protocol }: Scenario, profile: Profile | null): readonly Fact[] {
+  if (!profile?.programs?.writers.length || survivesDiskErrors(protocol)) return [];
+  const message = 'the hunt generated no disk errors (ENOSPC, EIO)';
+  return [{ kind: 'remark', message, remedy: "To test them, list disk in 'survives', beside the other faults" }];
+}

@@ -1,0 +1,125 @@
+import { type HostFields, hostOf } from '../../../protocols/kit/host.js';
+import type { Diagnostic, Verdict } from '../../../runner/result.js';
+
+/** Several seeds share one generated scenario, because loading a scenario takes a third as long as a short run. */
+export const SEEDS_PER_SCENARIO = 4;
+
+/**
+ * External programs run so slowly that loading is negligible. For these programs, every generator but the first
+ * therefore generates one scenario per seed.
+ */
+export function seedsPerScenario(protocol: HostFields, { profile }: { readonly profile: object | null }): number {
+  return hostOf(protocol).isSlow && profile !== null ? 1 : SEEDS_PER_SCENARIO;
+}
+
+/** One way in which a protocol fails, with a scenario that reproduces it. */
+export interface Finding {
+  /** The violated property, `never MARK` for a forbidden mark, or `lost-seed` if the seed crashed or hung its worker. */
+  readonly property: string;
+  /** For an exception or an exit: its message without numbers, and its top frame. */
+  readonly cause?: string;
+  readonly message: string;
+  /** The seed with which the hunt found this failure. */
+  readonly seed: number;
+  /**
+   * The faults and options in the scenario. Two failures of the same property that need different faults or options may
+   * be different bugs.
+   */
+  readonly needs: string;
+  /** The planted bug that is enabled in the scenario. */
+  readonly bug: string | null;
+  /** The scenario as YAML. */
+  readonly text: string;
+  /** False if the scenario has not been changed since it was generated. */
+  readonly isShrunk: boolean;
+  /** If shrinking did not finish and the scenario was saved, the command that continues it. */
+  readonly continueWith?: string;
+  /** Where the scenario, or the artifact of its seed, was saved. */
+  readonly file: string | null;
+  /**
+   * True if the directory already contained a scenario that fails in the same way. `file` is then the path of that
+   * scenario.
+   */
+  readonly isKnown: boolean;
+  /**
+   * The output of `splitbrain run` for `file`. This field is set only for the smallest new finding of each property
+   * and cause.
+   */
+  readonly counterexample: string | null;
+}
+
+/** The result of a scenario that was kept in the corpus. */
+export interface Regression {
+  readonly file: string;
+  readonly verdict: Verdict;
+  readonly bug: string | null;
+  /** The output of `splitbrain run` for the scenario, if it does not pass. */
+  readonly text: string;
+}
+
+/** Totals over all seeds of a hunt. */
+export interface HuntEvidence {
+  readonly virtualTimeMs: number;
+  readonly operations: { readonly invoked: number; readonly succeeded: number };
+  /** The number of faults of each kind, such as `{ crash: 120 }`. */
+  readonly faults: Readonly<Record<string, number>>;
+}
+
+/** The coverage of the file operations that have the same call, file and neighbouring calls. */
+export interface CrashPointKind {
+  readonly points: number;
+  /** The number of points at which every applicable fault has been tried. */
+  readonly tried: number;
+  /** The number of points that have had only some of their faults. */
+  readonly partlyTried: number;
+}
+
+/** The findings and seed counts of a hunt. */
+export interface HuntResult {
+  readonly name: string;
+  /** The scenario file or protocol, as the user specified it. */
+  readonly target: string;
+  /** The combined verdict of the generated scenarios and the regression scenarios. */
+  readonly verdict: Verdict;
+  /** True if seeds were lost or a seed was nondeterministic. */
+  readonly isUnreliable: boolean;
+  readonly seeds: {
+    readonly run: number;
+    readonly passed: number;
+    readonly failed: number;
+    /**
+     * The number of seeds for which a checker ran out of budget. The count includes the seeds of the same generated
+     * scenario that were skipped as a result.
+     */
+    readonly inconclusive: number;
+    /** The number of seeds whose worker crashed or hung. These seeds are not counted in `run`. */
+    readonly lost: number;
+    /** The number of seeds that were run by earlier hunts with the same corpus. */
+    readonly earlier: number;
+  };
+  readonly generatedScenarios: number;
+  /** With `crashPoints`, the coverage of each kind of point. `seeds` then counts runs, which all have the same seed. */
+  readonly crashPoints?: Readonly<Record<string, CrashPointKind>> | undefined;
+  /** What the seeds exercised. Reports of earlier versions omit this field. */
+  readonly evidence?: HuntEvidence | undefined;
+  /** The number of failing seeds for each `property` in the findings. */
+  readonly failures: Readonly<Record<string, number>>;
+  /** The number of failing seeds for each `cause` in the findings. Omitted if no finding has one. */
+  readonly causes?: Readonly<Record<string, number>>;
+  readonly findings: readonly Finding[];
+  readonly regressions: readonly Regression[];
+  readonly diagnostics: readonly Diagnostic[];
+  /** The coverage marks that no seed has reached, either in this hunt or in earlier hunts with the same corpus. */
+  readonly unreachedMarks: readonly string[];
+  /** In a hunt of several scenarios, the result of each configuration. The other fields then hold the totals. */
+  readonly configurations?: readonly HuntResult[] | undefined;
+  /** In a hunt of several scenarios, those that did not get a hunt of their own. */
+  readonly skipped?: readonly SkippedHunt[] | undefined;
+}
+
+/** A scenario that was not hunted. */
+export interface SkippedHunt {
+  readonly name: string;
+  readonly file: string;
+  readonly reason: string;
+}

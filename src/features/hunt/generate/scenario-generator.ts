@@ -1,0 +1,201 @@
+import { hostOf } from '../../../protocols/kit/host.js';
+import type { Document } from '../../../scenario/index.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { Draws } from '../../../sim/random/draws.js';
+import { randomStream } from '../../../sim/random/random.js';
+import type { BaseScenario } from './base-scenario.js';
+import { type Draft, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.js';
+import { onReportedOperations, sparingTests } from './fault-entries.js';
+import {
+  checksTooMuch,
+  isHardToCheck,
+  missesFinalReads,
+  promisesEnough,
+  resendsUnasked,
+  validated,
+  withFewerOptions,
+  without,
+} from './fault-model.js';
+import { needsFinalReads } from './final-reads.js';
+import { withLiveness } from './liveness.js';
+import { oneOffScenario } from './one-off-scenario.js';
+import type { Profile } from './profile.js';
+import { asObserved } from './programs/triggers.js';
+import { turnForPrograms } from './programs/turns.js';
+import { recurringScenario } from './recurring-scenario.js';
+import { seedsPerScenario } from './result.js';
+import { churn, fileChanges, recovery, restarts, type Strategy } from './strategies/index.js';
+import { isTurnOfFiles, rotated, rotatedForOneServer, withInsertions } from './strategies/rotation.js';
+
+/** The timing of scenarios with one-off faults is fixed, and suits protocols whose timeout is at most this long. */
+const ONE_OFF_TIMEOUT_US = 700_000;
+/** The probability of accepting options that only give up guarantees, in a scenario with recurring faults. */
+const WEAKER_PROMISES = 0.2;
+/** The generator gives up on a kind of scenario after this many consecutive rejections. */
+const MOST_ATTEMPTS = { oneOff: 500, recurring: 50 } as const;
+
+/** Everything besides the base scenario that determines the generated scenarios. */
+export interface GeneratorSettings {
+  /** The string that seeds the generator. */
+  readonly name: string;
+  /** The observed behaviour of the protocol, or null for generator 1, which has only one-off faults. */
+  readonly profile: Profile | null;
+  /** Set for generator 3, which adds workload phases, late replies and the rules in `programs/` to generator 2. */
+  readonly isVersion3?: boolean;
+}
+
+export interface GeneratedScenario extends Draft {
+  /** The name of the strategy, or `one-off`. */
+  readonly kind: string;
+  /** A shorter version of the scenario. A seed that passes this version and finishes its tests counts as passed. */
+  readonly screening?: Scenario;
+  /** True unless the user has set the length of the settle phase, or a single server has no replica that could repair it. */
+  readonly awaitsRepairs?: boolean;
+}
+
+/** Generates scenarios for a protocol. A seed always maps to the same scenario, regardless of the order of calls. */
+export class ScenarioGenerator {
+  private readonly base: BaseScenario;
+  private readonly settings: GeneratorSettings;
+  private latest: { readonly index: number; readonly generated: GeneratedScenario } | null = null;
+
+  constructor(base: BaseScenario, settings: GeneratorSettings) {
+    this.base = base;
+    this.settings = settings;
+  }
+
+  /** The scenario in which a seed runs. */
+  of(seed: number): GeneratedScenario {
+    const index = Math.floor((seed - 1) / seedsPerScenario(this.base.scenario.protocol, this.settings));
+    if (this.latest?.index !== index) this.latest = { index, generated: this.generate(index) };
+    return this.latest.generated;
+  }
+
+  private generate(index: number): GeneratedScenario {
+    const { name, profile } = this.settings;
+    if (profile?.programs === undefined) return this.forAnyProtocol(index);
+    const turn = turnForPrograms(index, this.base, profile.programs);
+    if (typeof turn === 'number') return this.forAnyProtocol(turn);
+    const draws = new Draws(randomStream(name, `programs ${index}`));
+    return this.recurring(draws, this.adapted(turn, draws), profile) ?? this.oneOff(draws, profile);
+  }
+
+  private forAnyProtocol(index: number): GeneratedScenario {
+    const { name, profile, isVersion3 } = this.settings;
+    const { scenario, isOneDurableProgram } = this.base;
+    if (profile === null || !isVersion3 || isOneDurableProgram || scenario.clients.count === 0)
+      return this.fromRotation(index);
+    const turn = withInsertions(index, scenario.protocol);
+    if (typeof turn === 'number') return this.fromRotation(turn);
+    const draws = new Draws(randomStream(name, `workload ${index}`));
+    return this.recurring(draws, turn, profile) ?? this.fromRotation(index);
+  }
+
+  private fromRotation(index: number): GeneratedScenario {
+    const { name, profile } = this.settings;
+    const draws = new Draws(randomStream(name, `world ${index}`));
+    if (profile === null) return this.oneOff(draws, null);
+    for (const strategy of this.strategiesFor(index, draws, profile)) {
+      const generated = this.recurring(draws, strategy, profile);
+      if (generated !== null) return generated;
+    }
+    return this.oneOff(draws, profile);
+  }
+
+  /** Yields the strategies to try for a scenario. The next one is needed if a strategy produces no valid scenario. */
+  private *strategiesFor(index: number, draws: Draws, profile: Profile): Generator<Strategy> {
+    const { protocol } = this.base.scenario;
+    if (isTurnOfFiles(index, protocol, profile, this.base.isOneDurableProgram)) yield this.adapted(fileChanges, draws);
+    if (this.base.isOneDurableProgram) yield this.adapted(rotatedForOneServer(index), draws);
+    const planned = rotated(index, draws, protocol, profile);
+    if (planned) yield this.adapted(planned, draws);
+    // A server takes about as long to restart as to start, and may need an election afterwards.
+    const slowestUs = hostOf(protocol).runsExecutables ? profile.timeoutUs + profile.startupUs / 2 : profile.timeoutUs;
+    if (Math.max(slowestUs, profile.startupUs / 2) > ONE_OFF_TIMEOUT_US) yield draws.pick([churn, restarts]);
+  }
+
+  /** If only final reads can reveal a lost update, most scenarios must let the cluster recover before they end. */
+  private adapted(strategy: Strategy, draws: Draws): Strategy {
+    const recovers =
+      strategy.liveness === 'none' && needsFinalReads(this.base.scenario, this.base) && draws.chance(0.5);
+    return recovers ? { ...strategy, clients: recovery.clients, liveness: 'healed' } : strategy;
+  }
+
+  private aimed(generated: Document, draws: Draws): Document {
+    const document = onReportedOperations(generated, this.base);
+    return this.settings.isVersion3 ? sparingTests(document, this.base, draws) : document;
+  }
+
+  private recurring(draws: Draws, strategy: Strategy, profile: Profile): GeneratedScenario | null {
+    const { base } = this;
+    const { protocol } = base.scenario;
+    const varied = asObserved(without(protocol, protocol.notFuzzed), profile);
+    for (let attempt = 0; attempt < MOST_ATTEMPTS.recurring; attempt += 1) {
+      const plan = { base, protocol: withFewerOptions(draws, varied, attempt), profile, strategy };
+      const document = this.aimed(recurringScenario(draws, plan), draws);
+      if (profile.programs !== undefined && !(document.faults ?? document.nemesis)) continue;
+      const scenario = validated(base, document);
+      if (scenario === null || checksTooMuch(base, scenario)) continue;
+      const hasProperties = scenario.expect.always.length > 0;
+      if (!promisesEnough(base, scenario, draws) && !(hasProperties && draws.chance(WEAKER_PROMISES))) continue;
+      const draft = withEnding(draws, { document, scenario }, strategy, base);
+      if (strategy.liveness === 'none')
+        return this.screened(strategy.name, draft, withLongSettle(draft, profile, base));
+      const { short, long } = withLiveness(draft, base, profile, strategy.liveness === 'throughout');
+      const first = validated(base, short ?? long);
+      if (first !== null) return this.screened(strategy.name, { document: long, scenario: first }, short && long);
+    }
+    return null;
+  }
+
+  private oneOff(draws: Draws, profile: Profile | null): GeneratedScenario {
+    const { base } = this;
+    const { notFuzzed = [], notInGenerator1 = [], nemesisFaults, survives: tolerated } = base.scenario.protocol;
+    const protocol = {
+      ...without(base.scenario.protocol, [...notFuzzed, ...notInGenerator1]),
+      survives: profile === null ? (nemesisFaults ?? tolerated) : tolerated,
+    };
+    for (let attempt = 0; attempt < MOST_ATTEMPTS.oneOff; attempt += 1) {
+      const varied = profile === null ? protocol : withFewerOptions(draws, asObserved(protocol, profile), attempt);
+      const document = this.aimed(oneOffScenario(draws, base, varied), draws);
+      // The released sequence of scenarios includes settings that have no effect, so rejecting them would change it.
+      const scenario = validated(base, document, ['unused-setting', 'zero-fault']);
+      if (scenario === null || !promisesEnough(base, scenario, draws) || checksTooMuch(base, scenario)) continue;
+      if (profile !== null && [isHardToCheck, missesFinalReads, resendsUnasked].some((is) => is(base, scenario)))
+        continue;
+      const draft = { document, scenario };
+      if (scenario.clients.untilUs != null) return this.screened('one-off', withoutProgress(draft, base), null);
+      const needsSettling = !hostOf(protocol).isDeclared || scenario.clients.workload?.endsWith !== undefined;
+      return this.screened(
+        'one-off',
+        draft,
+        profile !== null && needsSettling ? withLongSettle(draft, profile, base) : null,
+      );
+    }
+    throw new Error(
+      `cannot generate a scenario for ${base.file}: every attempt was outside the protocol's fault model`,
+    );
+  }
+
+  /**
+   * Uses the draft as the screening version of a longer document, if there is one. That document is loaded only if a
+   * seed needs it.
+   */
+  private screened(kind: string, draft: Draft, longer: Document | null): GeneratedScenario {
+    const { base } = this;
+    const { profile } = this.settings;
+    const document = (profile && withTimeForTests(longer ?? draft.document, profile, base)) ?? longer;
+    let loaded = document === null ? draft.scenario : undefined;
+    const generated: GeneratedScenario = {
+      kind,
+      document: document ?? draft.document,
+      ...(document !== null && { screening: draft.scenario }),
+      get scenario() {
+        loaded ??= base.load(generated.document).scenarios[0]!;
+        return loaded;
+      },
+      awaitsRepairs: base.fixedRun.settleUs === null && !(profile?.programs !== undefined && base.isOneDurableProgram),
+    };
+    return generated;
+  }
+}

@@ -1,0 +1,232 @@
+import { progress } from '../../../checkers/liveness/progress.js';
+import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { EXERCISE_IT } from '../../../runner/checks/expectations.js';
+import { Findings } from '../../../runner/checks/findings.js';
+import type { Diagnostic, RunResult } from '../../../runner/result.js';
+import { MAIN_FUNCTIONS } from '../../../runner/run-result.js';
+import { ExaminedTotals } from '../../../runner/sweep/examined-totals.js';
+import { idleFaults, silentEntries } from '../../../runner/sweep/idle-faults.js';
+import { missingEvidence } from '../../../runner/sweep/missing-evidence.js';
+import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
+import { entryOf } from '../../../runner/sweep/tally.js';
+import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
+import { severityOf } from '../../../runner/verdict/table.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import type { Document } from '../../../scenario/text/document.js';
+import { isAboutLateReplies } from '../../../workloads/late-replies.js';
+import type { Profile } from './profile.js';
+import { omittedFaults } from './programs/coverage.js';
+import type { Finding, HuntEvidence } from './result.js';
+
+/** A failing seed of a hunt. */
+export interface Failure extends Pick<Finding, 'property' | 'cause' | 'message' | 'seed'> {
+  /**
+   * The failing run, or null if the failure is not a property violation, for example if the worker died or a forbidden
+   * coverage mark was reached. Such failures cannot be shrunk.
+   */
+  readonly run: RunResult | null;
+}
+
+/** Whether a run is inconclusive only because too few operations succeeded. */
+export function isVacuous({ verdict, inconclusive }: RunResult): boolean {
+  return verdict === 'inconclusive' && inconclusive.every((each) => each.isVacuous);
+}
+
+/** Whether a warning is about a client timeout that the user did not set. A hunt chooses short timeouts on purpose. */
+export function isAboutGeneratedTimeout(warning: string, { clients }: Document): boolean {
+  return isAboutLateReplies(warning) && (clients as Document | undefined)?.timeout === undefined;
+}
+
+/** Counts the runs of a hunt. The runs come from different scenarios, so only per-run expectations are checked. */
+export class HuntTally {
+  private readonly counts = { run: 0, passed: 0, failed: 0, inconclusive: 0, vacuous: 0 };
+  readonly failures: Failure[] = [];
+  readonly marks = new Set<string>();
+  /** The first run in which a checker reached no verdict, although clients were served. */
+  firstUndecided: RunResult | null = null;
+  /** What the probe observed, if there was one. */
+  profile: Profile | null = null;
+  private readonly scenario: Scenario;
+  private readonly document: Document;
+  private readonly examined: ExaminedTotals;
+  private readonly findings = new Findings();
+  private readonly seedFacts = new SeedFacts();
+  private warnings: readonly string[] = [];
+  private firstVacuous: RunResult | null = null;
+  private readonly totals = { virtualTimeUs: 0, invoked: 0, succeeded: 0 };
+  private readonly faultsByVerb = new Map<string, number>();
+  /** How often each fault entry fired. The user's own entries have the same paths in every generated scenario. */
+  private readonly fired = new Map<string, { episodes: number; withoutEffect: number }>();
+
+  /** @param document the fields that the user set, which are the same in all generated scenarios */
+  constructor(scenario: Scenario, document: Document = {}) {
+    this.scenario = scenario;
+    this.document = document;
+    this.examined = new ExaminedTotals(scenario.clients.workload?.model);
+  }
+
+  /**
+   * Some generated scenarios are so hostile that hardly any operation succeeds. Their seeds violate no property, so
+   * they count as passed, provided that most seeds show that the protocol serves its clients.
+   */
+  get seeds(): {
+    readonly run: number;
+    readonly passed: number;
+    readonly failed: number;
+    readonly inconclusive: number;
+  } {
+    const { vacuous, ...seeds } = this.counts;
+    return seeds.passed > vacuous
+      ? { ...seeds, passed: seeds.passed + vacuous }
+      : { ...seeds, inconclusive: seeds.inconclusive + vacuous };
+  }
+
+  /**
+   * The number of failing seeds, without those that repeat the cause of an earlier one. A frequent and harmless exit
+   * then cannot end the search before a rare one is found. If every seed fails, searching on is pointless.
+   */
+  get distinctFailures(): number {
+    const { failures, counts } = this;
+    if (counts.failed === counts.run) return failures.length;
+    return new Set(failures.map(({ cause, seed }) => cause ?? seed)).size;
+  }
+
+  add(run: RunResult): void {
+    for (const mark of run.marks) this.marks.add(mark);
+    this.examined.add(run);
+    this.addEvidence(run);
+    this.findings.add(run);
+    this.seedFacts.add(run);
+    if (this.warnings.length === 0 && run.warnings !== undefined)
+      this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
+    const failure = this.failureIn(run);
+    this.counts.run += 1;
+    if (failure !== null) {
+      this.counts.failed += 1;
+      this.failures.push(failure);
+    } else if (isVacuous(run)) {
+      this.counts.vacuous += 1;
+      this.firstVacuous ??= run;
+    } else if (run.verdict === 'inconclusive') {
+      this.counts.inconclusive += 1;
+      this.firstUndecided ??= run;
+    } else this.counts.passed += 1;
+  }
+
+  private addEvidence({ virtualTimeUs, operations: { ok, fail, info }, faults }: RunResult): void {
+    this.totals.virtualTimeUs += virtualTimeUs;
+    this.totals.invoked += ok + fail + info;
+    this.totals.succeeded += ok;
+    for (const { verb, entry, noEffect } of faults) {
+      this.faultsByVerb.set(verb, (this.faultsByVerb.get(verb) ?? 0) + 1);
+      const fired = entryOf(this.fired, entry, () => ({ episodes: 0, withoutEffect: 0 }));
+      fired.episodes += 1;
+      if (noEffect) fired.withoutEffect += 1;
+    }
+  }
+
+  get evidence(): HuntEvidence {
+    const { virtualTimeUs, ...operations } = this.totals;
+    return {
+      virtualTimeMs: Math.round(virtualTimeUs / 1000),
+      operations,
+      faults: Object.fromEntries(this.faultsByVerb),
+    };
+  }
+
+  /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
+  get diagnostics(): readonly Diagnostic[] {
+    const scope = this.counts.run === 1 ? 'only-seed' : 'whole';
+    return this.facts.map((fact) => diagnosticOf(fact, scope));
+  }
+
+  private get facts(): readonly Fact[] {
+    const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
+    // Notes describe the faults and the length of single generated scenarios, which the user did not choose.
+    facts.push(...this.seedFacts.facts.filter(({ kind }) => severityOf(kind) !== 'note'));
+    // A failure ends the search early, so the remaining seeds might have fired the user's faults.
+    if (this.counts.failed === 0) {
+      const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };
+      facts.push(...idleFaults(this.scenario, { ...firings, seeds: this.counts, hasVerdict: true, swept: [] }));
+      facts.push(...omittedFaults(this.scenario, this.profile));
+    }
+    if (this.seeds.inconclusive > 0) {
+      const { seed, inconclusive } = (this.firstUndecided ?? this.firstVacuous)!;
+      const { property, why } = inconclusive[0]!;
+      const count = this.seeds.inconclusive === 1 ? '1 seed is' : `${this.seeds.inconclusive} seeds are`;
+      const message = `${count} undecided. First seed ${seed}, ${property}: ${why}`;
+      facts.push({ kind: 'undecided', remedy: IN_REASON, message });
+    }
+    const { vacuous, passed } = this.counts;
+    if (vacuous > 0 && passed > vacuous) {
+      const { seed, inconclusive } = this.firstVacuous!;
+      const message =
+        `${vacuous} of the ${passed + vacuous} seeds without a failure had too few successful ` +
+        `operations to show anything. First seed ${seed}: ${inconclusive[0]!.why}`;
+      facts.push({ kind: 'not-covered', message });
+    }
+    const ignored = (['eventually', 'sometimes', 'violated', 'metrics'] as const).filter((kind) =>
+      this.scenario.expect[kind].some(
+        (each) => each.position !== null && !('withinUs' in each && each.property === readsConverge.name),
+      ),
+    );
+    if (ignored.length > 0) {
+      const names = ignored.map((kind) => `expect.${kind}`).join(', ');
+      const message = `these expectations are not applied to generated scenarios: ${names}`;
+      facts.push({ kind: 'remark', message });
+    }
+    if (this.ignoresResults) {
+      const message = `no property checks the results that clients get; for an eventually consistent store, add '${readsConverge.name}' to 'liveness'`;
+      facts.push({ kind: 'probable-mistake', code: 'nothing-checked', message });
+    }
+    for (const message of this.warnings) facts.push({ kind: 'probable-mistake', message });
+    return facts;
+  }
+
+  /** Reports the checks that examined nothing in the whole hunt. */
+  private get withoutEvidence(): readonly Fact[] {
+    const { scenario, examined, seeds } = this;
+    if (seeds.run === 0 || seeds.passed < seeds.run) return [];
+    const checks = examined.names.filter((name) => name !== MAIN_FUNCTIONS);
+    const idle = checks.flatMap((name) => {
+      const why = examined.whyIdle(name);
+      return why === null ? [] : [[name, why] as const];
+    });
+    const named = idle.filter(([name]) => {
+      return scenario.expect.always.some(({ property, position }) => property === name && position !== null);
+    });
+    const hasVerdict = idle.length < checks.length || examined.windows > 0 || scenario.expect.never.length > 0;
+    const idleDefaults = idle.filter((each) => !named.includes(each));
+    return [
+      ...named.map(([name, why]): Fact => {
+        return { kind: 'idle-check', message: `${name} examined nothing: ${why}`, remedy: EXERCISE_IT };
+      }),
+      ...examined.tests.facts(scenario),
+      ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }),
+    ];
+  }
+
+  private get ignoresResults(): boolean {
+    const { expect, clients, protocol } = this.scenario;
+    const isUnchecked =
+      expect.always.length === 0 && expect.eventually.every(({ property }) => property === progress.name);
+    // If the protocol has guarantees, the user has turned them off on purpose.
+    const promised = protocol.promises?.(this.scenario.options);
+    // A system that promises nothing has a note of its own.
+    if (hostOf(protocol).usesDrivers) return false;
+    return isUnchecked && clients.count > 0 && promised !== undefined && [...promised].length === 0;
+  }
+
+  private failureIn(run: RunResult): Failure | null {
+    const { seed } = run;
+    const violation = run.violations.find(({ expected }) => !expected);
+    if (violation !== undefined) {
+      const { property, cause, message } = violation;
+      return { property, ...(cause !== undefined && { cause }), message, seed, run };
+    }
+    const mark = this.scenario.expect.never.find((each) => run.marks.includes(each.mark))?.mark;
+    if (mark === undefined) return null;
+    return { property: `never ${mark}`, message: `the mark '${mark}' was reached`, seed, run: null };
+  }
+}

@@ -1,0 +1,115 @@
+// Decides what stays fixed when scenarios that were written for `run` are hunted.
+
+import { dirname, resolve } from 'node:path';
+import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
+import { type Subject, subjectOf } from '../../../jobs/subject.js';
+import { equalJson } from '../../../models/json.js';
+import type { Json } from '../../../models/model.js';
+import { parseChanges } from '../../../platform/load/changes.js';
+import type { Selection } from '../../../platform/load/select.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { labelOf } from '../../../report/label.js';
+import { type Document, loadScenarios } from '../../../scenario/index.js';
+import { isProtocolFile } from '../../../scenario/registry.js';
+import type { SkippedHunt } from '../generate/result.js';
+
+/** The fields that describe one experiment, as opposed to the system under test and its guarantees. */
+const EXPERIMENT = {
+  scenario: ['scenario', 'about', 'tags', 'skip', 'explore', 'faults', 'nemesis'],
+  clients: ['rate', 'think', 'arrivals', 'phases'],
+  seeds: ['seed', 'seeds'],
+  lengths: ['for', 'settle'],
+  expect: ['sometimes', 'never', 'metrics'],
+} as const;
+
+/** The name of a scenario has at most 100 characters, and findings add a suffix to it. */
+const LONGEST_STEM = 80;
+
+/** Returns a subject for each distinct configuration, and the reason why each other scenario needs no hunt. */
+export function configurationsOf(selection: Selection) {
+  const found: { readonly key: Json; readonly subject: Subject }[] = [];
+  const skipped: SkippedHunt[] = (selection.skipped ?? []).map((scenario) => {
+    return { name: labelOf(scenario), file: scenario.file, reason: 'sets skip' };
+  });
+  for (const subject of selection.subjects) {
+    const { scenario } = subject;
+    const document = configurationOf(subject);
+    const key = keyOf(document, subject);
+    const same = found.find((each) => equalJson(each.key, key));
+    const reason = whyNotHunted(subject) ?? (same && `has the same configuration as ${same.subject.scenario.name}`);
+    if (reason !== undefined) skipped.push({ name: labelOf(scenario), file: scenario.file, reason });
+    else {
+      const taken = found.map((each) => each.subject.scenario.name);
+      found.push({ key, subject: withDocument(subject, { scenario: unusedName(subject, taken), ...document }) });
+    }
+  }
+  return { subjects: found.map(({ subject }) => subject), skipped };
+}
+
+/** A named nemesis asks for random faults in general, and the hunt's own faults serve that purpose better. */
+export function withoutNamedNemesis(subject: Subject): Subject {
+  if (subject.scenario.nemesis?.mix === undefined) return subject;
+  return withDocument(subject, without(subject.document, ['nemesis']));
+}
+
+function whyNotHunted({ scenario: { expect, bug, protocol, options }, changes }: Subject): string | undefined {
+  if (expect.violated.length > 0) return 'expects a violation';
+  if (bug !== null && changes.bug === null) return 'enables a planted bug';
+  return protocol.keepsRealTime?.(options) ? 'runs in real time' : undefined;
+}
+
+function configurationOf({ document, scenario }: Subject): Document {
+  // Only the scenario says how long its test programs take.
+  const { protocol, clients } = scenario;
+  const runsTests = hostOf(protocol).hasTests && (clients.count === 0 || clients.from !== undefined);
+  const sections = {
+    clients: without(document.clients, EXPERIMENT.clients),
+    run: without(document.run, [...EXPERIMENT.seeds, ...(runsTests ? [] : EXPERIMENT.lengths)]),
+    expect: { ...without(document.expect, [...EXPERIMENT.expect, 'eventually']), ...livenessOf(document) },
+  };
+  const kept = Object.entries(sections).filter(([, fields]) => Object.keys(fields).length > 0);
+  return { ...without(document, [...EXPERIMENT.scenario, ...Object.keys(sections)]), ...Object.fromEntries(kept) };
+}
+
+/** A hunt chooses its own liveness bounds. A scenario can only turn them off, or ask for `reads-converge`. */
+function livenessOf({ expect }: Document): Document {
+  const { eventually } = (expect ?? {}) as Document;
+  if (eventually === undefined) return {};
+  const listed = [eventually].flat();
+  if (listed.length === 0) return { eventually };
+  const { name } = readsConverge;
+  return listed.some((each) => each === name || Object.hasOwn(each ?? {}, name)) ? { eventually: [name] } : {};
+}
+
+/** Paths are relative to the scenario file, so the same path can name different code, and different paths the same. */
+function keyOf(document: Document, { scenario, source, isUserCode }: Subject): Json {
+  const protocol = document.protocol as Document;
+  const directory = resolve(dirname(source.file));
+  const { use } = protocol;
+  const code =
+    typeof use === 'string' && isProtocolFile(use)
+      ? { use: resolve(directory, use) }
+      : isUserCode && hostOf(scenario.protocol).kind !== 'class' && { directory };
+  return { ...document, protocol: { ...protocol, ...code } } as Json;
+}
+
+/** The name identifies the configuration's findings and its position in a corpus. */
+function unusedName({ scenario }: Subject, taken: readonly string[]): string {
+  const label = labelOf(scenario).slice(0, LONGEST_STEM).toLowerCase();
+  const stem = label.match(/[a-z0-9]+/g)!.join('-');
+  let name = stem;
+  for (let number = 2; taken.includes(name); number += 1) name = `${stem}-${number}`;
+  return name;
+}
+
+/** Returns the subject unchanged if the document is invalid, as when a link names a node that only a fault adds. */
+function withDocument(subject: Subject, document: Document): Subject {
+  const source = { file: subject.source.file, text: JSON.stringify(document) };
+  const [scenario] = loadScenarios({ ...source, registry: subject.registry }).scenarios;
+  if (scenario === undefined) return subject;
+  return subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, subject.isUserCode);
+}
+
+function without(section: unknown, fields: readonly string[]): Document {
+  return Object.fromEntries(Object.entries(section ?? {}).filter(([name]) => !fields.includes(name)));
+}

@@ -1,0 +1,216 @@
+import { atLeastOne } from '../../../jobs/seeds/seeds.js';
+import type { Subject } from '../../../jobs/subject.js';
+import { UsageError } from '../../../options/usage-error.js';
+import { budgetMsOf } from '../../../platform/operations/options.js';
+import { Stop } from '../../../platform/pool/stop.js';
+import { shardOf } from '../../../platform/sweeps/shard.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import type { Diagnostic } from '../../../runner/result.js';
+import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
+import { commandVerdict, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import { limitsOfSurvey, omissionsOf } from '../crash-points/coverage.js';
+import type { PointRun } from '../crash-points/observed-run.js';
+import { type Attempt, CrashPlan } from '../crash-points/plan.js';
+import { verbsFor } from '../crash-points/scenarios.js';
+import type { Pace, Survey } from '../crash-points/survey-job.js';
+import type { HuntResult } from '../generate/result.js';
+import { HuntTally } from '../generate/tally.js';
+import {
+  failureCountsOf,
+  type HuntOutcome,
+  type HuntPlan,
+  savingPlanOf,
+  timeUntil,
+  withReplay,
+} from './hunt-subject.js';
+import { type HuntOptions, maxFailuresOf } from './options.js';
+import { type PointFailure, pointFindingsOf, savePointRun } from './point-findings.js';
+
+/**
+ * How many attempts are chosen before the results of earlier ones are known. This must not depend on the number of
+ * workers, because results add attempts, and the order would then depend on it too.
+ */
+const LOOKAHEAD = { least: 8, most: 256, perFinishedRun: 0.25 } as const;
+
+/** Injects faults at each file operation of a scenario in turn, and saves the failures. */
+export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options: HuntOptions): Promise<HuntOutcome> {
+  requireFiles(subject);
+  const search = new PointSearch(subject, plan, options);
+  await search.run();
+  const { tally, failures, lost, undecided, coverage, stopped } = search;
+  const { name } = subject.scenario;
+  const saving = savingPlanOf(subject, plan, options);
+  const findings = await pointFindingsOf(failures, saving, (failed) =>
+    options.onProgress?.({ phase: 'shrink', scenario: name, done: tally.seeds.run, failed, leftMs: null }),
+  );
+  const diagnostics = withReplay(search.diagnostics, undecided && (await savePointRun(undecided, saving)));
+  const own = scenarioVerdict({
+    seeds: { ...tally.seeds, planned: tally.seeds.run + lost },
+    expectations: [],
+    diagnostics,
+  });
+  const result: HuntResult = {
+    name,
+    target: plan.targets[0]!,
+    ...commandVerdict([{ verdict: own, diagnostics }]),
+    seeds: { ...tally.seeds, lost, earlier: 0 },
+    generatedScenarios: tally.seeds.run + lost,
+    crashPoints: coverage,
+    evidence: tally.evidence,
+    ...failureCountsOf(failures),
+    findings,
+    regressions: [],
+    diagnostics,
+    unreachedMarks: [],
+  };
+  return { result, stopped, isSaved: true };
+}
+
+function requireFiles({ scenario }: Subject): void {
+  const { protocol, options } = scenario;
+  if (hostOf(protocol).kind === 'class' || protocol.keepsRealTime?.(options))
+    throw new UsageError(
+      `--crash-points needs programs with simulated files, and ${protocol.name} has none.`,
+      'Without the flag, hunt also crashes nodes at their disk writes.',
+    );
+  if (verbsFor(scenario).length === 0)
+    throw new UsageError(
+      "--crash-points has no fault to inject, because 'survives' lists none of kill, crash and disk.",
+      "Set 'survives: [crash, disk]' in 'protocol'.",
+    );
+}
+
+class PointSearch {
+  readonly tally: HuntTally;
+  readonly failures: PointFailure[] = [];
+  /** The first run that was inconclusive. */
+  undecided: PointRun | null = null;
+  /** The number of runs whose worker died or hung. */
+  lost = 0;
+  coverage: NonNullable<HuntResult['crashPoints']> = {};
+  stopped: HuntOutcome['stopped'] = null;
+  private readonly facts: Fact[] = [];
+  private readonly subject: Subject;
+  private readonly plan: HuntPlan;
+  private readonly options: HuntOptions;
+  private readonly mostRuns: number;
+  private readonly mostFailures: number;
+  private readonly stop: Stop;
+  private readonly untilMs: number;
+
+  constructor(subject: Subject, plan: HuntPlan, options: HuntOptions) {
+    const { seeds, shard, timeBudget, signal } = options;
+    const { scenario, document } = subject;
+    const budgetMs = budgetMsOf(timeBudget);
+    const allRuns = seeds === undefined ? Number.POSITIVE_INFINITY : atLeastOne(String(seeds), '--seeds');
+    // The tally reports the expectations that a hunt does not apply, and this search applies those after `settle`.
+    const eventually = scenario.expect.eventually.filter(({ after }) => after.kind !== 'settle');
+    this.tally = new HuntTally({ ...scenario, nemesis: null, expect: { ...scenario.expect, eventually } }, document);
+    this.subject = subject;
+    this.plan = plan;
+    this.options = options;
+    this.mostRuns = Math.ceil(allRuns / (shardOf(shard)?.of ?? 1));
+    this.mostFailures = maxFailuresOf(options);
+    this.untilMs = performance.now() + (budgetMs ?? Number.POSITIVE_INFINITY);
+    this.stop = new Stop(signal, budgetMs);
+  }
+
+  get diagnostics(): readonly Diagnostic[] {
+    return [...this.tally.diagnostics, ...this.facts.map((fact) => diagnosticOf(fact))];
+  }
+
+  async run(): Promise<void> {
+    const { subject, stop } = this;
+    const { pool, strict } = this.plan;
+    try {
+      const end = await pool.run('survey-points', subject, { strict }, { signal: stop.signal });
+      if (end.kind === 'lost') this.noteLost('without added faults', end.reason);
+      if (end.kind === 'done') await this.search(end.result);
+      this.stopped = stop.reason;
+      if (end.kind === 'stopped' || stop.reason === 'interrupt')
+        this.facts.push({ kind: 'seeds-not-run', message: 'the search was stopped', remedy: 'Let it run for longer' });
+    } finally {
+      // This also cancels the attempts that are still queued.
+      stop.expire();
+      stop.release();
+    }
+  }
+
+  private async search(survey: Survey): Promise<void> {
+    const { scenario } = this.subject;
+    this.count(survey, null);
+    this.facts.push(...limitsOfSurvey(survey, scenario));
+    // The search may still find a program that fails, so it goes ahead.
+    for (const { severity, message } of survey.pace === null ? [] : this.diagnostics)
+      if (severity === 'inconclusive') this.options.onWarning?.(`warning: ${message}`);
+    const points = new CrashPlan(survey.points, {
+      verbs: verbsFor(scenario),
+      shard: shardOf(this.options.shard),
+      roleOf: (node) => scenario.nodes.find(({ name }) => name === node)?.role ?? null,
+    });
+    if (survey.pace !== null) await this.attemptAll(points, survey.pace);
+    this.coverage = points.coverage;
+    const isCutShort = survey.pace !== null && this.tally.seeds.run + this.lost <= points.size;
+    if (isCutShort && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
+  }
+
+  /** Counts the results in the order of the plan, whichever worker finishes first. */
+  private async attemptAll(points: CrashPlan, pace: Pace): Promise<void> {
+    const running: ReturnType<typeof this.start>[] = [];
+    for (let done = 1; done < this.mostRuns && this.failures.length + this.lost < this.mostFailures; done += 1) {
+      this.showProgress(Math.min(this.mostRuns, points.size + 1));
+      while (running.length < Math.min(LOOKAHEAD.most, LOOKAHEAD.least + done * LOOKAHEAD.perFinishedRun)) {
+        const attempt = points.take();
+        if (attempt === null) break;
+        running.push(this.start(attempt, pace));
+      }
+      if (running.length === 0) return;
+      const { attempt, ending } = running.shift()!;
+      const end = await ending;
+      if (end.kind === 'stopped') return;
+      if (end.kind === 'lost') {
+        this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
+        continue;
+      }
+      const { result, isReached, recovery } = end.result;
+      this.count(end.result, attempt.name);
+      if (isReached && result.verdict !== 'inconclusive') points.complete(attempt, recovery);
+      else if (result.verdict !== 'fail') this.noteUnchecked(attempt, end.result);
+    }
+  }
+
+  private start(attempt: Attempt, pace: Pace) {
+    const { pool, strict } = this.plan;
+    const ending = pool.run('attempt-point', this.subject, { attempt, pace, strict }, { signal: this.stop.signal });
+    // A rejection is thrown when the attempt's turn comes.
+    ending.catch(() => {});
+    return { attempt, ending };
+  }
+
+  private count({ document, result }: PointRun, fault: string | null): void {
+    const { tally, failures } = this;
+    tally.add(result);
+    if (tally.failures.length > failures.length) failures.push({ ...tally.failures.at(-1)!, document, result, fault });
+    if (result.verdict === 'inconclusive') this.undecided ??= { document, result };
+  }
+
+  /** The tally excuses a few runs without enough operations, but here each of them leaves a point unchecked. */
+  private noteUnchecked({ faults }: Attempt, { result }: PointRun): void {
+    if (this.facts.some(({ kind }) => kind === 'points-not-tried')) return;
+    const remedy = result.inconclusive[0]?.why ?? 'The last fault did not fire. Try run --check-determinism';
+    const message = `the first run that checked nothing had the faults ${JSON.stringify(faults)}`;
+    this.facts.push({ kind: 'points-not-tried', message, remedy });
+  }
+
+  private noteLost(which: string, reason: string): void {
+    this.lost += 1;
+    const message = `the run ${which} was lost: ${reason}`;
+    this.facts.push({ kind: 'seeds-not-run', code: 'lost-seeds', message, remedy: 'Repeat it with splitbrain run' });
+  }
+
+  private showProgress(planned: number): void {
+    const { run: done, failed } = this.tally.seeds;
+    const scenario = this.subject.scenario.name;
+    this.options.onProgress?.({ phase: 'search', scenario, done, planned, failed, leftMs: timeUntil(this.untilMs) });
+  }
+}

@@ -1,0 +1,241 @@
+import { type Subject, subjectOf } from '../../../jobs/subject.js';
+import { UsageError } from '../../../options/usage-error.js';
+import type { Corpus } from '../../../platform/corpus/corpus.js';
+import { describeRerun, type RerunPlan, rerun } from '../../../platform/corpus/rerun.js';
+import { isSameKind, type Signature, signatureOf } from '../../../platform/corpus/signature.js';
+import { OutputError } from '../../../platform/files/write-all.js';
+import { artifactOf, artifactPath, writeArtifact } from '../../../platform/formats/artifact.js';
+import { parseChanges } from '../../../platform/load/changes.js';
+import type { OnWarning } from '../../../platform/operations/options.js';
+import { movedTo, shrinkRun } from '../../../platform/operations/shrink.js';
+import type { WorkerPool } from '../../../platform/pool/pool.js';
+import { Stop } from '../../../platform/pool/stop.js';
+import { continueCommand } from '../../../report/counterexample/shrunk.js';
+import type { RunResult } from '../../../runner/result.js';
+import { findingOf } from '../../../runner/verdict/verdicts.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { type Document, writeDocument } from '../../../scenario/text/document.js';
+import { generatorOf } from '../generate/hunt-job.js';
+import type { Finding } from '../generate/result.js';
+import type { GeneratorSettings } from '../generate/scenario-generator.js';
+import { type Failure, isAboutGeneratedTimeout } from '../generate/tally.js';
+
+export interface SavingPlan {
+  readonly subject: Subject;
+  /** The command line of the hunt. */
+  readonly command: string;
+  readonly strict: boolean;
+  readonly pool: WorkerPool;
+  /** Where findings are saved, if anywhere. */
+  readonly corpus: Corpus | null;
+  /** Where failing seeds are saved, if anywhere. */
+  readonly outputDir: string | null;
+  readonly signal: AbortSignal | undefined;
+  readonly onWarning: OnWarning | undefined;
+}
+
+export interface FindingsPlan extends SavingPlan {
+  readonly settings: GeneratorSettings;
+  /** The deadline for shrinking, as a `performance.now()` timestamp. */
+  readonly untilMs: number;
+}
+
+/** A finding that has not been saved yet. */
+export interface Draft extends Failure {
+  readonly text: string;
+  readonly isShrunk: boolean;
+  /** The number of runs after which shrinking was cut off, or null if it finished. */
+  readonly cutOffAfter: number | null;
+  readonly signature: Signature;
+  readonly artifact: string | null;
+  /** Returns the report of the artifact's run. It is needed if the scenario cannot be saved. */
+  describe?(): Promise<string>;
+}
+
+/** The number of failures to shrink per property. Failures of the same property may have different causes. */
+const PER_PROPERTY = 3;
+/**
+ * Time limits for shrinking one failure in a hunt that has a time budget. If time is short, each of the first failures gets the minimum time (`least`),
+ * and the remaining failures are not shrunk.
+ */
+const SHRINK_MS = { least: 1500, tooShort: 500 } as const;
+/** The time limit for rerunning a saved scenario to see whether it still fails. */
+const RERUN_MS = 10_000;
+
+/** Orders failures round-robin by property and cause, so that one of each is shrunk before time runs out. */
+export function worthShrinking<Each extends Failure>(failures: readonly Each[]): readonly Each[] {
+  const counts = new Map<string, number>();
+  return failures
+    .map((failure) => {
+      const turn = counts.get(findingOf(failure)) ?? 0;
+      counts.set(findingOf(failure), turn + 1);
+      return { failure, turn };
+    })
+    .filter(({ failure, turn }) => turn < (failure.run === null ? 1 : PER_PROPERTY))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ failure }) => failure);
+}
+
+/**
+ * Shrinks failures in parallel, and saves the smallest scenario for each kind of failure. Every violated property gets
+ * at least one finding.
+ */
+export async function findingsOf(failures: readonly Failure[], plan: FindingsPlan): Promise<readonly Finding[]> {
+  const drafts: Draft[] = [];
+  const waiting = [...failures];
+  const lanes = Math.min(plan.pool.size, failures.length);
+  const work = async () => {
+    while (waiting.length > 0) {
+      const leftMs = plan.untilMs - performance.now();
+      const fairMs = leftMs / Math.ceil(waiting.length / lanes);
+      const budgetMs = Math.max(fairMs, Math.min(leftMs, SHRINK_MS.least));
+      drafts.push(await draftOf(waiting.shift()!, budgetMs, plan));
+    }
+  };
+  await Promise.all(Array.from({ length: lanes }, work));
+  return saveDrafts(drafts, plan);
+}
+
+export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Promise<readonly Finding[]> {
+  const findings: Finding[] = [];
+  for (const draft of distinct(drafts)) {
+    const isSmallest = !findings.some((each) => findingOf(each) === findingOf(draft));
+    findings.push(await save(draft, isSmallest, plan));
+  }
+  return findings;
+}
+
+async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
+  const { seed, run } = failure;
+  const { corpus, strict, signal } = plan;
+  const { subject, document } = generatedFor(seed, plan);
+  const { scenario } = subject;
+  const output = corpus?.accepts(subject) ? corpus.pathOf(`${scenario.name}.yaml`) : undefined;
+  // The artifact is saved first, so that the failure is not lost if this process is killed while shrinking.
+  const artifact = run !== null ? await saveArtifact(run, plan) : null;
+  const options = {
+    timeBudget: Number.isFinite(budgetMs) ? budgetMs : undefined,
+    output,
+    signal,
+    drawnBy: plan.command,
+  };
+  const shrunk =
+    run === null || budgetMs < SHRINK_MS.tooShort || signal?.aborted
+      ? null
+      : await shrinkRun({ subject, seed, strict, artifact: null }, plan.pool, options).then(
+          (result) => result.shrunk,
+          (error) => warn(error, plan),
+        );
+  const whole = {
+    scenario: scenario.name,
+    ...document,
+    run: { ...(document.run as Document), seeds: `${seed}..${seed}` },
+  };
+  const comment = [
+    `Found by ${plan.command}, seed ${seed}. Not shrunk.`,
+    ...`${failure.property}: ${failure.message}`.split('\n'),
+  ];
+  const text = shrunk?.text ?? writeDocument(output === undefined ? whole : movedTo(output, whole, subject), comment);
+  const message = shrunk?.after.violation.message ?? failure.message;
+  const cutOffAfter = run === null || shrunk?.end === 'minimal' ? null : (shrunk?.runs ?? 0);
+  return { ...failure, message, text, cutOffAfter, isShrunk: shrunk !== null, signature: signatureOf(text), artifact };
+}
+
+function generatedFor(seed: number, plan: FindingsPlan): { readonly subject: Subject; readonly document: Document } {
+  const { scenario, document } = generatorOf(plan.subject, plan.settings).of(seed);
+  return { subject: derivedSubject(scenario, document, plan), document };
+}
+
+export function derivedSubject(scenario: Scenario, document: Document, plan: SavingPlan): Subject {
+  const source = { file: plan.subject.source.file, text: JSON.stringify(document) };
+  return subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, plan.subject.isUserCode);
+}
+
+/** Saves a run with its generated scenario. Returns the artifact's path, or null if nothing was written. */
+export function saveArtifact(run: RunResult, plan: FindingsPlan): Promise<string | null> {
+  return saveRun(generatedFor(run.seed, plan).subject, run, String(run.seed), plan);
+}
+
+/** @param id distinguishes the artifact's name from those of the hunt's other runs */
+export async function saveRun(
+  { scenario, source }: Subject,
+  run: RunResult,
+  id: string,
+  plan: SavingPlan,
+): Promise<string | null> {
+  if (plan.outputDir === null) return null;
+  const path = artifactPath(plan.outputDir, `${scenario.name}-${id}`);
+  const artifact = { ...artifactOf(scenario, source, run, plan.strict), drawnBy: plan.command };
+  return writeArtifact(path, artifact).then(
+    () => path,
+    (error) => warn(error, plan),
+  );
+}
+
+/**
+ * Returns the smallest draft finding for each property and kind of failure. An unshrunk draft is kept only if there is
+ * no other draft for its property.
+ */
+function distinct(drafts: readonly Draft[]): readonly Draft[] {
+  const kept: Draft[] = [];
+  const bySize = (a: Draft, b: Draft) => a.signature.faults - b.signature.faults || a.seed - b.seed;
+  for (const draft of drafts.toSorted((a, b) => Number(b.isShrunk) - Number(a.isShrunk) || bySize(a, b))) {
+    const related = kept.filter((each) => findingOf(each) === findingOf(draft));
+    if (!related.some(({ signature }) => !draft.isShrunk || isSameKind(signature, draft.signature))) kept.push(draft);
+  }
+  return kept.sort((a, b) => (a.property < b.property ? -1 : a.property > b.property ? 1 : 0));
+}
+
+async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<Finding> {
+  const { property, cause, message, seed, text, isShrunk, signature, artifact } = draft;
+  const { corpus, subject, pool, strict } = plan;
+  const finding = {
+    property,
+    ...(cause !== undefined && { cause }),
+    message,
+    seed,
+    needs: signature.needs,
+    bug: signature.bug,
+    text,
+    isShrunk,
+  };
+  const unsaved = { ...finding, file: artifact, isKnown: false, counterexample: null };
+  if (!corpus?.accepts(subject))
+    return { ...unsaved, counterexample: explain && draft.describe ? await draft.describe() : null };
+  const again: RerunPlan = { pool, strict, stop: new Stop(plan.signal, RERUN_MS) };
+  // Rerun the new finding without a time limit, so that its counterexample is not lost on a slow machine. The rerun
+  // cannot hang, because the same run has already finished once.
+  const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
+  try {
+    const { scenario, document } = subject;
+    const added = await corpus.add({ name: scenario.name, document, property, cause, text }, again);
+    const isFinished = added.isKnown || draft.cutOffAfter === null;
+    const saved = isFinished
+      ? added
+      : { ...added, continueWith: continueCommand(added.file, draft.cutOffAfter, strict) };
+    if (!explain || saved.isKnown || property === 'lost-seed') return { ...unsaved, ...saved };
+    const outcome = await rerun([saved.file], unhurried);
+    const results = outcome.results.map((result) => ({
+      ...result,
+      diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each.message, subject.document)),
+    }));
+    const [counterexample = null] =
+      results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, unhurried) : [];
+    return { ...finding, ...saved, counterexample };
+  } catch (error) {
+    warn(error, plan);
+    return unsaved;
+  } finally {
+    again.stop.release();
+    unhurried.stop.release();
+  }
+}
+
+/**
+ * An error while shrinking or saving a finding is reported only as a warning, so that the finding itself is not lost.
+ */
+function warn(error: unknown, { onWarning }: SavingPlan): null {
+  if (!(error instanceof OutputError || error instanceof UsageError)) throw error;
+  onWarning?.(`warning: ${error.message}`);
+  return null;
+}

@@ -1,0 +1,113 @@
+import { Corpus } from '../../../platform/corpus/corpus.js';
+import { regressionLine } from '../../../platform/corpus/keep.js';
+import { describeRerun, NOTHING_RERUN } from '../../../platform/corpus/rerun.js';
+import type { Selection } from '../../../platform/load/select.js';
+import { budgetMsOf } from '../../../platform/operations/options.js';
+import type { WorkerPool } from '../../../platform/pool/pool.js';
+import { Stop } from '../../../platform/pool/stop.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { diagnosticOf } from '../../../runner/verdict/facts.js';
+import { commandVerdict, worstVerdict } from '../../../runner/verdict/verdicts.js';
+import type { HuntResult } from '../generate/result.js';
+import { configurationsOf } from './configurations.js';
+import { type HuntOutcome, type HuntPlan, huntSubject } from './hunt-subject.js';
+import { type HuntOptions, limitsOf } from './options.js';
+import { totalsOf } from './totals.js';
+
+/** The default number of seeds for each configuration. A seed of a real server takes seconds. */
+const DEFAULT_SEEDS = { usual: 1000, executables: 40 } as const;
+
+/** Reruns the scenarios in the corpus, then runs a hunt, and combines the two results. */
+export async function afterRegressions(
+  targets: readonly string[],
+  options: HuntOptions & { readonly pool: WorkerPool },
+  search: (plan: HuntPlan) => Promise<HuntOutcome>,
+): Promise<HuntOutcome> {
+  const { pool, strict = false, signal, onWarning } = options;
+  const corpus = options.corpus === undefined ? null : new Corpus(options.corpus, '--corpus');
+  const plan = { pool, strict, corpus, targets, stop: new Stop(signal) };
+  try {
+    const kept = (await corpus?.run(plan)) ?? NOTHING_RERUN;
+    for (const result of kept.results) onWarning?.(regressionLine(result));
+    const texts = await describeRerun(kept, plan);
+    const regressions = kept.results.map(({ scenario: { file, bug }, verdict }, index) => {
+      return { file, verdict, bug: bug?.name ?? null, text: verdict === 'pass' ? '' : texts[index]! };
+    });
+    const { result, ...ending } = await search(plan);
+    const { verdict, isUnreliable } = commandVerdict([result, ...kept.results]);
+    return {
+      ...ending,
+      result: { ...result, verdict, isUnreliable: isUnreliable || result.isUnreliable, regressions },
+    };
+  } finally {
+    plan.stop.release();
+  }
+}
+
+/** Hunts each distinct configuration of some scenarios. Without a number of seeds, they share the time equally. */
+export async function huntSelection(selection: Selection, plan: HuntPlan, options: HuntOptions): Promise<HuntOutcome> {
+  const unsaved = selection.subjects.filter(({ source }) => !plan.corpus?.holds(source.file));
+  const { subjects, skipped } = configurationsOf({ ...selection, subjects: unsaved });
+  const untilMs = performance.now() + (budgetMsOf(options.timeBudget) ?? Number.POSITIVE_INFINITY);
+  const outcomes: HuntOutcome[] = [];
+  for (const [index, subject] of subjects.entries()) {
+    const usualSeeds = DEFAULT_SEEDS[hostOf(subject.scenario.protocol).isSlow ? 'executables' : 'usual'];
+    const seeds = options.seeds ?? (options.timeBudget === undefined ? usualSeeds : undefined);
+    const sharers = seeds === undefined ? subjects.length - index : 1;
+    const budgetMs = Math.max(0, untilMs - performance.now()) / sharers;
+    const limits = { ...limitsOf({ ...options, seeds }), budgetMs };
+    const outcome = await huntSubject(subject, subject.source.file, limits, plan, options);
+    const isCutShort = seeds !== undefined && outcome.stopped !== null && outcome.result.seeds.run < limits.count;
+    const gaps = isCutShort
+      ? [
+          {
+            message: `the hunt was stopped after ${outcome.result.seeds.run} of its ${limits.count} seeds`,
+            remedy: 'Allow more time, or ask for fewer seeds',
+          },
+        ]
+      : [];
+    outcomes.push({ ...outcome, result: withGaps(outcome.result, gaps) });
+  }
+  const configurations = outcomes.map(({ result }) => result);
+  const result: HuntResult = {
+    name: 'hunt',
+    target: plan.targets.join(' '),
+    ...totalsOf(configurations),
+    findings: configurations.flatMap(({ findings }) => findings),
+    regressions: [],
+    diagnostics: [],
+    unreachedMarks: [],
+    configurations,
+    skipped,
+  };
+  const gaps = [
+    ...(subjects.length === 0
+      ? [
+          {
+            message: 'nothing was hunted, because every scenario was skipped',
+            remedy: 'Name one scenario to hunt it anyway',
+          },
+        ]
+      : []),
+    ...selection.emptyPaths.map((path) => ({
+      message: `there is no scenario file in ${path}`,
+      remedy: 'Correct the path',
+    })),
+  ];
+  return {
+    result: withGaps(result, gaps),
+    stopped: outcomes.findLast(({ stopped }) => stopped !== null)?.stopped ?? null,
+    isSaved: outcomes.every(({ isSaved }) => isSaved),
+  };
+}
+
+/** A hunt that did less than it was asked to do cannot pass. */
+function withGaps(
+  result: HuntResult,
+  gaps: readonly { readonly message: string; readonly remedy: string }[],
+): HuntResult {
+  if (gaps.length === 0) return result;
+  const added = gaps.map((gap) => diagnosticOf({ kind: 'seeds-not-run', ...gap }));
+  const verdict = worstVerdict([result.verdict, 'inconclusive']);
+  return { ...result, verdict, diagnostics: [...result.diagnostics, ...added] };
+}

@@ -1,0 +1,80 @@
+import { closeSync, existsSync, openSync, rmSync, statSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import * as v from 'valibot';
+import { UsageError } from '../../../options/usage-error.js';
+import type { Corpus } from '../../../platform/corpus/corpus.js';
+import { makeDirectory, reasonOf, writeFileAtomically } from '../../../platform/files/sink.js';
+import { OutputError } from '../../../platform/files/write-all.js';
+import { count, parseDocument, readJson } from '../../../platform/formats/read-document.js';
+import { migrate, storedFormats } from '../../../platform/formats/stored-format.js';
+
+/** The position of a hunt, from which a later hunt resumes. */
+export interface HuntPosition {
+  /** The next seed to run. */
+  readonly next: number;
+  /** The coverage marks that have been reached. */
+  readonly marks: readonly string[];
+}
+
+export const START: HuntPosition = { next: 1, marks: [] };
+
+const FILE = 'hunts.json';
+const HINT = 'Delete the file to restart the hunts from the beginning.';
+/**
+ * The lock is held only for one read and one write, so a lock older than this must have been left by a process that
+ * died.
+ */
+const STALE_LOCK_MS = 10_000;
+
+const schema = v.object({
+  kind: v.literal('hunts'),
+  hunts: v.record(v.string(), v.object({ next: v.pipe(count, v.minValue(1)), marks: v.array(v.string()) })),
+});
+
+/** @throws UsageError if the corpus cannot be created, or its state is corrupted */
+export function readPosition(corpus: Corpus, hunt: string): HuntPosition {
+  try {
+    makeDirectory(corpus.directory);
+  } catch (error) {
+    throw new UsageError((error as Error).message, '--corpus takes a directory, for example: --corpus hunts');
+  }
+  return readHunts(corpus.pathOf(FILE))[hunt] ?? START;
+}
+
+/** Merges one hunt's position into the state file. Other hunts may have changed that file since this hunt read it. */
+export async function savePosition(corpus: Corpus, hunt: string, position: HuntPosition): Promise<void> {
+  const file = corpus.pathOf(FILE);
+  const lock = corpus.pathOf(`.${FILE}.lock`);
+  while (!acquire(lock)) await sleep(20);
+  try {
+    const hunts = readHunts(file);
+    const { next, marks } = hunts[hunt] ?? START;
+    const merged = { next: Math.max(next, position.next), marks: [...new Set([...marks, ...position.marks])].sort() };
+    const document = {
+      schemaVersion: storedFormats.hunts.length + 1,
+      kind: 'hunts',
+      hunts: { ...hunts, [hunt]: merged },
+    };
+    await writeFileAtomically(file, [`${JSON.stringify(document, null, 2)}\n`]);
+  } finally {
+    rmSync(lock, { force: true });
+  }
+}
+
+function acquire(lock: string): boolean {
+  try {
+    closeSync(openSync(lock, 'wx'));
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw new OutputError(lock, reasonOf(error, lock));
+    const createdMs = statSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+    if (Math.abs(Date.now() - createdMs) > STALE_LOCK_MS) rmSync(lock, { force: true });
+    return false;
+  }
+}
+
+function readHunts(file: string): Readonly<Record<string, HuntPosition>> {
+  if (!existsSync(file)) return {};
+  const stored = parseDocument(v.looseObject({ kind: schema.entries.kind }), readJson(file, HINT), file, HINT);
+  return parseDocument(schema, migrate(stored, storedFormats.hunts, file), file, HINT).hunts;
+}

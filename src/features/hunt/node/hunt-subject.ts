@@ -1,0 +1,256 @@
+import { lostSeedsDiagnostic } from '../../../jobs/seeds/collector.js';
+import type { Subject } from '../../../jobs/subject.js';
+import { UsageError } from '../../../options/usage-error.js';
+import { Corpus } from '../../../platform/corpus/corpus.js';
+import type { RerunPlan } from '../../../platform/corpus/rerun.js';
+import { OutputError } from '../../../platform/files/write-all.js';
+import { outputDirOf } from '../../../platform/formats/artifact.js';
+import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
+import { Stop, type StopReason } from '../../../platform/pool/stop.js';
+import { runScenarios } from '../../../platform/sweeps/run-scenarios.js';
+import { discardingStore } from '../../../platform/sweeps/run-spool.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { quoted } from '../../../report/reproduce.js';
+import type { Diagnostic } from '../../../runner/result.js';
+import { commandVerdict, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import { DEFAULT_PROFILE } from '../generate/profile.js';
+import { uncheckedWarning } from '../generate/programs/coverage.js';
+import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../generate/result.js';
+import type { GeneratorSettings } from '../generate/scenario-generator.js';
+import { type Failure, HuntTally } from '../generate/tally.js';
+import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
+import { readPosition, START, savePosition } from './hunt-state.js';
+import {
+  generatorFlagsOf,
+  generatorVersionOf,
+  type HuntLimits,
+  type HuntOptions,
+  LATEST_GENERATOR,
+  positionKeyOf,
+} from './options.js';
+
+/**
+ * The fraction of the time budget that is reserved for shrinking once a seed has failed, and the minimum reserved time.
+ */
+const SHRINKING = { fraction: 0.3, leastMs: 3000 } as const;
+
+/** What the hunts of one command share. */
+export interface HuntPlan extends RerunPlan {
+  readonly corpus: Corpus | null;
+  /** The arguments of the command. */
+  readonly targets: readonly string[];
+}
+
+/** The result of a hunt, and how it ended. */
+export interface HuntOutcome {
+  readonly result: HuntResult;
+  readonly stopped: StopReason | null;
+  readonly isSaved: boolean;
+}
+
+/** Runs generated scenarios in which the subject's fields stay fixed, and shrinks and saves the failures. */
+export async function huntSubject(
+  subject: Subject,
+  target: string,
+  limits: HuntLimits,
+  plan: HuntPlan,
+  options: HuntOptions,
+): Promise<HuntOutcome> {
+  const { resume = true, signal } = options;
+  const { corpus } = plan;
+  const key = positionKeyOf(subject.scenario.name, options);
+  const resumed = resume ? corpus : null;
+  const before = resumed === null ? START : readPosition(resumed, key);
+  const { tally, lost, reported, stopped, endMs, settings } = await search(
+    subject,
+    limits.offset + before.next,
+    limits,
+    plan,
+    options,
+  );
+  const failures = [...tally.failures, ...lost];
+  const chosen = worthShrinking(failures);
+  const soonMs = performance.now() + SHRINKING.leastMs;
+  const untilMs = signal?.aborted ? soonMs : Math.max(soonMs, endMs);
+  const { seeds } = tally;
+  const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length };
+  if (chosen.length > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
+  const saving: FindingsPlan = { ...savingPlanOf(subject, plan, options), settings, untilMs };
+  const findings = await findingsOf(chosen, saving);
+  const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
+  const tried = seeds.run + lost.length;
+  const marks = [...before.marks, ...tally.marks];
+  const position = { next: before.next + tried - (tried % SEEDS_PER_SCENARIO), marks };
+  const isSaved = resumed === null || (await attempt(savePosition(resumed, key, position), options));
+  const diagnostics = withReplay([...reported, ...tally.diagnostics], undecided);
+  const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
+  const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }]);
+  const result: HuntResult = {
+    name: subject.scenario.name,
+    target,
+    verdict,
+    isUnreliable,
+    seeds: { ...seeds, lost: lost.length, earlier: before.next - 1 },
+    generatedScenarios: Math.ceil(tried / seedsPerScenario(subject.scenario.protocol, settings)),
+    evidence: tally.evidence,
+    ...failureCountsOf(failures),
+    findings,
+    regressions: [],
+    // A derived scenario is one line of JSON, so its positions do not refer to the user's file.
+    diagnostics: subject.source.text.includes('\n')
+      ? diagnostics
+      : diagnostics.map((each) => ({ ...each, line: null })),
+    unreachedMarks: Object.keys(subject.scenario.protocol.marks).filter((mark) => tried > 0 && !marks.includes(mark)),
+  };
+  return { result, stopped, isSaved };
+}
+
+/** Runs generated scenarios until a limit is reached. */
+async function search(
+  subject: Subject,
+  first: number,
+  { count, maxFailures, budgetMs }: HuntLimits,
+  { pool, strict }: RerunPlan,
+  options: HuntOptions,
+) {
+  const { name = '1', signal, onProgress, onWarning } = options;
+  const tally = new HuntTally(subject.scenario, subject.document);
+  const untilMs = performance.now() + budgetMs;
+  const reserveMs = Math.max(budgetMs * SHRINKING.fraction, Math.min(budgetMs / 2, SHRINKING.leastMs));
+  const isTimed = Number.isFinite(budgetMs);
+  const stop = new Stop(signal, isTimed ? budgetMs : null);
+  const searching = new Stop(undefined, isTimed ? budgetMs - reserveMs : null);
+  const skipsRepeats = hostOf(subject.scenario.protocol).isSlow && !options.bail && options.maxFailures === undefined;
+  const isFull = () => (skipsRepeats ? tally.distinctFailures : tally.failures.length) >= maxFailures;
+  const stopIfDue = () => {
+    if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
+  };
+  void searching.when.then(stopIfDue);
+  const warning = uncheckedWarning(subject.scenario);
+  if (warning !== null) onWarning?.(warning);
+  const isVersion3 = generatorVersionOf(options) === LATEST_GENERATOR;
+  try {
+    // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
+    // the same way and report the cause.
+    const probed = generatorVersionOf(options) === 1 ? null : await probe(subject, isVersion3, pool, stop.signal);
+    const settings: GeneratorSettings = {
+      name,
+      isVersion3,
+      profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
+    };
+    tally.profile = settings.profile;
+    const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
+    const outcome = await runScenarios([sweep], {
+      stop,
+      pool,
+      strict,
+      maxFailures: skipsRepeats ? Number.POSITIVE_INFINITY : maxFailures,
+      jobs: pool.size,
+      hunt: settings,
+      record: false,
+      checkDeterminism: false,
+      createStore: () => discardingStore,
+      onRun: ({ name: scenario }, run) => {
+        // Ignore runs that were in flight when the limit was reached. Counting those runs would make the result depend
+        // on the number of workers.
+        if (isFull()) return;
+        tally.add(run);
+        onProgress?.({
+          phase: 'search',
+          scenario,
+          done: tally.seeds.run,
+          failed: tally.seeds.failed,
+          leftMs: timeUntil(untilMs),
+        });
+        stopIfDue();
+      },
+    });
+    // If the hunt was stopped while the probe hung, report the hang here, because no seed has run.
+    const lostInProbe =
+      probed?.kind === 'lost' && stop.reason !== null && tally.seeds.run + outcome.lost.length === 0
+        ? [{ scenario: subject.scenario, seeds: [first], reason: `${probed.reason} (in the probe before this seed)` }]
+        : [];
+    const lost = [...outcome.lost, ...lostInProbe].flatMap(({ seeds: each, reason }) =>
+      each.map((seed): Failure => ({ property: 'lost-seed', message: reason, seed, run: null })),
+    );
+    // Only the diagnostics are used. The rest of this result is meaningless, because it checks runs of generated
+    // scenarios against the expectations of the fixed scenario.
+    const reported = [...(outcome.results[0]?.diagnostics ?? []), ...lostInProbe.map(lostSeedsDiagnostic)].filter(
+      ({ code }) => code === 'lost-seeds' || code === 'nondeterminism',
+    );
+    for (const text of [outcome.divergence, outcome.doubt]) if (text !== null) onWarning?.(text);
+    return { tally, lost, reported, settings, endMs: untilMs, stopped: isFull() ? null : stop.reason };
+  } finally {
+    stop.release();
+    searching.release();
+  }
+}
+
+/** The probe checks no property, so the code that it executes must not count as covered. */
+function probe(subject: Subject, isVersion3: boolean, pool: WorkerPool, signal: AbortSignal) {
+  return withPool(pool.measuresCoverage ? undefined : pool, { size: 1 }, (each) =>
+    each.run('probe', subject, { isVersion3 }, { signal }),
+  );
+}
+
+export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOptions): SavingPlan {
+  const { name = '1', signal, onWarning } = options;
+  if (plan.corpus?.accepts(subject) === false)
+    onWarning?.(
+      `note: findings are not saved in ${plan.corpus.directory}, because they would not find their programs there`,
+    );
+  const outputDir = options.writeArtifacts ? outputDirOf(options) : null;
+  return {
+    ...plan,
+    subject,
+    command: [
+      'splitbrain hunt',
+      ...plan.targets.map(quoted),
+      ...(name === '1' ? [] : ['--name', quoted(name)]),
+      ...generatorFlagsOf(options),
+    ].join(' '),
+    corpus: plan.corpus ?? (outputDir === null ? null : new Corpus(outputDir, null)),
+    outputDir,
+    signal: signal?.aborted ? undefined : signal,
+    onWarning,
+  };
+}
+
+/** Adds the command that shows the first undecided run, if its artifact was saved. */
+export function withReplay(diagnostics: readonly Diagnostic[], artifact: string | null): readonly Diagnostic[] {
+  return diagnostics.map((each) =>
+    each.code === 'undecided' && artifact !== null
+      ? { ...each, message: `${each.message}. To see that seed: splitbrain replay ${quoted(artifact)}` }
+      : each,
+  );
+}
+
+export function failureCountsOf(failures: readonly Failure[]): Pick<HuntResult, 'failures' | 'causes'> {
+  const causes = failures.flatMap(({ cause }) => cause ?? []);
+  return {
+    failures: counted(failures.map(({ property }) => property)),
+    ...(causes.length > 0 && { causes: counted(causes) }),
+  };
+}
+
+function counted(names: readonly string[]): Readonly<Record<string, number>> {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return Object.fromEntries(counts);
+}
+
+export function timeUntil(momentMs: number): number | null {
+  return Number.isFinite(momentMs) ? Math.max(0, momentMs - performance.now()) : null;
+}
+
+/** The findings are reported even if the corpus cannot be updated. */
+async function attempt(saving: Promise<void>, { onWarning }: HuntOptions): Promise<boolean> {
+  try {
+    await saving;
+    return true;
+  } catch (error) {
+    if (!(error instanceof OutputError || error instanceof UsageError)) throw error;
+    onWarning?.(error.text);
+    return false;
+  }
+}

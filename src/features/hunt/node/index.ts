@@ -1,0 +1,119 @@
+import { existsSync, statSync } from 'node:fs';
+import { UsageError } from '../../../options/usage-error.js';
+import { bundledFile, locateScenario } from '../../../platform/files/bundled-paths.js';
+import { buildIdentity, type Identity, identityOf, identityOfAll } from '../../../platform/formats/identity.js';
+import { parseChanges } from '../../../platform/load/changes.js';
+import { filterOf } from '../../../platform/load/filter.js';
+import { loadProtocol } from '../../../platform/load/load-protocol.js';
+import { protocolsNamedIn } from '../../../platform/load/protocols.js';
+import { forSweep, pathOrSource, type ScenarioInput, selectScenarios } from '../../../platform/load/select.js';
+import { jobsOf } from '../../../platform/operations/options.js';
+import { withPool } from '../../../platform/pool/pool.js';
+import type { StopReason } from '../../../platform/pool/stop.js';
+import { shardOf } from '../../../platform/sweeps/shard.js';
+import { plainPainter } from '../../../report/painter.js';
+import { quoted } from '../../../report/reproduce.js';
+import { isProtocolFile } from '../../../scenario/registry.js';
+import type { HuntResult } from '../generate/result.js';
+import { huntText } from '../report.js';
+import { withoutNamedNemesis } from './configurations.js';
+import { huntCrashPoints } from './crash-points.js';
+import { afterRegressions, huntSelection } from './hunt-selection.js';
+import { huntSubject } from './hunt-subject.js';
+import { generatorFlagsOf, generatorVersionOf, type HuntOptions, LATEST_GENERATOR, limitsOf } from './options.js';
+
+export type { HuntOptions, HuntProgress } from './options.js';
+
+/** The result of `hunt`. */
+export interface HuntReport extends HuntResult {
+  readonly stopped: StopReason | null;
+  /** A hash of splitbrain's own code. */
+  readonly build: string | null;
+  readonly runId: string | null;
+  readonly identity: Identity;
+  /** `flags` are the options that all shards must have in common. */
+  readonly shard: { readonly index: number; readonly of: number; readonly flags: string } | null;
+  /** False if the position of the hunt could not be written to the corpus. */
+  readonly isSaved: boolean;
+  /** The report that `splitbrain hunt` prints. */
+  readonly text: string;
+}
+
+/**
+ * Fuzzes a protocol with generated scenarios, and shrinks each kind of failure. Writes no files unless `corpus` or
+ * `writeArtifacts` is given. If `signal` fires during the search, the failures found so far are shrunk for a few more seconds.
+ *
+ * @param target the name or file of a protocol, or one scenario, whose fields stay fixed. For a list, a directory, a
+ * pattern or a file with variants, each distinct configuration is hunted once, without the scenarios' own faults.
+ */
+export async function hunt(
+  target: ScenarioInput | readonly ScenarioInput[],
+  options: HuntOptions = {},
+): Promise<HuntReport> {
+  const shard = shardOf(options.shard);
+  const isLatest = generatorVersionOf(options) === LATEST_GENERATOR;
+  const limits = limitsOf(options);
+  const changes = parseChanges(options);
+  const given = [target].flat().map(pathOrSource);
+  const labels = given.map((each) => (typeof each === 'string' ? each : each.file));
+  const inputs: ScenarioInput[] = [];
+  for (const each of given)
+    inputs.push(typeof each === 'string' && (await namesProtocol(each)) ? await scenarioFor(each) : each);
+  const mayBeSeveral = Array.isArray(target) || inputs.some((each) => typeof each === 'string' && namesDirectory(each));
+  return withPool(options.pool, { size: jobsOf(options.jobs, options.pool), isLongRunning: true }, async (pool) => {
+    const all = await selectScenarios(inputs, changes, { ...options, pool });
+    const selection = forSweep(all, filterOf(options), options.onWarning);
+    const only = mayBeSeveral || all.subjects.length !== 1 ? null : all.subjects[0]!;
+    if (options.crashPoints && only === null)
+      throw new UsageError('--crash-points takes one scenario.', 'Name one file, and select a variant with --variant.');
+    const identity = await (only === null ? identityOfAll(selection.subjects) : identityOf(only));
+    const { result, ...ending } = await afterRegressions(labels, { ...options, pool }, (plan) => {
+      if (only === null) return huntSelection(selection, plan, options);
+      if (options.crashPoints) return huntCrashPoints(only, plan, options);
+      return huntSubject(isLatest ? withoutNamedNemesis(only) : only, labels[0]!, limits, plan, options);
+    });
+    return {
+      ...result,
+      build: buildIdentity(),
+      runId: options.runId ?? null,
+      identity,
+      shard: shard && { ...shard, flags: sharedFlagsOf(options) },
+      ...ending,
+      text: `${huntText(result, options.painter ?? plainPainter, 80)}\n`,
+    };
+  });
+}
+
+function sharedFlagsOf(options: HuntOptions): string {
+  const { name = '1', seeds, strict, corpus } = options;
+  return [
+    `--name ${quoted(name)}`,
+    ...generatorFlagsOf(options),
+    ...(seeds === undefined ? [] : [`--seeds ${seeds}`]),
+    ...(strict ? ['--strict'] : []),
+    ...(corpus === undefined ? [] : ['--corpus']),
+  ].join(' ');
+}
+
+/** The name of a built-in protocol takes precedence over a directory or a bundled scenario with that name. */
+async function namesProtocol(argument: string): Promise<boolean> {
+  if (/\.ya?ml$/i.test(argument)) return false;
+  const namesScenarios = namesDirectory(argument) || /[*?{]/.test(argument) || bundledFile(argument) !== null;
+  return !namesScenarios || (await protocolsNamedIn([argument])).some(({ name }) => name === argument);
+}
+
+function namesDirectory(argument: string): boolean {
+  const path = locateScenario(argument);
+  return existsSync(path) && statSync(path).isDirectory();
+}
+
+/** A scenario that names only the protocol. */
+async function scenarioFor(protocol: string): Promise<ScenarioInput> {
+  const isPath = /^\.{0,2}\//.test(protocol);
+  if (isPath && !/\.[cm]?[jt]s$/.test(protocol)) {
+    throw new UsageError(`${protocol} is not a protocol file.`, 'To hunt a program, name the scenario that runs it.');
+  }
+  const { name } = await loadProtocol(protocol);
+  const use = isProtocolFile(protocol) && !isPath ? `./${protocol}` : protocol;
+  return { file: 'hunt.yaml', text: `scenario: ${name}-hunt\nprotocol: { use: ${JSON.stringify(use)} }\n` };
+}

@@ -1,0 +1,112 @@
+import { readFileSync } from 'node:fs';
+import { isSameKind, signatureOf } from '../../../platform/corpus/signature.js';
+import { findReports } from '../../../platform/files/files.js';
+import { requireAllShards } from '../../../platform/formats/match-shards.js';
+import { readHuntShard } from '../../../platform/formats/read-report.js';
+import type { MergeOptions } from '../../../platform/operations/merge.js';
+import { plainPainter } from '../../../report/painter.js';
+import type { Diagnostic } from '../../../runner/result.js';
+import { diagnosticOf } from '../../../runner/verdict/facts.js';
+import { findingOf, worstVerdict } from '../../../runner/verdict/verdicts.js';
+import type { Finding, HuntResult } from '../generate/result.js';
+import { huntText } from '../report.js';
+import { totalsOf } from './totals.js';
+
+type HuntShard = ReturnType<typeof readHuntShard>;
+
+/**
+ * Combines the JSON reports of all shards of a hunt. Of several findings of one kind, it keeps the smallest.
+ *
+ * @param files paths or glob patterns
+ * @throws UsageError unless the files are all the shards of one hunt
+ */
+export async function mergeHunts(
+  files: string | readonly string[],
+  { runId, painter = plainPainter }: Pick<MergeOptions, 'runId' | 'painter'> = {},
+): Promise<HuntResult & { readonly text: string }> {
+  const reports = findReports([files].flat()).map(readHuntShard);
+  const shards = requireAllShards(reports, { kind: 'hunt', runId, differenceOf });
+  const interrupted = shards.filter(({ stopped }) => stopped === 'interrupt').map(interruptionOf);
+  const result = merged(shards, interrupted);
+  return { ...result, text: `${huntText(result, painter, 80)}\n` };
+}
+
+function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[] = []): HuntResult {
+  const { name, target, unreachedMarks, skipped } = shards[0]!;
+  const configurations = shards[0]!.configurations?.map((_, index) =>
+    merged(shards.flatMap((shard) => shard.configurations?.[index] ?? [])),
+  );
+  const totals = totalsOf(shards);
+  const diagnostics = [...shards.flatMap((shard) => shard.diagnostics), ...interrupted];
+  const regressions = shards.flatMap((shard) => shard.regressions);
+  return {
+    name,
+    target,
+    ...totals,
+    verdict: worstVerdict([totals.verdict, ...interrupted.map(() => 'inconclusive' as const)]),
+    findings:
+      configurations?.flatMap(({ findings }) => findings) ??
+      distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
+    regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
+    diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
+    unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
+    ...(configurations && { configurations, skipped }),
+  };
+}
+
+function differenceOf(a: HuntShard, b: HuntShard): string | null {
+  if (a.shard.flags !== b.shard.flags) return `one ran with ${a.shard.flags}, the other with ${b.shard.flags}`;
+  if (a.identity?.scenario !== b.identity?.scenario) return 'they ran different scenarios';
+  return a.identity?.protocol === b.identity?.protocol ? null : 'they ran different protocol code';
+}
+
+function interruptionOf({ shard }: HuntShard): Diagnostic {
+  const message = `shard ${shard.index} was stopped by a signal`;
+  return diagnosticOf({ kind: 'seeds-not-run', message, remedy: 'Run that shard again' });
+}
+
+/**
+ * If shards share a corpus, a finding that is new in one shard is reported as known by later shards. New findings
+ * therefore take precedence.
+ */
+function distinct(findings: readonly Finding[]): readonly Finding[] {
+  const ranked = findings
+    .map((finding) => ({ ...finding, signature: signatureOf(finding.text) }))
+    .sort(
+      (a, b) =>
+        (a.property < b.property ? -1 : Number(a.property > b.property)) ||
+        Number(b.isShrunk) - Number(a.isShrunk) ||
+        Number(a.isKnown) - Number(b.isKnown) ||
+        a.signature.faults - b.signature.faults ||
+        a.seed - b.seed,
+    );
+  return firstOfEach(
+    ranked,
+    (earlier, later) =>
+      findingOf(earlier) === findingOf(later) && (!later.isShrunk || isSameKind(earlier.signature, later.signature)),
+  ).map(({ signature: _signature, ...finding }) => finding);
+}
+
+/**
+ * If a finding's file exists only on the machine that ran its shard, the finding is treated as unsaved, so that reports
+ * print its scenario.
+ */
+function asFoundHere(finding: Finding): Finding {
+  if (finding.file === null || finding.isKnown || isSaved(finding.file, finding)) return finding;
+  return { ...finding, file: null, counterexample: null };
+}
+
+/** Shards that do not share a directory can use the same file name for different findings. */
+function isSaved(file: string, { text }: Finding): boolean {
+  try {
+    const content = readFileSync(file, 'utf8');
+    // The contents of an artifact need not be compared, because its file name contains its seed.
+    return file.endsWith('.json') || content === text;
+  } catch {
+    return false;
+  }
+}
+
+function firstOfEach<Item>(items: readonly Item[], isSame: (earlier: Item, later: Item) => boolean): readonly Item[] {
+  return items.filter((item, index) => !items.slice(0, index).some((earlier) => isSame(earlier, item)));
+}

@@ -1,0 +1,121 @@
+import { atLeastOne } from '../../../jobs/seeds/seeds.js';
+import type { Changes } from '../../../jobs/subject.js';
+import { UsageError } from '../../../options/usage-error.js';
+import type { OutputOptions } from '../../../platform/formats/artifact.js';
+import { parseChanges } from '../../../platform/load/changes.js';
+import type { FilterOptions } from '../../../platform/load/filter.js';
+import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
+import { shardOf } from '../../../platform/sweeps/shard.js';
+import { quoted } from '../../../report/reproduce.js';
+import { huntSeeds } from '../generate/shards.js';
+
+/** Options of `hunt`. */
+export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions {
+  /** The wall-clock limit, including shrinking. Default: one minute, or no limit if `seeds` is given. */
+  readonly timeBudget?: TimeBudget | undefined;
+  /** The number of seeds for each configuration, across all shards. */
+  readonly seeds?: number | string | undefined;
+  /** The shard to run, in the same format as for `run`. No two shards run the same seed. */
+  readonly shard?: string | undefined;
+  /** An id that the report records, so that shards of different runs cannot be merged. */
+  readonly runId?: string | undefined;
+  /** The string that seeds the scenario generator. A different name produces different scenarios. Default: `'1'`. */
+  readonly name?: string | undefined;
+  /** The scenario generator: 1 has one-off faults, 2 adds recurring faults, and 3 (the default) adds workload phases. */
+  readonly generator?: number | string | undefined;
+  /**
+   * Injects faults at each file operation of one scenario, instead of generating scenarios. There is then no default
+   * time limit, and `seeds` limits the number of runs.
+   */
+  readonly crashPoints?: boolean | undefined;
+  /**
+   * A directory that stores the findings and the position of the hunt. The scenarios already stored there run first.
+   */
+  readonly corpus?: string | undefined;
+  /** If false, the hunt starts at its first seed and stores no position in the corpus. Default: true. */
+  readonly resume?: boolean | undefined;
+  /** Writes failing seeds to `outputDir`. If there is no corpus, the findings are written there too. */
+  readonly writeArtifacts?: boolean | undefined;
+  /** Stops at the first failing seed. */
+  readonly bail?: boolean | undefined;
+  /** Default: 20, where the seeds in which a program exits for the same cause count as one. */
+  readonly maxFailures?: number | string | undefined;
+  readonly strict?: boolean | undefined;
+  /**
+   * The number of seeds that may run in parallel. Results do not depend on this number. Default: the number of CPUs
+   * that this process may use.
+   */
+  readonly jobs?: number | string | undefined;
+  readonly onProgress?: ((progress: HuntProgress) => void) | undefined;
+}
+
+/** The progress of a hunt. */
+export interface HuntProgress {
+  readonly phase: 'search' | 'shrink';
+  readonly scenario: string;
+  readonly done: number;
+  /** With `crashPoints`, the number of runs that are planned so far. */
+  readonly planned?: number;
+  /**
+   * During the search, this is the number of failing seeds. After the search, it is the number of failures that are
+   * being shrunk.
+   */
+  readonly failed: number;
+  /** The time that remained when this progress was reported, or null if there is no time limit. */
+  readonly leftMs: number | null;
+}
+
+export const LATEST_GENERATOR = 3;
+
+export function generatorVersionOf({ generator = LATEST_GENERATOR }: HuntOptions): number {
+  if (['1', '2', '3'].includes(String(generator))) return Number(generator);
+  throw new UsageError(`--generator takes 1, 2 or 3, not '${generator}'.`);
+}
+
+export type HuntLimits = ReturnType<typeof limitsOf>;
+
+export function limitsOf(options: HuntOptions) {
+  const { seeds, timeBudget, corpus, shard, resume = true } = options;
+  const budgetMs = budgetMsOf(timeBudget ?? (seeds === undefined ? '1m' : undefined)) ?? Number.POSITIVE_INFINITY;
+  return {
+    ...huntSeeds(
+      seeds === undefined ? null : atLeastOne(String(seeds), '--seeds'),
+      shardOf(shard),
+      corpus !== undefined && resume,
+    ),
+    maxFailures: maxFailuresOf(options),
+    budgetMs,
+  };
+}
+
+export function maxFailuresOf({ bail, maxFailures = 20 }: HuntOptions): number {
+  return bail ? 1 : atLeastOne(String(maxFailures), '--max-failures');
+}
+
+/** The flags that determine the generated scenarios, apart from `--name`. */
+export function generatorFlagsOf(options: HuntOptions): readonly string[] {
+  const version = generatorVersionOf(options);
+  return [
+    ...(options.crashPoints ? ['--crash-points'] : []),
+    ...(version === LATEST_GENERATOR ? [] : [`--generator ${version}`]),
+    ...flagsOf(parseChanges(options)),
+  ];
+}
+
+/** The key under which a corpus stores the position of a hunt. */
+export function positionKeyOf(scenario: string, options: HuntOptions): string {
+  const shard = shardOf(options.shard);
+  // The first shard shares its key with an unsharded hunt, because both run the same seeds.
+  const part = shard === null || shard.index === 1 ? [] : ['--shard', shard.index];
+  // The later generators share a key, so that a stored position stays valid when the default changes.
+  const generator = generatorVersionOf(options) === 1 ? ['--generator 1'] : [];
+  return [scenario, options.name ?? '1', ...generator, ...flagsOf(parseChanges(options)), ...part].join(' ');
+}
+
+function flagsOf({ variant, bug, overrides }: Changes): readonly string[] {
+  return [
+    ...(variant === null ? [] : ['--variant', quoted(variant)]),
+    ...(bug === null ? [] : ['--bug', quoted(bug)]),
+    ...overrides.flatMap(({ path, value }) => ['--set', quoted(`${path}=${value}`)]),
+  ];
+}

@@ -1,0 +1,62 @@
+import { worstVerdict } from '../../../runner/verdict/verdicts.js';
+import type { CrashPointKind, HuntEvidence, HuntResult } from '../generate/result.js';
+
+/** Adds up the counts of several hunts, which may be shards or configurations. */
+export function totalsOf(parts: readonly HuntResult[]) {
+  const seeds = (key: keyof HuntResult['seeds']) => sum(parts.map((part) => part.seeds[key]));
+  const causes = sumByName(parts.map((part) => part.causes ?? {}));
+  return {
+    verdict: worstVerdict(parts.map(({ verdict }) => verdict)),
+    isUnreliable: parts.some(({ isUnreliable }) => isUnreliable),
+    seeds: {
+      run: seeds('run'),
+      passed: seeds('passed'),
+      failed: seeds('failed'),
+      inconclusive: seeds('inconclusive'),
+      lost: seeds('lost'),
+      earlier: seeds('earlier'),
+    },
+    generatedScenarios: sum(parts.map(({ generatedScenarios }) => generatedScenarios)),
+    ...(parts.some(({ crashPoints }) => crashPoints) && { crashPoints: totalCoverage(parts) }),
+    evidence: totalEvidence(parts.map(({ evidence }) => evidence)),
+    failures: sumByName(parts.map(({ failures }) => failures)),
+    ...(Object.keys(causes).length > 0 && { causes }),
+  };
+}
+
+/** The total is unknown if a shard of an earlier version has no evidence. */
+function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEvidence | undefined {
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  return {
+    virtualTimeMs: sum(parts.map(({ virtualTimeMs }) => virtualTimeMs)),
+    operations: {
+      invoked: sum(parts.map(({ operations }) => operations.invoked)),
+      succeeded: sum(parts.map(({ operations }) => operations.succeeded)),
+    },
+    faults: sumByName(parts.map(({ faults }) => faults)),
+  };
+}
+
+function totalCoverage(parts: readonly HuntResult[]): HuntResult['crashPoints'] {
+  const totals = new Map<string, CrashPointKind>();
+  for (const [kind, { points, tried, partlyTried }] of parts.flatMap(({ crashPoints = {} }) =>
+    Object.entries(crashPoints),
+  )) {
+    const before = totals.get(kind) ?? { points: 0, tried: 0, partlyTried: 0 };
+    totals.set(kind, {
+      points: before.points + points,
+      tried: before.tried + tried,
+      partlyTried: before.partlyTried + partlyTried,
+    });
+  }
+  return Object.fromEntries(totals);
+}
+
+function sumByName(counts: readonly Readonly<Record<string, number>>[]): Readonly<Record<string, number>> {
+  const names = new Set(counts.flatMap(Object.keys));
+  return Object.fromEntries([...names].map((name) => [name, sum(counts.map((each) => each[name] ?? 0))]));
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

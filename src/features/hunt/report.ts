@@ -1,0 +1,255 @@
+import { type Painter, plainPainter } from '../../report/painter.js';
+import { duration } from '../../report/quantities.js';
+import type { CommandReport, GateRow, ReportCase, ReportSuite } from '../../report/reporters/command-report.js';
+import { byVerdict, gateLines } from '../../report/reporters/gate.js';
+import { codeColumns, escaped, fenced, folded } from '../../report/reporters/markdown.js';
+import { quoted } from '../../report/reproduce.js';
+import { hang, left, plural, printable, stack, widest, withCommas, wrap } from '../../report/terminal/text.js';
+import { diagnosticText, glyphOf } from '../../report/terminal/verdict.js';
+import { findingOf, seedsVerdict } from '../../runner/verdict/verdicts.js';
+import type { CrashPointKind, Finding, HuntResult, Regression } from './generate/result.js';
+
+const REGRESSION_OUTCOMES = {
+  pass: 'no longer fails',
+  fail: 'still fails',
+  inconclusive: 'could not be checked',
+} as const;
+
+/** Converts the result of `hunt` to the format that reporters accept. */
+export function huntReport(result: HuntResult): CommandReport {
+  return {
+    command: 'hunt',
+    verdict: result.verdict,
+    isUnreliable: result.isUnreliable,
+    suites: [...searchSuites(result), ...result.regressions.map(regressionSuite)],
+    text: ({ painter, columns, isPart }) =>
+      `${isPart ? stack(detailBlocks(result, painter, columns)) : huntText(result, painter, columns)}\n`,
+    ...(result.configurations && { rows: rowsOf(result), hasFindings: true, markdown: () => detailsMarkdown(result) }),
+    document: () => result,
+  };
+}
+
+export function huntText(result: HuntResult, painter: Painter, columns: number): string {
+  if (result.configurations === undefined) return searchText(result, painter, columns);
+  const name = plural(result.configurations.length, 'configuration');
+  return stack([
+    ...detailBlocks(result, painter, columns),
+    gateLines(rowsOf(result).toSorted(byVerdict), painter, columns),
+    [headline({ ...result, name }, painter)],
+    result.verdict === 'pass' ? evidenceLines(result, columns) : [],
+  ]);
+}
+
+/** The verdicts of a hunt of several scenarios. */
+function rowsOf({ configurations = [], regressions, diagnostics, target }: HuntResult): readonly GateRow[] {
+  return [
+    ...configurations.map((each) => {
+      return { label: `hunt of ${each.name}`, file: each.target, verdict: each.verdict, reason: reasonOf(each) };
+    }),
+    ...regressions.map(({ file, verdict }) => ({ label: file, file, verdict, reason: REGRESSION_OUTCOMES[verdict] })),
+    ...diagnostics.map(
+      ({ message }): GateRow => ({ label: 'hunt', file: target, verdict: 'inconclusive', reason: message }),
+    ),
+  ];
+}
+
+function reasonOf(result: HuntResult): string {
+  const { verdict, failures, diagnostics, seeds } = result;
+  if (verdict === 'pass') return `nothing found in ${plural(seeds.run, 'seed')}`;
+  if (seeds.failed > 0) return `violates ${Object.keys(failures).join(', ')}`;
+  return diagnostics.find(({ severity }) => severity === verdict)?.message ?? scopeOf(result);
+}
+
+/** The configurations that need more than a row. */
+function notableIn({ configurations = [] }: HuntResult): readonly HuntResult[] {
+  return configurations.filter(({ verdict, diagnostics }) => verdict !== 'pass' || diagnostics.length > 0);
+}
+
+function detailBlocks(result: HuntResult, painter: Painter, columns: number): readonly (readonly string[])[] {
+  return [
+    ...notableIn(result).map((each) => [searchText(each, painter, columns)]),
+    ...result.regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => [text]),
+    skippedTexts(result).flatMap((text) => hang('– ', wrap(printable(`not hunted: ${text}`), columns - 2))),
+  ];
+}
+
+function skippedTexts({ skipped = [] }: HuntResult): readonly string[] {
+  return skipped.map(({ name, reason }) => `${name} ${reason}`);
+}
+
+/** Includes each scenario that was found, because its file may exist only on the CI machine. */
+function detailsMarkdown(result: HuntResult): string {
+  const searches = notableIn(result).flatMap((each) => {
+    const [first] = each.findings;
+    const report = fenced(searchText(each, plainPainter, codeColumns));
+    if (first === undefined) return [folded(`Notes on the hunt of ${each.name}`, [report])];
+    return [
+      `**hunt of ${escaped(each.name)}**: ${escaped(first.message.split('\n')[0]!)}`,
+      folded('Counterexample', [report]),
+      ...each.findings.map(({ file, text }) => folded(`Scenario ${file ?? '(not saved)'}`, [fenced(text.trimEnd())])),
+    ];
+  });
+  const failing = result.regressions.filter(({ verdict }) => verdict !== 'pass');
+  const skipped = skippedTexts(result).map((text) => `- ${escaped(text)}`);
+  return [
+    ...searches,
+    ...failing.map(({ file, text }) => folded(file, [fenced(text)])),
+    ...(skipped.length === 0 ? [] : [folded(`${plural(skipped.length, 'scenario')} not hunted`, [skipped.join('\n')])]),
+  ].join('\n\n');
+}
+
+function searchText(result: HuntResult, painter: Painter, columns: number): string {
+  const { diagnostics, regressions, findings, seeds } = result;
+  // Do not list unreached marks if a seed failed. A failure ends both its run and the search early, so coverage is
+  // incomplete anyway.
+  const unreachedMarks = seeds.failed > 0 ? [] : result.unreachedMarks;
+  return stack([
+    [headline(result, painter)],
+    findings.length === 0 ? evidenceLines(result, columns) : [],
+    diagnostics.flatMap((each) => hang('◌ ', wrap(diagnosticText(each), columns - 2))),
+    unreachedMarks.length === 0 ? [] : wrap(printable(`never reached: ${unreachedMarks.join(', ')}`), columns),
+    ...regressions.filter(({ verdict }) => verdict !== 'pass').map(({ text }) => text.split('\n')),
+    ...findings.map(counterexampleLines),
+    findingLines(result, columns),
+    regressions
+      .filter(({ verdict }) => verdict !== 'pass')
+      .map(({ file, verdict, bug }) => `regression ${glyphOf(verdict, painter)} ${withNotes(file, false, bug)}`),
+  ]);
+}
+
+function headline(result: HuntResult, painter: Painter): string {
+  const { name, verdict, seeds, regressions } = result;
+  const word = { pass: 'NOTHING FOUND', inconclusive: 'INCONCLUSIVE', fail: seeds.failed > 0 ? 'FOUND' : 'FAIL' }[
+    verdict
+  ];
+  const failing = regressions.filter((each) => each.verdict === 'fail').length;
+  const kept = failing === 0 ? '' : `; ${plural(failing, 'kept regression')} ${failing === 1 ? 'fails' : 'fail'}`;
+  return `${glyphOf(verdict, painter)} ${word}  ${name}  ${scopeOf(result)}${kept}`;
+}
+
+/** Shows what a hunt without findings has exercised. */
+function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readonly string[] {
+  if (evidence === undefined || seeds.run === 0) return [];
+  const { virtualTimeMs, operations, faults } = evidence;
+  const byCount = Object.entries(faults).sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
+  const rows = [
+    ['time', `${duration(virtualTimeMs * 1000)} virtual`],
+    [
+      'operations',
+      operations.invoked === 0
+        ? 'none'
+        : `${withCommas(operations.succeeded)} of ${withCommas(operations.invoked)} succeeded`,
+    ],
+    ['faults', byCount.map(([verb, count]) => `${verb} ${withCommas(count)}`).join(', ') || 'none'],
+  ] as const;
+  return rows.flatMap(([label, text]) => hang(left(label, 12), wrap(printable(text), columns - 12)));
+}
+
+function scopeOf({
+  seeds,
+  generatedScenarios,
+  crashPoints,
+  stopped,
+  shard,
+}: HuntResult & { readonly stopped?: string | null; readonly shard?: object | null }): string {
+  if (seeds.run + seeds.lost === 0) return 'stopped before the first seed had run';
+  if (crashPoints !== undefined)
+    return `${pointsText(Object.values(crashPoints))}, in ${plural(seeds.run, 'run')}${shard ? ' of this shard' : ''}`;
+  const earlier = seeds.earlier === 0 ? '' : `, after ${plural(seeds.earlier, 'seed')} in earlier hunts`;
+  return `${plural(seeds.run, 'seed')} in ${plural(generatedScenarios, 'generated scenario')}${earlier}${stopped === 'interrupt' ? ', then interrupted' : ''}`;
+}
+
+function pointsText(kinds: readonly CrashPointKind[]): string {
+  const total = (key: keyof CrashPointKind) => kinds.reduce((sum, kind) => sum + kind[key], 0);
+  const triedKinds = kinds.filter(({ tried }) => tried > 0).length;
+  const part = triedKinds < kinds.length ? `${withCommas(triedKinds)} of ` : '';
+  const more = total('partlyTried') > 0 ? ` (${withCommas(total('partlyTried'))} more in part)` : '';
+  return `${withCommas(total('tried'))} of ${plural(total('points'), 'point')}${more}, ${part}${plural(kinds.length, 'kind')}`;
+}
+
+/** Formats a counterexample. A counterexample that was not saved is printed in full so that it is not lost. */
+function counterexampleLines({
+  counterexample,
+  file,
+  isKnown,
+  isShrunk,
+  property,
+  seed,
+  message,
+  text,
+}: Finding): readonly string[] {
+  const scenario = ['', ...text.trimEnd().split('\n')];
+  if (counterexample !== null) return [...counterexample.trimEnd().split('\n'), ...(isArtifact(file!) ? scenario : [])];
+  if (isKnown) return [];
+  const label = property === 'lost-seed' ? `LOST  seed ${seed}` : property;
+  const summary = hang('✖ ', `${label}: ${message}`.split('\n').map(printable));
+  if (file === null) return [...summary, ...scenario];
+  // An artifact holds the scenario as it was before shrinking, so the shrunk scenario is printed as well.
+  return [...summary, `Reproduce: ${commandFor(file)}`, ...(isShrunk && isArtifact(file) ? scenario : [])];
+}
+
+function findingLines({ findings, failures, causes, crashPoints }: HuntResult, columns: number): readonly string[] {
+  const kinds = new Map(findings.map((finding) => [findingOf(finding), finding]));
+  const width = widest(findings.map(({ property }) => property)) + 2;
+  return [...kinds].flatMap(([name, { property, cause }]) => [
+    left(property, width) +
+      plural((cause === undefined ? failures[property] : causes?.[cause]) ?? 0, crashPoints ? 'run' : 'seed'),
+    ...wrap(printable(cause ?? ''), columns - 2).map((line) => `  ${line}`),
+    ...findings
+      .filter((finding) => findingOf(finding) === name)
+      .flatMap(({ file, seed, needs, isKnown, bug, continueWith }) => [
+        `  ${withNotes(file ?? `seed ${seed}, not saved`, isKnown, bug)}`,
+        // Shrinking may have run out of time, so not everything in the scenario is known to be necessary.
+        ...wrap(`reproduces with ${needs}`, columns - 4).map((line) => `    ${line}`),
+        ...(continueWith === undefined ? [] : ['    Shrinking did not finish. To continue:', `    ${continueWith}`]),
+      ]),
+  ]);
+}
+
+function withNotes(file: string, isKnown: boolean, bug: string | null): string {
+  const notes = [...(isKnown ? ['known'] : []), ...(bug === null ? [] : [`with the planted bug ${bug}`])];
+  return notes.length === 0 ? file : `${file}  (${notes.join(', ')})`;
+}
+
+function isArtifact(file: string): boolean {
+  return file.endsWith('.json');
+}
+
+function commandFor(file: string): string {
+  return `splitbrain ${isArtifact(file) ? 'replay' : 'run'} ${quoted(file)}`;
+}
+
+function searchSuites(result: HuntResult): readonly ReportSuite[] {
+  const { configurations, diagnostics } = result;
+  if (configurations === undefined) return [searchSuite(result)];
+  return [
+    ...configurations.map((each) => searchSuite({ ...each, name: `hunt of ${each.name}` })),
+    ...(diagnostics.length === 0 ? [] : [searchSuite({ ...result, findings: [] })]),
+  ];
+}
+
+function searchSuite(result: HuntResult): ReportSuite {
+  const { name, target, seeds, findings, diagnostics } = result;
+  const verdict = seedsVerdict(seeds);
+  const cases: readonly ReportCase[] = [
+    { name: 'every seed', verdict, message: scopeOf(result), text: '' },
+    ...findings.map(({ property, cause, message, file, text }): ReportCase => {
+      return {
+        name: cause === undefined ? property : `${property}: ${cause}`,
+        verdict: property === 'lost-seed' ? 'inconclusive' : 'fail',
+        message,
+        text: file === null ? text : `Reproduce: ${commandFor(file)}`,
+      };
+    }),
+    ...diagnostics.map((each): ReportCase => {
+      const outcome = each.severity === 'warning' || each.severity === 'note' ? 'not-judged' : each.severity;
+      return { name: each.code, verdict: outcome, message: diagnosticText(each), text: '' };
+    }),
+  ];
+  return { name, file: target, cases };
+}
+
+function regressionSuite({ file, verdict, text }: Regression): ReportSuite {
+  const message = REGRESSION_OUTCOMES[verdict];
+  return { name: file, file, cases: [{ name: 'kept regression', verdict, message, text }] };
+}

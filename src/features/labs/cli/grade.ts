@@ -1,0 +1,56 @@
+import { commonOptions, type GlobalFlags } from '../../../cli/common-options.js';
+import { type ExitCode, exitCode } from '../../../cli/exit-code.js';
+import { attempt, checkWritable, STANDARD_OUTPUT, writeOutput } from '../../../cli/outputs.js';
+import { elapsed, whileShown } from '../../../cli/sweep/progress.js';
+import { warn } from '../../../cli/terminal/terminal.js';
+import { UsageError } from '../../../options/usage-error.js';
+import { plainPainter } from '../../../report/painter.js';
+import { usual } from '../../../report/reporters/default-text.js';
+import { type GradeOptions, grade } from '../node/grade.js';
+import { gradeFormats } from '../report/formats.js';
+
+type GradeFlags = GradeOptions & GlobalFlags & { readonly reporter?: readonly string[] };
+
+/**
+ * `splitbrain grade`: grades lab submissions. After Ctrl-C, the submissions that have already been graded are still
+ * reported.
+ */
+export async function gradeCommand(folders: readonly string[], flags: GradeFlags): Promise<ExitCode> {
+  const outputs = outputsOf(flags.reporter ?? [], folders.length);
+  checkWritable(outputs.map(({ file }) => file));
+  const options = await commonOptions(flags);
+  let progress = '';
+  const work = grade(folders, {
+    ...options,
+    outputDir: flags.outputDir ?? 'splitbrain-failures',
+    onProgress: ({ done, total }) => {
+      progress = ` · ${done} of ${total} scenarios`;
+    },
+  });
+  const report = await whileShown((ms) => `grading${progress} · ${elapsed(ms)}`, work);
+  let isWritten = true;
+  for (const { name, file } of outputs) {
+    const text = gradeFormats[name]!(report, file === STANDARD_OUTPUT ? options.painter : plainPainter);
+    if (text !== null && !(await attempt(() => writeOutput(file, [text])))) isWritten = false;
+  }
+  if (report.ungraded.length > 0) warn(`Not graded: ${report.ungraded.join(', ')}`);
+  if (!isWritten || (report.ungraded.length > 0 && !options.signal?.aborted)) return exitCode.internal;
+  return report.submissions.every(({ points, maxPoints }) => points === maxPoints) ? exitCode.pass : exitCode.fail;
+}
+
+/**
+ * Parses `--reporter NAME[=FILE]`. The terminal report is printed unless a different report is written to standard
+ * output.
+ */
+function outputsOf(reporters: readonly string[], submissions: number) {
+  const outputs = reporters.map((given) => {
+    const [name = '', ...rest] = given.split('=');
+    if (!Object.hasOwn(gradeFormats, name))
+      throw new UsageError(`grade has no reporter '${name}'.`, `Reporters: ${Object.keys(gradeFormats).join(', ')}.`);
+    if (name === 'gradescope' && submissions > 1)
+      throw new UsageError('The gradescope reporter takes one submission.', 'For a class, use --reporter csv=FILE.');
+    return { name, file: rest.join('=') || STANDARD_OUTPUT };
+  });
+  const isPrinted = outputs.some(({ file }) => file === STANDARD_OUTPUT);
+  return isPrinted ? outputs : [...outputs, { name: usual.name, file: STANDARD_OUTPUT }];
+}

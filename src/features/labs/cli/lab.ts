@@ -1,0 +1,13 @@
+import { join } from 'node:path';
+import { type ExitCode, exitCode } from '../../../cli/exit-code.js';
+import { warn } from '../../../cli/terminal/terminal.js';
+import { quoted } from '../../../report/reproduce.js';
+import { type CreateLabOptions, createLab } from '../node/create-lab.js';
+
+/** `splitbrain lab`: creates the folder for a programming lab. */
+export function labCommand(name: string, flags: CreateLabOptions): ExitCode {
+  const { directory, submit } = createLab(name, flags);
+  warn(`Wrote ${directory}. Read ${join(directory, 'README.md')}, then edit ${submit.join(' and ')}.`);
+  warn(`To see your points, run: npx splitbrain grade ${quoted(directory)}`);
+  return exitCode.pass;
+}

@@ -1,0 +1,18 @@
+import { sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { RunViolation } from '../../../runner/result.js';
+
+const FRAME = /^\s+at /;
+
+/**
+ * Keeps only the stack frames in the graded files, and names those files as the student does. The grader process runs in
+ * a temporary copy of them.
+ */
+export function withOwnFrames(violation: RunViolation): RunViolation {
+  if (violation.kind !== 'error') return violation;
+  const [url, path] = [`${pathToFileURL(process.cwd())}/`, process.cwd() + sep];
+  const lines = violation.message
+    .split('\n')
+    .filter((line) => !FRAME.test(line) || line.includes(url) || line.includes(path));
+  return { ...violation, message: lines.join('\n').replaceAll(url, '').replaceAll(path, '') };
+}

@@ -1,0 +1,82 @@
+import { dirname, resolve } from 'node:path';
+import type { Subject } from '../../../jobs/subject.js';
+import { UsageError } from '../../../options/usage-error.js';
+import { entryModule } from '../../../platform/files/package-root.js';
+import { parseChanges } from '../../../platform/load/changes.js';
+import { readSources } from '../../../platform/load/load.js';
+import { watchModuleState } from '../../../platform/load/module-state.js';
+import { selectScenarios } from '../../../platform/load/select.js';
+import { hostOf } from '../../../protocols/kit/host.js';
+import { customProtocolPath } from '../../../scenario/load.js';
+import { type CompiledSubmission, compileSubmission, isolated } from './isolation.js';
+import { SharedObjects, SubmissionGlobals } from './shared-objects.js';
+
+/** One variant of a lab's scenario, loaded with a submission. */
+export interface Trial {
+  /** The scenario that determines the grade. Its nodes share no memory. */
+  readonly graded: Subject;
+  /** The scenario as `run` and `replay` load it. Use it only inside `Submission.asOrdinary`. */
+  readonly ordinary: Subject;
+  /** Names the top-level variables and static fields that ordinary runs have changed. */
+  readonly changedVariables: () => readonly string[];
+}
+
+/** The code of a submission, in the grader process. */
+export class Submission {
+  readonly sharedObjects: SharedObjects;
+  private readonly library: Readonly<Record<string, unknown>>;
+  private readonly globals = new SubmissionGlobals();
+  private readonly compiled = new Map<string, CompiledSubmission>();
+  private readonly watchers = new Map<string, () => readonly string[]>();
+
+  static async open(): Promise<Submission> {
+    return new Submission(await import(entryModule('index.js').href));
+  }
+
+  private constructor(library: Readonly<Record<string, unknown>>) {
+    this.library = library;
+    this.sharedObjects = new SharedObjects(library);
+  }
+
+  /**
+   * @param labFiles the files that belong to the lab and not to the submission
+   * @throws UsageError if the scenario or the code cannot be loaded
+   */
+  async load(file: string, labFiles: readonly string[]): Promise<readonly Trial[]> {
+    const { source } = readSources([file])[0]!;
+    if (source instanceof UsageError) throw source;
+    const path = customProtocolPath(source.text);
+    const protocol = path === null ? null : resolve(dirname(file), path);
+    // Bundle the submission before Node imports it, because Node does not report the position of a syntax error in an
+    // imported file.
+    if (protocol !== null && !this.compiled.has(protocol)) {
+      const trusted = new Set(labFiles.map((each) => resolve(each)));
+      this.compiled.set(protocol, await compileSubmission(protocol, trusted, this.library));
+    }
+    const { subjects } = await this.asOrdinary(() => selectScenarios(file, parseChanges({})));
+    return await Promise.all(subjects.map((subject) => this.trialOf(subject, protocol)));
+  }
+
+  private async trialOf(ordinary: Subject, file: string | null): Promise<Trial> {
+    const { scenario } = ordinary;
+    // External and async programs already have their own memory.
+    if (file === null || hostOf(scenario.protocol).kind === 'async')
+      return { graded: ordinary, ordinary, changedVariables: () => [] };
+    if (!this.watchers.has(file)) this.watchers.set(file, watchModuleState(scenario));
+    const protocol = await isolated(scenario.protocol, this.compiled.get(file)!, (host) =>
+      this.sharedObjects.watchHost(host),
+    );
+    const graded: Subject = Object.create(ordinary, { scenario: { value: { ...scenario, protocol } } });
+    return { graded, ordinary, changedVariables: () => [...this.watchers.get(file)!(), ...this.globals.names] };
+  }
+
+  /** Describes a use of a forbidden module since the previous call, or returns null if there was none. */
+  takeRefusal(): string | null {
+    return [...this.compiled.values()].map((each) => each.takeRefusal()).find((text) => text !== null) ?? null;
+  }
+
+  /** Runs `work` while the submission uses the process's real globals instead of isolated ones. */
+  asOrdinary<Result>(work: () => Promise<Result>): Promise<Result> {
+    return this.globals.visibleIn(work);
+  }
+}

@@ -1,0 +1,61 @@
+import { basename, dirname, isAbsolute, posix, relative, resolve } from 'node:path';
+import { parse } from 'yaml';
+import { UsageError } from '../../../../options/usage-error.js';
+import { locateScenario } from '../../../../platform/files/bundled-paths.js';
+import { forwardSlashes } from '../../../../platform/files/files.js';
+import { packageRoot } from '../../../../platform/files/package-root.js';
+import { parseChanges } from '../../../../platform/load/changes.js';
+import { loadSource, readSources } from '../../../../platform/load/load.js';
+import { carriedProtocol } from '../../../../platform/load/player.js';
+import { InvalidScenarioError } from '../../../../platform/load/select.js';
+import type { Example } from '../../../../report/page/shelf.js';
+import { asyncProgramsOf, customProtocolPath } from '../../../../scenario/load.js';
+import { ownText, topLevelField } from '../../../../scenario/text/extends.js';
+
+/**
+ * Reads scenario files for the playground, together with their protocols. Skips YAML files that are not scenarios, and
+ * warns about scenarios that a browser cannot run.
+ *
+ * @throws UsageError if a scenario is invalid
+ */
+export async function examplesOf(files: readonly string[], onWarning: (text: string) => void): Promise<Example[]> {
+  const changes = parseChanges({});
+  const examples: Example[] = [];
+  for (const { file, source } of readSources(files)) {
+    if (source instanceof UsageError) throw source;
+    const { text } = source;
+    if (topLevelField(ownText(text), 'scenario') === null) continue;
+    const inPackage = forwardSlashes(relative(packageRoot(), resolve(locateScenario(file))));
+    if (inPackage.startsWith('scenarios/')) {
+      const name = inPackage.replace(/^scenarios\/|\.yaml$/g, '');
+      examples.push({ name, file: inPackage, about: String(parse(ownText(text)).about ?? ''), text });
+      continue;
+    }
+    const { scenarios, problems } = await loadSource(source, changes);
+    if (problems.length > 0) throw new InvalidScenarioError(problems);
+    try {
+      const modules = await carriedProtocol(source, changes);
+      // An async program may have no definition file.
+      const path = customProtocolPath(text) ?? (asyncProgramsOf(text, []) === null ? '' : 'main:');
+      examples.push({
+        name: unused(posix.join(basename(resolve(dirname(file))), basename(file).replace(/\.ya?ml$/i, '')), examples),
+        // A public site should not show the lecturer's own folders.
+        file: isAbsolute(file) ? basename(file) : forwardSlashes(file),
+        about: scenarios[0]!.about ?? '',
+        text,
+        ...(modules !== null && { protocol: { path, modules } }),
+      });
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      onWarning(`The site omits ${file}. ${error.message}`);
+    }
+  }
+  return examples;
+}
+
+function unused(name: string, examples: readonly Example[]): string {
+  const isTaken = (wanted: string) => examples.some((example) => example.name === wanted);
+  let wanted = name;
+  for (let number = 2; isTaken(wanted); number += 1) wanted = `${name}-${number}`;
+  return wanted;
+}

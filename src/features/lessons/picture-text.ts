@@ -1,0 +1,74 @@
+import { ClusterFollower } from '../../picture/cluster-follower.js';
+import { type Actor, latestFields, valueAt } from '../../picture/tracks.js';
+import type { ClusterPicture } from '../../protocols/kit/picture.js';
+import { valueInWords } from '../../report/counterexample/states.js';
+import { Run } from '../../runner/run.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { FAULT } from '../../sim/events/event.js';
+import { seedOf } from './witness.js';
+
+/** What the player shows at one moment. */
+export interface PictureText {
+  /** The headline, and one line for each line of a label, each row of the table and each log entry. */
+  readonly lines: readonly string[];
+  /** The servers that have written something that a crash would lose. */
+  readonly unsynced: readonly string[];
+}
+
+/** Records a lesson's run as the player does, and returns a function that describes its picture at any time. */
+export function picturesOf(scenario: Scenario): (timeUs: number) => PictureText {
+  const run = new Run(scenario, seedOf(scenario), { record: true });
+  const follower = new ClusterFollower(run.simulation, scenario);
+  run.start();
+  do {
+    const { current } = run.simulation;
+    follower.follow(run.record()!.trace, current === null || current.kind === FAULT ? null : current.node);
+  } while (run.advance());
+  run.simulation.stop();
+  const { trace } = run.record()!;
+  const servers = follower.actors().filter(({ isServer }) => isServer);
+  const { cluster } = follower.picture();
+  return (timeUs) => {
+    const row = trace.findLastIndex((each) => each.timeUs <= timeUs) + 1;
+    const { headline, detail, notes, table }: ClusterPicture = JSON.parse(valueAt(cluster, row) ?? '{}');
+    const ofServer = (server: Actor): readonly string[] =>
+      [...labelOf(server, row), notes?.[server.name]?.text, ...logOf(server, row, follower.isReplicated)].flatMap(
+        (text) => (text ? `${server.name} ${text}` : []),
+      );
+    const rows = (table?.rows ?? []).map((cells) =>
+      cells.map((cell) => (typeof cell === 'string' ? cell : cell.text)).join(' '),
+    );
+    return {
+      lines: [headline?.text ?? [], detail ?? [], rows, ...servers.map(ofServer)].flat(),
+      unsynced: servers.filter(({ atRisk }) => valueAt(atRisk, row)?.length).map(({ name }) => name),
+    };
+  };
+}
+
+function labelOf({ up, label, role, stored, status }: Actor, row: number): readonly (string | undefined)[] {
+  const state = valueAt(up, row);
+  if (state === 'down') return ['is down'];
+  const { text = valueAt(role, row), details = [] } = valueAt(label, row) ?? {};
+  // The player shows a node's fields only if its protocol does not label it.
+  const fields = stored === undefined ? [] : [...latestFields(stored, row), ...latestFields(status, row)];
+  return [
+    ...(state === 'paused' ? [state] : []),
+    text,
+    ...details,
+    ...fields.map(([name, track]) => `${name} ${valueInWords(valueAt(track, row))}`),
+  ];
+}
+
+function logOf({ log }: Actor, row: number, isReplicated: boolean): readonly string[] {
+  if (log === null) return [];
+  const [length = 0, durable = 0, committed = 0] = [log.length, log.durable, log.committed].map((track) =>
+    valueAt(track, row),
+  );
+  const entries = Array.from({ length }, (_, position) => {
+    const index = position + 1;
+    const { title } = log.entries[valueAt(log.cells[position] ?? undefined, row) ?? -1] ?? {};
+    const commitment = isReplicated && (index <= committed ? 'committed' : 'uncommitted');
+    return [`entry ${index}`, index <= durable ? 'synced' : 'unsynced', commitment, title].filter(Boolean).join(' ');
+  });
+  return [`log length ${length}`, ...entries];
+}

@@ -1,0 +1,150 @@
+import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { describeTrace } from '../../report/counterexample/counterexample.js';
+import { type Notation, notationOf } from '../../report/counterexample/notation.js';
+import { captionsOf } from '../../report/narration/captions.js';
+import type { RunRecord, RunResult, ScenarioResult } from '../../runner/result.js';
+import { runSeed } from '../../runner/run.js';
+import { resultOfSeed } from '../../runner/sweep/sweep.js';
+import { defaultRegistry } from '../../scenario/default-registry.js';
+import { loadScenarios } from '../../scenario/load.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { formatProblem } from '../../scenario/text/frame.js';
+
+/** An event of a run, worded as `replay` prints it. */
+export interface Line {
+  readonly timeUs: number;
+  /**
+   * The text in which a lesson's links are looked up. It describes the event on two lines: first without the protocol's
+   * notation, and then with it.
+   */
+  readonly text: string;
+  /** The text for students, in the protocol's notation and with the meaning of a mark instead of its name. */
+  readonly shown: string;
+  /** True for a caption of the player. A link refers to a caption only if no event matches it. */
+  readonly isCaption?: true;
+}
+
+/** The events and metrics of a lesson's run. */
+export interface RunSummary {
+  readonly lines: readonly Line[];
+  readonly metrics: ScenarioResult['metrics'];
+}
+
+/**
+ * @param custom the lesson's own protocol
+ * @param line the line of the lesson at which the text starts, for error messages
+ * @throws Error that describes and locates the problems in the scenario
+ */
+export function scenariosOf(
+  text: string,
+  custom?: ProtocolDefinition,
+  file = 'lesson.md',
+  line = 1,
+): readonly Scenario[] {
+  const placed = '\n'.repeat(line - 1) + text;
+  const { scenarios, problems } = loadScenarios({ file, text: placed, registry: defaultRegistry(custom) });
+  if (scenarios.length === 0) throw new Error(problems.map((problem) => formatProblem(problem, placed)).join('\n\n'));
+  return scenarios;
+}
+
+/** Returns the first variant of the scenario, which is the variant that a lesson plays. */
+export function scenarioOf(text: string, custom?: ProtocolDefinition, file?: string, line?: number): Scenario {
+  return scenariosOf(text, custom, file, line)[0]!;
+}
+
+/** Returns the seed of a lesson's run. */
+export const seedOf = ({ run }: Scenario): number => run.seeds[0]!.first;
+
+export function summaryOf(scenario: Scenario): RunSummary {
+  const { result, record } = runSeed(scenario, seedOf(scenario), { record: true });
+  return { lines: linesOf(scenario, result, record!), metrics: resultOfSeed(scenario, result).metrics };
+}
+
+export function linesOf(
+  scenario: Scenario,
+  { violations }: Pick<RunResult, 'violations'>,
+  { trace }: Pick<RunRecord, 'trace'>,
+): readonly Line[] {
+  const { leaderRole = null, marks } = scenario.protocol;
+  const described = (notation?: Notation) =>
+    describeTrace(trace, leaderRole, undefined, notation)
+      .filter(({ weight, row }) => weight !== 'detail' || SAID.has(row.kind))
+      .map(({ timeUs, node, text, note, row }) => ({ timeUs, row, text: [node, text, note].join(' ').trim() }));
+  const plain = described();
+  const lines = described(notationOf(scenario)).map(({ timeUs, row, text }, at) => ({
+    timeUs,
+    text: text === plain[at]!.text ? text : `${plain[at]!.text}\n${text}`,
+    shown:
+      row.kind === 'mark' && Object.hasOwn(marks, String(row.name)) ? `${row.node}: ${marks[String(row.name)]}` : text,
+  }));
+  const broken = violations.map(({ atUs, property, message }) => {
+    return { timeUs: atUs, text: `${property}: ${message}`, shown: `${property}: ${message}` };
+  });
+  const captions = captionsOf(trace, scenario).map(
+    ({ timeUs, text }): Line => ({ timeUs, text, shown: text, isCaption: true }),
+  );
+  return [...lines, ...broken, ...captions].sort((a, b) => a.timeUs - b.timeUs);
+}
+
+/**
+ * The kinds of low-level trace rows that lessons can refer to. Messages and timers are excluded, because there are too
+ * many of them to identify by text.
+ */
+const SAID: ReadonlySet<string> = new Set(['invoke', 'append', 'cell', 'drop']);
+
+const wordsOf = (text: string) => text.split(/[\s:;,(){}[\]]+/).filter((word) => word !== '');
+
+/**
+ * Returns true if the line contains all the words in order. Both the current wording of the line and its wording in
+ * earlier releases are tried.
+ */
+export function saysSo(line: string, words: string): boolean {
+  return line.split('\n').some((each) => hasWords(each, words) || hasWords(inFormerWording(each), words));
+}
+
+/**
+ * Lessons find events by matching their text, so lessons written for an earlier release must be matched against that
+ * release's wording.
+ */
+const FORMER_WORDING: readonly (readonly [current: RegExp, former: string])[] = [
+  [/ invokes /, ' asks for '],
+  [/^([^:]*) returns /, '$1 is answered '],
+  [/ succeeds after /, ' is done after '],
+  [/^(\S+) resumes/, '$1 goes on'],
+  [/^(\S+) stops/, '$1 crashes'],
+  [/ truncates (\S+) to /, ' cuts $1 back to '],
+  [/ adopts configuration (.*) from entry (\d+)/, ' knows $1 as the members from entry $2 on'],
+  [/ changes the members to ([^{]*)/, ' makes $1 the members '],
+  [/ is lost in transit/, ' is lost on the way'],
+  [/ is blocked$/, ' is cut off'],
+  [/ is dropped because the receiver is down/, ' finds its receiver down'],
+  [/ outcome unknown/, ' whether it took effect is unknown'],
+  [/ all faults end, except permanent ones/, ' faults end, unless forever'],
+];
+
+function inFormerWording(line: string): string {
+  return FORMER_WORDING.reduce((text, [current, former]) => text.replace(current, former), line);
+}
+
+export function hasWords(line: string, words: string): boolean {
+  const said = wordsOf(line);
+  let from = 0;
+  return wordsOf(words).every((word) => {
+    const at = said.indexOf(word, from);
+    from = at + 1;
+    return at !== -1;
+  });
+}
+
+/** Returns the times of a sequence of events, with null for any event that does not occur after the previous one. */
+export function timesOf(lines: readonly Line[], moments: readonly string[]): readonly (number | null)[] {
+  let from = 0;
+  return moments.map((words) => {
+    const matches = (line: Line, index: number): boolean => index >= from && saysSo(line.text, words);
+    const event = lines.findIndex((line, index) => !line.isCaption && matches(line, index));
+    const at = event === -1 ? lines.findIndex(matches) : event;
+    if (at === -1) return null;
+    from = at + 1;
+    return lines[at]!.timeUs;
+  });
+}
