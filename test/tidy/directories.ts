@@ -1,4 +1,5 @@
 import { dirname, join } from 'node:path/posix';
+import { adviseFeature, adviseLayer } from './features.js';
 import { blank, directoryOf, type Finding, lineAt, type Source } from './source.js';
 
 /** The imports that a directory may use. Directories in `types` may be imported only with `import type`. */
@@ -22,7 +23,6 @@ const everyDirectory = [
   'metrics',
   'scenario',
   'runner',
-  'explorer',
   'report',
 ];
 
@@ -76,22 +76,16 @@ export const table: Readonly<Record<string, Permissions>> = {
     types: [],
     packages: [],
   },
-  explorer: {
-    directories: ['sim', 'models', 'faults', 'workloads', 'checkers', 'scenario', 'runner'],
-    types: ['protocols'],
-    packages: [],
-  },
   report: {
     directories: ['text', 'faults', 'metrics'],
-    types: [...everyDirectory, 'lessons', 'jobs'],
+    types: [...everyDirectory, 'jobs'],
     packages: ['cli-table3'],
   },
   picture: { directories: everyDirectory, types: [], packages: ['valibot'] },
-  lessons: { directories: [...everyDirectory, 'jobs', 'picture'], types: [], packages: ['marked', 'yaml'] },
   jobs: { directories: everyDirectory, types: [], packages: ['yaml'] },
   api: { directories: everyDirectory, types: [], packages: [] },
   platform: {
-    directories: [...everyDirectory, 'lessons', 'jobs'],
+    directories: [...everyDirectory, 'jobs'],
     types: [],
     packages: [
       'yaml',
@@ -108,9 +102,15 @@ export const table: Readonly<Record<string, Permissions>> = {
     ],
   },
   cli: {
-    directories: [...everyDirectory, 'lessons', 'jobs', 'platform'],
+    directories: [...everyDirectory, 'jobs', 'platform'],
     types: [],
-    packages: ['marked', 'commander', 'chalk', 'yaml'],
+    packages: ['commander', 'chalk', 'yaml'],
+  },
+  // features.ts has the rules within and between features.
+  features: {
+    directories: [...everyDirectory, 'picture', 'jobs', 'platform', 'cli'],
+    types: [],
+    packages: ['commander', 'esbuild', 'marked', 'valibot', 'yaml'],
   },
   '': { directories: [], types: [], packages: [] },
 };
@@ -128,8 +128,7 @@ export function checkImports({ path, text }: Source): readonly Finding[] {
     // The table of the hosts' capabilities imports only types.
     if (['metrics', 'report'].includes(directory) && specifier.endsWith('/protocols/kit/host.js')) continue;
     const advice = specifier.startsWith('.')
-      ? (adviseDirectory(directory, directoryOf(join(dirname(path), specifier)), typeOnly, permissions) ??
-        adviseHost(path, join(dirname(path), specifier)))
+      ? adviseFile(path, join(dirname(path), specifier), typeOnly, permissions)
       : advisePackage(directory, specifier, permissions);
     if (advice !== null) findings.push({ path, line, advice });
   }
@@ -161,6 +160,15 @@ function importsOf(text: string): readonly Import[] {
   ];
 }
 
+function adviseFile(path: string, target: string, typeOnly: boolean, permissions: Permissions): string | null {
+  if (directoryOf(target) === 'features') return adviseFeature(path, target) ?? adviseLayer(path, target);
+  return (
+    adviseDirectory(directoryOf(path), directoryOf(target), typeOnly, permissions) ??
+    adviseLayer(path, target) ??
+    adviseHost(path, target)
+  );
+}
+
 function adviseDirectory(
   directory: string,
   target: string,
@@ -172,7 +180,7 @@ function adviseDirectory(
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }
   // The version is a constant, so these directories may import it.
-  if (target === '' && ['runner', 'jobs', 'api', 'platform', 'cli'].includes(directory)) return null;
+  if (target === '' && ['runner', 'jobs', 'api', 'platform', 'cli', 'features'].includes(directory)) return null;
   const allowed =
     [...permissions.directories, ...permissions.types.map((name) => `types of ${name}`)].join(', ') || 'nothing else';
   return `${directory}/ must not import ${target || 'the public entry'}; it may import ${allowed}: move what both need further down`;

@@ -39,6 +39,12 @@ export function directoryOf(path: string): string {
   return rest.length === 0 ? '' : directory;
 }
 
+/** Returns where a file may run: anywhere, only in Node, or only in the command line. */
+export function layerOf(path: string): 'portable' | 'node' | 'cli' {
+  if (/^src\/(features\/\w+\/)?cli\//.test(path)) return 'cli';
+  return /^src\/(platform|features\/\w+\/node)\//.test(path) ? 'node' : 'portable';
+}
+
 export function lineAt(text: string, offset: number): number {
   return text.slice(0, offset).split('\n').length;
 }

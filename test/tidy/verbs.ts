@@ -37,7 +37,7 @@ const homonyms: Readonly<Record<string, readonly string[]>> = {
   // A copy of a disk.
   backup: ['src/sim/'],
   // A message to a worker, or the outcome of a job.
-  stop: ['src/platform/'],
+  stop: ['src/features/explore/node/', 'src/platform/'],
   // A section of a scenario.
   disk: ['src/scenario/', 'src/jobs/shrink/'],
   // A fault's target, and also an ordinary word.
