@@ -5,7 +5,7 @@ import type { Message, NodeId } from '../sim/message.js';
 import type { Episode } from './episode.js';
 import type { FaultEntry } from './fault.js';
 import type { FaultWatcher } from './injector.js';
-import { faultOf, isLasting, keepsDown, processOf } from './traits.js';
+import { faultOf, hasDuration, keepsDown, processOf } from './traits.js';
 import { crash } from './verbs/crash.js';
 
 type Effect = FaultEffect | 'dropped' | 'disk-failed' | 'corrupted' | 'healed';
@@ -108,14 +108,14 @@ export class EffectWatch implements Listener, FaultWatcher {
   }
 
   faultStarted({ entry }: Episode): void {
-    if (isLasting(entry)) this.lasting += 1;
+    if (hasDuration(entry)) this.lasting += 1;
   }
 
   faultEnded(episode: Episode): void {
     if (this.active.delete(episode)) this.ended.add(episode);
     if (this.pausesOfDownNodes.delete(episode) && episode.nodes.every(this.isDown)) this.ended.add(episode);
     this.stopsOfExited.delete(episode);
-    if (isLasting(episode.entry)) this.lasting -= 1;
+    if (hasDuration(episode.entry)) this.lasting -= 1;
   }
 
   onFaultEffect(effect: FaultEffect): void {

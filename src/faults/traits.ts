@@ -41,7 +41,7 @@ export function isMomentary(
 }
 
 /** Whether the faults that this scenario entry injects have a duration. */
-export function isLasting(entry: Written): boolean {
+export function hasDuration(entry: Written): boolean {
   return !isMomentary(faultOf(entry), entry.modifiers);
 }
 

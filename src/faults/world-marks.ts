@@ -3,7 +3,7 @@ import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
 import type { Episode } from './episode.js';
 import type { FaultWatcher } from './injector.js';
-import { faultOf, isLasting } from './traits.js';
+import { faultOf, hasDuration } from './traits.js';
 
 /** Coverage marks that apply to every protocol. Each coverage mark shows that a fault had an effect. */
 export const worldMarks = {
@@ -87,10 +87,10 @@ export class WorldMarks implements Listener, FaultWatcher {
   }
 
   faultStarted({ entry }: Episode): void {
-    if (isLasting(entry)) this.going += 1;
+    if (hasDuration(entry)) this.going += 1;
   }
 
   faultEnded({ entry }: Episode): void {
-    if (isLasting(entry)) this.going -= 1;
+    if (hasDuration(entry)) this.going -= 1;
   }
 }

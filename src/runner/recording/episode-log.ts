@@ -2,7 +2,7 @@ import type { SuspicionWatch } from '../../checkers/liveness/suspicions.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { reachesMajority } from '../../faults/reach.js';
-import { disrupts, faultOf, isLasting, stopsNodes } from '../../faults/traits.js';
+import { disrupts, faultOf, hasDuration, stopsNodes } from '../../faults/traits.js';
 import type { LeadershipLog } from '../../metrics/leadership/leadership-log.js';
 import type { LeadershipLoss, LeadershipWatch, LeadershipWatcher } from '../../metrics/leadership/leadership-watch.js';
 import type { Disabled, MeasuredEpisode } from '../../metrics/measured-episode.js';
@@ -144,7 +144,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     if (this.ofServers !== null) {
       // A target node that is running a handler stays up until the handler returns, so count that node as disabled
       // explicitly.
-      const stopped = stopsNodes(entry) && isLasting(entry) ? nodes : [];
+      const stopped = stopsNodes(entry) && hasDuration(entry) ? nodes : [];
       episode.disabled = this.newlyDisabled(this.ofServers, disabledBefore, stopped);
     }
     // If the leader was already disabled, this fault counts as disabling the leader only if it would have been

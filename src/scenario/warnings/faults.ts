@@ -1,5 +1,5 @@
 import type { FaultEntry, Target } from '../../faults/fault.js';
-import { faultOf, isLasting } from '../../faults/traits.js';
+import { faultOf, hasDuration } from '../../faults/traits.js';
 import type { Scenario } from '../scenario.js';
 import { drawnFrom } from '../sections/cast.js';
 import type { VerbPart } from '../sections/faults/fault-entry.js';
@@ -29,7 +29,7 @@ export function zeroField(entry: FaultEntry): string | null {
   const { subject, modifiers, lasts } = entry;
   if (modifiers['drift'] === 0) return 'drift';
   if (subject.kind === 'message' && subject.action === 'delay' && subject.delay.max === 0) return 'delay';
-  const isInstant = isLasting(entry) && lasts !== null && lasts !== 'forever' && lasts.max === 0;
+  const isInstant = hasDuration(entry) && lasts !== null && lasts !== 'forever' && lasts.max === 0;
   return isInstant && faultOf(entry).needsTime === true ? 'for' : null;
 }
 
