@@ -61,9 +61,9 @@ function* runs(library, protocol, bug, name, cap) {
   const { BaseScenario, ScenarioGenerator, SEEDS_PER_SCENARIO, probe, runGenerated, withoutPause } = library;
   const start = cpuSeconds();
   const fixed = { scenario: 'hunt', protocol: { use: protocol.name }, ...(bug === null ? {} : { bug }) };
-  const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry());
+  const base = new BaseScenario(fixed, 'hunt.yaml', library.defaultRegistry(), Number(values.generator));
   const profile = values.generator === '1' ? null : withoutPause(probe(base));
-  const generator = new ScenarioGenerator(base, { name, profile, isVersion3: values.generator === '3' });
+  const generator = new ScenarioGenerator(base, { name, profile });
   for (let seed = 1, seconds = 0; seconds <= cap; seed += 1) {
     const generated = generator.of(seed);
     const reduced = {

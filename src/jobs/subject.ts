@@ -46,6 +46,8 @@ export interface Subject extends SubjectOrigin {
   readonly scenario: Scenario;
   /** Whether the scenario runs a user's protocol file or programs, which may hang, crash or exhaust memory. */
   readonly isUserCode: boolean;
+  /** Set if a command has rewritten the user's scenario, so that positions in it do not refer to the user's file. */
+  readonly isDerived?: true;
   /** Resolves the names in `document`, and in documents derived from it. */
   readonly registry: Registry;
   /** The scenario as plain data, with the changes applied. Computed on first use. */

@@ -31,8 +31,8 @@ async function hashesOf(fields: object, profiles: readonly (Profile | null)[]): 
   const { subjects } = await load(directory, { run: undefined, nodes: undefined, ...fields });
   return profiles.map((profile, index) => {
     const version = index + 1;
-    const base = BaseScenario.of(subjects[0]!, version === 3);
-    const generator = new ScenarioGenerator(base, { name: '1', profile, isVersion3: version === 3 });
+    const base = BaseScenario.of(subjects[0]!, version);
+    const generator = new ScenarioGenerator(base, { name: '1', profile });
     const seeds = seedsPerScenario(base.scenario.protocol, { profile });
     const hash = createHash('sha256');
     for (let scenario = 0; scenario < SCENARIOS; scenario += 1) {

@@ -16,15 +16,15 @@ import { withoutPause } from '../../src/runner/turns.js';
 import { type Document, defaultRegistry } from '../../src/scenario/index.js';
 
 const registry = defaultRegistry();
-const baseOf = (fixed: Document) => new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry);
+const baseOf = (fixed: Document, version = 2) =>
+  new BaseScenario({ scenario: 'test', ...fixed }, 'test.yaml', registry, version);
 const profileOf = (fixed: Document) => withoutPause(probe(baseOf(fixed)));
 const RAFT = { protocol: { use: 'raft' } };
 
 function generatorOf(fixed: Document, name = 'test', version = 2): ScenarioGenerator {
-  return new ScenarioGenerator(baseOf(fixed), {
+  return new ScenarioGenerator(baseOf(fixed, version), {
     name,
     profile: version === 1 ? null : profileOf(fixed),
-    isVersion3: version === 3,
   });
 }
 

@@ -21,7 +21,6 @@ export const featureUsers: readonly string[] = [
   'src/platform/load/module-state.ts',
   'src/platform/pool/drive.ts',
   'src/platform/project/project-file.ts',
-  'src/platform/sweeps/run-scenarios.ts',
   'src/report/hands-on.ts',
   'src/report/page/opening.ts',
   'src/report/page/order.ts',

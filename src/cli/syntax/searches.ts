@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { DEFAULT_GENERATOR, GENERATORS } from '../../features/hunt/generate/generators.js';
 import type { Answer } from '../exit-code.js';
 import { addScenarioOptions, examples, options } from '../help.js';
 
@@ -65,8 +66,10 @@ export function addHunt(program: Command, answer: Answer): void {
     .option('--name <text>', 'string from which the seeds are derived, such as a commit ID', '1')
     .option(
       '--generator <version>',
-      'scenario generator: 1 has one-off faults, 2 adds recurring faults, 3 adds workload phases',
-      '3',
+      `scenario generator: ${Object.entries(GENERATORS)
+        .map(([version, { about }]) => `${version} ${about}`)
+        .join(', ')}`,
+      String(DEFAULT_GENERATOR),
     )
     .option(...options.outputDir)
     .option('--corpus <directory>', 'store findings in this directory, and resume from the previous hunt')

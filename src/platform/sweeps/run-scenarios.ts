@@ -1,5 +1,3 @@
-import { seedsPerScenario } from '../../features/hunt/generate/result.js';
-import type { GeneratorSettings } from '../../features/hunt/generate/scenario-generator.js';
 import { Collector, type CollectorPlan, type ScenarioSeeds } from '../../jobs/seeds/collector.js';
 import type { SeedOutcome } from '../../jobs/seeds/run-one.js';
 import { type Batch, SeedQueue } from '../../jobs/seeds/seed-queue.js';
@@ -15,6 +13,7 @@ import { type WorkerPool, withPool } from '../pool/pool.js';
 import { runInThread } from '../pool/run-job.js';
 import { Stop } from '../pool/stop.js';
 import { type BatchResult, runBatch } from './run-batch.js';
+import { type SeedSource, writtenSeeds } from './seed-source.js';
 
 /** One scenario and the seeds to run. */
 export interface SubjectSeeds {
@@ -28,8 +27,8 @@ export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
   readonly checkDeterminism: boolean;
   /** How many seeds may run in parallel. */
   readonly jobs: number;
-  /** If set, each seed runs in a generated scenario. */
-  readonly hunt?: GeneratorSettings;
+  /** Default: `writtenSeeds`. Any other source runs only on workers. */
+  readonly source?: SeedSource;
   /** If true, even a small sweep runs on workers instead of in the calling thread. */
   readonly onWorkersOnly?: boolean;
   readonly stop: Stop;
@@ -72,7 +71,6 @@ const LONG_RUNNING_SEEDS = 64;
 const WARM_UP_MS = 1800;
 /** If a sweep has at least this many seeds, running one seed three times as a determinism check adds little cost. */
 const MANY_FOR_A_SAMPLE = 10;
-const MAX_BATCH = 16;
 /** The number of batches per worker that may be running, queued, or finished out of order. */
 const BATCHES_AHEAD = 4;
 /** The sweep gives up after this many consecutive lost seeds. */
@@ -95,19 +93,21 @@ class SweepRun {
   private readonly sweeps: readonly (SubjectSeeds & ScenarioSeeds)[];
   private readonly warned = new Set<Scenario>();
   private readonly plan: RunPlan;
+  private readonly source: SeedSource;
   private readonly queue: SeedQueue;
 
   constructor(sweeps: readonly SubjectSeeds[], plan: RunPlan) {
     this.sweeps = sweeps.map((sweep) => ({ ...sweep, scenario: sweep.subject.scenario }));
     this.plan = plan;
+    this.source = plan.source ?? writtenSeeds;
     this.queue = new SeedQueue(sweeps);
     this.collector = new Collector(this.sweeps, { ...plan, fewerWillDo: () => plan.stop.reason === 'budget' });
   }
 
   async run(): Promise<void> {
-    const { hunt, pool, jobs } = this.plan;
+    const { pool, jobs } = this.plan;
     const isUserCode = this.sweeps.some(({ subject }) => subject.isUserCode);
-    const mayRunHere = hunt === undefined && !isUserCode && !this.plan.onWorkersOnly;
+    const mayRunHere = this.source === writtenSeeds && !isUserCode && !this.plan.onWorkersOnly;
     const startsHere = mayRunHere && this.queue.left < MANY_SEEDS;
     if (startsHere) await this.runHere();
     if (!this.isOver && (this.queue.left > 0 || this.handedOver !== null)) {
@@ -176,14 +176,8 @@ class SweepRun {
   private async takeInOrder(start: (batch: Batch) => { job: number; result: Promise<BatchResult> }): Promise<void> {
     const window = this.handedOver === null ? [] : [start(this.handedOver)];
     const ahead = this.plan.jobs * BATCHES_AHEAD;
-    // The seeds of a generated scenario stay in one batch, because the outcome of one seed may cause the others to be
-    // skipped.
-    const { hunt } = this.plan;
-    const unit = hunt === undefined ? 1 : seedsPerScenario(this.sweeps[0]!.scenario.protocol, hunt);
-    // A hunt starts with small batches, because a batch reports its failures only when it ends. A seed that has
-    // a scenario of its own is slow, so it also gets its own batch.
-    const limit = hunt !== undefined && unit === 1 ? 1 : MAX_BATCH;
-    let largest = hunt === undefined ? MAX_BATCH : unit;
+    const { unit, first, largest: limit } = this.source.batches;
+    let largest = first;
     let lostInARow = 0;
     for (;;) {
       while (!this.isOver && window.length < ahead && this.queue.left > 0) {
@@ -208,7 +202,7 @@ class SweepRun {
 
   private submit(batch: Batch, pool: WorkerPool, signal: AbortSignal): Promise<BatchResult> {
     const { subject, scenario } = this.sweeps[batch.job]!;
-    const { hunt, onSeed } = this.plan;
+    const { onSeed } = this.plan;
     const result = runBatch(batch.seeds, (seeds, onOutcome) => {
       const input = this.inputOf({ job: batch.job, seeds });
       const onUpdate = (outcome: SeedOutcome | EarlyWarning) => {
@@ -216,9 +210,7 @@ class SweepRun {
         onOutcome(outcome);
         onSeed?.(scenario, outcome.result);
       };
-      return hunt === undefined
-        ? pool.run('seeds', subject, { ...input, warnsEarly: true }, { signal, onUpdate })
-        : pool.run('hunt', subject, { ...input, settings: hunt }, { signal, onUpdate });
+      return this.source.submit(pool, subject, input, { signal, onUpdate });
     });
     // Batches are awaited in order. This empty handler prevents a rejection from being reported as unhandled before its
     // batch is awaited.

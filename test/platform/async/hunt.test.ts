@@ -27,9 +27,9 @@ const store = (onError: string) =>
 async function huntOf(files: Files, fields: object, changes: object = {}) {
   const { subjects, problems } = await load(project(files), { run: undefined, ...fields });
   expect(problems).toEqual([]);
-  const base = BaseScenario.of(subjects[0]!, true);
+  const base = BaseScenario.of(subjects[0]!, 3);
   const profile = { ...withoutPause(probe(base)), ...changes };
-  const generator = new ScenarioGenerator(base, { name: 'test', profile, isVersion3: true });
+  const generator = new ScenarioGenerator(base, { name: 'test', profile });
   const generated = Array.from({ length: 24 }, (_, index) => generator.of(1 + index * SEEDS_PER_SCENARIO));
   const runsOf = (wanted: string) =>
     generated

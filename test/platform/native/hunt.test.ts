@@ -50,9 +50,9 @@ describe.runIf(isSupported)('a hunt of a server', () => {
       const subject = await subjectIn(directory);
       const counted = () => {
         probes += 1;
-        return probe(BaseScenario.of(subject, true));
+        return probe(BaseScenario.of(subject, 3));
       };
-      return withoutPause((await probeCacheOf(subject))!({ isVersion3: true }, counted)).programs!.files;
+      return withoutPause((await probeCacheOf(subject))!({ version: 3 }, counted)).programs!.files;
     };
     expect([await filesSeen(), await filesSeen(), probes]).toEqual([['/tmp/old'], ['/tmp/old'], 1]);
     writeFileSync(join(directory, 'library.sh'), writing('newer'));
@@ -60,13 +60,12 @@ describe.runIf(isSupported)('a hunt of a server', () => {
   });
 
   it('limits the length and the crashes of a seed, although every start triggers a crash', async () => {
-    const base = BaseScenario.of(await subjectIn(project({ 'library.sh': writing('log') })), true);
+    const base = BaseScenario.of(await subjectIn(project({ 'library.sh': writing('log') })), 3);
     const profile = withoutPause(probe(base));
     const programs = { ...profile.programs!, eventsPerSecond: 1e6 };
     const generator = new ScenarioGenerator(base, {
       name: 'test',
       profile: { ...profile, programs },
-      isVersion3: true,
     });
     const all = Array.from({ length: 30 }, (_, index) => generator.of(index + 1));
     const restarts = all.filter(({ kind }) => kind === 'restarts');

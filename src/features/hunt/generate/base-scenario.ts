@@ -9,6 +9,7 @@ import { type Document, loadScenarios, type Registry } from '../../../scenario/i
 import type { Scenario } from '../../../scenario/scenario.js';
 import { drawnFrom } from '../../../scenario/sections/cast.js';
 import type { Microseconds } from '../../../sim/message.js';
+import { GENERATORS, type GeneratorVersion } from './generators.js';
 
 /** The part of a scenario that the user wrote, which all generated scenarios share. */
 export class BaseScenario {
@@ -22,12 +23,11 @@ export class BaseScenario {
   readonly warnings: ReadonlySet<string>;
   /** The liveness properties that the user has listed. The user's time bounds do not suit generated scenarios. */
   readonly listedLiveness: readonly string[];
-  /** Whether generator 3 is in use. The earlier generators must keep their scenarios. */
-  readonly isVersion3: boolean;
+  readonly generator: GeneratorVersion;
   private readonly clusters = new Map<string, Scenario['nodes']>();
 
-  constructor(document: Document, file: string, registry: Registry, isVersion3 = false) {
-    this.isVersion3 = isVersion3;
+  constructor(document: Document, file: string, registry: Registry, version = 2) {
+    this.generator = GENERATORS[version]!;
     this.fixed = fixedIn(document);
     this.file = file;
     this.registry = registry;
@@ -36,7 +36,7 @@ export class BaseScenario {
     this.scenario = scenarios[0];
     const { clients, protocol, nodes } = this.scenario;
     // The programs of an application know their servers, so further nodes would be unused or separate stores.
-    if (clients.from !== undefined || (isVersion3 && this.hasTiers))
+    if (clients.from !== undefined || (this.generator.fitsPrograms && this.hasTiers))
       this.fixed = { nodes: drawnFrom({ protocol, servers: nodes }).length, ...this.fixed };
     const listed =
       isMap(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
@@ -44,8 +44,8 @@ export class BaseScenario {
     this.warnings = new Set(warnings.map(({ message }) => message));
   }
 
-  static of({ document, source, registry }: Subject, isVersion3 = false): BaseScenario {
-    return new BaseScenario(document, source.file, registry, isVersion3);
+  static of({ document, source, registry }: Subject, version = 2): BaseScenario {
+    return new BaseScenario(document, source.file, registry, version);
   }
 
   load(document: Document) {

@@ -14,7 +14,7 @@ export function generatorOf(subject: Subject, settings: GeneratorSettings): Scen
   const key = JSON.stringify(settings);
   const known = latest.get(subject);
   if (known?.key === key) return known.generator;
-  const generator = new ScenarioGenerator(BaseScenario.of(subject, settings.isVersion3), settings);
+  const generator = new ScenarioGenerator(BaseScenario.of(subject, settings.version), settings);
   latest.set(subject, { key, generator });
   return generator;
 }

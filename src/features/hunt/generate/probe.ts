@@ -33,7 +33,7 @@ const MOST_CRASHES = 3;
 const CLIENTS = { count: 3, rate: '20/s', timeout: '200ms', ask: 'any' } as const;
 
 export interface ProbeSettings {
-  readonly isVersion3: boolean;
+  readonly version: number;
 }
 
 /** Returns the result of an earlier probe that must have been the same, or else runs the probe. */
@@ -41,7 +41,7 @@ export type ProbeCache = (settings: ProbeSettings, probe: () => Interruptible<Pr
 
 export function probeJob(cache: ProbeCache | null): Job<ProbeSettings, never, Profile> {
   return (subject, settings) => {
-    const run = () => probe(BaseScenario.of(subject, settings.isVersion3));
+    const run = () => probe(BaseScenario.of(subject, settings.version));
     return cache === null ? run() : cache(settings, run);
   };
 }
@@ -62,7 +62,7 @@ export function* probe(base: BaseScenario): Interruptible<Profile> {
   if (scenario === undefined) return DEFAULT_PROFILE;
   const { isDeclared, hasTests } = hostOf(protocol);
   const { run } = base.scenario;
-  const watch = base.isVersion3 && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
+  const watch = base.generator.fitsPrograms && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
   const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
   try {
     const profile = yield* observed.profile();

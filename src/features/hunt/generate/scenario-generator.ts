@@ -40,8 +40,8 @@ export interface GeneratorSettings {
   readonly name: string;
   /** The observed behaviour of the protocol, or null for generator 1, which has only one-off faults. */
   readonly profile: Profile | null;
-  /** Set for generator 3, which adds workload phases, late replies and the rules in `programs/` to generator 2. */
-  readonly isVersion3?: boolean;
+  /** The key in `GENERATORS`. */
+  readonly version: number;
 }
 
 export interface GeneratedScenario extends Draft {
@@ -56,10 +56,10 @@ export interface GeneratedScenario extends Draft {
 /** Generates scenarios for a protocol. A seed always maps to the same scenario, regardless of the order of calls. */
 export class ScenarioGenerator {
   private readonly base: BaseScenario;
-  private readonly settings: GeneratorSettings;
+  private readonly settings: Omit<GeneratorSettings, 'version'>;
   private latest: { readonly index: number; readonly generated: GeneratedScenario } | null = null;
 
-  constructor(base: BaseScenario, settings: GeneratorSettings) {
+  constructor(base: BaseScenario, settings: Omit<GeneratorSettings, 'version'>) {
     this.base = base;
     this.settings = settings;
   }
@@ -81,9 +81,9 @@ export class ScenarioGenerator {
   }
 
   private forAnyProtocol(index: number): GeneratedScenario {
-    const { name, profile, isVersion3 } = this.settings;
-    const { scenario, isOneDurableProgram } = this.base;
-    if (profile === null || !isVersion3 || isOneDurableProgram || scenario.clients.count === 0)
+    const { name, profile } = this.settings;
+    const { scenario, generator, isOneDurableProgram } = this.base;
+    if (profile === null || !generator.variesWorkload || isOneDurableProgram || scenario.clients.count === 0)
       return this.fromRotation(index);
     const turn = withInsertions(index, scenario.protocol);
     if (typeof turn === 'number') return this.fromRotation(turn);
@@ -123,7 +123,7 @@ export class ScenarioGenerator {
 
   private aimed(generated: Document, draws: Draws): Document {
     const document = onReportedOperations(generated, this.base);
-    return this.settings.isVersion3 ? sparingTests(document, this.base, draws) : document;
+    return this.base.generator.fitsPrograms ? sparingTests(document, this.base, draws) : document;
   }
 
   private recurring(draws: Draws, strategy: Strategy, profile: Profile): GeneratedScenario | null {

@@ -107,7 +107,8 @@ function withDocument(subject: Subject, document: Document): Subject {
   const source = { file: subject.source.file, text: JSON.stringify(document) };
   const [scenario] = loadScenarios({ ...source, registry: subject.registry }).scenarios;
   if (scenario === undefined) return subject;
-  return subjectOf(scenario, { source, changes: parseChanges({}), index: 0 }, subject.isUserCode);
+  const origin = { source, changes: parseChanges({}), index: 0 };
+  return { ...subjectOf(scenario, origin, subject.isUserCode), isDerived: true };
 }
 
 function without(section: unknown, fields: readonly string[]): Document {

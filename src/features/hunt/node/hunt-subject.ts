@@ -9,10 +9,12 @@ import { type WorkerPool, withPool } from '../../../platform/pool/pool.js';
 import { Stop, type StopReason } from '../../../platform/pool/stop.js';
 import { runScenarios } from '../../../platform/sweeps/run-scenarios.js';
 import { discardingStore } from '../../../platform/sweeps/run-spool.js';
+import { MAX_BATCH, type SeedSource } from '../../../platform/sweeps/seed-source.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { quoted } from '../../../report/reproduce.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { commandVerdict, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import { GENERATORS } from '../generate/generators.js';
 import { DEFAULT_PROFILE } from '../generate/profile.js';
 import { uncheckedWarning } from '../generate/programs/coverage.js';
 import { type HuntResult, SEEDS_PER_SCENARIO, seedsPerScenario } from '../generate/result.js';
@@ -20,14 +22,7 @@ import type { GeneratorSettings } from '../generate/scenario-generator.js';
 import { type Failure, HuntTally } from '../generate/tally.js';
 import { type FindingsPlan, findingsOf, type SavingPlan, saveArtifact, worthShrinking } from './findings.js';
 import { readPosition, START, savePosition } from './hunt-state.js';
-import {
-  generatorFlagsOf,
-  generatorVersionOf,
-  type HuntLimits,
-  type HuntOptions,
-  LATEST_GENERATOR,
-  positionKeyOf,
-} from './options.js';
+import { generatorFlagsOf, generatorVersionOf, type HuntLimits, type HuntOptions, positionKeyOf } from './options.js';
 
 /**
  * The fraction of the time budget that is reserved for shrinking once a seed has failed, and the minimum reserved time.
@@ -96,10 +91,7 @@ export async function huntSubject(
     ...failureCountsOf(failures),
     findings,
     regressions: [],
-    // A derived scenario is one line of JSON, so its positions do not refer to the user's file.
-    diagnostics: subject.source.text.includes('\n')
-      ? diagnostics
-      : diagnostics.map((each) => ({ ...each, line: null })),
+    diagnostics: subject.isDerived ? diagnostics.map((each) => ({ ...each, line: null })) : diagnostics,
     unreachedMarks: Object.keys(subject.scenario.protocol.marks).filter((mark) => tried > 0 && !marks.includes(mark)),
   };
   return { result, stopped, isSaved };
@@ -128,14 +120,14 @@ async function search(
   void searching.when.then(stopIfDue);
   const warning = uncheckedWarning(subject.scenario);
   if (warning !== null) onWarning?.(warning);
-  const isVersion3 = generatorVersionOf(options) === LATEST_GENERATOR;
+  const version = generatorVersionOf(options);
   try {
     // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
     // the same way and report the cause.
-    const probed = generatorVersionOf(options) === 1 ? null : await probe(subject, isVersion3, pool, stop.signal);
+    const probed = GENERATORS[version]!.probes ? await probe(subject, version, pool, stop.signal) : null;
     const settings: GeneratorSettings = {
       name,
-      isVersion3,
+      version,
       profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
     };
     tally.profile = settings.profile;
@@ -146,7 +138,7 @@ async function search(
       strict,
       maxFailures: skipsRepeats ? Number.POSITIVE_INFINITY : maxFailures,
       jobs: pool.size,
-      hunt: settings,
+      source: generatedSeeds(subject, settings),
       record: false,
       checkDeterminism: false,
       createStore: () => discardingStore,
@@ -186,10 +178,22 @@ async function search(
   }
 }
 
+/** Runs each seed in its generated scenario. */
+function generatedSeeds({ scenario }: Subject, settings: GeneratorSettings): SeedSource {
+  // The seeds of a scenario stay in one batch, because the outcome of one seed may cause the others to be skipped.
+  const unit = seedsPerScenario(scenario.protocol, settings);
+  return {
+    // The first batches are small, because a batch reports its failures only when it ends. A seed that has a scenario
+    // of its own is slow, so it also gets its own batch.
+    batches: { unit, first: unit, largest: unit === 1 ? 1 : MAX_BATCH },
+    submit: (pool, subject, input, options) => pool.run('hunt', subject, { ...input, settings }, options),
+  };
+}
+
 /** The probe checks no property, so the code that it executes must not count as covered. */
-function probe(subject: Subject, isVersion3: boolean, pool: WorkerPool, signal: AbortSignal) {
+function probe(subject: Subject, version: number, pool: WorkerPool, signal: AbortSignal) {
   return withPool(pool.measuresCoverage ? undefined : pool, { size: 1 }, (each) =>
-    each.run('probe', subject, { isVersion3 }, { signal }),
+    each.run('probe', subject, { version }, { signal }),
   );
 }
 

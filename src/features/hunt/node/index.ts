@@ -14,13 +14,14 @@ import { shardOf } from '../../../platform/sweeps/shard.js';
 import { plainPainter } from '../../../report/painter.js';
 import { quoted } from '../../../report/reproduce.js';
 import { isProtocolFile } from '../../../scenario/registry.js';
+import { GENERATORS } from '../generate/generators.js';
 import type { HuntResult } from '../generate/result.js';
 import { huntText } from '../report.js';
 import { withoutNamedNemesis } from './configurations.js';
 import { huntCrashPoints } from './crash-points.js';
 import { afterRegressions, huntSelection } from './hunt-selection.js';
 import { huntSubject } from './hunt-subject.js';
-import { generatorFlagsOf, generatorVersionOf, type HuntOptions, LATEST_GENERATOR, limitsOf } from './options.js';
+import { generatorFlagsOf, generatorVersionOf, type HuntOptions, limitsOf } from './options.js';
 
 export type { HuntOptions, HuntProgress } from './options.js';
 
@@ -51,7 +52,7 @@ export async function hunt(
   options: HuntOptions = {},
 ): Promise<HuntReport> {
   const shard = shardOf(options.shard);
-  const isLatest = generatorVersionOf(options) === LATEST_GENERATOR;
+  const { replacesNamedNemesis } = GENERATORS[generatorVersionOf(options)]!;
   const limits = limitsOf(options);
   const changes = parseChanges(options);
   const given = [target].flat().map(pathOrSource);
@@ -70,7 +71,7 @@ export async function hunt(
     const { result, ...ending } = await afterRegressions(labels, { ...options, pool }, (plan) => {
       if (only === null) return huntSelection(selection, plan, options);
       if (options.crashPoints) return huntCrashPoints(only, plan, options);
-      return huntSubject(isLatest ? withoutNamedNemesis(only) : only, labels[0]!, limits, plan, options);
+      return huntSubject(replacesNamedNemesis ? withoutNamedNemesis(only) : only, labels[0]!, limits, plan, options);
     });
     return {
       ...result,

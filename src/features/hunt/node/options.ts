@@ -7,6 +7,7 @@ import type { FilterOptions } from '../../../platform/load/filter.js';
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
 import { quoted } from '../../../report/reproduce.js';
+import { DEFAULT_GENERATOR, GENERATORS } from '../generate/generators.js';
 import { huntSeeds } from '../generate/shards.js';
 
 /** Options of `hunt`. */
@@ -21,7 +22,7 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
   readonly runId?: string | undefined;
   /** The string that seeds the scenario generator. A different name produces different scenarios. Default: `'1'`. */
   readonly name?: string | undefined;
-  /** The scenario generator: 1 has one-off faults, 2 adds recurring faults, and 3 (the default) adds workload phases. */
+  /** The version of the scenario generator, as for `--generator`. Default: the latest. */
   readonly generator?: number | string | undefined;
   /**
    * Injects faults at each file operation of one scenario, instead of generating scenarios. There is then no default
@@ -65,11 +66,12 @@ export interface HuntProgress {
   readonly leftMs: number | null;
 }
 
-export const LATEST_GENERATOR = 3;
-
-export function generatorVersionOf({ generator = LATEST_GENERATOR }: HuntOptions): number {
-  if (['1', '2', '3'].includes(String(generator))) return Number(generator);
-  throw new UsageError(`--generator takes 1, 2 or 3, not '${generator}'.`);
+export function generatorVersionOf({ generator = DEFAULT_GENERATOR }: HuntOptions): number {
+  const versions = Object.keys(GENERATORS);
+  if (versions.includes(String(generator))) return Number(generator);
+  throw new UsageError(
+    `--generator takes ${versions.slice(0, -1).join(', ')} or ${versions.at(-1)}, not '${generator}'.`,
+  );
 }
 
 export type HuntLimits = ReturnType<typeof limitsOf>;
@@ -97,7 +99,7 @@ export function generatorFlagsOf(options: HuntOptions): readonly string[] {
   const version = generatorVersionOf(options);
   return [
     ...(options.crashPoints ? ['--crash-points'] : []),
-    ...(version === LATEST_GENERATOR ? [] : [`--generator ${version}`]),
+    ...(version === DEFAULT_GENERATOR ? [] : [`--generator ${version}`]),
     ...flagsOf(parseChanges(options)),
   ];
 }

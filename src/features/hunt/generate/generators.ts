@@ -1,0 +1,33 @@
+/** What one value of `--generator` does. A released generator keeps its scenarios, so a change needs a new row. */
+export interface GeneratorVersion {
+  /** Completes the phrase "generator 2 …". */
+  readonly about: string;
+  /** It probes the protocol, and derives recurring faults from the profile. */
+  readonly probes: boolean;
+  /** It inserts the scenarios of `strategies/workload.ts` into the rotation. */
+  readonly variesWorkload: boolean;
+  /** It applies the rules in `programs/`, and never stops a test. */
+  readonly fitsPrograms: boolean;
+  /** Its own faults replace a named nemesis in the scenario. */
+  readonly replacesNamedNemesis: boolean;
+}
+
+const ONE: GeneratorVersion = {
+  about: 'has one-off faults',
+  probes: false,
+  variesWorkload: false,
+  fitsPrograms: false,
+  replacesNamedNemesis: false,
+};
+const TWO: GeneratorVersion = { ...ONE, about: 'adds recurring faults', probes: true };
+const THREE: GeneratorVersion = {
+  ...TWO,
+  about: 'adds workload phases',
+  variesWorkload: true,
+  fitsPrograms: true,
+  replacesNamedNemesis: true,
+};
+
+export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = { 1: ONE, 2: TWO, 3: THREE };
+
+export const DEFAULT_GENERATOR = 3;
