@@ -24,6 +24,7 @@ export function expectSchemas(registry: Registry, protocol: ProtocolDefinition |
     properties: namesSchema(violable),
     'properties-or-all': { anyOf: [{ const: 'all' }, namesSchema(withAll)] },
     findings: namesSchema(null),
+    'may-stop': mayStopSchema(),
     marks: namesSchema(protocol === null ? null : { ...protocol.marks, ...worldMarks }),
     eventually: { type: 'array', items: eventuallySchema(liveness, registry, protocol === null) },
     ...(protocol === null ? { metrics: metricsSchema(metricsKnownTo(registry)) } : {}),
@@ -46,6 +47,17 @@ function namesSchema(names: Readonly<Record<string, string>> | null): JsonSchema
   return { type: 'array', uniqueItems: true, ...(items.length === 0 ? { maxItems: 0 } : { items: { anyOf: items } }) };
 }
 
+function mayStopSchema(): JsonSchema {
+  const oneOrMore = (item: JsonSchema): JsonSchema => ({ anyOf: [item, { type: 'array', items: item }] });
+  const names = oneOrMore({ anyOf: [{ type: 'string' }, { type: 'number' }] });
+  const lists = {
+    type: 'object',
+    properties: { keys: names, clients: names, servers: names },
+    additionalProperties: false,
+  };
+  return oneOrMore({ anyOf: [{ enum: ['all', 'reads', 'updates'] }, { type: 'string' }, lists] });
+}
+
 function eventuallySchema(liveness: readonly LivenessProperty[], { faults }: Registry, open: boolean): JsonSchema {
   const properties = liveness.map(
     ({ name, value = true, about }) => [name, { const: value, description: sentence(about) }] as const,
@@ -55,7 +67,10 @@ function eventuallySchema(liveness: readonly LivenessProperty[], { faults }: Reg
     type: 'object',
     properties: {
       ...Object.fromEntries(properties),
-      within: leafSchema({ kind: 'duration', about: 'time bound', default: '2s' }),
+      within: {
+        description: 'Time bound.',
+        anyOf: [leafSchema({ kind: 'duration', about: 'time bound', default: '2s' }), { const: 'forever' }],
+      },
       after: {
         description: 'The event from which the time bound is measured.',
         enum: ['settle', 'start', 'anytime', ...edges],

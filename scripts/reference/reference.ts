@@ -175,6 +175,7 @@ const SPECIAL_EXAMPLES: Readonly<Record<Exclude<SpecialName, ProgramValue>, stri
   'properties-or-all': 'a list of properties, or `all`',
   marks: 'a list of coverage marks',
   findings: 'a list of property names, or parts of the causes of exceptions and exits',
+  'may-stop': '`[updates, cas, { keys: [x1] }, { clients: [c2] }, { servers: [n3] }]`',
   eventually: '`[{ progress: true, within: 1s, after: settle }]`',
   metrics: '`{ recovery-time.p99: { atMost: 900ms } }`',
   variants: '`{ lossy: { network.loss: 5% } }`',

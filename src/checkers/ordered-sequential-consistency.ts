@@ -39,6 +39,9 @@ class OrderedSequentialConsistency implements Listener {
   onEnd(): void {
     const { model } = this.context;
     if (model === null) return;
+    // The check is repeated if the run is continued.
+    for (const map of [this.sessions, this.states, this.waiting]) map.clear();
+    this.latestCall = -1;
     const history = this.context.events ?? this.context.history;
     for (const operation of operationsOf(history, model, {}, 'observed')) {
       const known = this.sessions.get(operation.process);

@@ -159,6 +159,11 @@ export interface FaultDefinition<Kind extends SubjectKind = SubjectKind, M exten
   readonly altersDisks?: true;
   /** Returns true if these modifiers make the targets stop at their next disk write. */
   disablesLater?(modifiers: Given<M>): boolean;
+  /**
+   * Whether the effect of the fault never ends, so that a system may rightly not recover from it. If the result is
+   * undefined, the effect ends with the fault.
+   */
+  isLasting?(modifiers: Given<M>): boolean | undefined;
   /** Set if the affected links deliver no messages. */
   readonly cutsLinks?: true;
   /** Returns true if these modifiers make the affected links drop every message, even though they are not blocked. */

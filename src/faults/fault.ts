@@ -2,7 +2,6 @@ import type { MembershipChange } from '../sim/membership.js';
 import type { Microseconds } from '../sim/message.js';
 import type { Distribution } from '../sim/random/distribution.js';
 import type { groupShapes } from './groups.js';
-import type { Hit } from './hit.js';
 
 /** Set if a selector chooses only among the servers of one role. `without` names the other servers. */
 interface Among {
@@ -95,8 +94,6 @@ export interface FaultEntry<Kind extends SubjectKind = SubjectKind, Modifiers = 
     | { readonly kind: 'drawn' };
   /** The duration, or null if the fault lasts until the settle phase begins. Instantaneous faults have no duration. */
   readonly lasts: Distribution | 'forever' | null;
-  /** @internal Replaces the subject if the fault repeats one of another run. */
-  readonly hit?: Hit;
 }
 
 /** The configuration of the nemesis, which injects random faults. */

@@ -10,6 +10,7 @@ import { omissionsFor } from '../metrics/omissions.js';
 import { hostOf } from '../protocols/kit/host.js';
 import { recoveryAllowanceUs } from '../scenario/recovery-allowance.js';
 import type { Scenario } from '../scenario/scenario.js';
+import { hasDeadline } from '../scenario/sections/eventually.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
 import type { ClientOperation } from '../workloads/history-recorder.js';
@@ -155,7 +156,7 @@ function measure(
   outages: Outages,
 ): Pick<RunResult, 'metrics' | 'omitted'> {
   const { measurement, episodes, redundancy, judge } = observers;
-  const bounds = scenario.expect.eventually.filter(({ property }) => property === progress.name);
+  const bounds = scenario.expect.eventually.filter((each) => each.property === progress.name && hasDeadline(each));
   const run: MeasuredRun = {
     settleUs: scenario.run.forUs,
     endUs: service.endUs,

@@ -2,6 +2,7 @@ import type { Sample } from '../metrics/metric.js';
 import type { Status } from '../sim/world.js';
 import type { HistoryEvent } from '../workloads/history.js';
 import type { RemarkKind } from './verdict/facts.js';
+import type { FormerKind } from './verdict/table.js';
 
 /** `inconclusive` means that a requested check could not be completed. */
 export type Verdict = 'pass' | 'fail' | 'inconclusive';
@@ -90,7 +91,7 @@ export interface RunResult {
 
 /** Something that a seed has shown about a check. `kind` names its row in docs/reference/verdicts.md. */
 export interface RunFact {
-  readonly kind: RemarkKind;
+  readonly kind: RemarkKind | FormerKind;
   readonly property: string;
   readonly message: string;
 }

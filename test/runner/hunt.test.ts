@@ -14,6 +14,7 @@ import { protocols } from '../../src/protocols/registry.js';
 import { runSeed } from '../../src/runner/run.js';
 import { withoutPause } from '../../src/runner/turns.js';
 import { type Document, defaultRegistry } from '../../src/scenario/index.js';
+import { hasDeadline } from '../../src/scenario/sections/eventually.js';
 
 const registry = defaultRegistry();
 const baseOf = (fixed: Document, version = 2) =>
@@ -131,12 +132,12 @@ describe('generated scenarios', () => {
     }
   });
 
-  it('make participants vote no at random only if they do not check liveness', () => {
+  it('make participants vote no at random only if liveness has no deadline', () => {
     const generator = generatorOf({ protocol: { use: 'two-phase-commit' } });
     const checksLiveness = firstSeeds(80)
       .map((seed) => generator.of(seed))
       .filter(({ kind, scenario }) => kind !== 'one-off' && scenario.options.voteYes !== 1)
-      .map(({ scenario }) => scenario.expect.eventually.length > 0);
+      .map(({ scenario }) => scenario.expect.eventually.some(hasDeadline));
     expect(new Set(checksLiveness)).toEqual(new Set([false]));
   });
 
@@ -353,7 +354,12 @@ describe('generator 1', () => {
       const generator = generatorOf({ protocol: { use: name } }, '1', 1);
       return firstSeeds(10).map((seed) => generator.of(seed).document);
     });
-    expect(createHash('sha256').update(JSON.stringify(documents)).digest('hex').slice(0, 16)).toBe('6c762fa9d894fce5');
+    // An expectation without a deadline does not change a run.
+    const timed = (key: string, value: { within?: string }[]) =>
+      key === 'eventually' ? value.filter(({ within }) => within !== 'forever') : value;
+    expect(createHash('sha256').update(JSON.stringify(documents, timed)).digest('hex').slice(0, 16)).toBe(
+      '6c762fa9d894fce5',
+    );
   });
 
   it('supplies every fourth scenario of generator 2', () => {
@@ -364,14 +370,14 @@ describe('generator 1', () => {
     expect(seeds.some((seed) => isDeepStrictEqual(two.of(seed).document, one.of(seed).document))).toBe(true);
   });
 
-  it('requires no progress from clients that stop at settle', () => {
+  it('sets no deadline for the progress of clients that stop at settle', () => {
     const generator = generatorOf({ protocol: { use: 'zab' } }, 'test', 1);
     const stopping = firstSeeds(60)
       .map((seed) => generator.of(seed).scenario)
       .filter(({ clients }) => clients.untilUs != null);
     expect(stopping).not.toEqual([]);
     for (const scenario of stopping)
-      expect(scenario.expect.eventually.map(({ property }) => property)).toEqual(['converged']);
+      expect(scenario.expect.eventually.filter(hasDeadline).map(({ property }) => property)).toEqual(['converged']);
   });
 });
 

@@ -45,6 +45,7 @@ export const allDecided: LivenessProperty = {
   about: 'every node that is up has decided',
   source: 'Lamport, "Paxos Made Simple", 2001, section 2.4',
   whyNotJudged: ({ name, liveness }) => (liveness.includes(allDecided.name) ? null : `${name} has no single decision`),
+  needsNoDeadline: true,
   waitsFor: ({ ballots }) => ballots?.role ?? null,
   create: ({ remaining }) => new AllDecided(remaining),
 };

@@ -24,6 +24,7 @@ export const restore = defineFault({
   momentary: false,
   disables: true,
   altersDisks: true,
+  isLasting: () => true,
   start(simulation, { nodes, entry }) {
     const exchange = entry.modifiers.empty === true ? 'empty' : 'backup';
     for (const node of nodes) simulation.crashWithDisk(node, exchange);

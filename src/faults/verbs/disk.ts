@@ -56,6 +56,7 @@ export const disk = defineFault({
   momentary: false,
   momentaryWith: ['corrupt'],
   altersDisks: true,
+  isLasting: (given) => (given.corrupt !== undefined || given['lying-sync'] === true ? true : undefined),
   disablesLater: isUseless,
   strikesLater: (given) => isSlow(given) || isUseless(given) || given.error !== undefined,
   /**

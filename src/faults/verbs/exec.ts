@@ -15,6 +15,7 @@ export const exec = defineFault({
   needs: 'one',
   momentary: true,
   mayDisrupt: true,
+  isLasting: () => true,
   noWorseThan: () => null,
   start(simulation, { nodes, entry }) {
     for (const node of nodes) simulation.runCommand(node, entry.modifiers.run!);

@@ -163,12 +163,16 @@ function withSeed(document: Document, seed: number): Document {
 function withExplicitFields(
   document: Document,
   scenario: Scenario,
-  { property, kind }: Failing['violation'],
+  { property, kind, atUs }: Failing['violation'],
 ): Document {
   const { expect, run, nodes, clients } = scenario;
-  const windows = expect.eventually.filter((window) => kind === 'liveness' && window.property === property);
-  const eventually = windows.map(({ withinUs, after }) => ({
-    [property]: findLiveness(property, scenario.protocol)?.value ?? true,
+  // A violation after the end of the run needs the liveness property for which the run was continued.
+  const isInContinuation = atUs > run.forUs + run.settleUs;
+  const windows = expect.eventually.filter((window) =>
+    kind === 'liveness' ? window.property === property : isInContinuation,
+  );
+  const eventually = windows.map(({ property: name, withinUs, after }) => ({
+    [name]: findLiveness(name, scenario.protocol)?.value ?? true,
     within: asDuration(withinUs),
     after: after.kind !== 'fault' ? after.kind : after.edge === 'end' ? `${after.verb}.end` : after.verb,
   }));
@@ -186,6 +190,7 @@ function withExplicitFields(
     expect: {
       always: kind === 'safety' ? [property] : [],
       eventually,
+      ...(expect.mayStop && { mayStop: (document.expect as Document).mayStop }),
       ...(expect.known && { known: expect.known.map(({ text }) => text) }),
     },
   };

@@ -2,6 +2,7 @@ import { DURATION, parseQuantity } from '../../scenario/fields/quantity.js';
 
 /** Formats microseconds as in a scenario file: `2101ms`, `3s`. */
 export function asDuration(timeUs: number): string {
+  if (timeUs === Number.POSITIVE_INFINITY) return 'forever';
   if (timeUs % 1_000_000 === 0) return `${timeUs / 1_000_000}s`;
   return timeUs % 1000 === 0 ? `${timeUs / 1000}ms` : `${timeUs}us`;
 }

@@ -3,6 +3,7 @@ import { runSeedInterruptibly } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
 
 /** The violation that a smaller scenario must reproduce. */
 export interface Wanted {
@@ -78,10 +79,12 @@ export class Trial {
 
   /** The continuation would still find the violation, but the saved scenario would have a warning. */
   private cutsDeadline({ expect, run }: Scenario): boolean {
-    return expect.eventually.some(
-      ({ property, after, withinUs }) =>
-        property === this.plan.wanted.property && after.kind === 'settle' && withinUs > run.settleUs,
-    );
+    return expect.eventually
+      .filter(hasDeadline)
+      .some(
+        ({ property, after, withinUs }) =>
+          property === this.plan.wanted.property && after.kind === 'settle' && withinUs > run.settleUs,
+      );
   }
 
   private isWanted({ property, kind, cause, expected }: RunViolation): boolean {

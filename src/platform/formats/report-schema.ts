@@ -3,7 +3,7 @@ import type { Comparison } from '../../features/compare/result.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import type { Diagnostic, RunResult } from '../../runner/result.js';
 import type { RemarkKind } from '../../runner/verdict/facts.js';
-import { table } from '../../runner/verdict/table.js';
+import { FORMER_KINDS, table } from '../../runner/verdict/table.js';
 import { changesSchema, count, sourceSchema } from './read-document.js';
 
 // The fields of JSON reports, as `schema/report.json` describes them. A field that an earlier version did not write is
@@ -97,7 +97,11 @@ const shifted = object({ byMs: time, spanMs: time, samples: values }, ({ byMs, s
   samples,
 }));
 
-const fact = v.object({ kind: v.picklist(Object.keys(table) as RemarkKind[]), property: text, message: text });
+const fact = v.object({
+  kind: v.picklist(Object.keys({ ...table, ...FORMER_KINDS }) as RemarkKind[]),
+  property: text,
+  message: text,
+});
 
 const runFields = v.object({
   seed: count,

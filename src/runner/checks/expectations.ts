@@ -6,11 +6,12 @@ import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
 import { NOT_REACHED, percentileOf, percentOf } from '../../metrics/statistics/statistics.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { EventuallyExpectation, MetricExpectation, Position, Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import type { ExpectationResult, Statistics } from '../result.js';
 import type { Counts } from '../run-result.js';
 import type { Evidence } from '../sweep/evidence.js';
-import { type Fact, IN_REASON, textOf, unmetVerdict } from '../verdict/facts.js';
+import { type Fact, IN_REASON, type RemarkKind, textOf, unmetVerdict } from '../verdict/facts.js';
 import { isPart } from '../verdict/scope.js';
 import type { Scope } from '../verdict/table.js';
 
@@ -92,17 +93,18 @@ function checkAlways(
     if (evidence.findings.known.has(name)) return KNOWN;
     return { kind: 'violated', message: `violated in ${seedCount(broken.seeds)}`, seed: broken.first };
   }
-  const undecided = evidence.undecided.get(name);
-  if (undecided !== undefined) {
-    const message = `not decided in ${seedCount(undecided.seeds)}: ${undecided.why}`;
-    return { kind: 'undecided', message, remedy: IN_REASON, seed: undecided.first };
-  }
+  if (evidence.undecided.has(name)) return undecidedIn(evidence, name);
   const why = evidence.examined.whyIdle(name);
   if (why !== null) return nothingToCheck(why, position);
   const shifted = { kind: 'violated-when-shifted', property: name } as const;
   if (evidence.seedFacts.has(shifted))
     return { kind: shifted.kind, message: 'holds as written, but is violated if the faults start later' };
   return { kind: 'holds', message: '' };
+}
+
+function undecidedIn(evidence: Evidence, name: string): Outcome {
+  const { seeds, why, first } = evidence.undecided.get(name)!;
+  return { kind: 'undecided', message: `not decided in ${seedCount(seeds)}: ${why}`, remedy: IN_REASON, seed: first };
 }
 
 /** The remedy for a check that the scenario lists, and that examined nothing. */
@@ -120,10 +122,19 @@ function checkEventually({ scenario, evidence }: Case, expectation: EventuallyEx
     return { kind: 'late', message: `not in ${seedCount(windows.late.seeds)}`, seed: windows.late.first };
   }
   if (evidence.undecided.has(NOT_SIMULATED)) return ENDED_EARLY;
+  if (evidence.undecided.has(property)) return undecidedIn(evidence, property);
+  const hasFact = (kind: RemarkKind) => evidence.seedFacts.has({ kind, property });
+  const doubt = (['always-rejected', 'undeclared-stop'] as const).find(hasFact);
+  if (doubt !== undefined) return { kind: doubt, message: 'not everything works again; see the warning' };
+  if (!hasDeadline(expectation)) {
+    if (hasFact('same-in-control')) return { kind: 'same-in-control', message: 'it also stops without the faults' };
+    return { kind: 'holds', message: '' };
+  }
   if (windows !== undefined && windows.slowest !== null) {
     const { tookUs, seed } = windows.slowest;
     return { kind: 'holds', message: `slowest ${inMilliseconds(tookUs)}, seed ${seed}` };
   }
+  if (hasFact('may-stop')) return { kind: 'may-stop', message: 'the clients waited only for operations that may stop' };
   const why = findLiveness(property, scenario.protocol)?.whyIdle;
   if (why !== undefined) return nothingToCheck(why, position);
   if (after.kind === 'settle' && withinUs > scenario.run.settleUs) {

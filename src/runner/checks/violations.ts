@@ -233,8 +233,9 @@ export class PropertyChecker {
   }
 
   /** Repeats the final checks of the history, which has grown since the end of the run. */
-  checkHistoryAgain(): void {
-    const open = this.repeatable.filter(({ name }) => !this.violations.some(({ property }) => property === name));
+  checkHistoryAgain(except: readonly string[] = []): void {
+    const closed = [...except, ...this.violations.map(({ property }) => property)];
+    const open = this.repeatable.filter(({ name }) => !closed.includes(name));
     this.withdraw(open.map(({ name }) => name));
     for (const { listener } of open) listener.onEnd!();
   }

@@ -1,13 +1,23 @@
 // A run stops at a fixed time, which may be just before something would have worked. Its result is therefore sealed, and
 // the simulation goes on for as long as a question is open.
+
 import type { Episode } from '../../faults/episode.js';
+import { isRequested } from '../../faults/requests.js';
+import type { OutageRule } from '../../metrics/availability/stalls.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
+import { Draws } from '../../sim/random/draws.js';
+import { randomStream } from '../../sim/random/random.js';
 import type { Simulation } from '../../sim/simulation.js';
 import type { Contacts } from '../../workloads/client.js';
+import { isExpected } from '../checks/findings.js';
 import type { Observers } from '../checks/observers.js';
+import { type Tolerance, toleranceOf } from '../liveness/lasting-faults.js';
+import type { Excuses } from '../liveness/may-stop.js';
+import { outageRuleOf } from '../recording/outage-rule.js';
 import type { ObservedRun } from '../result-of-run.js';
 import { EVENTS_A_TURN, type Interruptible } from '../turns.js';
+import { budgetOf } from './goal.js';
 
 /** A run that has reached its end, and whose nodes are still running. */
 export interface EndedRun {
@@ -16,7 +26,7 @@ export interface EndedRun {
   readonly hasFailed: boolean;
   advance(most: number, endUs: Microseconds): boolean;
   intervene(atUs: Microseconds, action: (simulation: Simulation) => void): boolean;
-  checkAgain(): void;
+  checkAgain(except: readonly string[]): void;
   rerunAs(scenario: Scenario): Interruptible<EndedRun>;
 }
 
@@ -27,6 +37,9 @@ export interface ContinuationWatch {
   readonly untilUs?: Microseconds;
 }
 
+/** The facts that the run shows well enough without its continuation. */
+const EXPECTED_FACTS = ['not-covered', 'same-in-control', 'may-stop'];
+
 /** The part of a run that follows its end. */
 export class Continuation {
   readonly scenario: Scenario;
@@ -35,6 +48,12 @@ export class Continuation {
   readonly observers: Observers;
   readonly episodes: readonly Episode[];
   readonly contacts: Contacts;
+  readonly excuses: Excuses;
+  readonly outageRule: OutageRule;
+  /** The time at which the run itself ended. */
+  readonly endUs: Microseconds;
+  private random: Draws | undefined;
+  private withoutFaults: Continuation | undefined;
   private readonly run: EndedRun;
   private readonly afterEvent: (() => void) | undefined;
   private readonly untilUs: Microseconds;
@@ -48,6 +67,10 @@ export class Continuation {
     this.observers = observers;
     this.episodes = episodes;
     this.contacts = run.contacts;
+    this.contacts.patienceUs = budgetOf(scenario).deadlineUs;
+    this.excuses = observers.liveness.excuses;
+    this.outageRule = outageRuleOf(scenario);
+    this.endUs = simulation.now();
     this.run = run;
     this.afterEvent = afterEvent;
     this.untilUs = untilUs;
@@ -59,12 +82,30 @@ export class Continuation {
   }
 
   get canContinue(): boolean {
-    return !this.run.hasFailed && !this.hasViolation && this.simulation.now() < this.untilUs;
+    const hasNewFailure = this.observers.judge.violations.some(
+      (each) => !this.earlierViolations.includes(each) && !isExpected(each, this.scenario.expect),
+    );
+    return !this.run.hasFailed && !hasNewFailure && this.simulation.now() < this.untilUs;
+  }
+
+  /** Whether the clients can be told what to try. Programs and Maelstrom's clients choose their own operations. */
+  get canRetry(): boolean {
+    return this.contacts.servers.size > 0;
+  }
+
+  get tolerance(): Tolerance {
+    return toleranceOf(this.run.observed);
+  }
+
+  /** The source of the experiments' own random choices. */
+  get draws(): Draws {
+    this.random ??= new Draws(randomStream(String(this.seed), 'retries'));
+    return this.random;
   }
 
   /** Whether the trace and the history include the continuation, which they do only if it explains the result. */
   get isShown(): boolean {
-    const isNews = this.observers.judge.facts.some(({ kind }) => kind !== 'not-covered' && kind !== 'same-in-control');
+    const isNews = this.observers.judge.facts.some(({ kind }) => !EXPECTED_FACTS.includes(kind));
     return isNews || this.run.hasFailed || this.hasViolation || this.afterEvent !== undefined;
   }
 
@@ -82,18 +123,23 @@ export class Continuation {
   }
 
   /** Calls a handler of a client, unless a fault has stopped that client. */
-  tell(client: NodeId, method: 'onRetry' | 'onRepeatFinalReads', argument?: unknown): void {
+  tell(client: NodeId, method: 'onRetry' | 'onCommand' | 'onRepeatFinalReads', argument?: unknown): void {
     const { run, simulation } = this;
     if (simulation.isUp(client)) run.intervene(simulation.now(), () => simulation.call(client, method, argument));
   }
 
   /** Repeats the final checks of the tests and the history, so that they cover the continuation. */
-  checkAgain(): void {
-    this.run.checkAgain();
+  checkAgain(except: readonly string[] = []): void {
+    this.run.checkAgain(except);
   }
 
-  /** Runs another scenario with the same seed to its end. */
-  *rerunAs(scenario: Scenario): Interruptible<Continuation> {
-    return new Continuation(yield* this.run.rerunAs(scenario));
+  /** Runs the same seed without faults, on first use. Returns null if that control would equal the run itself. */
+  *control(): Interruptible<Continuation | null> {
+    const { scenario, run } = this;
+    // A test requests its own faults again in a control.
+    if (this.episodes.every(isRequested)) return null;
+    const expect = { ...scenario.expect, always: [], violated: [] };
+    this.withoutFaults ??= new Continuation(yield* run.rerunAs({ ...scenario, faults: [], nemesis: null, expect }));
+    return this.withoutFaults;
   }
 }

@@ -8,7 +8,7 @@ import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
 import { budgetOf, pursue } from './goal.js';
 
-const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
+export const OF_FINAL_READS = [nothingLost.name, nothingSkipped.name];
 /** The properties that a late repair satisfies. For the others, such as a detector's completeness, the delay is the bug. */
 const CURABLE = [nothingLost.name, converged.name, readsConverge.name];
 
@@ -36,9 +36,9 @@ export function* awaitRepairs(run: Continuation): Interruptible<void> {
     for (const client of simulation.clients) run.tell(client, 'onRepeatFinalReads');
   }
   const lengthUs = Math.max(deadlineUs, scenario.run.settleUs);
-  const areMet = liveness.openTrialWindows(names, lengthUs);
+  const endWindows = liveness.openTrialWindows(names, lengthUs);
   yield* run.continueFor(lengthUs);
-  if (!run.canContinue || !areMet() || !judge.wouldHold(names)) return;
+  if (!run.canContinue || endWindows().some(({ kind }) => kind !== 'met') || !judge.wouldHold(names)) return;
   judge.withdraw(names);
   const message =
     `slow convergence: ${names[0]} did not hold when the run ended at ${seconds(endUs)}, but held at ` +

@@ -1,12 +1,15 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
 import { isExpected } from '../checks/findings.js';
 import type { ProgramEnd } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
+import { awaitCondition } from './conditions.js';
 import type { Continuation } from './continuation.js';
-import { Controls } from './control.js';
-import { awaitFinalReads, awaitRepairs } from './convergence.js';
+import { awaitFinalReads, awaitRepairs, OF_FINAL_READS } from './convergence.js';
+import { budgetOf } from './goal.js';
 import { openGroups } from './operation-groups.js';
+import { type Question, questionAbout } from './question.js';
 import { Recovery } from './recovery.js';
 import { checkSilentServers } from './silent-servers.js';
 import { awaitTests } from './unfinished-tests.js';
@@ -25,16 +28,32 @@ export function* runExperiments(
   const { expect } = run.scenario;
   const { violations } = run.observers.judge;
   const isOpen = () => run.canContinue && violations.every((each) => isExpected(each, expect));
-  const controls = new Controls(run);
   if (awaitsRepairs && !isOpen()) yield* awaitRepairs(run);
-  if (isOpen()) yield* awaitTests(run, controls, programs);
+  if (isOpen()) yield* awaitTests(run, programs);
   if (isOpen()) yield* awaitFinalReads(run);
+  for (const entry of expect.eventually) {
+    if (hasDeadline(entry) || entry.property === progress.name || !isOpen()) continue;
+    yield* awaitCondition(run, questionAbout(entry.property, run.scenario)!);
+  }
 
-  const property = [progress, readsConverge].find(({ name }) =>
-    expect.eventually.some((each) => each.property === name),
-  );
-  if (property === undefined || !isOpen() || violations.some((each) => each.property === property.name)) return;
-  if (run.observers.remaining.clients.length === 0) return;
-  const works = yield* new Recovery(run, controls).check(openGroups(run, property !== progress), property.name);
-  if (works && property === progress) yield* checkSilentServers(run, controls, property.name);
+  const question = questionAbout(progress.name, run.scenario) ?? questionAbout(readsConverge.name, run.scenario);
+  if (question === null || !isOpen() || violations.some(({ property }) => property === question.property)) return;
+  if (run.observers.remaining.clients.length > 0) yield* retryOperations(run, question);
+}
+
+/** Checks that the operations work again, and that their results are correct. */
+function* retryOperations(run: Continuation, question: Question): Interruptible<void> {
+  const { simulation, observers, scenario } = run;
+  const fromUs = simulation.now();
+  const isOnlyReads = question.property === readsConverge.name;
+  const works = yield* new Recovery(run, question).check(openGroups(run, isOnlyReads));
+  if (works && !isOnlyReads) yield* checkSilentServers(run, question);
+  if (simulation.now() === fromUs || !run.canContinue) return;
+  run.checkAgain(OF_FINAL_READS);
+  if (simulation.now() - fromUs < budgetOf(scenario).deadlineUs) return;
+  for (const { name, user, listener } of observers.judge.properties) {
+    if (listener.onEnd === undefined || (user === null && !OF_FINAL_READS.includes(name))) continue;
+    const message = `the final check of ${name} did not see the operations that were retried after the end of the run`;
+    observers.judge.report({ kind: 'not-covered', property: name, message });
+  }
 }

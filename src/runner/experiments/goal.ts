@@ -2,6 +2,7 @@ import { progress } from '../../checkers/liveness/progress.js';
 import { usualWithinUs } from '../../checkers/liveness/property.js';
 import { recoveryAllowanceUs } from '../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
@@ -32,7 +33,7 @@ const FIRST_STEP_US = 5_000;
 const STEPS_PER_DEADLINE = 8;
 
 export function budgetOf(scenario: Scenario): Budget {
-  const written = scenario.expect.eventually.filter(({ property }) => property === progress.name);
+  const written = scenario.expect.eventually.filter((each) => each.property === progress.name && hasDeadline(each));
   const deadlineUs = Math.max(
     usualWithinUs(progress),
     recoveryAllowanceUs(scenario),

@@ -1,75 +1,123 @@
+import { linearizable } from '../../checkers/linearizable.js';
+import type { MayStop } from '../../scenario/scenario.js';
+import type { NodeId } from '../../sim/message.js';
 import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
-import { outageRuleOf } from '../recording/outage-rule.js';
 import type { Continuation } from './continuation.js';
-import { canRetry, type Retry } from './retries.js';
 
-/** Operations of which one must succeed, and what to retry to that end. */
-export interface OperationGroup extends Retry {
+/** The operations that have one of some types, and that match the other fields that are set. */
+export interface Selection {
+  readonly types: readonly string[];
+  readonly key?: string;
+  readonly client?: NodeId;
+  /** The name that a program gives one of its processes in the events file. */
+  readonly thread?: string | undefined;
+}
+
+/** Operations of which one must succeed. */
+export interface OperationGroup extends Selection {
   /** A plural noun phrase, such as `'read' operations on x4`. */
   readonly name: string;
+  /** The name of the client or thread, if the group has only one. */
+  readonly owner?: string;
   /** What shows that the group works. An `answer` is a success, or a rejection that the data model allows, as of a `cas`. */
   readonly needs: 'response' | 'answer' | 'success';
   /** The operation of the group that was invoked last before the run ended. */
   readonly latest: ClientOperation;
+  /** The declaration that covers the group. */
+  readonly excuse: Partial<MayStop>;
 }
 
 export const ALL_OPERATIONS = 'operations';
 
-export function includes({ types, key, client }: Retry, operation: ClientOperation): boolean {
+/** How many groups are retried only because no client has tried them since the faults ended. */
+const MOST_UNTRIED = 32;
+
+export function includes(run: Continuation, group: Selection, operation: ClientOperation): boolean {
+  const { types, key, client, thread } = group;
   return (
     types.includes(operation.f) &&
     (key === undefined || key === operation.key) &&
-    (client === undefined || client === operation.client)
+    (client === undefined || client === operation.client) &&
+    (thread === undefined || thread === threadOf(run, operation))
   );
 }
 
-/** Returns the operation of a group that succeeded last. */
-function lastSuccess({ observers }: Continuation, group: OperationGroup): ClientOperation | undefined {
-  return observers.history.findLast((each) => each.outcome === 'ok' && includes(group, each));
+function threadOf({ simulation }: Continuation, { process }: ClientOperation): string | undefined {
+  return simulation.programs.clientProcesses.get(process);
 }
 
-/** Returns a function that says whether an operation shows that its group works. */
-export function successOf(run: Continuation, group: OperationGroup): (operation: ClientOperation) => boolean {
-  const { isAnswer } = outageRuleOf(run.scenario);
-  return (operation) => {
-    if (!includes(group, operation)) return false;
-    if (operation.outcome !== 'fail') return operation.outcome === 'ok';
-    if (group.needs === 'response' || (group.needs === 'answer' && isAnswer(operation))) return true;
-    // Some operations are rightly always rejected, such as a read of a key that nobody writes.
-    return lastSuccess(run, group) === undefined;
-  };
+/** Omits each group that is part of an earlier one. */
+export function widestOf(groups: readonly OperationGroup[]): readonly OperationGroup[] {
+  const wide: OperationGroup[] = [];
+  return groups.filter((group) => {
+    const contains = ({ types, client = group.client }: Selection) =>
+      client === group.client && group.types.every((f) => types.includes(f));
+    if (wide.some(contains)) return false;
+    if (group.key === undefined && group.thread === undefined) wide.push(group);
+    return true;
+  });
+}
+
+/** Whether an operation shows that a group works. */
+export function isSuccess(run: Continuation, group: OperationGroup, operation: ClientOperation): boolean {
+  if (!includes(run, group, operation)) return false;
+  if (operation.outcome !== 'fail') return operation.outcome === 'ok';
+  const { isAnswer, isWrite } = run.outageRule;
+  if (group.needs === 'response' || (group.needs === 'answer' && isAnswer(operation))) return true;
+  if (isWrite(operation) && !isAnswer(operation)) return false;
+  // Some operations are rightly always rejected, such as a read of a key that nobody writes.
+  return run.observers.history.findLast((each) => each.outcome === 'ok' && includes(run, group, each)) === undefined;
 }
 
 /** Lists the groups that the run has not shown to work at its end, the widest first. */
 export function openGroups(run: Continuation, isOnlyReads: boolean): readonly OperationGroup[] {
+  const groups = groupsOf(run, isOnlyReads);
+  // A success from before the faults ended shows nothing.
+  const faultsEndUs = run.episodes.reduce((last, { startUs, endUs }) => Math.max(last, endUs ?? startUs), 0);
+  const isOutdated = ({ latest, key }: OperationGroup) =>
+    latest.invokedUs < (key === undefined ? run.scenario.run.forUs : faultsEndUs);
+  const untried = run.canRetry ? groups.filter(isOutdated).slice(0, MOST_UNTRIED) : [];
+  return groups.filter((group) => untried.includes(group) || !isSuccess(run, group, group.latest));
+}
+
+function groupsOf(run: Continuation, isOnlyReads: boolean): readonly OperationGroup[] {
   const { scenario, observers, simulation } = run;
-  const { isWrite } = outageRuleOf(scenario);
-  const recent = observers.history.latestOperations.filter((each) => !(isOnlyReads && isWrite(each)));
+  const { isWrite } = run.outageRule;
+  const isChecked = (operation: ClientOperation) => !(isOnlyReads && isWrite(operation));
+  const recent = observers.history.latestOperations.filter(isChecked);
   const updates = recent.filter(isWrite);
   const types = typesOf(recent);
   const byType = latestOfEach(recent, ({ f }) => f).map((latest): OperationGroup => {
-    return { name: `'${latest.f}' operations`, types: [latest.f], needs: 'answer', latest };
+    const { f } = latest;
+    return { name: `'${f}' operations`, types: [f], needs: 'answer', latest, excuse: { operations: [f] } };
   });
   const byKey = latestOfEach(recent, ({ f, key }) => `${f} ${key}`).map((latest): OperationGroup => {
     const { f, key } = latest;
-    return { name: `'${f}' operations on ${key}`, types: [f], key, needs: 'answer', latest };
+    return { name: `'${f}' operations on ${key}`, types: [f], key, needs: 'answer', latest, excuse: { keys: [key] } };
   });
-  const byClient = latestOfEach(recent, ({ client }) => client).map((latest): OperationGroup => {
+  const ofClient = (latest: ClientOperation, thread?: string): OperationGroup => {
     const { client } = latest;
-    return { name: `the operations of ${simulation.nameOf(client)}`, types, client, needs: 'response', latest };
-  });
+    const node = simulation.nameOf(client);
+    const owner = thread === undefined ? node : `process ${thread} on ${node}`;
+    const excuse = { clients: [node] };
+    return { name: `the operations of ${owner}`, owner, types, client, thread, needs: 'response', latest, excuse };
+  };
+  const byClient = latestOfEach(recent, ({ client }) => client).map((latest) => ofClient(latest));
+  const reported = scenario.clients.from === undefined ? [] : observers.history.operations.reverse().filter(isChecked);
+  const byThread = latestOfEach(reported, (each) => `${each.client} ${threadOf(run, each)}`).map((latest) =>
+    ofClient(latest, threadOf(run, latest)),
+  );
   const served = observers.remaining.clients;
-  const groups = [
-    ...asOneGroup(ALL_OPERATIONS, isOnlyReads ? [] : recent, 'response'),
-    ...asOneGroup('updates', updates, 'response'),
+  // That check shows whether the data model allows each rejection, as when a lock is still held.
+  const checksRejections = observers.judge.properties.some(({ name }) => name === linearizable.name);
+  return [
+    ...asOneGroup(ALL_OPERATIONS, 'all', isOnlyReads ? [] : recent, 'response'),
+    ...asOneGroup('updates', 'updates', updates, 'response'),
     ...byType,
+    ...[...byClient, ...byThread].filter(({ client }) => served.includes(client!)),
     ...byKey.filter(({ key }) => key !== ''),
-    ...byClient.filter(({ client }) => served.includes(client!)),
-    ...asOneGroup('updates', updates, 'success'),
+    ...asOneGroup('updates', 'updates', checksRejections ? [] : updates, 'success'),
   ];
-  // A success from before the faults ended shows nothing. One retry for each type is cheap, but one for each key is not.
-  const untried = canRetry(run) ? byType.filter(({ latest }) => latest.invokedUs < scenario.run.forUs) : [];
-  return groups.filter((group) => untried.includes(group) || !successOf(run, group)(group.latest));
 }
 
 export function typesOf(operations: readonly ClientOperation[]): readonly string[] {
@@ -85,8 +133,11 @@ function latestOfEach<Key>(
 
 function asOneGroup(
   name: string,
+  word: 'all' | 'updates',
   recent: readonly ClientOperation[],
   needs: OperationGroup['needs'],
 ): readonly OperationGroup[] {
-  return recent.slice(0, 1).map((latest) => ({ name, types: typesOf(recent), needs, latest }));
+  return recent
+    .slice(0, 1)
+    .map((latest) => ({ name, types: typesOf(recent), needs, latest, excuse: { operations: [word] } }));
 }

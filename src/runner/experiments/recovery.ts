@@ -1,78 +1,131 @@
-// After the faults end, every operation that works without them must work again.
+// After the faults end, every operation must work again, unless the scenario or the protocol says that it may stop.
 import { seconds } from '../../checkers/wording.js';
 import type { Microseconds } from '../../sim/message.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
-import type { SeedFact } from '../checks/violations.js';
+import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
 import type { Interruptible } from '../turns.js';
+import { isExcused, kindOfStop } from '../verdict/stops.js';
+import { type FactKind, severityOf } from '../verdict/table.js';
 import type { Continuation } from './continuation.js';
-import type { Controls } from './control.js';
-import { type Budget, budgetOf, type Goal, pursue } from './goal.js';
-import { ALL_OPERATIONS, includes, type OperationGroup, successOf } from './operation-groups.js';
-import { canRetry, retrying } from './retries.js';
-
-type Outcome = Omit<SeedFact, 'property'>;
+import { type Budget, budgetOf } from './goal.js';
+import { includes, isSuccess, type OperationGroup, typesOf, widestOf } from './operation-groups.js';
+import type { Question } from './question.js';
+import { Retries } from './retries.js';
+import { describeStopped, namesOf, type StoppedGroup } from './stop-wording.js';
 
 /** Finds out whether the operations that had not succeeded at the end of a run ever do. */
 export class Recovery {
   private readonly run: Continuation;
-  private readonly controls: Controls;
+  private readonly question: Question;
   private readonly budget: Budget;
-  private readonly fromUs: Microseconds;
+  /** The groups that do not work without the faults either. Null until the control has run. */
+  private stoppedInControl: ReadonlySet<OperationGroup> | null = null;
 
-  constructor(run: Continuation, controls: Controls) {
+  constructor(run: Continuation, question: Question) {
     this.run = run;
-    this.controls = controls;
+    this.question = question;
     this.budget = budgetOf(run.scenario);
-    this.fromUs = run.simulation.now();
   }
 
-  /** Tries one group at a time, so that each gets enough attempts to rule out chance. Returns true if all work. */
-  *check(groups: readonly OperationGroup[], property: string): Interruptible<boolean> {
+  /** Returns true if everything works that has to. */
+  *check(groups: readonly OperationGroup[]): Interruptible<boolean> {
+    const { run, budget } = this;
+    const doubted = groups.filter((group) => this.isInDoubt(group, 0));
+    const works = yield* this.checkRequired(doubted.filter((group) => !this.isDeclared(group)));
+    // The declared groups come last, so that they cannot use up the time of the others.
+    const declared = new Retries(
+      run,
+      doubted.filter((group) => this.isDeclared(group)),
+    );
+    yield* declared.untilStuck(budget.deadlineUs, budget.deadlineUs);
+    this.report(widestOf(declared.open).map((group) => this.stopOf(group, declared.open)));
+    return works;
+  }
+
+  private *checkRequired(groups: readonly OperationGroup[]): Interruptible<boolean> {
+    const { run, question } = this;
+    const { deadlineUs, retriesUs, waitUs } = this.budget;
+    const retries = new Retries(run, groups);
+    yield* retries.untilStuck(deadlineUs, waitUs);
+    retries.open = retries.open.filter((group) => this.isInDoubt(group, deadlineUs));
+    const slow = widestOf(retries.open);
+    if (slow.length === 0) return true;
+
+    const fails = (each: StoppedGroup) => severityOf(kindOfStop(each.stop)) === 'fail';
+    let isDecided = true;
+    if (!(yield* this.stopsOf(retries)).every(({ stop }) => isExcused(stop)))
+      isDecided = yield* retries.untilStuck(retriesUs - deadlineUs, waitUs);
+    if (isDecided && question.extraUs > 0 && (yield* this.stopsOf(retries)).some(fails))
+      isDecided = yield* retries.untilStuck(question.extraUs, waitUs);
+
+    const stops = yield* this.stopsOf(retries);
+    const now = seconds(run.simulation.now());
+    if (!isDecided) {
+      const message = `the retries of ${namesOf(widestOf(retries.open))} had not finished at ${now}`;
+      this.say('undecided', `${message}. Use fewer keys, or increase 'run.settle'`);
+    } else if (retries.open.length === 0) {
+      this.say(
+        'needed-more-time',
+        `the run was continued until ${now}, because ${namesOf(slow)} had not succeeded before`,
+      );
+    } else this.report(stops);
+    return stops.length === 0;
+  }
+
+  private *stopsOf({ open }: Retries): Interruptible<readonly StoppedGroup[]> {
+    if (open.length === 0 || !this.run.canContinue) return [];
+    this.stoppedInControl ??= new Set(yield* this.tryWithoutFaults(open));
+    const stops = widestOf(open).map((group) => this.stopOf(group, open));
+    // A program may give up a process after an unknown outcome, as Jepsen does, and go on under another name.
+    return stops.filter(({ group, stop }) => group.thread === undefined || !stop.isUnconfirmed);
+  }
+
+  /** Returns the groups that do not work in the control. */
+  private *tryWithoutFaults(groups: readonly OperationGroup[]): Interruptible<readonly OperationGroup[]> {
+    const control = this.run.tolerance === 'exceeded' ? null : yield* this.run.control();
+    if (control === null) return groups;
+    const { history } = control.observers;
+    const endedWell = (group: OperationGroup) =>
+      !history.inFlight.some((each) => includes(control, group, each)) &&
+      (history.findLast((each) => includes(control, group, each))?.outcome ?? 'ok') === 'ok';
+    const retries = new Retries(control, control.canRetry ? groups : groups.filter((group) => !endedWell(group)));
+    yield* retries.untilStuck(this.budget.deadlineUs, this.budget.waitUs);
+    return retries.open;
+  }
+
+  private stopOf(group: OperationGroup, open: readonly OperationGroup[]): StoppedGroup {
+    const { run, question, budget } = this;
+    const { history } = run.observers;
+    const recentlyUs = Math.max(run.endUs + 1, run.simulation.now() - budget.retriesUs / 2);
+    const isRejection = (each: ClientOperation) => each.outcome === 'fail' && includes(run, group, each);
+    const lastSuccess = history.findLast((each) => isSuccess(run, group, each));
+    const stop = {
+      isDeclared: this.isDeclared(group),
+      tolerance: run.tolerance,
+      hasDeadline: question.hasDeadline,
+      worksWithoutFaults: this.stoppedInControl?.has(group) === false,
+      isRejected: history.findLast(isRejection, recentlyUs) !== undefined,
+      hasNeverWorked: lastSuccess === undefined,
+      isUnconfirmed: !this.wasTriedSince(group, run.canRetry ? run.endUs : recentlyUs),
+      isDemanded: question.isListed && this.stopsReadsOrUpdates(group, open),
+    };
+    return { group, stop, lastSuccess };
+  }
+
+  /** Whether this group and other open ones amount to all reads or all updates. */
+  private stopsReadsOrUpdates(group: OperationGroup, open: readonly OperationGroup[]): boolean {
+    const { observers, outageRule } = this.run;
+    const isWhole = ({ key, client }: OperationGroup) => key === undefined && client === undefined;
+    if (!isWhole(group)) return false;
+    const stopped = open.filter(isWhole).flatMap(({ types }) => types);
+    const classes = groupBy(observers.history.latestOperations, outageRule.isWrite);
+    return typesOf(classes.get(outageRule.isWrite(group.latest))!).every((f) => stopped.includes(f));
+  }
+
+  /** A group is also declared if all its operations are, as when the only key may stop. */
+  private isDeclared(group: OperationGroup): boolean {
     const { run } = this;
-    const failing: OperationGroup[] = [];
-    // The time spent on a failing group does not count, because an excused group must not hide another.
-    let untilUs = this.fromUs + this.budget.retriesUs;
-    for (const group of groups) {
-      const goal = goalOf(run, group, this.fromUs);
-      if (goal.isReached() || failing.some((wider) => includes(wider, group.latest))) continue;
-      const startUs = run.simulation.now();
-      if (startUs >= untilUs) {
-        const message = `${property} had no time to retry every operation that had failed, such as ${group.name}`;
-        run.observers.judge.report({ kind: 'not-covered', property, message });
-        return false;
-      }
-      const outcome = yield* this.examine(group, goal);
-      if (outcome !== null && run.canContinue) run.observers.judge.report({ ...outcome, property });
-      if (!run.canContinue) return false;
-      if (outcome === null || goal.isReached()) continue;
-      if (failing.length === 0) untilUs += run.simulation.now() - startUs;
-      failing.push(group);
-    }
-    return failing.length === 0;
-  }
-
-  /** The controls come before the long wait, which is then needed only if the seed is about to fail. */
-  private *examine(group: OperationGroup, goal: Goal): Interruptible<Outcome | null> {
-    const { run, controls } = this;
-    const { deadlineUs, retriesUs } = this.budget;
-    if (!this.isInDoubt(group, 0)) return null;
-    const waitedUs = canRetry(run) ? 0 : run.simulation.now() - this.fromUs;
-    if (yield* pursue(run, goal, deadlineUs - waitedUs)) return null;
-    if (!run.canContinue || !this.isInDoubt(group, deadlineUs)) return null;
-    const worksInControl = yield* this.worksIn(yield* controls.withPermanentFaults(), group);
-    if (!worksInControl && (yield* this.worksIn(yield* controls.withoutFaults(), group)))
-      return { kind: 'same-in-control', message: `${group.name} no longer succeed, because of the permanent faults` };
-    // A correct system may reject most operations, for example under contention.
-    if (!worksInControl && this.isRejected(group))
-      return {
-        kind: 'same-in-control',
-        message: `${group.name} were rejected for at least ${seconds(deadlineUs)} after the run had ended, but no fault is the cause`,
-      };
-    if (yield* pursue(run, goal, retriesUs - deadlineUs)) {
-      const message = `${group.name} worked again only at about ${seconds(run.simulation.now())}, after the run had ended`;
-      return { kind: 'needed-more-time', message };
-    }
-    return this.describeFailure(group, worksInControl);
+    const isRequired = (each: ClientOperation) => includes(run, group, each) && !run.excuses.coversOperation(each);
+    return !isRequired(group.latest) && run.observers.history.findLast(isRequired) === undefined;
   }
 
   /**
@@ -80,66 +133,30 @@ export class Recovery {
    * `graceUs` after the faults had ended.
    */
   private isInDoubt(group: OperationGroup, graceUs: Microseconds): boolean {
-    return canRetry(this.run) || this.wasTriedSince(group, this.run.scenario.run.forUs + graceUs);
+    return this.run.canRetry || this.wasTriedSince(group, this.run.scenario.run.forUs + graceUs);
   }
 
   private wasTriedSince(group: OperationGroup, timeUs: Microseconds): boolean {
-    const { history } = this.run.observers;
-    const isWaiting = (each: ClientOperation) => each.outcome === null && includes(group, each);
-    return history.findLast((each) => includes(group, each), timeUs) !== undefined || history.inFlight.some(isWaiting);
+    const { run } = this;
+    const { history, remaining } = run.observers;
+    const isDeclared = this.isDeclared(group);
+    const isAttempt = (each: ClientOperation) =>
+      includes(run, group, each) &&
+      remaining.clients.includes(each.client) &&
+      run.excuses.coversOperation(each) === isDeclared;
+    return history.findLast(isAttempt, timeUs) !== undefined || history.inFlight.some(isAttempt);
   }
 
-  private isRejected(group: OperationGroup): boolean {
-    const isRejection = (each: ClientOperation) => each.outcome === 'fail' && includes(group, each);
-    return this.run.observers.history.findLast(isRejection, this.fromUs + 1) !== undefined;
+  private report(stops: readonly StoppedGroup[]): void {
+    const { run, question } = this;
+    if (!run.canContinue) return;
+    const unexcused = stops.filter(({ stop }) => !isExcused(stop));
+    const excuses = unexcused.map(({ group }) => group.excuse);
+    for (const [kind, same] of groupBy(stops, ({ stop }) => kindOfStop(stop)))
+      run.observers.judge.report({ kind, property: question.property, ...describeStopped(run, same, excuses) });
   }
 
-  private *worksIn(control: Continuation | null, group: OperationGroup): Interruptible<boolean> {
-    if (control === null) return false;
-    const { history } = control.observers;
-    const latest = canRetry(control) ? undefined : history.findLast((each) => includes(group, each));
-    if (latest?.outcome === 'ok') return true;
-    return yield* pursue(control, goalOf(control, group, control.simulation.now()), this.budget.deadlineUs);
+  private say(kind: FactKind, message: string): void {
+    if (this.run.canContinue) this.run.observers.judge.report({ kind, property: this.question.property, message });
   }
-
-  private describeFailure(group: OperationGroup, worksInControl: boolean): Outcome {
-    const { run, controls, budget } = this;
-    const nowUs = run.simulation.now();
-    const last = run.observers.history.findLast(successOf(run, group));
-    const later = run.observers.history.operations.filter(
-      (each) => includes(group, each) && (each.endedUs ?? nowUs) > (last?.endedUs ?? -1),
-    );
-    const past = last === undefined ? 'They never worked' : `They last worked at ${seconds(last.endedUs!)}`;
-    const comparison = worksInControl ? `They work in the same seed ${controls.name}` : 'No fault is the cause';
-    const account = `${past}, although the run was continued until ${seconds(nowUs)}. ${comparison}`;
-    if (!this.wasTriedSince(group, nowUs - budget.retriesUs / 2)) {
-      const message = `${group.name} may have stopped working, but the clients did not keep trying them. ${past}`;
-      return { kind: 'not-retried', message };
-    }
-    if (this.isRejected(group))
-      return { kind: 'always-rejected', message: `${group.name} are all rejected. ${account}` };
-    if (last === undefined && !worksInControl)
-      return { kind: 'never-worked', message: `${group.name} get no result. ${account}` };
-    const first = later.find(({ outcome }) => outcome !== 'fail') ?? group.latest;
-    const retried = later.find(({ invokedUs }) => invokedUs >= run.scenario.run.forUs) ?? first;
-    const cited = [...new Set([last ?? first, first, retried])];
-    return {
-      kind: 'stopped-working',
-      message: `${group.name} ${last === undefined ? 'get no result' : 'stopped working'}. ${account}.`,
-      nodes: [retried.client],
-      // If nothing works, the report shows what the servers repeat instead of single operations.
-      evidence: () =>
-        group.name === ALL_OPERATIONS
-          ? []
-          : cited.map(({ client, endedUs, invokedUs }) => ({ node: client, atUs: endedUs ?? invokedUs })),
-    };
-  }
-}
-
-function goalOf(run: Continuation, group: OperationGroup, afterUs: Microseconds): Goal {
-  const isSuccess = successOf(run, group);
-  return {
-    isReached: () => run.observers.history.findLast(isSuccess, afterUs + 1) !== undefined,
-    retry: retrying(run, group),
-  };
 }

@@ -2,32 +2,36 @@
 import { seconds } from '../../checkers/wording.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
+import { isExcused, kindOfStop } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
-import type { Controls } from './control.js';
 import { budgetOf, pursue } from './goal.js';
 import { typesOf } from './operation-groups.js';
-import { retrying } from './retries.js';
+import type { Question } from './question.js';
+import { retry } from './retries.js';
+import { explanationOf } from './stop-wording.js';
 
 /** Sends requests to each running server that has not responded since a request to it timed out. */
-export function* checkSilentServers(run: Continuation, controls: Controls, property: string): Interruptible<void> {
+export function* checkSilentServers(run: Continuation, { property }: Question): Interruptible<void> {
   const { simulation, observers, scenario, contacts } = run;
   const { deadlineUs, retriesUs } = budgetOf(scenario);
   for (const server of runningAmong(run, contacts.silent)) {
     if (yield* responds(run, server, deadlineUs)) continue;
     if (!run.canContinue) return;
     const name = simulation.nameOf(server);
-    // Faults change roles, and some protocols ignore clients in some roles, so every server must respond in the control.
-    if (!(yield* allRespond(yield* controls.withPermanentFaults(), deadlineUs))) {
-      const message = `${name} does not respond to clients. Some servers do not respond ${controls.name} either`;
-      observers.judge.report({ kind: 'same-in-control', property, message });
-      return;
-    }
-    if ((yield* responds(run, server, retriesUs - deadlineUs)) || !run.canContinue) continue;
+    const stop = {
+      isDeclared: run.excuses.coversNode('servers', server),
+      tolerance: run.tolerance,
+      // Some protocols ignore clients in some roles. Faults change roles, so every server must respond in the control.
+      hasDeadline: false,
+      worksWithoutFaults: yield* allRespond(yield* run.control(), deadlineUs),
+      isUnconfirmed: true,
+    };
+    if (!isExcused(stop) && ((yield* responds(run, server, retriesUs - deadlineUs)) || !run.canContinue)) continue;
     const message =
-      `${name} is running but no longer responds to clients, although the run was continued until ` +
-      `${seconds(simulation.now())}. Every server responds in the same seed ${controls.name}`;
-    observers.judge.report({ kind: 'silent-server', property, message });
-    return;
+      `${name} is running but does not respond to clients, although the run was continued until ` +
+      `${seconds(simulation.now())}. ${explanationOf(run, stop, [{ servers: [name] }])}`;
+    observers.judge.report({ kind: kindOfStop(stop), property, message });
+    if (!stop.isDeclared) return;
   }
 }
 
@@ -42,7 +46,9 @@ function runningAmong(
 
 function responds(run: Continuation, server: NodeId, withinUs: number): Interruptible<boolean> {
   const types = typesOf(run.observers.history.latestOperations);
-  const goal = { isReached: () => !run.contacts.silent.has(server), retry: retrying(run, { types, server }) };
+  const ask = () =>
+    retry(run, run.draws.pick(run.observers.remaining.clients), { f: run.draws.pick(types), key: undefined, server });
+  const goal = { isReached: () => !run.contacts.silent.has(server), retry: ask };
   return pursue(run, goal, withinUs);
 }
 

@@ -4,16 +4,13 @@ import type { NodeId } from '../../sim/message.js';
 import { hasFinished, placeOf, TESTS } from '../checks/tests.js';
 import type { ProgramEnd } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
+import { kindOfStop } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
-import type { Controls } from './control.js';
 import { budgetOf, type Goal, pursue } from './goal.js';
+import { explanationOf } from './stop-wording.js';
 
 /** Waits for the tests that had not finished when the run ended. */
-export function* awaitTests(
-  run: Continuation,
-  controls: Controls,
-  programs: readonly ProgramEnd[],
-): Interruptible<void> {
+export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]): Interruptible<void> {
   const { scenario, simulation, observers } = run;
   const { retriesUs, waitUs } = budgetOf(scenario);
   // A test that is down may still be waiting for the roles that start before it.
@@ -31,7 +28,7 @@ export function* awaitTests(
   const isRunning = (node: NodeId) => !hasFinished(simulation, node);
   yield* pursue(run, finishing(run, known), retriesUs);
   const open = possible.map(idOf).filter(isRunning);
-  const control = run.canContinue && open.length > 0 ? yield* controls.withPermanentFaults() : null;
+  const control = run.canContinue && open.length > 0 ? yield* run.control() : null;
   if (control !== null) yield* pursue(control, finishing(control, known.filter(isRunning)), retriesUs);
   const owed = open.filter((node) => control !== null && hasFinished(control.simulation, node));
   yield* pursue(run, finishing(run, owed), endUs + waitUs - simulation.now());
@@ -40,11 +37,20 @@ export function* awaitTests(
   const now = seconds(simulation.now());
   const hanging = owed.find((node) => isRunning(node) && simulation.isUp(node));
   if (run.canContinue && hanging !== undefined) {
+    const name = simulation.nameOf(hanging);
+    const isDeclared = run.excuses.coversNode('servers', hanging) || run.excuses.coversNode('clients', hanging);
+    const stop = { isDeclared, tolerance: run.tolerance, hasDeadline: true, worksWithoutFaults: true };
     const message =
-      `${simulation.nameOf(hanging)} hangs: it was still waiting ${placeOf(simulation.programsOf(hanging)[0]!)}, although ` +
-      `the run was continued until ${now}. It finishes in the same seed ${controls.name}.`;
+      `${name} hangs: it was still waiting ${placeOf(simulation.programsOf(hanging)[0]!)}, although ` +
+      `the run was continued until ${now}. ${explanationOf(run, stop, known.includes(hanging) ? [] : [{ servers: [name] }])}`;
     // The program's stack says what it waits for, which its last messages may not.
-    observers.judge.report({ kind: 'test-hangs', property: TESTS, message, nodes: [hanging], awaitsNoMessage: true });
+    observers.judge.report({
+      kind: kindOfStop(stop),
+      property: TESTS,
+      message,
+      nodes: [hanging],
+      awaitsNoMessage: true,
+    });
   } else if (run.canContinue && ![...known, ...owed].some(isRunning)) {
     const message = `the tests finished only at about ${now}, after the run had ended. Metrics do not cover that time`;
     observers.judge.report({ kind: 'needed-more-time', property: TESTS, message });

@@ -1,5 +1,6 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
+import { progress } from '../../checkers/liveness/progress.js';
 import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
@@ -7,6 +8,7 @@ import { seconds } from '../../checkers/wording.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
@@ -15,6 +17,8 @@ import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
+import { isLasting } from './lasting-faults.js';
+import { Excuses } from './may-stop.js';
 
 interface OpenWindow extends Window {
   readonly expectation: number;
@@ -36,6 +40,7 @@ export class LivenessWatch implements FaultWatcher {
    * satisfied.
    */
   readonly outcomes: readonly (number | null)[][];
+  readonly excuses: Excuses;
   private readonly properties: readonly LivenessProperty[];
   private readonly monitors: readonly LivenessMonitor[];
   private readonly world: World;
@@ -47,6 +52,7 @@ export class LivenessWatch implements FaultWatcher {
   /** The windows in the settle phase whose conditions were satisfied and must continue to hold. */
   private readonly met: { readonly window: OpenWindow; readonly outcome: number }[] = [];
   private count = 0;
+  private readonly episodes: Episode[] = [];
 
   /**
    * @param remaining a view of the cluster that excludes permanently failed nodes, because liveness properties do not
@@ -56,6 +62,7 @@ export class LivenessWatch implements FaultWatcher {
     this.world = world;
     this.expectations = scenario.expect.eventually;
     this.judge = judge;
+    this.excuses = new Excuses(scenario, world);
     const logs: ReplicatedLogs[] = [];
     const { protocol } = scenario;
     const { convergesOn, leaderRole = null } = protocol;
@@ -64,6 +71,7 @@ export class LivenessWatch implements FaultWatcher {
       remaining,
       leaderRole,
       office: leaderRole,
+      mayStop: (operation) => this.excuses.coversOperation(operation),
       losesMessages: losesMessages(scenario),
       clientsGoOn: scenario.clients.count > 0 && scenario.clients.untilUs === null,
       model: scenario.clients.workload?.model ?? null,
@@ -94,6 +102,7 @@ export class LivenessWatch implements FaultWatcher {
   }
 
   faultStarted(episode: Episode): void {
+    this.episodes.push(episode);
     // The liveness window that a fault opened is discarded if another fault starts before the window ends.
     this.keepOpen((window) => window.episode === null || window.episode === episode);
     this.openWindows((after) => isEdge(after, episode, 'start'), episode);
@@ -104,8 +113,8 @@ export class LivenessWatch implements FaultWatcher {
   }
 
   private openWindows(opens: (after: EventuallyExpectation['after']) => boolean, episode: Episode | null): void {
-    this.expectations.forEach(({ after }, expectation) => {
-      if (opens(after)) this.openWindow(expectation, this.world.now(), episode);
+    this.expectations.forEach((entry, expectation) => {
+      if (opens(entry.after) && hasDeadline(entry)) this.openWindow(expectation, this.world.now(), episode);
     });
   }
 
@@ -193,14 +202,14 @@ export class LivenessWatch implements FaultWatcher {
     this.checkStability();
   }
 
-  /** Opens windows that do not count towards the result. Returns a function that ends them and says whether all were met. */
-  openTrialWindows(names: readonly string[], lengthUs: Microseconds): () => boolean {
+  /** Opens windows that do not count towards the result. Returns a function that ends them and returns their outcomes. */
+  openTrialWindows(names: readonly string[], lengthUs: Microseconds): () => readonly WindowOutcome[] {
     const fromUs = this.world.now();
     const window = { id: this.count, fromUs, toUs: fromUs + lengthUs };
     this.count += 1;
     const monitors = this.monitors.filter((_, index) => names.includes(this.properties[index]!.name));
     for (const monitor of monitors) monitor.begin(window);
-    return () => monitors.every((monitor) => monitor.end(window).kind === 'met');
+    return () => monitors.map((monitor) => monitor.end(window));
   }
 
   /** Checks that stable conditions still hold at the end of the run. */
@@ -218,11 +227,13 @@ export class LivenessWatch implements FaultWatcher {
     const { name, awaitsNoMessage } = this.properties[window.expectation]!;
     const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
     const since = after.kind === 'anytime' ? seconds(window.fromUs) : `${event} (${seconds(window.fromUs)})`;
+    const mayBeIntended = name === progress.name && after.kind === 'settle' && this.episodes.some(isLasting);
+    const remedy = mayBeIntended ? " If the lasting faults may stop operations, list those in 'expect.mayStop'." : '';
     this.judge.record({
       property: name,
       kind: 'liveness',
       nodes: outcome.nodes,
-      message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}`,
+      message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}${remedy}`,
       atUs,
       evidence: () => outcome.evidence ?? [],
       ...(awaitsNoMessage ? { awaitsNoMessage } : {}),

@@ -44,7 +44,7 @@ export class PermanentFailures implements FaultWatcher {
 }
 
 /** A link that loses every message counts as cut. */
-function cutBy({ entry, cut }: Episode): Episode['cut'] {
+export function cutBy({ entry, cut }: Episode): Episode['cut'] {
   const fault = faultOf(entry);
   return fault.cutsLinks === true || fault.losesEverything?.(entry.modifiers) === true ? cut : [];
 }

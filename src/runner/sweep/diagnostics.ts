@@ -40,8 +40,8 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
   const { scenario, seeds, expectations, neverFired, evidence } = totals;
   const hasVerdict = expectations.some(({ kind, name, verdict }) => {
     const isLeftToOtherSeeds = isPart(scope) && kind !== 'always' && kind !== 'eventually';
-    const holdsAsWritten = evidence.seedFacts.has({ kind: 'violated-when-shifted', property: name });
-    return verdict !== 'not-judged' || isLeftToOtherSeeds || holdsAsWritten;
+    const isQualified = evidence.seedFacts.qualifies(name);
+    return verdict !== 'not-judged' || isLeftToOtherSeeds || isQualified;
   });
   return [
     ...missingSeeds(totals, fewerWillDo),

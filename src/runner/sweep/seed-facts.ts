@@ -1,7 +1,10 @@
 import type { RunFact, RunResult } from '../run-result.js';
-import type { Fact } from '../verdict/facts.js';
+import type { Fact, RemarkKind } from '../verdict/facts.js';
+import { currentKind } from '../verdict/table.js';
 import { entryOf, SeedTally } from './tally.js';
 import { whichSeeds } from './wording.js';
+
+const QUALIFYING = ['violated-when-shifted', 'always-rejected', 'undeclared-stop', 'may-stop'] as const;
 
 /** Counts the seeds that have each fact, and keeps the first seed's account of it. */
 export class SeedFacts {
@@ -16,13 +19,18 @@ export class SeedFacts {
     return this.tallies.has(keyOf(fact));
   }
 
+  /** Whether a property was checked, but a warning or an excuse keeps it from passing. */
+  qualifies(property: string): boolean {
+    return QUALIFYING.some((kind) => this.has({ kind, property }));
+  }
+
   get facts(): readonly Fact[] {
     return [...this.tallies.values()].map(({ kind, message, seeds, first }) => {
-      return { kind, message: `in ${whichSeeds({ seeds, lowest: first })}: ${message}` };
+      return { kind: currentKind<RemarkKind>(kind), message: `in ${whichSeeds({ seeds, lowest: first })}: ${message}` };
     });
   }
 }
 
 function keyOf({ kind, property }: Omit<RunFact, 'message'>): string {
-  return `${kind} ${property}`;
+  return `${currentKind<RemarkKind>(kind)} ${property}`;
 }

@@ -55,44 +55,37 @@ const safety = {
 
 const liveness = {
   late: { when: 'A liveness property misses its `within` deadline.', severity: 'fail' },
-  'stopped-working': {
-    when: 'Retries get no response, although they succeed in the control, or worked earlier and no permanent fault explains it.',
-    severity: 'fail',
+  'may-stop': {
+    when: 'Something stops that `mayStop` covers, or the lasting faults exceed what the protocol tolerates.',
+    severity: 'note',
   },
-  'test-hangs': { when: 'A test does not finish in the continuation, but finishes in the control.', severity: 'fail' },
-  'test-unfinished': {
-    when: 'A test finishes in neither the continuation nor the control, or a fault keeps it down.',
-    severity: 'inconclusive',
-    code: 'undecided',
+  'same-in-control': {
+    when: 'Something that has no deadline stops, and it also stops without the faults.',
+    severity: 'note',
   },
   'always-rejected': {
-    when: 'Retries are explicitly rejected, although they succeed in the control.',
+    when: 'The servers reject every retry with `fail`, or some operations never work even without the faults.',
     severity: 'warning',
     code: 'protocol',
   },
-  'never-worked': {
-    when: 'Some operations never get a response, with or without faults.',
+  'stopped-working': {
+    when: 'Operations stop or a test hangs, and no lasting fault explains it. Or `progress` is listed, and all reads or all updates stop.',
+    severity: 'fail',
+  },
+  'undeclared-stop': {
+    when: 'Anything else stops, such as a lost shard, a server that the others hide, or an operation that the clients give up.',
     severity: 'warning',
     code: 'protocol',
   },
-  'not-retried': {
-    when: 'An operation gets no response after the deadline, and the clients do not keep trying it.',
-    severity: 'warning',
-    code: 'protocol',
-  },
-  'silent-server': {
-    when: 'Operations succeed, but one running server no longer responds to clients.',
-    severity: 'warning',
-    code: 'protocol',
+  'test-unfinished': {
+    when: 'A test does not finish in the continuation, and that is no failure, for example because a fault keeps it down.',
+    severity: 'inconclusive',
+    code: 'undecided',
   },
   'slow-convergence': {
     when: 'In a hunt without `run.settle`, replicas converge only in the continuation.',
     severity: 'warning',
     code: 'protocol',
-  },
-  'same-in-control': {
-    when: 'Retries fail because of the permanent faults, or the control has the same rejections or a silent server too.',
-    severity: 'note',
   },
   'needed-more-time': {
     when: 'A test finishes, or an operation works again, only well into the continuation.',
@@ -269,7 +262,21 @@ export const table = { ...safety, ...liveness, ...evidence, ...scope, ...bounds 
 
 export type FactKind = keyof typeof table;
 
-export function severityOf(kind: FactKind, covered: Scope = 'whole'): Severity {
-  const { severity, except }: Row = table[kind];
+/** The rows that stored reports may name, and the rows that have replaced them. */
+export const FORMER_KINDS = {
+  'test-hangs': 'stopped-working',
+  'never-worked': 'always-rejected',
+  'not-retried': 'undeclared-stop',
+  'silent-server': 'undeclared-stop',
+} as const;
+
+export type FormerKind = keyof typeof FORMER_KINDS;
+
+export function currentKind<Kind extends FactKind>(kind: Kind | FormerKind): Kind {
+  return (FORMER_KINDS[kind as FormerKind] ?? kind) as Kind;
+}
+
+export function severityOf(kind: FactKind | FormerKind, covered: Scope = 'whole'): Severity {
+  const { severity, except }: Row = table[currentKind<FactKind>(kind)];
   return except?.[covered] ?? severity;
 }

@@ -56,6 +56,7 @@ export type SpecialName =
   | 'marks'
   | 'findings'
   | 'eventually'
+  | 'may-stop'
   | 'metrics'
   | 'variants'
   | 'matrix'

@@ -174,8 +174,12 @@ export class LocalHost implements Host, CopyWatcher {
     const inFlight = new Map<number, number>();
     this.operationsInFlight = inFlight;
     return {
-      // Checkers find the client of a process by the remainder.
-      newProcess: () => index + clients.length * programs.clientProcesses++,
+      newProcess: (name) => {
+        // Checkers find the client of a process by the remainder.
+        const process = index + clients.length * programs.clientProcesses.size;
+        programs.clientProcesses.set(process, name ?? String(process));
+        return process;
+      },
       report: (observation) => {
         if (!this.isOpen && this.isMuted()) return;
         if (observation.kind === 'invoke') inFlight.set(observation.process, observation.sequence);

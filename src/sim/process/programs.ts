@@ -74,6 +74,6 @@ export class ProgramLog {
   readonly servers = new Set<NodeId>();
   /** The real executables and libraries that native programs have loaded. */
   readonly loadedCode = new Set<string>();
-  /** How many processes programs have added to the client history. */
-  clientProcesses = 0;
+  /** The processes that programs have added to the client history, with the names that the programs use. */
+  readonly clientProcesses = new Map<number, string>();
 }

@@ -4,8 +4,8 @@ export type OperationObservation = Extract<StandardObservation, { kind: 'invoke'
 
 /** Lets a server's program add its own operations to the client history. */
 export interface OperationReporter {
-  /** Returns a process number that no client has used in this run. */
-  newProcess(): number;
+  /** Returns a process number that no client has used in this run. Reports use the program's name for it. */
+  newProcess(name?: string): number;
   /** If the node's process ends while an operation is in flight, the kernel reports that its outcome is unknown. */
   report(observation: OperationObservation): void;
 }

@@ -55,7 +55,8 @@ describe.each(Object.keys(protocols) as (keyof typeof protocols)[])('%s', (name)
       const found = [...violations, ...facts].map((each) => each.kind);
       // The other servers hide a failed one from the clients, or abort the transactions that need it.
       const isMasked = kind === 'node' || kind === 'everything';
-      expect(isMasked ? ['liveness', 'silent-server', 'always-rejected'] : ['liveness']).toContain(found[0]);
+      const mayWarn = isMasked || scenario !== plain;
+      expect(mayWarn ? ['liveness', 'undeclared-stop', 'always-rejected'] : ['liveness']).toContain(found[0]);
     }
   });
 });
@@ -67,12 +68,10 @@ describe('a key that stops working', () => {
   it('is reported with the time of its last success, and the trace reaches the violation', () => {
     const { result, record } = runSeed(broken, 1, { record: true });
     const { message, atUs } = result.violations[0]!;
-    const [, f, time] = /^'(\w+)' operations on x2 stopped working. They last worked at ([\d.]+) s/.exec(message)!;
-    const last = record!.history.findLast(
-      (event) => ['ok', 'fail'].includes(event.type) && event.f === f && event.key === 'x2',
-    )!;
+    const [, time] = /^operations on x2 stopped working. They last worked at ([\d.]+) s/.exec(message)!;
+    const last = record!.history.findLast((event) => ['ok', 'fail'].includes(event.type) && event.key === 'x2')!;
     expect(last.timeUs! / 1e6).toBeCloseTo(Number(time), 2);
-    expect(message).toContain('They work in the same seed without the faults');
+    expect(message).toContain('The same seed works without the faults');
     expect(record!.trace.at(-1)!.timeUs).toBeGreaterThan(atUs - 100_000);
   });
 
@@ -111,7 +110,7 @@ variants:
   keys: { clients.keys: 1000, clients.retry.attempts: 1, faults.0.crash: all }
   lossy: { network.loss: 20%, clients.retry.attempts: 1 }
   votes: { protocol: { use: two-phase-commit, voteYes: 20% } }
-  gone: { protocol: { use: two-phase-commit }, faults.0.for: forever }`);
+  gone: { protocol: { use: two-phase-commit }, faults.0.for: forever, expect.mayStop: all }`);
 
   it.each(awkward)('passes without a warning in the variant $variant, and records only the run itself', (scenario) => {
     for (const seed of [1, 2, 3]) {

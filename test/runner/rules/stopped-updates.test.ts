@@ -49,7 +49,7 @@ it.each(['closed', 'open'])('progress fails if only reads get a response, with %
 
 it('a deployment does not excuse what it breaks', () => {
   const more = 'faults: [{ at: 1s, deploy: all, set: { from: 1 }, for: forever }]';
-  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('They work in the same seed')]);
+  expect(violationsOf({ options: 'from: 99', more })).toEqual([expect.stringContaining('The same seed works')]);
 });
 
 it('a permanent fault does not excuse what also stops without it', () => {

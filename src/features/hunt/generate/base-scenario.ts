@@ -144,7 +144,7 @@ function fixedIn({ run, expect, ...rest }: Document): Document {
   const { seeds: _seeds, seed: _seed, ...lengths } = (run ?? {}) as Document;
   const kept = Object.entries((expect ?? {}) as Document).filter(
     ([kind, list]) =>
-      ['always', 'never', 'known'].includes(kind) || (kind === 'eventually' && equalJson(list as Json, [])),
+      ['always', 'never', 'known', 'mayStop'].includes(kind) || (kind === 'eventually' && equalJson(list as Json, [])),
   );
   return { ...rest, run: lengths, ...(kept.length === 0 ? {} : { expect: Object.fromEntries(kept) }) };
 }

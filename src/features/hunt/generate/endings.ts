@@ -9,7 +9,7 @@ import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { validated } from './fault-model.js';
 import { needsFinalReads, withFinalReads } from './final-reads.js';
-import { needsQuietClients } from './liveness.js';
+import { needsQuietClients, untimedProperties } from './liveness.js';
 import type { Profile } from './profile.js';
 import { inUs } from './random-options.js';
 import type { Strategy } from './strategies/index.js';
@@ -82,13 +82,24 @@ export function withTimeForTests(document: Document, { timeoutUs }: Profile, bas
 }
 
 /**
- * Clients that stop when the settle phase begins may abandon their last operations, so `progress` could fail even for
- * a correct protocol.
+ * Clients that stop when the settle phase begins may abandon their last operations, so even a correct protocol could
+ * miss the deadline of `progress`.
  */
 export function withoutProgress(draft: Draft, base: BaseScenario): Draft {
   const kept = draft.scenario.expect.eventually.filter(({ property }) => property !== progress.name);
   const document = withEventually(draft, kept);
   return { document, scenario: base.load(document).scenarios[0]! };
+}
+
+/** Returns a function that adds the liveness properties that have no deadline to each version of a scenario. */
+export function addingUntimed(scenario: Scenario, base: BaseScenario): (document: Document) => Document {
+  const untimed = untimedProperties(scenario, base).map((name) => ({ [name]: true, within: 'forever' }));
+  const defaults = scenario.expect.eventually.map(({ property }) => property);
+  return (document) => {
+    if (untimed.length === 0) return document;
+    const expect = document.expect as { readonly eventually?: readonly unknown[] };
+    return { ...document, expect: { ...expect, eventually: [...(expect.eventually ?? defaults), ...untimed] } };
+  };
 }
 
 /** Replaces the liveness expectations, which must all start with the settle phase. */

@@ -68,6 +68,23 @@ export function withLiveness(
   return { short: null, long: version(Math.min(CONFIRMATION, Math.floor(settleUs / boundUs))) };
 }
 
+/**
+ * Returns the properties that a scenario should check without a deadline, because its strategy gives them none.
+ * However hostile the timing is, the faults must leave no lasting damage.
+ */
+export function untimedProperties(scenario: Scenario, base: BaseScenario): readonly string[] {
+  const { protocol, options, clients, expect } = scenario;
+  if (base.sets('expect', 'eventually')) return [];
+  const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness), ...base.listedLiveness];
+  const hasHistory = clients.count > 0 || clients.from !== undefined;
+  return [...new Set(promised)].filter((name) => {
+    const { needsNoDeadline, needsClients } = findLiveness(name, protocol)!;
+    return (
+      needsNoDeadline && (hasHistory || !needsClients) && expect.eventually.every(({ property }) => property !== name)
+    );
+  });
+}
+
 /** Replicas that are compared by their whole state may never be equal while clients keep writing. */
 export function needsQuietClients({ protocol, clients }: Scenario): boolean {
   return protocol.convergesOn !== undefined && clients.count > 0 && clients.untilUs == null && clients.finaleUs == null;

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import { Draws } from '../../../sim/random/draws.js';
 import { randomStream } from '../../../sim/random/random.js';
 import type { BaseScenario } from './base-scenario.js';
-import { type Draft, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.js';
+import { addingUntimed, type Draft, withEnding, withLongSettle, withoutProgress, withTimeForTests } from './endings.js';
 import { onReportedOperations, sparingTests } from './fault-entries.js';
 import {
   checksTooMuch,
@@ -143,7 +143,8 @@ export class ScenarioGenerator {
         return this.screened(strategy.name, draft, withLongSettle(draft, profile, base));
       const { short, long } = withLiveness(draft, base, profile, strategy.liveness === 'throughout');
       const first = validated(base, short ?? long);
-      if (first !== null) return this.screened(strategy.name, { document: long, scenario: first }, short && long);
+      if (first !== null)
+        return this.screened(strategy.name, { document: short ?? long, scenario: first }, short && long);
     }
     return null;
   }
@@ -185,11 +186,14 @@ export class ScenarioGenerator {
     const { base } = this;
     const { profile } = this.settings;
     const document = (profile && withTimeForTests(longer ?? draft.document, profile, base)) ?? longer;
-    let loaded = document === null ? draft.scenario : undefined;
+    const complete = addingUntimed(draft.scenario, base);
+    const short = complete(draft.document);
+    const first = short === draft.document ? draft.scenario : base.load(short).scenarios[0]!;
+    let loaded = document === null ? first : undefined;
     const generated: GeneratedScenario = {
       kind,
-      document: document ?? draft.document,
-      ...(document !== null && { screening: draft.scenario }),
+      document: document === null ? short : complete(document),
+      ...(document !== null && { screening: first }),
       get scenario() {
         loaded ??= base.load(generated.document).scenarios[0]!;
         return loaded;

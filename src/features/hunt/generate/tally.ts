@@ -143,8 +143,9 @@ export class HuntTally {
 
   private get facts(): readonly Fact[] {
     const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
-    // Notes describe the faults and the length of single generated scenarios, which the user did not choose.
-    facts.push(...this.seedFacts.facts.filter(({ kind }) => severityOf(kind) !== 'note'));
+    // Most notes describe the faults and the length of single generated scenarios, which the user did not choose.
+    const isExcuse = ({ kind }: Fact) => kind === 'may-stop' || kind === 'same-in-control';
+    facts.push(...this.seedFacts.facts.filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)));
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {
       const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };

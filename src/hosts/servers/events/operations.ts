@@ -46,7 +46,11 @@ export class Operations {
 
   private invoke(name: string, record: Fields, write: number): void {
     const { model } = this;
-    const session = this.sessions.get(name) ?? { process: this.reporter!.newProcess(), sequence: 0, inFlight: null };
+    const session = this.sessions.get(name) ?? {
+      process: this.reporter!.newProcess(name),
+      sequence: 0,
+      inFlight: null,
+    };
     if (session.inFlight !== null)
       throw new MalformedLine(
         `process ${name} still has a '${session.inFlight.f}' in flight. Complete it with ok, fail or info, and give each thread its own process`,

@@ -32,7 +32,7 @@ export interface Strategy {
   /** What a protocol must support. If it does not, another kind of scenario takes the turn. */
   readonly needs?: 'clients' | 'leadership' | 'operator';
   /**
-   * When progress is required: never, once the faults have healed, while some faults persist, or throughout a run that
+   * When progress has a deadline: never, once the faults have healed, while some faults persist, or throughout a run that
    * has only faults that the protocol should mask.
    */
   readonly liveness: 'none' | 'healed' | 'persistent' | 'throughout';

@@ -1,0 +1,36 @@
+// A liveness property with `within: forever` has no window in the run, so the continuation waits for it.
+import type { WindowOutcome } from '../../checkers/liveness/monitor.js';
+import { seconds } from '../../checkers/wording.js';
+import type { Microseconds } from '../../sim/message.js';
+import type { Interruptible } from '../turns.js';
+import { isExcused, kindOfStop } from '../verdict/stops.js';
+import type { Continuation } from './continuation.js';
+import { budgetOf, pursue } from './goal.js';
+import type { Question } from './question.js';
+import { explanationOf } from './stop-wording.js';
+
+/** Waits for a condition on the state of the servers, such as `all-decided`. */
+export function* awaitCondition(run: Continuation, { property, extraUs }: Question): Interruptible<void> {
+  const { deadlineUs, retriesUs } = budgetOf(run.scenario);
+  let outcome = yield* outcomeAfter(run, property, deadlineUs);
+  if (outcome.kind !== 'late' || !run.canContinue) return;
+  const control = yield* run.control();
+  const stop = {
+    isDeclared: outcome.nodes.every((node) => run.excuses.coversNode('servers', node)),
+    tolerance: run.tolerance,
+    hasDeadline: false,
+    worksWithoutFaults: control !== null && (yield* outcomeAfter(control, property, deadlineUs)).kind === 'met',
+    isDemanded: true,
+  };
+  if (!isExcused(stop)) outcome = yield* outcomeAfter(run, property, retriesUs + extraUs - deadlineUs);
+  if (outcome.kind !== 'late' || !run.canContinue) return;
+  const explanation = explanationOf(run, stop, [{ servers: outcome.nodes.map((node) => run.simulation.nameOf(node)) }]);
+  const message = `${outcome.message} The run was continued until ${seconds(run.simulation.now())}. ${explanation}`;
+  run.observers.judge.report({ kind: kindOfStop(stop), property, message, nodes: outcome.nodes });
+}
+
+function* outcomeAfter(run: Continuation, property: string, mostUs: Microseconds): Interruptible<WindowOutcome> {
+  const outcome = () => run.observers.liveness.openTrialWindows([property], 0)()[0]!;
+  yield* pursue(run, { isReached: () => outcome().kind !== 'late' }, mostUs);
+  return outcome();
+}

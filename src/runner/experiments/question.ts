@@ -1,0 +1,30 @@
+import type { Scenario } from '../../scenario/scenario.js';
+import { hasDeadline } from '../../scenario/sections/eventually.js';
+import type { Microseconds } from '../../sim/message.js';
+import { budgetOf } from './goal.js';
+
+/** What a scenario asks of a liveness property. */
+export interface Question {
+  readonly property: string;
+  /** False if the property is checked only by default. */
+  readonly isListed: boolean;
+  readonly hasDeadline: boolean;
+  /** The additional time that a system gets before it fails, if nothing says how fast it should be. */
+  readonly extraUs: Microseconds;
+}
+
+/** With the ten usual ones, these deadlines outlast a lease of a minute. */
+const EXTRA_DEADLINES = 30;
+
+/** Returns null if the scenario does not check the property. */
+export function questionAbout(property: string, scenario: Scenario): Question | null {
+  const entries = scenario.expect.eventually.filter((each) => each.property === property);
+  if (entries.length === 0) return null;
+  const isTimed = entries.some(hasDeadline);
+  return {
+    property,
+    isListed: entries.some(({ position }) => position !== null),
+    hasDeadline: isTimed,
+    extraUs: isTimed ? 0 : EXTRA_DEADLINES * budgetOf(scenario).deadlineUs,
+  };
+}

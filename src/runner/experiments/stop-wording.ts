@@ -1,0 +1,87 @@
+// The messages about something that never works again.
+import { seconds } from '../../checkers/wording.js';
+import type { MayStop } from '../../scenario/scenario.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
+import type { SeedFact } from '../checks/violations.js';
+import { kindOfStop, type Stop } from '../verdict/stops.js';
+import type { Continuation } from './continuation.js';
+import { ALL_OPERATIONS, includes, type OperationGroup } from './operation-groups.js';
+
+export interface StoppedGroup {
+  readonly group: OperationGroup;
+  readonly stop: Stop;
+  readonly lastSuccess: ClientOperation | undefined;
+}
+
+const MOST_NAMED = 3;
+
+/** Names some groups. Several keys share one phrase, and so do several clients. */
+export function namesOf(groups: readonly OperationGroup[]): string {
+  if (groups.length === 1) return groups[0]!.name;
+  const phrase = (start: string, names: readonly string[]) =>
+    names.length === 0 ? [] : [`${start} ${shortList([...new Set(names)].sort())}`];
+  return shortList([
+    ...groups.filter(({ key, owner }) => key === undefined && owner === undefined).map(({ name }) => name),
+    ...phrase(
+      'the operations of',
+      groups.flatMap(({ owner }) => owner ?? []),
+    ),
+    ...phrase(
+      'operations on',
+      groups.flatMap(({ key }) => key ?? []),
+    ),
+  ]);
+}
+
+function shortList(names: readonly string[]): string {
+  const shown =
+    names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), `${names.length - MOST_NAMED} more`] : names;
+  return shown.length === 1 ? shown[0]! : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+/** Follows the description of a stop. It says why the stop is excused, or what the control shows and how to excuse it. */
+export function explanationOf(run: Continuation, stop: Stop, excuses: readonly Partial<MayStop>[]): string {
+  if (stop.isDeclared) return "'expect.mayStop' allows that";
+  if (stop.tolerance === 'exceeded') return 'The lasting faults exceed what the protocol tolerates';
+  const loss = run.scenario.network.loss > 0 ? ", but 'network.loss' may be" : '';
+  const control = stop.worksWithoutFaults ? 'The same seed works without the faults' : `No fault is the cause${loss}`;
+  return kindOfStop(stop) === 'same-in-control' || excuses.length === 0
+    ? control
+    : `${control}. ${run.excuses.remedyFor(excuses)}`;
+}
+
+/** Describes groups that have the same row in the verdict table. */
+export function describeStopped(
+  run: Continuation,
+  stopped: readonly StoppedGroup[],
+  excuses: readonly Partial<MayStop>[],
+): Pick<SeedFact, 'message' | 'nodes' | 'evidence'> {
+  const endOf = ({ lastSuccess }: StoppedGroup) => lastSuccess?.endedUs ?? -1;
+  const last = stopped.reduce((one, other) => (endOf(other) > endOf(one) ? other : one));
+  const { group, stop, lastSuccess } = last;
+  const nowUs = run.simulation.now();
+  const past = lastSuccess === undefined ? 'They never worked' : `They last worked at ${seconds(endOf(last))}`;
+  const sentences = [
+    `${namesOf(stopped.map((each) => each.group))} ${symptomOf(stop)}`,
+    `${past}, although the run was continued until ${seconds(nowUs)}`,
+    explanationOf(run, stop, excuses),
+  ];
+  const later = run.observers.history.operations.filter(
+    (each) => includes(run, group, each) && (each.endedUs ?? nowUs) > endOf(last),
+  );
+  const first = later.find(({ outcome }) => outcome !== 'fail') ?? group.latest;
+  const retried = later.find(({ invokedUs }) => invokedUs >= run.scenario.run.forUs) ?? first;
+  // If nothing works, the report shows what the servers repeat instead of single operations.
+  const cited = group.name === ALL_OPERATIONS ? [] : [...new Set([lastSuccess ?? first, first, retried])];
+  return {
+    message: sentences.join('. '),
+    nodes: [retried.client],
+    evidence: () => cited.map(({ client, endedUs, invokedUs }) => ({ node: client, atUs: endedUs ?? invokedUs })),
+  };
+}
+
+function symptomOf({ isUnconfirmed, isRejected, hasNeverWorked }: Stop): string {
+  if (isUnconfirmed) return 'may have stopped working, but the clients did not keep trying them';
+  if (isRejected) return 'are all rejected';
+  return hasNeverWorked ? 'get no result' : 'stopped working';
+}

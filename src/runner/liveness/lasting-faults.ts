@@ -1,0 +1,49 @@
+// An experiment cannot show whether a system should survive a fault whose effect never ends. Only a declaration can.
+import type { Episode } from '../../faults/episode.js';
+import { faultOf } from '../../faults/traits.js';
+import type { PersistentFault } from '../../protocols/kit/definition.js';
+import type { NodeId } from '../../sim/message.js';
+import { replicasOf } from '../replicas.js';
+import type { ObservedRun } from '../result-of-run.js';
+import { cutBy } from './permanent-failures.js';
+
+/** How the lasting faults of a run compare with what the protocol declares. A run without any is `tolerated`. */
+export type Tolerance = 'tolerated' | 'exceeded' | 'unknown';
+
+/** Whether the effect of a fault outlasts the run. */
+export function isLasting({ entry, endUs }: Episode): boolean {
+  return faultOf(entry).isLasting?.(entry.modifiers) ?? endUs === null;
+}
+
+export function toleranceOf(run: ObservedRun): Tolerance {
+  const { scenario, simulation, observers } = run;
+  const { protocol, options } = scenario;
+  const lasting = run.episodes.filter(isLasting);
+  // A server that the scenario allows to exit, and that nothing has restarted, is as absent as a crashed one.
+  const hasGone = (node: NodeId) => simulation.hasQuit(node) && !simulation.programs.exited.has(node);
+  if (lasting.length === 0 && !simulation.servers.some(hasGone)) return 'tolerated';
+  if (protocol.progressDespite === undefined && protocol.tolerates === undefined) return 'unknown';
+
+  const kinds = protocol.progressDespite?.(options) ?? ['minority-down'];
+  const replicas = replicasOf(scenario, simulation).filter((node) => simulation.members.includes(node));
+  const lost = replicas.filter((node) => simulation.isDown(node) || !observers.remaining.members.includes(node));
+  const limit = kinds.includes('minority-down') ? protocol.tolerates?.(replicas.length, options) : 0;
+  const half = replicas.length / 2;
+  if (lost.length > (limit ?? half)) return 'exceeded';
+  // A primary and a backup are meant to survive the loss of half the nodes, and a quorum is not.
+  if (limit === undefined && lost.length === half) return 'unknown';
+  const others = lasting.filter((episode) => !onlyRemoves(episode, lost, kinds));
+  const cut = others.length === 1 && lost.length === 0 ? cutBy(others[0]!) : [];
+  const ends = [...new Set(cut.flat())];
+  const cutsOneLink = ends.length === 2 && ends.every((node) => replicas.includes(node));
+  return others.length === 0 || (cutsOneLink && kinds.includes('link-cut')) ? 'tolerated' : 'unknown';
+}
+
+/** Whether a fault harms only the lost nodes. A node that is cut off in one direction can still disturb the others. */
+function onlyRemoves(episode: Episode, lost: readonly NodeId[], kinds: readonly PersistentFault[]): boolean {
+  const { nodes, cut } = episode;
+  if (cut.length === 0) return nodes.length > 0 && nodes.every((node) => lost.includes(node));
+  const pairs = new Set(cut.map(([from, to]) => `${from} ${to}`));
+  const isTwoWay = cut.every(([from, to]) => pairs.has(`${to} ${from}`));
+  return cut.every((pair) => pair.some((node) => lost.includes(node))) && (isTwoWay || kinds.includes('one-way-cut'));
+}

@@ -1,0 +1,64 @@
+import type { MayStop } from '../scenario.js';
+import type { Problems } from '../text/problem.js';
+import { asList, checkKeys, unknownName } from '../text/section.js';
+import { described, isNothing, type Tree, valueAt } from '../text/tree.js';
+import type { Cast } from './cast.js';
+
+const CLASSES = ['all', 'reads', 'updates'];
+const LISTS = ['keys', 'clients', 'servers'] as const;
+const ENTRY = 'all, reads, updates, an operation, { keys: [x1] }, { clients: [c2] } or { servers: [n3] }';
+
+/** Reads `expect.mayStop`. Returns null if it lists nothing. */
+export function readMayStop(tree: Tree | null, cast: Cast | null, problems: Problems): MayStop | null {
+  const items = itemsOf(tree, problems);
+  if (items.length === 0) return null;
+  const maps = items.filter((item) => item.kind === 'map');
+  for (const map of maps) checkKeys(map, LISTS, 'mayStop', problems);
+  const under = (field: (typeof LISTS)[number]) => maps.flatMap((map) => itemsOf(valueAt(map, field), problems));
+  const words = items.filter((item) => item.kind !== 'map');
+  // Programs that report operations without a workload may give them any name.
+  const operations = cast?.workload ? [...CLASSES, ...Object.keys(cast.workload.model.operations)] : null;
+  const servers = cast && [...new Set(cast.servers.flatMap(({ name, role }) => [name, role ?? name]))];
+  // With `clients.from`, the clients are servers.
+  const clients = cast?.clients.length ? cast.clients : servers;
+  return {
+    operations: readNames(words, 'operation', operations, problems),
+    keys: readNames(under('keys'), 'key', null, problems),
+    clients: readNames(under('clients'), 'client', clients, problems),
+    servers: readNames(under('servers'), 'server', servers, problems),
+  };
+}
+
+/** A single item needs no brackets. */
+function itemsOf(tree: Tree | null, problems: Problems): readonly Tree[] {
+  return tree === null || tree.kind === 'list' || isNothing(tree) ? asList(tree, 'mayStop', problems) : [tree];
+}
+
+function readNames(
+  items: readonly Tree[],
+  kind: string,
+  known: readonly string[] | null,
+  problems: Problems,
+): readonly string[] {
+  return items.flatMap((item) => {
+    if (item.kind !== 'scalar' || isNothing(item) || typeof item.value === 'boolean') {
+      problems.error(item.span, `${described(item)} is not valid in 'mayStop'`, { expected: ENTRY });
+      return [];
+    }
+    if (known !== null && !known.includes(item.text)) unknownName(kind, item.text, item.span, known, problems);
+    return item.text;
+  });
+}
+
+/** Writes several declarations as one line of a scenario file. */
+export function mayStopLine(parts: readonly Partial<MayStop>[]): string {
+  const namesIn = (field: keyof MayStop) => [...new Set(parts.flatMap((part) => part[field] ?? []))].map(quoted).sort();
+  const lists = LISTS.filter((field) => namesIn(field).length > 0);
+  const entries = [...namesIn('operations'), ...lists.map((field) => `{ ${field}: [${namesIn(field).join(', ')}] }`)];
+  return `mayStop: [${entries.join(', ')}]`;
+}
+
+function quoted(name: string): string {
+  const isPlain = /^[a-z][\w-]*$/i.test(name) && !/^(true|false|null)$/i.test(name);
+  return isPlain ? name : JSON.stringify(name);
+}
