@@ -127,6 +127,8 @@ function checkEventually({ scenario, evidence }: Case, expectation: EventuallyEx
   const doubt = (['always-rejected', 'undeclared-stop'] as const).find(hasFact);
   if (doubt !== undefined) return { kind: doubt, message: 'not everything works again; see the warning' };
   if (!hasDeadline(expectation)) {
+    if (scenario.protocol.keepsRealTime?.(scenario.options))
+      return { kind: 'idle-check', message: 'a run in real time is not continued', remedy: "Give 'within' a duration" };
     if (hasFact('same-in-control')) return { kind: 'same-in-control', message: 'it also stops without the faults' };
     return { kind: 'holds', message: '' };
   }

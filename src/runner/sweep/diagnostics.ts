@@ -53,6 +53,7 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...evidence.examined.tests.facts(scenario),
     ...withoutEvidence(totals, hasVerdict),
     ...turnedOff(totals),
+    ...lostRoles(totals),
     // These facts compare the statistics of a whole sweep.
     ...(isPart(scope) ? [] : [...misleading(totals), ...blindSpotsOf(totals)]),
     ...scenarioWarnings(scenario, swept),
@@ -69,8 +70,15 @@ function missingSeeds({ seeds: { planned, run } }: Totals, fewerWillDo: boolean)
 
 function realTime({ scenario: { protocol, options } }: Totals): readonly Fact[] {
   if (protocol.keepsRealTime?.(options) !== true) return [];
-  const message = 'the nodes run in real time, so running the same seed again may give a different result';
+  const message =
+    'the nodes run in real time, so running the same seed again may give a different result, and operations that are open at the end are not retried';
   return [{ kind: 'remark', code: 'real-time', message }];
+}
+
+function lostRoles({ scenario: { expect } }: Totals): readonly Fact[] {
+  return (expect.lostRoles ?? []).map(({ property, role }) => {
+    return { kind: 'not-covered', message: `${property} was not checked, because no ${role} is left` };
+  });
 }
 
 function withoutEvidence({ scenario, seeds, expectations, evidence }: Totals, hasVerdict: boolean): readonly Fact[] {
