@@ -1,4 +1,4 @@
-import { FILES } from '../../os/fs/storage.js';
+import { FILES } from '../../os/fs/file-record.js';
 import { isRecord } from '../../protocols/kit/check-rules.js';
 import { ProtocolSourceError } from '../../protocols/kit/check-source.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';

@@ -1,5 +1,5 @@
 import { progress } from '../../checkers/liveness/progress.js';
-import { FILES } from '../../os/fs/storage.js';
+import { FILES } from '../../os/fs/file-record.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';

@@ -1,6 +1,6 @@
 import type { Durability } from '../../os/fs/durability.js';
+import { FILES } from '../../os/fs/file-record.js';
 import { baseImage, WORKING_DIRECTORY } from '../../os/fs/image.js';
-import { FILES } from '../../os/fs/storage.js';
 import { EPOCH_US, GuestMachine, processIdOf } from '../../os/machine.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { randomStream } from '../../sim/random/random.js';

@@ -165,7 +165,7 @@ export class FileSystem {
     const path = this.changeable(place).directory.pathOf(place.name);
     // An empty file needs no block, but a directory does.
     if (image.type === 'directory' && this.storage.isFullFor({ path, isVolatile: place.directory.isVolatile }))
-      this.storage.failForSpace(path, place.directory);
+      this.storage.errors.failForSpace(path, place.directory);
     return this.storage.create(place, { ...image, ...this.user, mode });
   }
 

@@ -67,7 +67,7 @@ export class OpenFile implements Description {
     const at = this.mode.append ? this.inode.size : (offset ?? this.position);
     if (at + bytes.length > FILE_LIMITS.size) fail('EFBIG');
     const count = this.file.roomAt(at, bytes.length, this.storage.freeBytesFor(this.file));
-    if (count === 0) this.storage.failForSpace(this.file.path, this.file);
+    if (count === 0) this.storage.errors.failForSpace(this.file.path, this.file);
     if (count < bytes.length) this.storage.writeShort(this.file, at, bytes.subarray(0, count));
     else this.storage.write(this.file, at, bytes);
     if (offset === null) this.position = at + count;
@@ -77,7 +77,7 @@ export class OpenFile implements Description {
   /** Reserves the space up to the end of a range, so that writes to it succeed on a full disk. */
   reserve(at: number, length: number): void {
     const { file, storage } = this;
-    if (file.roomAt(at, length, storage.freeBytesFor(file)) < length) storage.failForSpace(file.path, file);
+    if (file.roomAt(at, length, storage.freeBytesFor(file)) < length) storage.errors.failForSpace(file.path, file);
     file.reservedBytes = Math.max(file.reservedBytes, at + length);
     storage.space.noteChange(file);
   }

@@ -1,6 +1,6 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
 import { faultNamed } from '../../faults/traits.js';
-import type { FileRecord } from '../../os/fs/storage.js';
+import type { FileRecord } from '../../os/fs/file-record.js';
 import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';

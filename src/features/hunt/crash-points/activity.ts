@@ -1,5 +1,6 @@
 import type { ByteRange } from '../../../os/fs/file-crash.js';
-import { FILES, type FileRecord, type Storage } from '../../../os/fs/storage.js';
+import { FILES, type FileRecord } from '../../../os/fs/file-record.js';
+import type { Storage } from '../../../os/fs/storage.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
 import type { NodeDisk } from '../../../sim/disk/node-disk.js';
 import type { Listener } from '../../../sim/listening/listener.js';
