@@ -23,6 +23,8 @@ export interface MeasuredEpisode {
   disrupts: boolean;
   /** True if only the clients' results can show whether the fault interrupted the service. */
   readonly mayDisrupt?: boolean;
+  /** The nodes that the fault keeps from working, and the directed links that it cuts. */
+  readonly obstacle?: { readonly stopped: readonly NodeId[]; readonly cut: readonly (readonly [NodeId, NodeId])[] };
   /** The cluster members when the fault started. */
   readonly members: readonly NodeId[];
   /**

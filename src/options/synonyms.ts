@@ -164,9 +164,9 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   'lost-writes': 'data-loss writes-lost',
   'operation-latency': 'latency request-latency response-time client-latency',
   'lock-hold-time': 'lock-time lock-duration',
-  'blocked-time': 'blocking-time in-doubt-time',
+  'in-doubt-time': 'blocking-time time-in-doubt',
   'ballots-to-decide': 'rounds ballots rounds-to-decide',
-  'decision-time': 'time-to-decide time-to-decision time-to-consensus',
+  'quorum-to-decision-time': 'time-to-decide time-to-decision time-to-consensus',
   mean: 'avg average',
   p50: 'median',
   max: 'maximum worst',
@@ -203,7 +203,7 @@ export function wordsOf(name: string): readonly string[] {
 const ELSEWHERE: readonly (readonly [words: RegExp, advice: string])[] = [
   [
     /^(replication|replica|backup|follower) (lag|delay|latency)$/,
-    "Replication lags if its links are slow, as with 'network: { links: [{ from: n1, to: n2, latency: 200ms }] }'. 'lost-writes' and 'redundancy-time' measure the effects.",
+    "Replication lags if its links are slow, as with 'network: { links: [{ from: n1, to: n2, latency: 200ms }] }'. 'lost-writes' and 'catch-up-time' measure the effects.",
   ],
   [/^stale reads?$/, "A stale read violates a property, so write 'expect: { always: [linearizable] }'."],
   [

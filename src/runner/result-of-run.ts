@@ -162,6 +162,7 @@ function measure(
     endUs: service.endUs,
     episodes: episodes.episodes,
     caughtUp: redundancy?.reached ?? null,
+    lastToCatchUp: redundancy?.slowest,
     wholeAgain: redundancy?.reached ?? null,
     service,
     outages,

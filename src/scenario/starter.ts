@@ -155,7 +155,8 @@ function serversOf(protocol: ProtocolDefinition): readonly string[] {
 function nameLines(protocol: ProtocolDefinition): readonly string[] {
   const { heldRoles, receives, workloads } = protocol;
   const metrics = metricsOf(protocol).filter(
-    ({ name, appliesTo }) => !name.includes('.') && (appliesTo?.(protocol) ?? workloads.length > 0),
+    ({ name, appliesTo, supersededBy }) =>
+      supersededBy === undefined && !name.includes('.') && (appliesTo?.(protocol) ?? workloads.length > 0),
   );
   const lists = {
     Roles: heldRoles,

@@ -1,4 +1,5 @@
 import { defineMetrics, observedFor, since } from '../metric.js';
+import { CATCH_UP_TIME } from './catch-up.js';
 import { impactsOf } from './recovery.js';
 
 export const RECOVERY_TIME = 'recovery-time';
@@ -31,9 +32,9 @@ export const recovery = defineMetrics(
     'redundancy-time': {
       unit: 'ms',
       about:
-        'Per temporary disruptive fault: time until every replica has durably stored what was committed by its end, except entries that no replica holds any more.',
+        'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more.',
       revision: 3,
-      words: ['redundancy', 'replication'],
+      supersededBy: CATCH_UP_TIME,
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
       afterFault: { name: 'redundancy', about: () => 'every replica caught up' },
     },

@@ -4,12 +4,15 @@ import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { BallotsDefinition } from '../measured-protocol.js';
 import type { MeasuredProtocol } from '../metric.js';
-import { defineMetrics, ifAny, type Meter } from '../metric.js';
+import { defineMetrics, ifAny, type MeasuredRun, type Meter, observedFor } from '../metric.js';
+import { timeWithQuorum } from '../quorum-time.js';
 
 export const DECISION_TIME = 'decision-time';
+const QUORUM_TO_DECISION = 'quorum-to-decision-time';
 
 /** A protocol with a replicated log has no single decision to measure. */
-const decidesOnce = ({ ballots, replicatedLog }: MeasuredProtocol) => ballots !== undefined && replicatedLog === null;
+export const decidesOnce = ({ ballots, replicatedLog }: MeasuredProtocol) =>
+  ballots !== undefined && replicatedLog === null;
 
 export const ballots = defineMetrics(
   {
@@ -22,7 +25,7 @@ export const ballots = defineMetrics(
     'decision-time': {
       unit: 'ms',
       about: 'Per run: time from the first ballot until any node learns the decision.',
-      words: ['decision'],
+      supersededBy: QUORUM_TO_DECISION,
       appliesTo: decidesOnce,
     },
     'duel-time': {
@@ -41,6 +44,28 @@ export const ballots = defineMetrics(
   ({ world, protocol }) => new BallotCount(world, protocol.ballots!),
 );
 
+export const deciding = defineMetrics(
+  {
+    [QUORUM_TO_DECISION]: {
+      unit: 'ms',
+      about:
+        'Per run: time from the first ballot until any node learns the decision, without the time in which faults keep every proposer from a majority.',
+      words: ['decision'],
+      appliesTo: decidesOnce,
+    },
+  },
+  ({ protocol, shared }) => {
+    const count = shared('ballots before the decision', (world) => new BallotCount(world, protocol.ballots!));
+    return { samples: (run) => ({ [QUORUM_TO_DECISION]: timeToDecide(count, run) }) };
+  },
+);
+
+function timeToDecide({ firstBallotUs, decidedUs, proposers }: BallotCount, { episodes, endUs }: MeasuredRun) {
+  if (firstBallotUs === null) return [];
+  const timeUs = timeWithQuorum([...proposers], episodes, firstBallotUs, decidedUs ?? endUs);
+  return [observedFor({ value: decidedUs === null ? null : timeUs, fault: null }, timeUs)];
+}
+
 /** Counts ballots until the first decision, and messages per decision. */
 export class BallotCount implements Listener, Meter {
   /** The number of slots that any node knows to be decided. */
@@ -53,9 +78,10 @@ export class BallotCount implements Listener, Meter {
   duelSinceUs: Microseconds | null = null;
   /** The time at which a node first learned a decision, or null if no node did. */
   decidedUs: Microseconds | null = null;
+  /** The nodes that started a ballot before the first decision. */
+  readonly proposers = new Set<NodeId>();
   private readonly world: World;
   private readonly definition: BallotsDefinition;
-  private firstProposer: NodeId | null = null;
 
   constructor(world: World, definition: BallotsDefinition) {
     this.world = world;
@@ -71,8 +97,8 @@ export class BallotCount implements Listener, Meter {
     if (role !== this.definition.role || this.decidedUs !== null) return;
     this.ballots += 1;
     this.firstBallotUs ??= this.world.now();
-    this.firstProposer ??= node;
-    if (node !== this.firstProposer) this.duelSinceUs ??= this.world.now();
+    this.proposers.add(node);
+    if (this.proposers.size > 1) this.duelSinceUs ??= this.world.now();
   }
 
   onCommit(_node: NodeId, { index }: Observations['commit']): void {

@@ -5,6 +5,7 @@ import type { World } from '../../sim/world.js';
 import type { TransactionsDefinition } from '../measured-protocol.js';
 import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, ifAny, type Meter } from '../metric.js';
+import { IN_DOUBT_TIME } from './in-doubt.js';
 
 const appliesTo = ({ transactions }: MeasuredProtocol) => transactions !== undefined;
 
@@ -44,9 +45,8 @@ export const transactions = defineMetrics(
     },
     'blocked-time': {
       unit: 'ms',
-      mainFigure: { rank: 8, statistic: 'max' },
       about: 'Per in-doubt participant: time from its first request for the decision until it decides.',
-      words: ['blocked', 'blocking'],
+      supersededBy: IN_DOUBT_TIME,
       appliesTo,
     },
     'lock-hold-time': {

@@ -74,7 +74,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
 
   faultStarts(fault: Episode): void {
     this.watch?.look();
-    const { id, nodes, startUs } = fault;
+    const { id, nodes, cut, startUs } = fault;
     const holder = this.leadership.holder();
     const { restartsPrograms = false, mayDisrupt = false } = faultOf(fault.entry);
     const episode: MeasuredEpisode = {
@@ -85,6 +85,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
       endUs: null,
       disrupts: disrupts(fault.entry) || (restartsPrograms && this.hasPrograms),
       mayDisrupt,
+      ...(disrupts(fault.entry) && { obstacle: { stopped: cut.length === 0 ? nodes : [], cut } }),
       members: this.world.members,
       holder,
       holderEpoch: holder === null ? 0 : this.world.epochOf(holder),

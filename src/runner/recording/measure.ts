@@ -1,5 +1,5 @@
 import type { MeasuredRun, Meter, MetricsContext, MetricsDefinition, Sample, Samples } from '../../metrics/metric.js';
-import { commonMetrics } from '../../metrics/registry.js';
+import { definitionsOf } from '../../metrics/registry.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import { checkListenerMethods } from '../checks/user-listener.js';
 import { stackWithinRun } from '../stack.js';
@@ -15,7 +15,7 @@ export class Measurement {
     const { protocol } = context;
     this.fail = fail;
     this.context = context;
-    this.meters = (withoutMetrics ? [] : [...commonMetrics, ...(protocol.metrics ?? [])])
+    this.meters = (withoutMetrics ? [] : definitionsOf(protocol))
       .filter(({ metrics }) => Object.values(metrics).some(({ appliesTo }) => appliesTo?.(protocol) !== false))
       .flatMap((definition) => {
         const meter = this.attempt(definition, 'could not begin', () => begin(definition, this.context));

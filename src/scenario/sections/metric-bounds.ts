@@ -103,7 +103,8 @@ function findMetric(
   cast: Cast | null,
   { problems, registry }: Reading,
 ): { metric: Metric; stat: Statistic | null } | null {
-  const named = (name: string): Metric | undefined => metrics.find((metric) => metric.name === name);
+  // The protocol's own metrics come last, and may replace a common one.
+  const named = (name: string): Metric | undefined => metrics.findLast((metric) => metric.name === name);
   const whole = named(key);
   if (whole !== undefined) return { metric: whole, stat: null };
   const dot = /\.p\d+\.\d+$/.exec(key)?.index ?? key.lastIndexOf('.');

@@ -1,0 +1,100 @@
+import type { Listener } from '../../sim/listening/listener.js';
+import type { Observations } from '../../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import type { MeasuredEpisode } from '../measured-episode.js';
+import { defineMetrics, type MeasuredRun, type Meter, mayReportAnything, observedFor, type Sample } from '../metric.js';
+import { timeWithQuorum } from '../quorum-time.js';
+import { countBefore } from './fault-rates.js';
+
+export const CATCH_UP_TIME = 'catch-up-time';
+
+export const catchUp = defineMetrics(
+  {
+    [CATCH_UP_TIME]: {
+      unit: 'ms',
+      about:
+        'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then. Time in which other faults keep the last replica from a majority does not count.',
+      words: ['catch', 'catchup', 'redundancy', 'replication'],
+      appliesTo: (protocol) => protocol.replicatedLog !== null || mayReportAnything(protocol),
+      afterFault: { name: CATCH_UP_TIME, about: () => 'from the end of the fault' },
+    },
+  },
+  ({ world, protocol }) => (protocol.replicatedLog === null ? new AppliedIndexes(world) : { samples: ofStoredLogs }),
+);
+
+/** A replica and the time at which it caught up, which is infinite if it never did. */
+interface Arrival {
+  readonly node: NodeId;
+  readonly timeUs: Microseconds;
+}
+
+function endedFaults({ episodes }: MeasuredRun): readonly MeasuredEpisode[] {
+  return episodes.filter(({ disrupts, endUs }) => disrupts && endUs !== null);
+}
+
+function sampleOf({ id, endUs, nodes }: MeasuredEpisode, last: Arrival | undefined, run: MeasuredRun): Sample {
+  if (last === undefined || last.timeUs > run.endUs)
+    return observedFor({ value: null, fault: id }, timeWithQuorum(nodes, run.episodes, endUs!, run.endUs));
+  return { value: timeWithQuorum([last.node], run.episodes, endUs!, Math.max(endUs!, last.timeUs)), fault: id };
+}
+
+function ofStoredLogs(run: MeasuredRun) {
+  const { caughtUp, lastToCatchUp } = run;
+  if (!caughtUp) return {};
+  const samples = endedFaults(run).map((episode) => {
+    const node = lastToCatchUp?.get(episode.id);
+    return sampleOf(episode, node === undefined ? undefined : { node, timeUs: caughtUp.get(episode.id)! }, run);
+  });
+  return { [CATCH_UP_TIME]: samples };
+}
+
+/** Follows replicas whose logs the simulator cannot read, by the indexes that they report. */
+class AppliedIndexes implements Listener, Meter {
+  private readonly world: World;
+  private readonly replicas = new Map<NodeId, { readonly times: Microseconds[]; readonly indexes: number[] }>();
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  onApply(node: NodeId, { index }: Observations['restore']): void {
+    const replica = this.replicas.get(node) ?? { times: [], indexes: [] };
+    this.replicas.set(node, replica);
+    replica.times.push(this.world.now());
+    replica.indexes.push(index);
+  }
+
+  onRestore(node: NodeId, observation: Observations['restore']): void {
+    this.onApply(node, observation);
+  }
+
+  samples(run: MeasuredRun) {
+    const samples = endedFaults(run).flatMap((episode) => {
+      const arrivals = this.arrivalsAfter(episode.endUs!).filter((each) => !this.isLost(each, run));
+      if (arrivals.length === 0) return [];
+      const last = arrivals.reduce((latest, each) => (each.timeUs > latest.timeUs ? each : latest));
+      return [sampleOf(episode, last, run)];
+    });
+    return { [CATCH_UP_TIME]: samples };
+  }
+
+  private arrivalsAfter(fromUs: Microseconds): readonly Arrival[] {
+    const replicas = [...this.replicas].map(([node, { times, indexes }]) => {
+      return { node, times, indexes, latest: countBefore(times, fromUs) - 1 };
+    });
+    const goal = Math.max(...replicas.map(({ indexes, latest }) => indexes[latest] ?? -1));
+    if (goal < 0) return [];
+    return replicas.map(({ node, times, indexes, latest }) => {
+      const position = indexes.findIndex((index, at) => at >= latest && index >= goal);
+      return { node, timeUs: times[position] ?? Number.POSITIVE_INFINITY };
+    });
+  }
+
+  /** A replica that was removed, or that a permanent fault has hit, is not expected to catch up. */
+  private isLost({ node, timeUs }: Arrival, run: MeasuredRun): boolean {
+    if (timeUs <= run.endUs) return false;
+    const isHit = run.episodes.some(({ obstacle, endUs, nodes }) => obstacle && endUs === null && nodes.includes(node));
+    return isHit || !this.world.members.includes(node);
+  }
+}
