@@ -18,7 +18,9 @@ class EpochIsNew implements Listener {
     if (type !== 'FollowerInfo') return;
     const reported = this.reported.get(to) ?? new Map<NodeId, number>();
     this.reported.set(to, reported);
-    if (!reported.has(from)) reported.set(from, (message as FollowerInfo).acceptedEpoch);
+    const { acceptedEpoch } = message as FollowerInfo;
+    // Any report counts, and a delayed one may follow a report of a later epoch.
+    reported.set(from, Math.min(acceptedEpoch, reported.get(from) ?? acceptedEpoch));
   }
 
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {
