@@ -199,6 +199,7 @@ function violationResult(
     ),
     ...(moments.length === 0 ? {} : { evidence: moments }),
     ...(Number.isSafeInteger(logIndex) ? { logIndex: logIndex! } : {}),
+    ...(violation.extent && { extent: violation.extent }),
     ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
   };
 }

@@ -89,6 +89,8 @@ export interface RunResult {
   readonly slow?: { readonly property: string; readonly missedUs: number; readonly metUs: number };
 }
 
+export type Extent = 'everything' | 'type' | 'key' | 'client';
+
 /** Something that a seed has shown about a check. `kind` names its row in docs/reference/verdicts.md. */
 export interface RunFact {
   readonly kind: RemarkKind | FormerKind;
@@ -158,6 +160,8 @@ export interface RunViolation {
   readonly logIndex?: number;
   /** For a liveness violation: none of the listed nodes is waiting for a message. */
   readonly awaitsNoMessage?: boolean;
+  /** @internal How much of the service has stopped for good. Shrinking preserves this. */
+  readonly extent?: Extent | undefined;
 }
 
 /** One event in the trace of a recorded run. */

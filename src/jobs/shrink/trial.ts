@@ -1,5 +1,6 @@
 import type { RunResult, RunViolation, Verdict } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
+import type { Extent } from '../../runner/run-result.js';
 import type { Interruptible } from '../../runner/turns.js';
 import { type Document, loadScenarios, type Registry } from '../../scenario/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -10,6 +11,7 @@ export interface Wanted {
   readonly property: string;
   readonly kind: RunViolation['kind'];
   readonly cause?: string | undefined;
+  readonly extent?: Extent | undefined;
 }
 
 /** A scenario that reproduces the violation. */
@@ -87,8 +89,10 @@ export class Trial {
       );
   }
 
-  private isWanted({ property, kind, cause, expected }: RunViolation): boolean {
+  private isWanted({ property, kind, cause, extent, expected }: RunViolation): boolean {
     const { wanted } = this.plan;
+    // With one key and one client left, a locked key would look like the end of all service.
+    if (extent !== (wanted.extent ?? extent)) return false;
     return property === wanted.property && kind === wanted.kind && cause === (wanted.cause ?? cause) && !expected;
   }
 }

@@ -10,7 +10,7 @@ import type { NodeId } from '../../sim/message.js';
 import { presentable } from '../../sim/plain-data.js';
 import type { Status, World } from '../../sim/world.js';
 import type { HistoryRecorder } from '../../workloads/history-recorder.js';
-import type { RunFact } from '../run-result.js';
+import type { Extent, RunFact } from '../run-result.js';
 import { stackWithinRun } from '../stack.js';
 import { type FactKind, severityOf } from '../verdict/table.js';
 import { RunningProperty } from './running-property.js';
@@ -21,11 +21,13 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
   readonly status: readonly { readonly name: string; readonly status: Status | null }[];
   /** This list is empty unless the run is recorded, because only counterexamples use the evidence. */
   readonly evidence: readonly Moment[];
+  readonly extent?: Extent;
 }
 
 /** Something that a seed has shown about a check. The nodes and the evidence are used if the fact fails the seed. */
 export interface SeedFact extends Pick<Violation, 'property' | 'message' | 'evidence' | 'awaitsNoMessage'> {
   readonly kind: FactKind;
+  readonly extent?: Extent;
   readonly nodes?: readonly NodeId[];
 }
 

@@ -10,16 +10,15 @@ import type { Question } from './question.js';
 import { explanationOf } from './stop-wording.js';
 
 /** Waits for a condition on the state of the servers, such as `all-decided`. */
-export function* awaitCondition(run: Continuation, { property, extraUs }: Question): Interruptible<void> {
+export function* awaitCondition(run: Continuation, { property, extraUs, controls }: Question): Interruptible<void> {
   const { deadlineUs, retriesUs } = budgetOf(run.scenario);
   let outcome = yield* outcomeAfter(run, property, deadlineUs);
   if (outcome.kind !== 'late' || !run.canContinue) return;
-  const control = yield* run.control();
   const stop = {
     isDeclared: outcome.nodes.every((node) => run.excuses.coversNode('servers', node)),
     tolerance: run.tolerance,
     hasDeadline: false,
-    worksWithoutFaults: control !== null && (yield* outcomeAfter(control, property, deadlineUs)).kind === 'met',
+    worksWithoutFaults: yield* holdsWithoutFaults(run, property, controls),
     isDemanded: true,
   };
   if (!isExcused(stop)) outcome = yield* outcomeAfter(run, property, retriesUs + extraUs - deadlineUs);
@@ -27,6 +26,15 @@ export function* awaitCondition(run: Continuation, { property, extraUs }: Questi
   const explanation = explanationOf(run, stop, [{ servers: outcome.nodes.map((node) => run.simulation.nameOf(node)) }]);
   const message = `${outcome.message} The run was continued until ${seconds(run.simulation.now())}. ${explanation}`;
   run.observers.judge.report({ kind: kindOfStop(stop), property, message, nodes: outcome.nodes });
+}
+
+function* holdsWithoutFaults(run: Continuation, property: string, controls: number): Interruptible<boolean> {
+  const { deadlineUs } = budgetOf(run.scenario);
+  for (let offset = 0; offset < controls; offset += 1) {
+    const control = yield* run.control(offset);
+    if (control === null || (yield* outcomeAfter(control, property, deadlineUs)).kind !== 'met') return false;
+  }
+  return true;
 }
 
 function* outcomeAfter(run: Continuation, property: string, mostUs: Microseconds): Interruptible<WindowOutcome> {

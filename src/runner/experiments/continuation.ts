@@ -27,7 +27,7 @@ export interface EndedRun {
   advance(most: number, endUs: Microseconds): boolean;
   intervene(atUs: Microseconds, action: (simulation: Simulation) => void): boolean;
   checkAgain(except: readonly string[]): void;
-  rerunAs(scenario: Scenario): Interruptible<EndedRun>;
+  rerunAs(scenario: Scenario, seed: number): Interruptible<EndedRun>;
 }
 
 /** Lets a caller follow a continuation. */
@@ -53,7 +53,7 @@ export class Continuation {
   /** The time at which the run itself ended. */
   readonly endUs: Microseconds;
   private random: Draws | undefined;
-  private withoutFaults: Continuation | undefined;
+  private readonly controls: Continuation[] = [];
   private readonly run: EndedRun;
   private readonly afterEvent: (() => void) | undefined;
   private readonly untilUs: Microseconds;
@@ -133,13 +133,18 @@ export class Continuation {
     this.run.checkAgain(except);
   }
 
-  /** Runs the same seed without faults, on first use. Returns null if that control would equal the run itself. */
-  *control(): Interruptible<Continuation | null> {
+  /**
+   * Runs the same seed without faults, on first use. Returns null if that control would equal the run itself.
+   *
+   * @param offset selects one of the following seeds instead
+   */
+  *control(offset = 0): Interruptible<Continuation | null> {
     const { scenario, run } = this;
     // A test requests its own faults again in a control.
     if (this.episodes.every(isRequested)) return null;
     const expect = { ...scenario.expect, always: [], violated: [] };
-    this.withoutFaults ??= new Continuation(yield* run.rerunAs({ ...scenario, faults: [], nemesis: null, expect }));
-    return this.withoutFaults;
+    const calm = { ...scenario, faults: [], nemesis: null, expect };
+    this.controls[offset] ??= new Continuation(yield* run.rerunAs(calm, this.seed + offset));
+    return this.controls[offset];
   }
 }

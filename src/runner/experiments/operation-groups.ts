@@ -2,6 +2,7 @@ import { linearizable } from '../../checkers/linearizable.js';
 import type { MayStop } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
 import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
+import type { Extent } from '../run-result.js';
 import type { Continuation } from './continuation.js';
 
 /** The operations that have one of some types, and that match the other fields that are set. */
@@ -27,10 +28,14 @@ export interface OperationGroup extends Selection {
   readonly excuse: Partial<MayStop>;
 }
 
-export const ALL_OPERATIONS = 'operations';
-
 /** How many groups are retried only because no client has tried them since the faults ended. */
 const MOST_UNTRIED = 32;
+
+export function extentOf({ key, client, excuse }: OperationGroup): Extent {
+  if (key !== undefined) return 'key';
+  if (client !== undefined) return 'client';
+  return excuse.operations?.includes('all') ? 'everything' : 'type';
+}
 
 export function includes(run: Continuation, group: Selection, operation: ClientOperation): boolean {
   const { types, key, client, thread } = group;
@@ -111,7 +116,7 @@ function groupsOf(run: Continuation, isOnlyReads: boolean): readonly OperationGr
   // That check shows whether the data model allows each rejection, as when a lock is still held.
   const checksRejections = observers.judge.properties.some(({ name }) => name === linearizable.name);
   return [
-    ...asOneGroup(ALL_OPERATIONS, 'all', isOnlyReads ? [] : recent, 'response'),
+    ...asOneGroup('operations', 'all', isOnlyReads ? [] : recent, 'response'),
     ...asOneGroup('updates', 'updates', updates, 'response'),
     ...byType,
     ...[...byClient, ...byThread].filter(({ client }) => served.includes(client!)),

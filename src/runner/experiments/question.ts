@@ -11,10 +11,14 @@ export interface Question {
   readonly hasDeadline: boolean;
   /** The additional time that a system gets before it fails, if nothing says how fast it should be. */
   readonly extraUs: Microseconds;
+  /** The number of seeds in which something must work without the faults, before the faults are blamed. */
+  readonly controls: number;
 }
 
 /** With the ten usual ones, these deadlines outlast a lease of a minute. */
 const EXTRA_DEADLINES = 30;
+/** With timeouts that are shorter than a round trip, a single control may succeed by chance. */
+const UNTIMED_CONTROLS = 3;
 
 /** Returns null if the scenario does not check the property. */
 export function questionAbout(property: string, scenario: Scenario): Question | null {
@@ -25,6 +29,7 @@ export function questionAbout(property: string, scenario: Scenario): Question | 
     property,
     isListed: entries.some(({ position }) => position !== null),
     hasDeadline: isTimed,
+    controls: isTimed ? 1 : UNTIMED_CONTROLS,
     extraUs: isTimed ? 0 : EXTRA_DEADLINES * budgetOf(scenario).deadlineUs,
   };
 }

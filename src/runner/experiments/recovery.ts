@@ -73,16 +73,27 @@ export class Recovery {
 
   private *stopsOf({ open }: Retries): Interruptible<readonly StoppedGroup[]> {
     if (open.length === 0 || !this.run.canContinue) return [];
-    this.stoppedInControl ??= new Set(yield* this.tryWithoutFaults(open));
+    this.stoppedInControl ??= yield* this.tryWithoutFaults(open);
     const stops = widestOf(open).map((group) => this.stopOf(group, open));
     // A program may give up a process after an unknown outcome, as Jepsen does, and go on under another name.
     return stops.filter(({ group, stop }) => group.thread === undefined || !stop.isUnconfirmed);
   }
 
-  /** Returns the groups that do not work in the control. */
-  private *tryWithoutFaults(groups: readonly OperationGroup[]): Interruptible<readonly OperationGroup[]> {
-    const control = this.run.tolerance === 'exceeded' ? null : yield* this.run.control();
-    if (control === null) return groups;
+  /** Returns the groups that do not work in some control. */
+  private *tryWithoutFaults(groups: readonly OperationGroup[]): Interruptible<ReadonlySet<OperationGroup>> {
+    const { run, question } = this;
+    const stopped = new Set<OperationGroup>();
+    for (let offset = 0; offset < question.controls && stopped.size < groups.length; offset += 1) {
+      const control = run.tolerance === 'exceeded' ? null : yield* run.control(offset);
+      for (const group of control === null ? groups : yield* this.stoppedIn(control, groups)) stopped.add(group);
+    }
+    return stopped;
+  }
+
+  private *stoppedIn(
+    control: Continuation,
+    groups: readonly OperationGroup[],
+  ): Interruptible<readonly OperationGroup[]> {
     const { history } = control.observers;
     const endedWell = (group: OperationGroup) =>
       !history.inFlight.some((each) => includes(control, group, each)) &&

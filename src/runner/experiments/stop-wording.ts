@@ -5,7 +5,7 @@ import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { SeedFact } from '../checks/violations.js';
 import { kindOfStop, type Stop } from '../verdict/stops.js';
 import type { Continuation } from './continuation.js';
-import { ALL_OPERATIONS, includes, type OperationGroup } from './operation-groups.js';
+import { extentOf, includes, type OperationGroup } from './operation-groups.js';
 
 export interface StoppedGroup {
   readonly group: OperationGroup;
@@ -55,7 +55,7 @@ export function describeStopped(
   run: Continuation,
   stopped: readonly StoppedGroup[],
   excuses: readonly Partial<MayStop>[],
-): Pick<SeedFact, 'message' | 'nodes' | 'evidence'> {
+): Pick<SeedFact, 'message' | 'nodes' | 'evidence' | 'extent'> {
   const endOf = ({ lastSuccess }: StoppedGroup) => lastSuccess?.endedUs ?? -1;
   const last = stopped.reduce((one, other) => (endOf(other) > endOf(one) ? other : one));
   const { group, stop, lastSuccess } = last;
@@ -72,9 +72,10 @@ export function describeStopped(
   const first = later.find(({ outcome }) => outcome !== 'fail') ?? group.latest;
   const retried = later.find(({ invokedUs }) => invokedUs >= run.scenario.run.forUs) ?? first;
   // If nothing works, the report shows what the servers repeat instead of single operations.
-  const cited = group.name === ALL_OPERATIONS ? [] : [...new Set([lastSuccess ?? first, first, retried])];
+  const cited = extentOf(group) === 'everything' ? [] : [...new Set([lastSuccess ?? first, first, retried])];
   return {
     message: sentences.join('. '),
+    extent: extentOf(group),
     nodes: [retried.client],
     evidence: () => cited.map(({ client, endedUs, invokedUs }) => ({ node: client, atUs: endedUs ?? invokedUs })),
   };

@@ -1,0 +1,201 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../../src/runner/run.js';
+import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { severityOf } from '../../../src/runner/verdict/table.js';
+import { defaultRegistry, loadScenarios } from '../../../src/scenario/index.js';
+import { mayStopLine } from '../../../src/scenario/sections/may-stop.js';
+import { scenariosOf } from '../scenario-of.js';
+import { shardsWith } from './shards.js';
+
+const LOSS = '{ at: 1s, crash: n2, for: forever }';
+const RESTART = '{ at: 1s, restart: n1 }';
+
+function load({ faults = LOSS, options = '', clients = 'keys: 6', wanted = '', nodes = 3, definition = {} }) {
+  const text = `scenario: a
+protocol: { use: ./shards.js, ${options} }
+nodes: ${nodes}
+clients: { count: 2, rate: 20/s, timeout: 50ms, ${clients.includes('retry') ? '' : 'retry: { attempts: 1 },'} ${clients} }
+faults: [${faults}]
+run: { for: 2s, settle: 2s, seed: 1 }
+expect: { ${wanted} }`;
+  return loadScenarios({ file: 'a.yaml', text, registry: defaultRegistry(shardsWith(definition)) });
+}
+
+/** Returns the violated properties and the kinds of fact, with all their messages. */
+function run(fields: Parameters<typeof load>[0]) {
+  const scenario = load(fields).scenarios[0]!;
+  const { result } = runSeed(scenario, 1);
+  const { violations, facts = [] } = result;
+  const sweep = new Sweep(scenario, { seedsArePartial: false });
+  sweep.add(result);
+  const { verdict, expectations } = sweep.finish();
+  return {
+    verdict,
+    progress: expectations.find(({ name }) => name === 'progress')?.verdict,
+    found: [...violations.map(({ property }) => property), ...facts.map(({ kind }) => kind)],
+    text: [...violations, ...facts].map(({ message }) => message).join('\n'),
+  };
+}
+
+describe('a lost shard', () => {
+  it.each([
+    LOSS,
+    `${LOSS}, { at: 500ms, pause: n1, for: 100ms }`,
+    '{ at: 1s, pause: n2, for: forever }',
+    '{ at: 1s, restore: n2, empty: true, for: 100ms }',
+    '{ at: 1s, disk: n2, corrupt: random }, { at: 1.5s, restart: n2 }',
+  ])('is a warning after %s, and the printed line accepts it', (faults) => {
+    const { text, ...result } = run({ faults });
+    expect(result).toEqual({ verdict: 'pass', progress: 'not-judged', found: ['undeclared-stop'] });
+    const wanted = /mayStop: .*/.exec(text)![0];
+    expect(wanted).toBe('mayStop: [{ keys: [x1, x4] }]');
+    expect(run({ faults, wanted })).toMatchObject({ verdict: 'pass', progress: 'pass', found: ['may-stop'] });
+  });
+
+  it.each([
+    ['progress', 3, { progressDespite: () => ['minority-down'] }],
+    ['progress', 2, { tolerates: () => 1 }],
+    ['may-stop', 3, { tolerates: () => 0 }],
+    ['may-stop', 3, { progressDespite: () => [] }],
+    ['undeclared-stop', 2, { progressDespite: () => ['minority-down'] }],
+  ])('gives %s on %i nodes if the protocol declares %o', (kind, nodes, definition) => {
+    expect(run({ nodes, definition }).found).toEqual([kind]);
+  });
+
+  it('does not hide another key, however many keys it has', () => {
+    const { text } = run({ faults: `${RESTART}, ${LOSS}`, options: 'ignores: x3', clients: 'keys: 40' });
+    expect(/keys: \[(.*?)\]/.exec(text)![1]!.split(', ')).toContain('x3');
+  });
+
+  it('is excused only as far as it is declared', () => {
+    const { found, text } = run({ wanted: 'mayStop: [reads, { keys: x1 }]' });
+    expect(found).toEqual(['undeclared-stop', 'may-stop']);
+    expect(text).toMatch(/^'write' operations on x4 .* mayStop: \[reads, \{ keys: \[x1, x4\] \}\]/);
+  });
+
+  it('misses no deadline if clients keep waiting for declared keys', () => {
+    const clients = 'keys: 6, retry: { attempts: 1000 }';
+    expect(run({ clients }).text).toMatch(/not within 2.000 s.*'expect.mayStop'/);
+    expect(run({ clients, wanted: 'mayStop: { keys: [x1, x4] }' })).toMatchObject({
+      verdict: 'pass',
+      found: expect.arrayContaining(['may-stop']),
+    });
+  });
+});
+
+describe('updates that stop beside a lasting fault', () => {
+  const fields = { nodes: 1, options: 'ignores: write', faults: `${RESTART}, { at: 1s, clock: n1, jump: 1s }` };
+
+  it.each([
+    ['', 'undeclared-stop'],
+    ['eventually: [progress]', 'progress'],
+    ['eventually: [progress], mayStop: [reads]', 'progress'],
+    ['eventually: [progress], mayStop: [{ clients: [c1] }]', 'progress'],
+    ['eventually: [progress], mayStop: [updates]', 'may-stop'],
+    ['eventually: [progress], mayStop: write', 'may-stop'],
+  ])('give, with { %s }, %s', (wanted, kind) => {
+    expect(run({ ...fields, wanted }).found).toEqual([kind]);
+  });
+});
+
+describe('the continuation', () => {
+  const fields = { nodes: 1, faults: RESTART };
+  const wanted = 'eventually: [{ progress: true, within: forever }]';
+
+  it('checks the results of retries', () => {
+    const options = 'ignores: x3, until: 8s';
+    expect(run({ ...fields, options }).found).toEqual(['needed-more-time']);
+    expect(run({ ...fields, options: `${options}, garbles: true` }).found).toContain('linearizable');
+  });
+
+  it('retries a key that no client has tried since the faults', () => {
+    const clients = 'keys: 6, until: settle';
+    const faults = '{ at: 1999ms, restart: n1 }';
+    expect(run({ nodes: 1, faults, options: 'ignores: x3', clients, wanted }).text).toContain('on x3 stopped working');
+  });
+
+  it('outlasts a lease of a minute if there is no deadline', () => {
+    const options = 'ignores: x3, until: 61s';
+    expect(run({ ...fields, options }).found).toEqual(['progress']);
+    expect(run({ ...fields, options, wanted })).toMatchObject({ progress: 'pass', found: ['needed-more-time'] });
+  });
+
+  it('is undecided if it has no time for every key', () => {
+    const [scenario] = scenariosOf(`scenario: a\nprotocol: raft\nnodes: 1\nrun: { for: 30s, settle: 0s }
+clients: { count: 1, rate: 50/s, keys: 1000, timeout: 10ms, retry: { attempts: 1 } }
+network: { latency: 200ms }\nfaults: [{ at: 0s, crash: n1 }]
+expect: { always: [], ${wanted} }`);
+    const { inconclusive } = runSeed(scenario!, 1).result;
+    expect(inconclusive).toEqual([{ property: 'progress', why: expect.stringContaining('Use fewer keys') }]);
+  });
+
+  it.each([
+    [
+      'clients give up before the replies arrive',
+      `protocol: raft\nclients: { timeout: 10ms, retry: { attempts: 1 } }\nnetwork: { latency: 20ms }\nexpect: { ${wanted} }`,
+    ],
+    ['a check of the history is repeated', `protocol: zab\nclients: { rate: 10/s }\nexpect: { ${wanted} }`],
+    [
+      'a lock stays with a lost client',
+      `protocol: raft\nclients: { count: 3, workload: lock, keys: 1 }\nfaults: [{ at: 900ms, isolate: c1, for: forever }]\nexpect: { ${wanted} }`,
+    ],
+  ])('has nothing to report if %s', (_, text) => {
+    const [scenario] = scenariosOf(`scenario: a\nnodes: 3\nrun: { for: 1s, settle: 0s }\n${text}`);
+    for (const seed of [1, 2, 3, 4]) {
+      const { verdict, facts } = runSeed(scenario!, seed).result;
+      expect([verdict, facts]).toEqual(['pass', undefined]);
+    }
+  });
+});
+
+describe('a decision without a deadline', () => {
+  const paxos = (fields: string) =>
+    scenariosOf(`scenario: a\nnodes: 5\nrun: { for: 400ms, settle: 0s }\n${fields}
+expect: { eventually: [{ all-decided: true, within: forever }] }`)[0]!;
+
+  it('is awaited, and fails if the faults prevent it', () => {
+    const resultFor = (length: string) =>
+      runSeed(paxos(`protocol: paxos\nfaults: [{ at: 0s, crash: [n3, n4, n5], for: ${length} }]`), 1).result;
+    expect(resultFor('400ms').verdict).toBe('pass');
+    expect(resultFor('forever').violations[0]!.message).toContain('n1, n2 have not learned any decision');
+  });
+
+  it('does not blame the faults for a timeout that is shorter than most round trips', () => {
+    const scenario = paxos(`protocol: { use: paxos, timeout: 52ms }\nnetwork: { latency: 1..100ms, loss: 10% }
+faults: [{ at: 100ms, partition: halves }]`);
+    const results = Array.from({ length: 60 }, (_, seed) => runSeed(scenario, seed).result);
+    expect(results.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+    expect(results.flatMap(({ facts = [] }) => facts.map(({ kind }) => kind))).toContain('same-in-control');
+  });
+});
+
+it('reads every line that it prints', () => {
+  fc.assert(
+    fc.property(
+      fc.uniqueArray(fc.oneof(fc.string({ minLength: 1 }), fc.constantFrom('null', 'true', '007')), { minLength: 1 }),
+      (keys) => {
+        const { mayStop } = load({ wanted: mayStopLine([{ keys }]) }).scenarios[0]!.expect;
+        expect(new Set(mayStop!.keys)).toEqual(new Set(keys));
+      },
+    ),
+    { seed: 1, numRuns: 50 },
+  );
+});
+
+it.each([
+  ['mayStop: [update]', "'update'"],
+  ['mayStop: true', "not valid in 'mayStop'"],
+  ['mayStop: [{ key: [x1] }]', "'key'"],
+  ['mayStop: [{ clients: [c9] }]', "'c9'"],
+  ['eventually: [{ reads-converge: true, within: forever }]', 'needs a deadline'],
+  ['eventually: [{ progress: true, within: forever, after: crash }]', "'after' has no effect"],
+])('refuses %s', (wanted, text) => {
+  const { scenarios, problems } = load({ wanted });
+  expect([scenarios, problems[0]!.message]).toEqual([[], expect.stringContaining(text)]);
+});
+
+it('keeps the severities of the facts in stored reports', () => {
+  for (const kind of ['never-worked', 'not-retried', 'silent-server'] as const)
+    expect(severityOf(kind)).toBe('warning');
+});
