@@ -144,6 +144,17 @@ describe('a connection', () => {
     expect(breaks).toBeGreaterThan(200);
   });
 
+  it('works for a restarted node, even if it broke again while that node was down', () => {
+    const heard: Heard[] = [];
+    const link = { latency: constant(1000), fifo: true };
+    const stage = new Stage({ servers: 2, connections: true, node: counting(heard), link });
+    const { simulation } = stage;
+    const restartUs = 10_000 + 1.25 * DISCONNECT_TIMEOUT;
+    stage.at(10_000, () => simulation.crash(id(0))).at(restartUs, () => simulation.restart(id(0)));
+    stage.run(restartUs + 10_000);
+    expect(heard).toContainEqual({ to: 1, from: 0, session: '2.0', n: 1 });
+  });
+
   it('differs from plain links, which lose, duplicate and reorder messages', () => {
     expect(faultsIn(run([], false).heard).length).toBeGreaterThan(100);
   });

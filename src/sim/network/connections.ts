@@ -88,8 +88,12 @@ export class Connections implements Listener {
       [other, one],
     ] as const;
     for (const [end, peer] of ends) {
-      if (this.core.machines[end]!.process === null) continue;
       const { breaks } = connection;
+      if (this.core.machines[end]!.process === null) {
+        // The next process on that node starts with a new connection.
+        connection.known.set(end, breaks);
+        continue;
+      }
       const at = this.core.time + DISCONNECT_TIMEOUT;
       this.core.push(new SimulationEvent(at, 0, DISCONNECT, end, peer, breaks, false, null, null, null));
     }
