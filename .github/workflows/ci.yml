@@ -5,6 +5,25 @@ on:
 permissions:
   contents: read
 jobs:
+  all-tests:
+    runs-on: ubuntu-latest
+    # .ci/run installs Debian's packages as root, and native programs are traced.
+    container:
+      image: rust:1-bookworm
+      options: --init --cap-add SYS_PTRACE --security-opt seccomp=unconfined
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run
+  # These steps need only Node.
   test:
     strategy:
       fail-fast: false
@@ -21,10 +40,6 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
-      - run: npm run typecheck
-      - run: npm run lint
-      # Uses the browser and compilers that are installed on the runner.
-      - run: npm run test:integration
       # Counted, not timed: to compare with the commit before.
       - run: node scripts/executed.js
         if: matrix.os == 'ubuntu-latest' && matrix.node == 24
@@ -33,7 +48,7 @@ jobs:
       # Each commit fuzzes with different generated scenarios.
       - run: |
           for protocol in $(node -p "require('./dist/index.js').protocols.map(({ name }) => name).join(' ')"); do
-            node bin/splitbrain.js hunt $protocol --time-budget 10s --name ${{ github.sha }}
+            node bin/splitbrain.js hunt "$protocol" --time-budget 10s --name ${{ github.sha }}
           done
         if: matrix.os == 'ubuntu-latest' && matrix.node == 24
       - uses: actions/upload-artifact@v7
