@@ -1,5 +1,5 @@
 import { isRecord } from '../models/json.js';
-import type { Listener } from '../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { NodeId } from '../sim/message.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
@@ -16,6 +16,10 @@ class Conservation implements Listener {
     this.context = context;
     const { model } = context;
     this.expected = model?.name === 'bank' ? sumOf(model.initial) : null;
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'ok') this.onOk(client, response);
   }
 
   onOk(client: NodeId, { value }: Observations['ok']): void {

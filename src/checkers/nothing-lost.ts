@@ -1,7 +1,7 @@
 import type { Reply } from '../models/client.js';
 import { canonicalText, isArray } from '../models/json.js';
 import type { Json } from '../models/model.js';
-import type { Listener } from '../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
@@ -86,6 +86,12 @@ class NothingLost implements Listener {
   onInfo(_client: NodeId, { process, rejected }: Observations['info']): void {
     const write = this.open.get(process);
     if (rejected && write) this.writes.splice(this.writes.lastIndexOf(write), 1);
+  }
+
+  /** A late read is no final read, because it may be older than the server's last one. */
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'rejected') this.onInfo(client, { ...response, rejected: true });
+    else if (response.outcome === 'ok' && this.open.get(response.process)) this.onOk(client, response);
   }
 
   onEnd(): void {

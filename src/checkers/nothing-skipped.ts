@@ -2,7 +2,7 @@ import { hasLongInteger } from '../models/exact-json.js';
 import { canonicalText, isArray, isRecord } from '../models/json.js';
 import type { Json } from '../models/model.js';
 import type { Offsets } from '../models/streams.js';
-import type { Listener } from '../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
 import { type Moment, type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
@@ -75,6 +75,13 @@ class NothingSkipped implements Listener {
     else if (asked?.f === 'list_committed_offsets') this.listed(answer, moment);
   }
 
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome !== 'ok') return;
+    // A poll that began before this acknowledgement need not return the message.
+    if (this.open.get(response.process)?.f === 'send') this.lastSendUs = this.context.world.now();
+    this.onOk(client, response);
+  }
+
   private sent([key, message]: readonly [string, Json], offset: Json, moment: Moment): void {
     if (isOffset(offset)) this.learn(key, offset, { ...moment, message, isPromised: true });
     else this.report([moment], `received an ack for ${say(message)} in ${key} with an invalid offset: ${say(offset)}`);
@@ -141,7 +148,7 @@ class NothingSkipped implements Listener {
     const offsets = new Map([...this.logs].map(([key, log]) => [key, [...log.keys()].sort((a, b) => a - b)]));
     const last = new Map<NodeId, Poll>();
     for (const poll of this.polls) {
-      if (poll.beganUs > this.lastSendUs) last.set(poll.node, poll);
+      if (poll.beganUs > (last.get(poll.node)?.beganUs ?? this.lastSendUs)) last.set(poll.node, poll);
       for (const [key, log] of Object.entries(poll.logs)) {
         const known = offsets.get(key) ?? [];
         let next = firstFrom(known, poll.from[key] ?? 0);

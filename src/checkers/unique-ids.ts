@@ -1,5 +1,5 @@
 import { stringifyExact } from '../models/exact-json.js';
-import type { Listener } from '../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { NodeId } from '../sim/message.js';
 import { type PropertyContext, type PropertyDefinition, RESPONSES } from './property.js';
@@ -11,6 +11,10 @@ class UniqueIds implements Listener {
 
   constructor(context: PropertyContext) {
     this.context = context;
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'ok') this.onOk(client, response);
   }
 
   onOk(client: NodeId, { value }: Observations['ok']): void {

@@ -22,6 +22,7 @@ import { NodeNames } from './recording/node-names.js';
 import { outageRuleOf } from './recording/outage-rule.js';
 import type { FaultEpisode, RunResult, RunViolation } from './result.js';
 import type { RunFact } from './run-result.js';
+import { severityOf } from './verdict/table.js';
 import { seedVerdict } from './verdict/verdicts.js';
 
 /** The number of time slices in which completed operations are counted. */
@@ -56,7 +57,6 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
   // Only successful operations have a latency.
   const ok = latencies.length;
   const fail = service.answered.length - ok;
-  const facts = restartsIn(simulation);
   return {
     seed,
     hash: simulation.hash.toString(),
@@ -67,7 +67,6 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
     faults: run.episodes.map((episode) => episodeResult(run, episode)),
     ...examinedOf(run, operations),
     ...measured,
-    ...(facts.length > 0 && { facts }),
     latencies,
     latencyRange: rangeOf(latencies),
     answers: service.slices(SLICES),
@@ -75,14 +74,6 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
       return { client: client === null ? null : simulation.nameOf(client), ...outage };
     }),
   };
-}
-
-function restartsIn({ serviceManager }: Simulation): readonly RunFact[] {
-  return [...serviceManager.excusedFailures].map(([name, failure]) => ({
-    kind: 'restarted',
-    property: `restart of ${name}`,
-    message: `${name} failed, and its restart policy started it again: ${failure}`,
-  }));
 }
 
 function examinedOf(
@@ -114,7 +105,11 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     judge.properties.some((each) => each.name === name && each.user === null);
   // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.
   const undecided = endsAtKnownFinding({ violations }) ? [] : judge.inconclusive;
+  const unchecked = simulation.facts.all.filter(({ kind }) => severityOf(kind) === 'inconclusive');
+  const remarks = simulation.facts.all.filter((fact) => !unchecked.includes(fact)) as RunFact[];
+  const facts = [...remarks, ...judge.facts];
   const inconclusive = [
+    ...unchecked.map(({ property, message }) => ({ property, why: message })),
     ...undecided.filter(({ property }) => !(judge.isCutShort && isUnused(property))),
     ...problems.flatMap(({ property, why, isDecisive }) => (isDecisive ? { property, why } : [])),
   ];
@@ -131,11 +126,11 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     verdict,
     violations,
     inconclusive,
-    ...(verdict !== 'pass' && { digest: observers.digest.of(observers.history.events) }),
+    ...(verdict !== 'pass' && { digest: observers.digest.of(observers.history.eventsInTime) }),
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
     eventually: windowsOf(run),
     ...(warnings.length === 0 ? {} : { warnings }),
-    ...(judge.facts.length > 0 && { facts: [...(sealed.facts ?? []), ...judge.facts] }),
+    ...(facts.length > 0 && { facts }),
   };
 }
 

@@ -6,20 +6,18 @@ import type { Shrunk } from '../../src/jobs/shrink/shrink.js';
 import { hasSameSettings, isSameKind, signatureOf } from '../../src/platform/corpus/signature.js';
 import { shrunkComment } from '../../src/report/counterexample/shrunk.js';
 import { plainPainter } from '../../src/report/painter.js';
-import { LateReplies } from '../../src/workloads/late-replies.js';
 import { leaderCrash, runOf, twoLeaders } from './fixtures.js';
 
 describe('the report of a hunt', () => {
   it('advises a longer client timeout only if the user set the timeout', () => {
-    const replies = new LateReplies();
-    const late = Array.from({ length: 10 }, () => replies.count(false, 1_000)).at(-1)!;
+    const late = { kind: 'short-timeout', property: 'clients', message: 'late' } as const;
     const warnings = (clients: { readonly [field: string]: string }) => {
       const tally = new HuntTally(leaderCrash, { clients });
-      for (const warning of [late, 'other']) tally.add(runOf(1, { warnings: [warning] }));
-      return tally.diagnostics.filter(({ code }) => code === 'protocol').map(({ message }) => message);
+      tally.add(runOf(1, { warnings: ['other'], facts: [late] }));
+      return tally.diagnostics.map(({ code }) => code);
     };
-    expect(warnings({ rate: '1/s' })).toEqual(['other']);
-    expect(warnings({ timeout: '1ms' })).toEqual([late]);
+    expect(warnings({ rate: '1/s' })).not.toContain('short-timeout');
+    expect(warnings({ timeout: '1ms' })).toContain('short-timeout');
   });
 
   it('lists unreached marks only if no seed failed', () => {

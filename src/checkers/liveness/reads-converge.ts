@@ -1,5 +1,6 @@
 import { equalJson } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
+import type { LateResponse } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
@@ -102,6 +103,10 @@ class ReadsConverge implements LivenessMonitor {
     this.close(process, rejected ? 'failed' : 'unknown');
   }
 
+  onLate(_client: NodeId, { process, outcome }: LateResponse): void {
+    this.close(process, outcome === 'ok' ? 'ok' : 'failed');
+  }
+
   begin(): void {}
 
   end({ fromUs, toUs }: Window): WindowOutcome {
@@ -183,7 +188,7 @@ class ReadsConverge implements LivenessMonitor {
 
   private close(process: number, outcome: NonNullable<Call['end']>['outcome']): Call {
     const call = this.open.get(process)!;
-    this.open.delete(process);
+    if (outcome !== 'unknown') this.open.delete(process);
     call.end = { outcome, atUs: this.world.now() };
     return call;
   }

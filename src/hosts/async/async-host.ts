@@ -7,6 +7,7 @@ import type { Message, NodeId } from '../../sim/message.js';
 import type { Host } from '../../sim/node.js';
 import type { Distribution } from '../../sim/random/distribution.js';
 import type { Status } from '../../sim/world.js';
+import { causeOfException } from '../shared/causes.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
@@ -92,7 +93,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     const failure = this.#guest!.run(event);
     if (failure === null) return;
     if (failure.kind === 'unsupported') throw new NotSimulatedError(failure.text);
-    if (this.host.restartsAfterDiskError?.()) return;
+    if (this.host.restartsAfterDiskError?.({ message: failure.text, cause: causeOfException(failure.text) })) return;
     throw Object.assign(new Error(failure.text), { stack: failure.text });
   }
 

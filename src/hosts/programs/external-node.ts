@@ -173,7 +173,7 @@ export abstract class ExternalNode extends Node<Passed | Message, ProgramOptions
     try {
       return wait();
     } catch (error) {
-      if (error instanceof ProgramError && this.host.restartsAfterDiskError?.()) return [];
+      if (error instanceof ProgramError && error.isExit && this.host.restartsAfterDiskError?.(error)) return [];
       const hint = error instanceof ProgramError ? this.requests.hintAfterCrash() : null;
       throw hint === null
         ? error

@@ -207,7 +207,7 @@ export class ServerProcess {
       !this.isStopping && (options.restart === 'always' || (options.restart === 'on-failure' && exit.code !== 0));
     const failure = this.isExpected(exit) ? null : this.errorFor(exit);
     if (failure !== null && !restarts) {
-      if (!host.restartsAfterDiskError?.()) throw failure;
+      if (exit.isBySignal || !host.restartsAfterDiskError?.(failure)) throw failure;
       this.hasEnded = true;
       return;
     }
@@ -217,7 +217,8 @@ export class ServerProcess {
     if (failure !== null) host.mark(FAILED_AND_RESTARTED);
     this.hasEnded = true;
     machine.net.orphans();
-    if (restarts) host.quitAndRestart!(options.restartDelayUs, failure && (this.describeGaps() ?? failure.message));
+    const explained = failure && { cause: failure.cause, message: this.describeGaps() ?? failure.message };
+    if (restarts) host.quitAndRestart!(options.restartDelayUs, explained);
     else host.quit!();
   }
 

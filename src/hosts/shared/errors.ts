@@ -15,6 +15,9 @@ export class ProgramError extends Error {
   /** The line by which failures are grouped, if it is not the first line of the message. */
   override readonly cause: string | undefined;
 
+  /** @internal True if the program chose to exit, instead of hanging, trapping or breaking the wire protocol. */
+  isExit = false;
+
   constructor(message: string, cause?: string) {
     super(message);
     this.cause = cause;
@@ -33,6 +36,8 @@ export class GuestFailure extends Error {
   }
 }
 
+const LAST_STANDARD_SIGNAL = 31;
+
 /** A program has called `exit`, or a signal has ended it. */
 export class GuestExit extends GuestFailure {
   /** After a signal, the code is 128 plus the number of the signal, as in a shell. */
@@ -43,5 +48,10 @@ export class GuestExit extends GuestFailure {
     super(signal === null ? `exited with code ${code}` : `was ended by signal ${signal}`);
     this.code = signal === null ? code : 128 + signal;
     this.signal = signal;
+  }
+
+  /** Also true for the code with which a shell passes on the signal that ended its command. */
+  get isBySignal(): boolean {
+    return this.signal !== null || (this.code > 128 && this.code <= 128 + LAST_STANDARD_SIGNAL);
   }
 }

@@ -1,5 +1,5 @@
 import { type Child, isIdle } from '../programs/child.js';
-import { GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
+import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
 import { describeGaps } from '../shared/gaps.js';
 import type { Instance, InstancePool } from './instance.js';
 import { type Environment, Wasi } from './wasi.js';
@@ -67,7 +67,8 @@ export class WasmProcess implements Child {
       this.instance = null;
       const gaps = { refused: [...this.wasi.refused], missingPaths: [], remedy: USE_REAL_TIME };
       const gap = describeGaps(this.name, gaps, () => this.wasi.log.excerpt());
-      throw gap === null ? this.describe(error, message) : new NotSimulatedError(gap);
+      if (gap !== null) throw new NotSimulatedError(gap);
+      throw Object.assign(this.describe(error, message), { isExit: error instanceof GuestExit });
     }
   }
 

@@ -128,6 +128,7 @@ class TraceDescriber {
       case 'ok':
       case 'fail':
       case 'info':
+      case 'late':
         return this.complete(row, sentence);
       default:
         return {};
@@ -149,7 +150,8 @@ class TraceDescriber {
     if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
     // A node that is stopped has a row of its own.
     if (kind === 'fault') return isShownByNodes(row) ? 'detail' : 'event';
-    if (kind === this.work || kind === 'ok' || (kind === 'fail' && refused === true)) return 'routine';
+    if (kind === this.work || kind === 'ok' || kind === 'late' || (kind === 'fail' && refused === true))
+      return 'routine';
     if (kind === 'apply' || kind === 'commit') return duplicate === true ? 'event' : 'detail';
     return details.has(kind) ? 'detail' : 'event';
   }
@@ -175,11 +177,12 @@ class TraceDescriber {
 
   private complete(row: TraceRow, { text, note }: Sentence): Partial<DescribedRow> {
     const asked = this.open.get(row.process);
-    this.open.delete(row.process);
+    // A late response may still follow.
+    if (row.kind !== 'info') this.open.delete(row.process);
     if (asked === undefined) return {};
     const operation = operationInWords(asked);
-    const after = `after ${figure((row.timeUs - asked.timeUs) / 1_000, 'ms')}`;
-    if (row.kind === 'ok')
+    const after = `${row.kind === 'late' ? 'late response, ' : ''}after ${figure((row.timeUs - asked.timeUs) / 1_000, 'ms')}`;
+    if (row.kind === 'ok' || row.outcome === 'ok')
       return { text: asked.value == null ? `${operation} ${text}` : `${operation} succeeds`, note: after };
     if (row.kind === 'info' && row.rejected !== true)
       return { text: `gives up on ${operation}`, note: `${after}; ${note}` };

@@ -146,6 +146,8 @@ const narrators: Readonly<Record<string, Narrator>> = {
     row.rejected === true
       ? say('«', 'warn', 'is rejected', 'no effect')
       : say('?', 'warn', 'gives up', 'outcome unknown'),
+  late: (row) =>
+    say('«', 'warn', row.outcome === 'ok' ? `returns ${word(row.value ?? 'null')}` : 'is refused', 'late response'),
   mark: (row) => say('◆', 'accent', `reaches ${word(row.name)}`),
   measure: (row) => say('≈', 'dim', `measures ${word(row.name)} ${word(row.value)}`),
   'program:assertion': (row) =>

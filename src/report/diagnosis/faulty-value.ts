@@ -136,6 +136,8 @@ function accessesIn(steps: readonly Step[]): readonly Access[] {
       if (row.kind === 'invoke') open.set(row.process, operations[operations.push({ call: row }) - 1]!);
       else if (operation !== undefined && (row.kind === 'ok' || row.kind === 'fail'))
         Object.assign(operation, { outcome: row, end: step });
+      else if (operation !== undefined && row.kind === 'late')
+        Object.assign(operation, { outcome: { ...row, kind: row.outcome === 'ok' ? 'ok' : 'fail' }, end: step });
     }
   }
   return operations

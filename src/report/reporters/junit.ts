@@ -107,6 +107,7 @@ function runsCase(result: ScenarioResult): ReportCase {
 const diagnosticNames: Readonly<Record<Diagnostic['code'], string>> = {
   'lost-seeds': 'every seed has a result',
   nondeterminism: 'every seed is deterministic',
+  'short-timeout': 'responses arrive in time',
   'seeds-not-run': 'every planned seed runs',
   'real-time': 'every seed is deterministic',
   'never-fired': 'every fault fires',

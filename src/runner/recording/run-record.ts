@@ -5,11 +5,12 @@ import type { TraceRecorder } from './trace-recorder.js';
 
 /** Returns the trace and the history up to a time. Each is built only when it is read. */
 export function recordUntil(endUs: Microseconds, trace: TraceRecorder, history: HistoryRecorder): RunRecord {
-  const events = until(endUs, () => history.events);
+  let events: RunRecord['history'] | undefined;
   const rows = until(endUs, () => trace.rows);
   return {
     get history() {
-      return events();
+      events ??= history.eventsUntil(endUs);
+      return events;
     },
     get trace() {
       return rows();

@@ -1,7 +1,7 @@
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultNamed, processOf } from '../../faults/traits.js';
-import type { DropReason, FaultEffect, Listener } from '../../sim/listening/listener.js';
+import type { DropReason, FaultEffect, LateResponse, Listener } from '../../sim/listening/listener.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { Interception } from '../../sim/network/message-types.js';
@@ -239,6 +239,11 @@ export class TraceRecorder implements Listener, FaultWatcher {
 
   onDurable(node: NodeId, writes: number): void {
     this.keepRow({ timeUs: this.world.now(), kind: 'durable', node: this.world.nameOf(node), writes });
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    const value = this.keep(response.value);
+    this.keepRow({ timeUs: this.world.now(), kind: 'late', node: this.world.nameOf(client), ...response, value });
   }
 
   onStderr(node: NodeId, text: string): void {

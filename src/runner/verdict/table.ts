@@ -42,6 +42,7 @@ const safety = {
     code: 'known-finding',
   },
   restarted: { when: 'A program fails, and its `restart` policy starts it again.', severity: 'note' },
+  'excused-exit': { when: 'A program exits after a disk error with `may-exit`.', severity: 'note' },
   'gap-near-failure': {
     when: 'A seed fails, but the failing node, or one that is connected to it, used something that is not simulated.',
     severity: 'inconclusive',
@@ -133,6 +134,16 @@ const evidence = {
     severity: 'inconclusive',
     except: NOTE_IN_PARTS,
     code: 'nothing-checked',
+  },
+  'unread-assertions': {
+    when: 'A program uses an Antithesis SDK, but has no events file.',
+    severity: 'inconclusive',
+    code: 'undecided',
+  },
+  'short-timeout': {
+    when: "A client's first ten responses all arrive after its timeout.",
+    severity: 'warning',
+    code: 'short-timeout',
   },
   'only-known-findings': {
     when: 'Every seed ends early at a known finding.',
@@ -275,6 +286,9 @@ export type FormerKind = keyof typeof FORMER_KINDS;
 export function currentKind<Kind extends FactKind>(kind: Kind | FormerKind): Kind {
   return (FORMER_KINDS[kind as FormerKind] ?? kind) as Kind;
 }
+
+/** The notes that excuse a failure. Every command shows them, even if it omits other notes. */
+export const EXCUSES: readonly FactKind[] = ['may-stop', 'same-in-control', 'restarted', 'excused-exit'];
 
 export function severityOf(kind: FactKind | FormerKind, covered: Scope = 'whole'): Severity {
   const { severity, except }: Row = table[currentKind<FactKind>(kind)];

@@ -1,7 +1,14 @@
 import { hashName } from '../hash.js';
 import type { Message, NodeId } from '../message.js';
 import { NameTable } from '../name-table.js';
-import { type DropReason, type FaultEffect, type Feeds, type Listener, listenerMethod } from './listener.js';
+import {
+  type DropReason,
+  type FaultEffect,
+  type Feeds,
+  type LateResponse,
+  type Listener,
+  listenerMethod,
+} from './listener.js';
 import { ListenerIndex } from './listener-index.js';
 import { isObservationKind, type Observation } from './observation.js';
 
@@ -72,6 +79,7 @@ export class FeedTable implements Feeds {
     onMap: 0,
     onDurable: 0,
     onStderr: 0,
+    onLate: 0,
   };
   private readonly kinds = new NameTable((name) => new ObservationKind(name, this.cast));
 
@@ -170,6 +178,12 @@ export class FeedTable implements Feeds {
   onStderr(node: NodeId, text: string, original: string): void {
     this.counts.onStderr += 1;
     for (const listener of this.stderr) listener.onStderr(node, text, original);
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    this.counts.onLate += 1;
+    const listeners: readonly Listener[] = this.cast.implementers('onLate');
+    for (const listener of listeners) listener.onLate!(client, response);
   }
 
   onObservation(node: NodeId, observation: Observation): void {

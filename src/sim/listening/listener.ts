@@ -35,6 +35,15 @@ export type FaultEffect =
   | 'message-overtaken'
   | 'message-queued';
 
+/** The outcome of an operation, which arrived after the client had given up and reported `info`. */
+export interface LateResponse {
+  readonly process: number;
+  readonly sequence: number;
+  /** `fail` is a refusal by the state machine. `rejected` means that the request was not executed. */
+  readonly outcome: 'ok' | 'fail' | 'rejected';
+  readonly value: unknown;
+}
+
 /**
  * The callbacks for events that the kernel reports in addition to observations. These callbacks are on hot paths, so
  * arguments are passed individually rather than in an object.
@@ -80,6 +89,8 @@ export interface Feeds {
    * `original` is the line as it was written, before a structured line was made readable.
    */
   onStderr?(node: NodeId, text: string, original?: string): void;
+  /** Called for a late response. It is not an observation, so it is not part of the trace hash and triggers no fault. */
+  onLate?(client: NodeId, response: LateResponse): void;
   /** Called for every observation, regardless of its kind. */
   onObservation(node: NodeId, observation: Observation): void;
   /** Called when the run ends. */
@@ -129,6 +140,7 @@ const FEEDS: Readonly<Record<keyof Feeds, true>> = {
   onMap: true,
   onDurable: true,
   onStderr: true,
+  onLate: true,
   onObservation: true,
   onEnd: true,
 };

@@ -3,6 +3,7 @@ import type { Core } from '../core.js';
 import { CopyingDisk } from '../disk/copying-disk.js';
 import type { Disk } from '../disk/disk-types.js';
 import type { DiskDevice, FileStore } from '../disk/file-store.js';
+import type { LateResponse } from '../listening/listener.js';
 import type { Observation } from '../listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../message.js';
 import type { Host } from '../node.js';
@@ -11,6 +12,7 @@ import type { Signed } from '../signatures.js';
 import type { Simulation } from '../simulation.js';
 import { EventLoop } from './event-loop.js';
 import type { Machine } from './machine.js';
+import type { NodeFact, ProgramFailure } from './node-facts.js';
 import type { OperatingSystem, ProcessEnd } from './operating-system.js';
 import type { Program } from './programs.js';
 import { optionsOf } from './release.js';
@@ -147,24 +149,33 @@ export class LocalHost implements Host, CopyWatcher {
     this.simulation.termination.quit(this.machine);
   }
 
-  quitAndRestart(delayUs: Microseconds, failure: string | null): void {
+  quitAndRestart(delayUs: Microseconds, failure: ProgramFailure | null): void {
     if (!this.isOpen && this.isMuted()) return;
     const { machine, simulation } = this;
     // The start-up is not measured, so a growing delay costs nothing, and limits the attempts of a broken program.
     const backoff = simulation.isStartingUp ? machine.incarnation * machine.incarnation : 1;
     machine.downHolds += 1;
     simulation.termination.quit(machine);
-    simulation.serviceManager.restartAfterEnd(machine, backoff * delayUs, failure);
+    simulation.serviceManager.restartAfterEnd(machine, backoff * delayUs, failure?.message);
+    if (failure !== null) this.reportExcuse('restarted', 'its restart policy', failure);
   }
 
-  restartsAfterDiskError(): boolean {
+  restartsAfterDiskError(failure: ProgramFailure): boolean {
     const { machine, simulation } = this;
     if (!machine.disk.health.excusesExit) return false;
     if (machine.doomed) return true;
     simulation.termination.kill(machine.id);
     machine.ending = 'exited';
     simulation.serviceManager.restartAfterEnd(machine, RESTART_DELAY_US);
+    this.reportExcuse('excused-exit', "'may-exit'", failure);
     return true;
+  }
+
+  /** Each cause is reported, so that a harmless exit cannot hide another. */
+  private reportExcuse(kind: NodeFact['kind'], excuse: string, { message, cause }: ProgramFailure): void {
+    const { name } = this.machine;
+    const property = cause ?? `restart of ${name}`;
+    this.reportFact({ kind, property, message: `${name} failed, and ${excuse} started it again: ${message}` });
   }
 
   operationReporter(): OperationReporter | null {
@@ -248,6 +259,15 @@ export class LocalHost implements Host, CopyWatcher {
   warn(message: string): void {
     // Keep only the first warning, because its text may contain values that differ on every call.
     this.simulation.warning ??= message;
+  }
+
+  reportFact(fact: NodeFact): void {
+    this.simulation.facts.add(fact);
+  }
+
+  reportLate(response: LateResponse): void {
+    if (!this.isOpen && this.isMuted()) return;
+    this.core.feeds.onLate(this.machine.id, this.isolated(response));
   }
 
   runsProgram(program: Program): void {

@@ -22,8 +22,6 @@ export interface ServicePlan {
 
 /** Starts programs in the order of their dependencies, and restarts them after an exit, as systemd does. */
 export class ServiceManager {
-  /** The first failure of each node that its restart policy has excused, by the node's name. */
-  readonly excusedFailures = new Map<string, string>();
   private readonly core: Core;
   private readonly waiting = new Set<Machine>();
   private readonly ready = new Set<NodeId>();
@@ -65,6 +63,11 @@ export class ServiceManager {
     this.startWaiting();
   }
 
+  /** Notes that a program has survived its disk errors, so that they no longer explain an exit. */
+  endExitExcuse(node: NodeId): void {
+    this.core.machines[node]!.disk.health.excusesExit = false;
+  }
+
   onSettle(): void {
     this.isSettling = true;
     this.startWaiting();
@@ -77,7 +80,6 @@ export class ServiceManager {
    */
   restartAfterEnd(machine: Machine, delayUs: Microseconds, failure: string | null = null): void {
     if (failure !== null) this.failures.set(machine, failure);
-    if (failure !== null && !this.excusedFailures.has(machine.name)) this.excusedFailures.set(machine.name, failure);
     if (machine.process === null) this.release(machine, delayUs);
     else this.restarts.push({ machine, delayUs });
   }

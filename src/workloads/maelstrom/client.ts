@@ -3,7 +3,7 @@ import type { Handlers, Microseconds, NodeId, Timeouts } from '../../sim/message
 import { Node } from '../../sim/node.js';
 import type { Status } from '../../sim/world.js';
 import { type ClientOptions, resultOf } from '../client.js';
-import { LateReplies } from '../late-replies.js';
+import { AbandonedOperations, TimeoutWatch } from '../late-replies.js';
 import type { ClientsPlan } from '../workload.js';
 import type { Caller, OperationGenerator } from './generator.js';
 import { generators } from './generators.js';
@@ -51,7 +51,8 @@ export class MaelstromClient
   private finalReads = 0;
   /** The server that the latest final read was addressed to, or undefined if the read did not specify a server. */
   private finalServer: number | undefined = undefined;
-  private readonly lateReplies = new LateReplies();
+  private readonly timeoutWatch = new TimeoutWatch();
+  private readonly abandoned = new AbandonedOperations(true);
 
   override onStart(): void {
     this.scheduleNext();
@@ -109,23 +110,25 @@ export class MaelstromClient
     this.setTimer('Attempt', plan.timeoutUs);
   }
 
-  onReply(_from: NodeId, reply: Reply): void {
+  onReply(from: NodeId, reply: Reply): void {
     const { open, process, sequence, sent } = this;
     const isAwaited = open !== null && reply.session === sent.session && reply.sequence === sent.sequence;
-    const warning = this.lateReplies.count(isAwaited, this.options.plan.timeoutUs);
-    if (warning !== null) this.host.warn?.(warning);
-    if (!isAwaited) return;
+    this.timeoutWatch.count(isAwaited, this.options.plan.timeoutUs, this.host);
+    if (!isAwaited) {
+      this.reportLate(from, reply);
+      return;
+    }
     const result = resultOf(reply);
     this.cancelTimer('Attempt');
     if (result.outcome === 'unknown') {
-      this.onAttemptTimeout();
+      this.giveUp({ hasOneCopy: false });
       return;
     }
     this.open = null;
     if (result.outcome === 'ok') {
       const { generator, readAtEnd } = this.options.schedule;
       if (this.finalServer !== undefined) readAtEnd.add(this.finalServer);
-      const value = generator.normalized?.(result.value, (text) => this.host.warn?.(text)) ?? result.value;
+      const value = this.normalized(result.value);
       this.observe({ kind: 'ok', process, sequence, value });
       const next = generator.succeeded?.(this.caller, open, value) ?? null;
       if (next !== null) {
@@ -137,8 +140,24 @@ export class MaelstromClient
     this.scheduleNext();
   }
 
+  private reportLate(from: NodeId, reply: Reply): void {
+    const late = this.abandoned.resolve(from, reply);
+    if (late === null) return;
+    this.host.reportLate?.(late.outcome === 'ok' ? { ...late, value: this.normalized(late.value) } : late);
+  }
+
+  private normalized(value: unknown): unknown {
+    return this.options.schedule.generator.normalized?.(value, (text) => this.host.warn?.(text)) ?? value;
+  }
+
   onAttemptTimeout(): void {
-    this.observe({ kind: 'info', process: this.process, sequence: this.sequence });
+    this.giveUp({ hasOneCopy: true });
+  }
+
+  private giveUp({ hasOneCopy }: { readonly hasOneCopy: boolean }): void {
+    const { process, sequence } = this;
+    this.abandoned.add(this.sent, { process, sequence, hasOneCopy });
+    this.observe({ kind: 'info', process, sequence });
     this.options.schedule.generator.timedOut?.(this.caller, this.open!);
     this.open = null;
     this.replaceProcess();

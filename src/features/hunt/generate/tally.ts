@@ -11,10 +11,9 @@ import { missingEvidence } from '../../../runner/sweep/missing-evidence.js';
 import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
-import { severityOf } from '../../../runner/verdict/table.js';
+import { EXCUSES, severityOf } from '../../../runner/verdict/table.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Document } from '../../../scenario/text/document.js';
-import { isAboutLateReplies } from '../../../workloads/late-replies.js';
 import type { Profile } from './profile.js';
 import { omittedFaults } from './programs/coverage.js';
 import type { Finding, HuntEvidence } from './result.js';
@@ -34,8 +33,8 @@ export function isVacuous({ verdict, inconclusive }: RunResult): boolean {
 }
 
 /** Whether a warning is about a client timeout that the user did not set. A hunt chooses short timeouts on purpose. */
-export function isAboutGeneratedTimeout(warning: string, { clients }: Document): boolean {
-  return isAboutLateReplies(warning) && (clients as Document | undefined)?.timeout === undefined;
+export function isAboutGeneratedTimeout({ code }: Diagnostic, { clients }: Document): boolean {
+  return code === 'short-timeout' && (clients as Document | undefined)?.timeout === undefined;
 }
 
 /** Counts the runs of a hunt. The runs come from different scenarios, so only per-run expectations are checked. */
@@ -98,8 +97,7 @@ export class HuntTally {
     this.addEvidence(run);
     this.findings.add(run);
     this.seedFacts.add(run);
-    if (this.warnings.length === 0 && run.warnings !== undefined)
-      this.warnings = run.warnings.filter((warning) => !isAboutGeneratedTimeout(warning, this.document));
+    if (this.warnings.length === 0 && run.warnings !== undefined) this.warnings = run.warnings;
     const failure = this.failureIn(run);
     this.counts.run += 1;
     if (failure !== null) {
@@ -138,13 +136,15 @@ export class HuntTally {
   /** Diagnostics about inconclusive seeds, and about scenario expectations that a hunt does not check. */
   get diagnostics(): readonly Diagnostic[] {
     const scope = this.counts.run === 1 ? 'only-seed' : 'whole';
-    return this.facts.map((fact) => diagnosticOf(fact, scope));
+    return this.facts
+      .map((fact) => diagnosticOf(fact, scope))
+      .filter((each) => !isAboutGeneratedTimeout(each, this.document));
   }
 
   private get facts(): readonly Fact[] {
     const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
     // Most notes describe the faults and the length of single generated scenarios, which the user did not choose.
-    const isExcuse = ({ kind }: Fact) => kind === 'may-stop' || kind === 'same-in-control';
+    const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind);
     facts.push(...this.seedFacts.facts.filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)));
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {

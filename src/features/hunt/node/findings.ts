@@ -217,7 +217,7 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
     const outcome = await rerun([saved.file], unhurried);
     const results = outcome.results.map((result) => ({
       ...result,
-      diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each.message, subject.document)),
+      diagnostics: result.diagnostics.filter((each) => !isAboutGeneratedTimeout(each, subject.document)),
     }));
     const [counterexample = null] =
       results[0]?.verdict === 'fail' ? await describeRerun({ ...outcome, results }, unhurried) : [];

@@ -1,5 +1,5 @@
 import type { Moment, PropertyContext } from '../../../../checkers/property.js';
-import type { Listener } from '../../../../sim/listening/listener.js';
+import type { LateResponse, Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Entry } from '../messages.js';
@@ -24,6 +24,10 @@ export abstract class AcknowledgedUpdates implements Listener {
 
   onInvoke(_client: NodeId, { process, f }: Observations['invoke']): void {
     this.open.set(process, f);
+  }
+
+  onLate(client: NodeId, response: LateResponse): void {
+    if (response.outcome === 'ok') this.onOk(client, response);
   }
 
   onOk(client: NodeId, { process, sequence }: Observations['ok']): void {
