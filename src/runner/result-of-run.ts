@@ -14,7 +14,7 @@ import { hasDeadline } from '../scenario/sections/eventually.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
 import type { ClientOperation } from '../workloads/history-recorder.js';
-import { examinedIn } from './checks/examined.js';
+import { examinedIn, isOptional } from './checks/examined.js';
 import { endsAtKnownFinding, isExpected, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
 import type { PropertyChecker } from './checks/violations.js';
@@ -100,7 +100,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
   // Async programs are checked against built-in properties by default, but most programs never report the events that
   // those properties need. If the run ended early, such unused properties are not listed as inconclusive.
   const isUnused = (name: string) =>
-    hostOf(scenario.protocol).kind === 'async' &&
+    (hostOf(scenario.protocol).kind === 'async' || isOptional(name, scenario.protocol)) &&
     sealed.idle?.some(({ property }) => property === name) === true &&
     judge.properties.some((each) => each.name === name && each.user === null);
   // A sweep is inconclusive if all its seeds end at a known finding; see `Findings`.

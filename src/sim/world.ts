@@ -25,6 +25,8 @@ interface WorldBase {
   roleOf(node: NodeId): string;
   /** Returns true if the scenario or protocol permanently assigns this role to the node. */
   plays(node: NodeId, role: string): boolean;
+  /** @internal The servers that have the same fixed role as this one, including itself. */
+  peersOf?(node: NodeId): readonly NodeId[];
   epochOf(node: NodeId): number;
   /** Returns the node's disk. Callers must not write to it. */
   diskOf(node: NodeId): Disk;

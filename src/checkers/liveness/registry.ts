@@ -1,4 +1,4 @@
-import { builtIn } from '../property.js';
+import { areMet, builtIn } from '../property.js';
 import { allDecided } from './all-decided.js';
 import { converged } from './converged.js';
 import { eventualStrongAccuracy } from './eventual-strong-accuracy.js';
@@ -34,4 +34,11 @@ export function livenessOf({ monitors = {} }: Owner): readonly LivenessProperty[
 
 export function findLiveness(name: string, protocol: Owner): LivenessProperty | null {
   return livenessOf(protocol).find((property) => property.name === name) ?? null;
+}
+
+/** @internal Returns the liveness properties that apply to programs that report these kinds of observation. */
+export function reportedLivenessOf({ monitors = {} }: Owner, kinds: readonly string[] | undefined): readonly string[] {
+  return Object.values(monitors).flatMap(({ name, needs }) =>
+    needs !== undefined && areMet(needs, kinds) ? name : [],
+  );
 }

@@ -10,6 +10,7 @@ import type { Status } from '../../sim/world.js';
 import { causeOfException } from '../shared/causes.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
+import { ObservationReporter } from '../shared/observations/reporter.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 import { NodeFiles, projectImage } from './node-files.js';
 import type { Envelope, GuestProcess, Port, ProcessEvent, Project, Write } from './port.js';
@@ -113,6 +114,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     const leadUs = () => (this.#blockedUntilUs === 0 ? 0 : Math.max(0, this.#blockedUntilUs - host.now()));
     const observe = (observation: Observation) =>
       isBlocked() ? host.observeWhenDurable!(observation) : host.observe(observation);
+    const reporter = new ObservationReporter(host, observe);
     // Messages do not wait for the disk. A real process can also send before its write is durable, and a missing
     // `await` must be detectable.
     const send = (to: number, message: Envelope) =>
@@ -163,7 +165,8 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
         return store.length;
       },
       durableWrites: () => store.durableLength,
-      becomes: (role, epoch) => host.becomes(role, epoch),
+      becomes: (role, epoch) => host.becomes(role, epoch ?? 0, epoch === undefined),
+      report: (line) => reporter.report(JSON.parse(line)),
       observe: (observation) => observe(copyToKernel(observation) as Observation),
       warn: (message) => host.warn?.(message),
       serves: () => host.serves?.(),
@@ -181,6 +184,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
           respond: ignore,
           write: () => 0,
           becomes: ignore,
+          report: () => null,
           observe: ignore,
           files: () => {
             throw new Error('the process has exited');

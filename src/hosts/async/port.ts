@@ -83,7 +83,9 @@ export interface Port {
   /** Submits a disk write, and returns its 1-based sequence number. */
   write(write: Write): number;
   durableWrites(): number;
-  becomes(role: string, epoch: number): void;
+  becomes(role: string, epoch: number | undefined): void;
+  /** Reports a line in the format of the events file. Returns what is wrong with it, or null. */
+  report(line: string): string | null;
   observe(observation: object): void;
   /** Reports a probable mistake in the program. */
   warn(message: string): void;

@@ -3,6 +3,7 @@ import { FILES } from '../../os/fs/file-record.js';
 import { crashRecovery } from '../../protocols/kit/crash-recovery.js';
 import { defineProtocol } from '../../protocols/kit/define.js';
 import type { NodeClass, ProtocolDefinition } from '../../protocols/kit/definition.js';
+import { reportedLiveness, reportedSafety } from '../shared/observations/properties.js';
 import { assertions } from './events/assertions.js';
 import { isAsyncProgram, type ServerOptions } from './options.js';
 import { SettingsWriter } from './overrides.js';
@@ -59,8 +60,9 @@ export function defineServers(run: ServerOptions['run'], resources: Resources): 
     disk: [FILES, 'store'],
     survives: [...new Set([...NEMESIS_FAULTS, ...crashRecovery])],
     nemesisFaults: NEMESIS_FAULTS,
-    properties: ['election-safety', assertions],
-    checkedIfReported: [assertions.name],
+    nodeFields: ['participants'],
+    properties: [...reportedSafety, assertions],
+    monitors: Object.fromEntries(reportedLiveness.map((property) => [property.name, property])),
     liveness: [progress],
   });
 }

@@ -1,5 +1,10 @@
+import type { Fields } from '../../checkers/histories/fields.js';
 import { parseExact, stringifyExact } from '../../models/exact-json.js';
 import type { Host } from '../../sim/node.js';
+import { ProgramError } from '../shared/errors.js';
+import type { Kind } from '../shared/observations/kinds.js';
+import type { ObservationReporter } from '../shared/observations/reporter.js';
+import { excerptOf } from './events/events-file.js';
 
 /** What a log line means. The groups `role` and `epoch` of the expression give a role and its epoch. */
 export interface LogPattern {
@@ -7,6 +12,9 @@ export interface LogPattern {
   readonly match: string;
   readonly role?: string;
   readonly mark?: string;
+  /** If set, the groups and `with` are the fields of this observation instead. */
+  readonly observe?: Kind;
+  readonly with?: Fields;
 }
 
 /** The rest of a longer line is not searched. */
@@ -32,10 +40,8 @@ export function readableLine(line: string): string {
   }
 }
 
-/** Turns the log of one process into roles and marks. */
+/** Turns the log of one process into observations. */
 export class LogReader {
-  /** The role that the log has last reported, if any. */
-  held: { readonly role: string; readonly epoch?: number } | null = null;
   private readonly patterns: readonly (LogPattern & { readonly expression: RegExp })[];
   private readonly decoder = new TextDecoder();
   private text = '';
@@ -48,23 +54,43 @@ export class LogReader {
     if (this.patterns.length > 0) this.text += this.decoder.decode(bytes, { stream: true });
   }
 
-  /** Matches each new, complete log line against the patterns, and reports the resulting marks and roles. */
-  report(host: Pick<Host, 'becomes' | 'mark' | 'now'>): void {
+  /** Matches each new, complete log line against the patterns, and reports the resulting observations. */
+  report(host: Pick<Host, 'mark' | 'id' | 'nodeName'>, reporter: ObservationReporter): void {
     if (this.text === '') return;
     const lines = this.text.split(/\r?\n/).map((line) => line.slice(0, LONGEST_LINE));
     this.text = lines.pop()!;
     for (const line of lines) {
-      for (const { expression, mark, role: fixed } of this.patterns) {
-        const found = expression.exec(line);
+      for (const pattern of this.patterns) {
+        const found = pattern.expression.exec(line);
         if (found === null) continue;
-        if (mark !== undefined) host.mark(mark);
-        const role = fixed ?? found.groups?.['role']?.toLowerCase();
-        if (role === undefined) continue;
-        const epoch = Number.parseInt(found.groups?.['epoch'] ?? '', 10);
-        this.held = Number.isSafeInteger(epoch) ? { role, epoch } : { role };
-        // If the log line has no epoch, the current time in milliseconds still orders the leaders.
-        host.becomes(role, this.held.epoch ?? Math.floor(host.now() / 1000));
+        if (pattern.mark !== undefined) host.mark(pattern.mark);
+        if (pattern.observe === undefined) reportRole(pattern, found, reporter);
+        else reportObservation(pattern, found, reporter, host.nodeName!(host.id));
       }
     }
   }
+}
+
+function reportRole(pattern: LogPattern, { groups }: RegExpExecArray, reporter: ObservationReporter): void {
+  const role = pattern.role ?? groups?.['role']?.toLowerCase();
+  const epoch = Number.parseInt(groups?.['epoch'] ?? '', 10);
+  if (role !== undefined) reporter.becomes(role, Number.isSafeInteger(epoch) ? epoch : undefined);
+}
+
+function reportObservation(
+  pattern: LogPattern,
+  found: RegExpExecArray,
+  reporter: ObservationReporter,
+  node: string,
+): void {
+  const captured = Object.entries(found.groups ?? {}).filter(([, text]) => text !== undefined);
+  const isCutOff = found.index + found[0].length === LONGEST_LINE;
+  const problem = isCutOff
+    ? `the line is longer than ${LONGEST_LINE} characters; log a hash instead of the value`
+    : reporter.report({ ...pattern.with, ...Object.fromEntries(captured), observe: pattern.observe! });
+  if (problem === null) return;
+  throw new ProgramError(
+    `Cannot read a log line of ${node} with the pattern '${pattern.match}': ${problem}.\n  ${excerptOf(found.input)}`,
+    'a malformed observation in the log',
+  );
 }

@@ -6,6 +6,7 @@ import type { OperatorCommand, Progress } from '../../sim/process/programs.js';
 import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../shared/errors.js';
 import { describeGaps, describeHiddenPaths } from '../shared/gaps.js';
 import { LogCapture } from '../shared/log-capture.js';
+import { ObservationReporter } from '../shared/observations/reporter.js';
 import { EventsReader, warnOfUnreadAssertions } from './events/events-file.js';
 import type { Guest, GuestContext, ServerProgram } from './guest.js';
 import { LogReader, readableLine } from './log-patterns.js';
@@ -29,7 +30,7 @@ export class ServerProcess {
   hasEnded = false;
   private readonly context: GuestContext;
   private readonly guest: Guest;
-  private readonly reader: LogReader;
+  private readonly reporter: ObservationReporter;
   private readonly events: EventsReader;
   private readonly commands = new OperatorCommands();
   private wakesAt: Microseconds | null = null;
@@ -42,8 +43,9 @@ export class ServerProcess {
 
   constructor(program: ServerProgram, plan: ProcessPlan) {
     const { host, machine, options, random } = plan;
+    const reporter = new ObservationReporter(host);
     const reader = new LogReader(options.logs);
-    const events = new EventsReader(host, options, machine.storage);
+    const events = new EventsReader(host, options, machine.storage, reporter);
     const net = machine.net.attach({
       timerName: 'Socket',
       // Segments are larger than Ethernet's, as with jumbo frames, because each one costs several events.
@@ -59,7 +61,7 @@ export class ServerProcess {
       },
     });
     const sockets = new Sockets(net);
-    this.reader = reader;
+    this.reporter = reporter;
     this.events = events;
     this.context = {
       ...plan,
@@ -71,7 +73,7 @@ export class ServerProcess {
       }),
       flush() {
         events.report();
-        reader.report(host);
+        reader.report(host, reporter);
         sockets.flush();
       },
       deliverLoopback: () => net.deliverLoopback(),
@@ -108,9 +110,9 @@ export class ServerProcess {
     return describeGaps(name, this.guest.gaps?.(), () => log.excerpt(readableLine));
   }
 
-  /** The role that the log has last reported, if any. */
-  get heldRole(): LogReader['held'] {
-    return this.reader.held;
+  /** The role that the program has last reported, if any. */
+  get heldRole(): ObservationReporter['held'] {
+    return this.reporter.held;
   }
 
   onWakeTimeout(): void {

@@ -28,6 +28,8 @@ interface Unheard {
 /** A node that cannot make progress for this long counts as disabled, even if no other node detects it. */
 const LONG: Microseconds = 2_000_000;
 
+const CANDIDATE = /^(pre[-_]?)?candidate$/;
+
 /** The run's shared leadership log. */
 export function leadershipLogOf({ protocol, shared }: MetricsContext): LeadershipLog {
   const {
@@ -40,7 +42,14 @@ export function leadershipLogOf({ protocol, shared }: MetricsContext): Leadershi
   const appointer = singleLeader ? (protocol.appointingRole ?? singleRoles?.[0] ?? null) : null;
   return shared(
     'leadership-log',
-    (world) => new LeadershipLog(world, leaderRole, isDetector || retractsSuspicions, appointer),
+    (world) =>
+      new LeadershipLog(
+        world,
+        leaderRole,
+        isDetector || retractsSuspicions,
+        appointer,
+        protocol.observes !== undefined,
+      ),
   );
 }
 
@@ -65,9 +74,20 @@ export class LeadershipLog implements Listener {
   /** The role that appoints the leader; null if the members elect it. */
   private readonly appointer: string | null;
   private unheard: Unheard[] = [];
+  private readonly isOfPrograms: boolean;
+  /** False as long as programs have reported neither a suspicion nor a candidate. */
+  showsDetection: boolean;
 
   /** @param standing whether observers report when they retract a suspicion */
-  constructor(world: World, leaderRole: string | null, standing = false, appointer: string | null = null) {
+  constructor(
+    world: World,
+    leaderRole: string | null,
+    standing = false,
+    appointer: string | null = null,
+    isOfPrograms = false,
+  ) {
+    this.isOfPrograms = isOfPrograms;
+    this.showsDetection = !isOfPrograms;
     this.world = world;
     this.leaderRole = leaderRole;
     this.standing = standing;
@@ -75,12 +95,21 @@ export class LeadershipLog implements Listener {
   }
 
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {
+    if (this.isOfPrograms && CANDIDATE.test(role)) this.noteCandidate(node);
     if (role !== this.leaderRole) return;
     this.entries.push({ timeUs: this.world.now(), node, epoch });
     this.latestEpoch = Math.max(epoch, this.latestEpoch);
   }
 
+  /** A server that stands for election has given up on the latest leader. */
+  private noteCandidate(node: NodeId): void {
+    this.showsDetection = true;
+    const leader = this.entries.findLast(({ epoch }) => epoch === this.latestEpoch)?.node ?? node;
+    if (leader !== node) this.onSuspect(node, { suspect: leader });
+  }
+
   onSuspect(observer: NodeId, { suspect }: Observations['suspect']): void {
+    this.showsDetection = true;
     if (this.counts(observer, suspect)) this.suspicions.push({ timeUs: this.world.now(), suspect });
     else if (this.standing) this.unheard.push({ observer, suspect });
   }

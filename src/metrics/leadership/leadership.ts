@@ -12,6 +12,7 @@ import {
   type Sample,
   since,
 } from '../metric.js';
+import { type Detectors, detectorsOf, mayBeDetector } from '../protocol/is-detector.js';
 import { type Entry, type LeadershipLog, leadershipLogOf } from './leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';
 import { downtimesOf, wasWrittenWithout } from './unlogged-failovers.js';
@@ -27,11 +28,13 @@ export const leaderRole = defineMetrics(
       unit: 'ms',
       mainFigure: { rank: 4, statistic: 'p50' },
       about:
-        'Per fault that disables the leader: time until the leader is suspected or steps down. For a failure detector, per server that a fault disables: time until the first observer suspects it.',
+        'Per fault that disables the leader: time until the leader is suspected or steps down. A real server suspects the leader when it becomes a candidate. For a failure detector, per server that a fault disables: time until the first observer suspects it.',
       revision: 3,
       words: ['detection', 'detect', 'suspicion', 'mttd'],
       appliesTo: (protocol) =>
-        (protocol.leaderRole !== null && hostOf(protocol).isDeclared) || protocol.isDetector === true,
+        (protocol.leaderRole !== null && hostOf(protocol).isDeclared) ||
+        mayBeDetector(protocol) ||
+        protocol.observes?.includes('role') === true,
       afterFault: { name: 'detection', about: () => 'failure noticed' },
     },
     'failover-time': {
@@ -65,10 +68,12 @@ class LeadershipMeter implements Meter {
   private readonly watch: LeadershipWatch | null;
   private readonly protocol: MeasuredProtocol;
   private readonly context: MetricsContext;
+  private readonly detectors: Detectors;
 
   constructor(context: MetricsContext) {
     this.context = context;
     downtimesOf(context);
+    this.detectors = detectorsOf(context);
     this.leadership = leadershipLogOf(context);
     this.watch = leadershipWatchOf(context);
     this.protocol = context.protocol;
@@ -85,7 +90,7 @@ class LeadershipMeter implements Meter {
     });
     return {
       // A failure detector is measured on every server, not only on a leader.
-      'detection-time': protocol.isDetector ? this.detections(episodes, endUs) : detections,
+      'detection-time': this.detectors.subjects.length > 0 ? this.detections(episodes, endUs) : detections,
       'failover-time': failoversAmong(lost, leadership)
         .filter((episode) => !unlogged.includes(episode))
         .map((episode) =>
@@ -101,12 +106,15 @@ class LeadershipMeter implements Meter {
   }
 
   private detections(episodes: readonly MeasuredEpisode[], endUs: Microseconds): readonly Sample[] {
+    const { subjects } = this.detectors;
     return episodes.flatMap((episode) =>
-      episode.disabled.map(({ node, suspected }) => {
-        const detectedUs = suspected ? episode.startUs : this.leadership.firstSuspicionOf(node, episode.startUs);
-        // A suspicion that starts after the node has recovered does not count as detecting the fault.
-        return detectionBefore(backAt(node, episode, episodes), detectedUs, episode, endUs);
-      }),
+      episode.disabled
+        .filter(({ node }) => subjects.includes(node))
+        .map(({ node, suspected }) => {
+          const detectedUs = suspected ? episode.startUs : this.leadership.firstSuspicionOf(node, episode.startUs);
+          // A suspicion that starts after the node has recovered does not count as detecting the fault.
+          return detectionBefore(backAt(node, episode, episodes), detectedUs, episode, endUs);
+        }),
     );
   }
 }
@@ -123,7 +131,7 @@ export function detectionBefore(
 }
 
 function detectionOf(episode: MeasuredEpisode, lost: readonly MeasuredEpisode[], log: LeadershipLog): Sample | null {
-  if (!episode.disablesLeader) return null;
+  if (!episode.disablesLeader || !log.showsDetection) return null;
   const detectedUs = detectedAt(episode, log);
   // Detection is needed only until the leader is replaced or has recovered.
   const neededUs = lost.includes(episode) ? successorOf(episode, log)?.timeUs : episode.endUs;
@@ -161,6 +169,7 @@ export function withoutEarlierSuspicions(
   context: MetricsContext,
 ): readonly number[] {
   const log = leadershipLogOf(context);
+  if (detectorsOf(context).subjects.length === 0) return [];
   return episodes.flatMap((episode) =>
     episode.disabled.flatMap(({ node, suspected }) => {
       const nextUs = suspected ? log.firstSuspicionOf(node, episode.startUs) : null;
@@ -172,7 +181,7 @@ export function withoutEarlierSuspicions(
 /** For each fault that disabled the leader and has no detection time, the time for which it went undetected. */
 export function withoutDetection(episodes: readonly MeasuredEpisode[], context: MetricsContext): readonly number[] {
   const [log, watch] = [leadershipLogOf(context), leadershipWatchOf(context)];
-  if (watch === null || context.protocol.isDetector) return [];
+  if (watch === null || context.protocol.isDetector || !log.showsDetection) return [];
   const lost = hasFailovers(context.protocol) ? lostTerms(episodes, log, watch) : [];
   return episodes.flatMap((episode) => {
     const { disablesLeader, hitUs, endUs } = episode;

@@ -3,12 +3,13 @@ import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import { countBetween, faultRateMetrics, faultRateSamples, type RateBetween } from '../availability/fault-rates.js';
-import type { MeasuredProtocol, MetricDefinition } from '../metric.js';
+import type { MetricDefinition } from '../metric.js';
 import { defineMetrics, ifAny, type MeasuredRun, type Meter } from '../metric.js';
 import { type MessageCount, messageCountOf } from './cost.js';
 import { FalseSuspicionTime } from './false-suspicion-time.js';
+import { type Detectors, detectorsOf, mayBeDetector } from './is-detector.js';
 
-const appliesTo = ({ isDetector }: MeasuredProtocol) => isDetector === true;
+const appliesTo = mayBeDetector;
 
 const MISTAKE_RATE: MetricDefinition = {
   unit: '1/s',
@@ -51,7 +52,7 @@ export const detectors = defineMetrics(
       appliesTo,
     },
   },
-  (context) => new DetectorQuality(context.world, messageCountOf(context)),
+  (context) => new DetectorQuality(context.world, messageCountOf(context), detectorsOf(context)),
 );
 
 /** A false suspicion. */
@@ -73,18 +74,22 @@ interface Mistake {
 class DetectorQuality implements Listener, Meter {
   private readonly mistakes: Mistake[] = [];
   private readonly world: World;
+  private readonly detectors: Detectors;
   private readonly cost: MessageCount;
   /** The latest false suspicion for each pair of nodes. */
   private readonly last = new Map<number, Mistake>();
   private readonly up: Set<NodeId>;
   private changedUs: Microseconds = 0;
-  private pairTimeUs = 0;
-  /** The intervals in which the number of pairs of running nodes was constant. */
-  private readonly pairs: { readonly fromUs: Microseconds; readonly untilUs: Microseconds; readonly count: number }[] =
-    [];
+  /** The intervals in which the same nodes were running. */
+  private readonly intervals: {
+    readonly fromUs: Microseconds;
+    readonly untilUs: Microseconds;
+    readonly up: ReadonlySet<NodeId>;
+  }[] = [];
   private readonly wrong = new FalseSuspicionTime();
 
-  constructor(world: World, cost: MessageCount) {
+  constructor(world: World, cost: MessageCount, detectors: Detectors) {
+    this.detectors = detectors;
     this.world = world;
     this.cost = cost;
     this.up = new Set(world.servers);
@@ -147,16 +152,29 @@ class DetectorQuality implements Listener, Meter {
 
   private addPairTime(): void {
     const now = this.world.now();
-    const count = this.up.size * (this.up.size - 1);
-    this.pairTimeUs += count * (now - this.changedUs);
-    this.pairs.push({ fromUs: this.changedUs, untilUs: now, count });
+    this.intervals.push({ fromUs: this.changedUs, untilUs: now, up: new Set(this.up) });
     this.changedUs = now;
+  }
+
+  /** Counts the pairs of a running observer and a running peer in each interval. */
+  private get pairs() {
+    const { observers, subjects } = this.detectors;
+    const both = observers.filter((node) => subjects.includes(node));
+    return this.intervals.map(({ fromUs, untilUs, up }) => {
+      const running = (nodes: readonly NodeId[]) => nodes.filter((node) => up.has(node)).length;
+      return { fromUs, untilUs, count: running(observers) * running(subjects) - running(both) };
+    });
+  }
+
+  private get pairTimeUs(): number {
+    return this.pairs.reduce((sum, { fromUs, untilUs, count }) => sum + count * (untilUs - fromUs), 0);
   }
 
   private mistakeRateBetween(): RateBetween {
     const times = this.mistakes.map(({ sinceUs }) => sinceUs);
+    const { pairs } = this;
     return (fromUs, untilUs) => {
-      const pairTimeUs = this.pairs.reduce(
+      const pairTimeUs = pairs.reduce(
         (sum, each) => sum + each.count * Math.max(0, Math.min(untilUs, each.untilUs) - Math.max(fromUs, each.fromUs)),
         0,
       );
@@ -165,6 +183,7 @@ class DetectorQuality implements Listener, Meter {
   }
 
   samples(run: MeasuredRun) {
+    if (this.detectors.observers.length === 0) return {};
     const { settleUs, endUs } = run;
     return {
       'mistake-rate': ifAny(this.mistakeRate),

@@ -5,6 +5,7 @@ import type { World } from '../../sim/world.js';
 import { backAt, detectionBefore } from '../leadership/leadership.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import { defineMetrics, type MeasuredRun, type Meter } from '../metric.js';
+import { type Detectors, detectorsOf, mayBeDetector } from './is-detector.js';
 
 export const LAST_DETECTION = 'detection-time.last';
 
@@ -14,11 +15,11 @@ export const lastDetection = defineMetrics(
     [LAST_DETECTION]: {
       unit: 'ms',
       about: 'Per server that a fault disables: time until every observer has suspected it.',
-      appliesTo: ({ isDetector }) => isDetector === true,
+      appliesTo: mayBeDetector,
       afterFault: { name: 'all know', about: () => 'last observer suspects' },
     },
   },
-  ({ world }) => new LastDetection(world),
+  (context) => new LastDetection(context.world, detectorsOf(context)),
 );
 
 interface Suspicion {
@@ -28,10 +29,12 @@ interface Suspicion {
 
 class LastDetection implements Listener, Meter {
   private readonly world: World;
+  private readonly detectors: Detectors;
   /** The suspicions in chronological order, by observer and suspect. */
   private readonly suspicions: Map<NodeId, Suspicion[]>[];
 
-  constructor(world: World) {
+  constructor(world: World, detectors: Detectors) {
+    this.detectors = detectors;
     this.world = world;
     this.suspicions = world.servers.map(() => new Map());
   }
@@ -58,10 +61,12 @@ class LastDetection implements Listener, Meter {
   }
 
   samples({ episodes, endUs }: MeasuredRun) {
+    const { observers, subjects } = this.detectors;
     const samples = episodes.flatMap((episode) =>
       episode.disabled.flatMap(({ node }) => {
         const backUs = backAt(node, episode, episodes);
         const times = episode.members.flatMap((observer) => {
+          if (!observers.includes(observer) || !subjects.includes(node)) return [];
           const timeUs = this.suspectedAt(observer, node, episode.startUs);
           const isDisabled = wasDisabled(observer, episode.startUs, Math.min(timeUs, backUs), episodes);
           return isDisabled || this.world.hasLied(observer) ? [] : [timeUs];

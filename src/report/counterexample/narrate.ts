@@ -41,7 +41,9 @@ export function narrate(row: TraceRow, words: Words): Sentence {
   const own = row.kind.includes(':') ? notation?.observation?.(row) : undefined;
   if (own !== undefined) return say('•', 'plain', printable(own));
   const fields = notation && Object.entries(row).map(([name, value]) => [name, notation.value(value)]);
-  return (narrators[row.kind] ?? custom)(fields ? Object.fromEntries(fields) : row, words);
+  const sentence = (narrators[row.kind] ?? custom)(fields ? Object.fromEntries(fields) : row, words);
+  if (row.group === undefined || narrators[row.kind] === undefined) return sentence;
+  return { ...sentence, text: `${sentence.text} in group ${word(row.group)}` };
 }
 
 const reasons: Readonly<Record<string, string>> = {
@@ -111,6 +113,7 @@ const narrators: Readonly<Record<string, Narrator>> = {
     const epoch = Number(row.epoch) > 0 ? ` ${isLeader ? 'of' : 'in'} ${epochInWords(row.epoch, words)}` : '';
     return say(isLeader ? '★' : '○', isLeader ? 'good' : 'plain', role + epoch);
   },
+  'group:role': (row, words) => narrators.role!(row, words),
   suspect: (row) => say('?', 'warn', `suspects ${word(row.suspect)}`),
   trust: (row) => say('!', 'plain', `trusts ${word(row.trusted)} again`),
   vote: (row, words) => {
@@ -197,7 +200,13 @@ const narrators: Readonly<Record<string, Narrator>> = {
 /** Describes a custom observation, such as `lock:granted`, with its fields. */
 function custom(row: TraceRow): Sentence {
   const { timeUs: _time, kind, node: _node, observed, ...fields } = row;
-  const content = fieldsInWords({ ...(observed as object | undefined), ...fields });
+  // A program's ballot is shown as the program wrote it.
+  const ballot = kind.startsWith('paxos:') && isRecord(fields.ballot) ? fields.ballot.name : undefined;
+  const content = fieldsInWords({
+    ...(observed as object | undefined),
+    ...fields,
+    ...(ballot !== undefined && { ballot }),
+  });
   return say('•', 'plain', word(kind.replaceAll(':', ' ')), content === '' ? null : content);
 }
 

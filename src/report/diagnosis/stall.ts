@@ -192,10 +192,16 @@ function observedState(node: string, rows: readonly DescribedRow[]): Status {
   const state: Record<string, string | number> = {};
   const last = (kind: string) =>
     rows.findLast(({ row }) => row.node === node && row.kind === kind && !isTransport(row) && !isLoopback(row))?.row;
-  const [role, commit, sent, received] = ['role', 'commit', 'send', 'deliver'].map(last);
+  const [sent, received] = ['send', 'deliver'].map(last);
+  // A process that has crashed has lost its role and its position in the log.
+  const current = rows.slice(rows.findLastIndex(({ row }) => row.node === node && row.kind === 'crash') + 1);
+  const [role, commit, applied] = [['role'], ['commit'], ['apply', 'restore']].map(
+    (kinds) => current.findLast(({ row }) => row.node === node && kinds.includes(row.kind) && !row.group)?.row,
+  );
   const inWords = (row: TraceRow, peer: string) => `${messageTypeOf(row)} ${peer} at ${moment(row.timeUs)}`;
   if (role !== undefined) Object.assign(state, { role: role.role }, role.epoch !== 0 && { epoch: role.epoch });
   if (commit !== undefined) state.commit = Number(commit.index);
+  else if (applied !== undefined) state.applied = Number(applied.index);
   state['last sent'] = sent === undefined ? 'nothing' : inWords(sent, `to ${sent.to}`);
   state['last received'] = received === undefined ? 'nothing' : inWords(received, `from ${received.from}`);
   return state;

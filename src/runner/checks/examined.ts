@@ -41,6 +41,15 @@ export function examinedIn(
   return { examined, invoked, succeeded, ...(idle.length > 0 && { idle }) };
 }
 
+/** Whether a property concerns a program only if that program makes the observations that the property needs. */
+export function isOptional(
+  name: string,
+  { properties, monitors, checkedIfReported = [] }: Scenario['protocol'],
+): boolean {
+  const safety = checkedIfReported.includes(name) ? properties.find((each) => each.name === name) : undefined;
+  return (safety ?? monitors?.[name])?.needs !== undefined;
+}
+
 /** The roles in `clients.from`. */
 export function reportingRoles({ nodes, clients: { from } }: Scenario): readonly string[] {
   if (from === undefined) return [];

@@ -1,5 +1,6 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
+import { linesForMetric } from '../../hosts/shared/observations/kinds.js';
 import { isOnlyShown } from '../../metrics/statistics/bounds.js';
 import { wilsonInterval } from '../../metrics/statistics/intervals.js';
 import type { SampleCounts } from '../../metrics/statistics/sample-counts.js';
@@ -14,6 +15,7 @@ import type { Evidence } from '../sweep/evidence.js';
 import { type Fact, IN_REASON, type RemarkKind, textOf, unmetVerdict } from '../verdict/facts.js';
 import { isPart } from '../verdict/scope.js';
 import type { Scope } from '../verdict/table.js';
+import { isOptional, total } from './examined.js';
 
 interface Case {
   readonly scenario: Scenario;
@@ -52,7 +54,16 @@ export function checkExpectations(all: Case): readonly ExpectationResult[] {
     ...never.map(({ mark, position }) => result('never', mark, position, checkNever(all, mark))),
     ...violated.map(({ property, position }) => result('violated', property, position, checkViolated(all, property))),
     ...metrics.map((each, index) => result('metric', each.name, each.position, checkMetric(all, each, index))),
-  ];
+  ].filter((each) => !isUnreported(each, all));
+}
+
+/** The properties of other families of protocols do not concern a program, so a report omits them. */
+function isUnreported(
+  { kind, name, line, verdict, examined }: ExpectationResult,
+  { scenario, evidence }: Case,
+): boolean {
+  if (line !== null || verdict === 'fail' || total(examined) > 0 || evidence.undecided.has(name)) return false;
+  return (kind === 'always' || kind === 'eventually') && isOptional(name, scenario.protocol);
 }
 
 function resultOf(outcome: Outcome, scope: Scope): Pick<ExpectationResult, 'verdict' | 'detail' | 'firstSeed'> {
@@ -130,6 +141,8 @@ function checkEventually({ scenario, evidence }: Case, expectation: EventuallyEx
     if (scenario.protocol.keepsRealTime?.(scenario.options))
       return { kind: 'idle-check', message: 'a run in real time is not continued', remedy: "Give 'within' a duration" };
     if (hasFact('same-in-control')) return { kind: 'same-in-control', message: 'it also stops without the faults' };
+    const { needs, whyIdle } = findLiveness(property, scenario.protocol)!;
+    if (needs !== undefined && !windows?.count) return nothingToCheck(whyIdle!, position);
     return { kind: 'holds', message: '' };
   }
   if (windows !== undefined && windows.slowest !== null) {
@@ -173,16 +186,23 @@ function notSeen(all: Case): Outcome {
   return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'not-seen', message: inTooFew(all) };
 }
 
+function howToGetSamples(metric: string, { protocol, clients }: Scenario): string {
+  const usual = `'splitbrain explain ${metric}' says what gives a sample`;
+  if (hostOf(protocol).kind !== 'server') return usual;
+  const lines = linesForMetric(metric);
+  if (lines !== null) return `${usual}; ${lines}`;
+  return clients.count === 0
+    ? "Metrics of the service need clients: let a program report its operations with 'clients.from' (see docs/reference/events.md)"
+    : usual;
+}
+
 function checkMetric(all: Case, expectation: MetricExpectation, index: number): Outcome {
   const { evidence, metrics, scenario } = all;
   const { metric, stat } = expectation;
   const statistics = metrics[metric];
   const samples = evidence.samples.of(metric);
   if (statistics === undefined) {
-    const lacksClients = hostOf(scenario.protocol).kind === 'server' && scenario.clients.count === 0;
-    const remedy = lacksClients
-      ? "Metrics of the service need clients: let a program report its operations with 'clients.from' (see docs/reference/events.md)"
-      : `'splitbrain explain ${metric}' says what gives a sample`;
+    const remedy = howToGetSamples(metric, scenario);
     return { kind: isOnlyShown(expectation) ? 'remark' : 'idle-check', message: 'no samples', remedy };
   }
   if (isOnlyShown(expectation))

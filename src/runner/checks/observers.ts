@@ -10,6 +10,7 @@ import { leadershipLogOf } from '../../metrics/leadership/leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from '../../metrics/leadership/leadership-watch.js';
 import type { MetricsContext } from '../../metrics/metric.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
+import { mayBeDetector } from '../../metrics/protocol/is-detector.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Listener } from '../../sim/listening/listener.js';
@@ -98,7 +99,7 @@ export function observersOf(
   const permanentFailures = new PermanentFailures(world);
   const remaining = new RemainingWorld(world, permanentFailures);
   const liveness = new LivenessWatch(world, remaining, scenario, judge);
-  const isDetector = protocol.isDetector === true;
+  const isDetector = mayBeDetector(protocol);
   const shared: MetricsContext['shared'] = (name, create) => judge.shared(name, create);
   const fail = (message: string) =>
     judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: world.now() });
@@ -122,8 +123,8 @@ export function observersOf(
     leadership,
     watch,
     redundancy,
-    suspicions,
-    isDetector,
+    protocol.isDetector || protocol.retractsSuspicions ? suspicions : null,
+    isDetector ? suspicions : null,
     hasPrograms,
   );
   const marks = new MarkSet();
@@ -133,7 +134,6 @@ export function observersOf(
   const window = typeof record === 'object' ? record : null;
   const bodyOf = protocol.clientBodies?.(scenario.options, model);
   const trace = record === false ? null : new TraceRecorder(world, protocol.nodeFields, window, strict, bodyOf);
-  if (trace !== null) trace.omitsEpochs = protocol.lacksEpochs === true;
   const honest = (listener: Listener) => (mayLie(scenario) ? ignoringByzantine(listener, world) : listener);
   const digest = new ValueDigest();
   const listeners: Listener[] = [

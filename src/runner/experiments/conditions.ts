@@ -1,5 +1,7 @@
 // A liveness property with `within: forever` has no window in the run, so the continuation waits for it.
+
 import type { WindowOutcome } from '../../checkers/liveness/monitor.js';
+import { findLiveness } from '../../checkers/liveness/registry.js';
 import { seconds } from '../../checkers/wording.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Interruptible } from '../turns.js';
@@ -14,12 +16,15 @@ export function* awaitCondition(run: Continuation, { property, extraUs, controls
   const { deadlineUs, retriesUs } = budgetOf(run.scenario);
   let outcome = yield* outcomeAfter(run, property, deadlineUs);
   if (outcome.kind !== 'late' || !run.canContinue) return;
+  const { needs, awaitsNoMessage } = findLiveness(property, run.scenario.protocol)!;
+  // A program's own reports show that it is stuck, whatever the control does. A detector is made for lasting faults.
+  const isReported = needs !== undefined;
   const stop = {
     isDeclared: outcome.nodes.every((node) => run.excuses.coversNode('servers', node)),
-    tolerance: run.tolerance,
-    hasDeadline: false,
+    tolerance: isReported && awaitsNoMessage ? 'tolerated' : run.tolerance,
+    hasDeadline: isReported,
     worksWithoutFaults: yield* holdsWithoutFaults(run, property, controls),
-    isDemanded: true,
+    isDemanded: isListed || !isReported,
   };
   if (!isExcused(stop)) outcome = yield* outcomeAfter(run, property, retriesUs + extraUs - deadlineUs);
   if (outcome.kind !== 'late' || !run.canContinue) return;
@@ -40,5 +45,8 @@ function* holdsWithoutFaults(run: Continuation, property: string, controls: numb
 function* outcomeAfter(run: Continuation, property: string, mostUs: Microseconds): Interruptible<WindowOutcome> {
   const outcome = () => run.observers.liveness.openTrialWindows([property], 0)()[0]!;
   yield* pursue(run, { isReached: () => outcome().kind !== 'late' }, mostUs);
-  return outcome();
+  const last = outcome();
+  if (last.kind === 'met')
+    run.observers.liveness.noteMetAfterRun(property, run.simulation.now() - run.scenario.run.forUs);
+  return last;
 }

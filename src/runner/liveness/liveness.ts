@@ -212,6 +212,12 @@ export class LivenessWatch implements FaultWatcher {
     return () => monitors.map((monitor) => monitor.end(window));
   }
 
+  /** Records that a property without a deadline was satisfied. */
+  noteMetAfterRun(property: string, tookUs: Microseconds): void {
+    const index = this.expectations.findIndex((each) => each.property === property && !hasDeadline(each));
+    this.outcomes[index]?.push(tookUs);
+  }
+
   /** Checks that stable conditions still hold at the end of the run. */
   private checkStability(): void {
     for (const { window, outcome } of this.met) {

@@ -40,7 +40,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
   /** This field is null if the protocol does not retract suspicions. */
   private readonly suspicions: SuspicionWatch | null;
   /**
-   * The same as `suspicions` if detection is measured on every server, or null if it is measured only on the leader.
+   * The suspicions if detection is measured on every server, or null if it is measured only on the leader.
    */
   private readonly ofServers: SuspicionWatch | null;
   /** The faults that are currently being injected. The faults form a stack, because one fault can trigger another. */
@@ -49,7 +49,7 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
   private readonly going = new Set<Episode>();
 
   /**
-   * If `isDetector` is true, `suspicions` is used to measure detection on every server rather than only on the leader.
+   * `ofServers` is used to measure detection on every server rather than only on the leader.
    */
   constructor(
     world: World,
@@ -58,14 +58,14 @@ export class EpisodeLog implements FaultWatcher, LeadershipWatcher {
     watch: LeadershipWatch | null,
     redundancy: ReplicatedLogs | null,
     suspicions: SuspicionWatch | null = null,
-    isDetector = false,
+    ofServers: SuspicionWatch | null = null,
     hasPrograms = false,
   ) {
     this.hasPrograms = hasPrograms;
     this.world = world;
     this.givenUp = givenUp;
     this.suspicions = suspicions;
-    this.ofServers = isDetector ? suspicions : null;
+    this.ofServers = ofServers;
     this.leadership = offices;
     this.watch = watch;
     this.redundancy = redundancy;

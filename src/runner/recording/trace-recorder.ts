@@ -88,8 +88,6 @@ export class TraceRecorder implements Listener, FaultWatcher {
   private readonly numbers = new Map<NodeId, MessageNumbers>();
   /** Whether messages and writes are frozen before listeners see them. */
   private readonly isStrict: boolean;
-  /** See the protocol's `lacksEpochs`. */
-  omitsEpochs = false;
   private sent = 0;
   private readonly conversations = new Conversations();
   /** The original of the altered message that a Byzantine node is about to send. */
@@ -167,12 +165,12 @@ export class TraceRecorder implements Listener, FaultWatcher {
     const fields = observation as unknown as Record<string, unknown>;
     const observed: Record<string, unknown> = {};
     for (const field of Object.keys(fields)) {
-      if (field === 'kind') continue;
+      if (field === 'kind' || field === 'lacksEpoch') continue;
       const isTaken = OWN_FIELDS.has(field);
       (isTaken ? observed : row)[field] = this.names.of(field, fields[field]);
       if (isTaken) row['observed'] = observed;
     }
-    if (kind === 'role' && this.omitsEpochs) row['epoch'] = 0;
+    if (kind === 'role' && fields['lacksEpoch']) row['epoch'] = 0;
     return row;
   }
 

@@ -47,6 +47,12 @@ export const LOG_PATTERN_FIELDS = {
   },
   role: { kind: 'text', about: 'the role that the node holds until another line changes it', default: null },
   mark: { kind: 'text', about: 'the mark that the line reaches', default: null },
+  observe: {
+    kind: 'text',
+    about: 'the kind of observation that the line reports; the named groups are its fields',
+    default: null,
+  },
+  with: { ...options, about: 'further fields of that observation, such as `{ outcome: commit }`' },
 } as const satisfies Shapes;
 
 /** The fields that do not apply to a role that is an async program. */

@@ -2,13 +2,14 @@
 
 import type { LogPattern } from '../../hosts/servers/log-patterns.js';
 import { isAsyncProgram, READY, type ServerOptions } from '../../hosts/servers/options.js';
+import { isKind, KIND_NAMES, type Kind, problemWithFields } from '../../hosts/shared/observations/kinds.js';
 import { defaultOf, readLeaf } from '../fields/leaf.js';
 import { LOG_PATTERN_FIELDS, NODE_FIELDS } from '../fields/programs.js';
 import type { ValuesOfShapes } from '../fields/shape.js';
 import type { ServerSupport } from '../registry.js';
 import type { Problems } from '../text/problem.js';
-import { asList, asMap, checkKeys } from '../text/section.js';
-import { dataOf, described, type Tree, textOf, valueAt } from '../text/tree.js';
+import { asList, asMap, checkKeys, unknownName } from '../text/section.js';
+import { dataOf, described, type MapTree, type Tree, textOf, valueAt } from '../text/tree.js';
 import { readVariables } from './commands.js';
 
 const EXIT_CODE = { kind: 'count', about: '', default: null, atMost: 255 } as const;
@@ -139,12 +140,41 @@ function readPattern(tree: Tree, problems: Problems): LogPattern | null {
     return null;
   }
   try {
+    if (valueAt(map, 'observe') !== null)
+      return { match, ...(mark !== undefined && { mark }), ...readObservation(map, groupsOf(match), problems) };
+    if (valueAt(map, 'with') !== null) problems.error(map.span, "'with' has no effect without 'observe'");
     if (role === undefined && mark === undefined && !groupsOf(match).includes('role'))
-      problems.error(map.span, 'this pattern reports nothing', { expected: "'role', 'mark' or a group (?<role>…)" });
+      problems.error(map.span, 'this pattern reports nothing', {
+        expected: "'observe', 'role', 'mark' or a group (?<role>…)",
+      });
   } catch (error) {
     problems.error(valueAt(map, 'match')!.span, (error as Error).message, { expected: "JavaScript's syntax" });
   }
   return { match, ...(role !== undefined && { role }), ...(mark !== undefined && { mark }) };
+}
+
+function readObservation(map: MapTree, groups: readonly string[], problems: Problems): Partial<LogPattern> {
+  const name = valueAt(map, 'observe')!;
+  const observe = textOf(name);
+  if (!isKind(observe)) {
+    unknownName('observation', observe ?? '', name.span, KIND_NAMES, problems);
+    return {};
+  }
+  const constants = asMap(valueAt(map, 'with'), 'with', problems);
+  const role = textOf(valueAt(map, 'role'));
+  const fields = { ...(role !== null && { role }), ...(constants && (dataOf(constants) as LogPattern['with'])) };
+  const problem = problemWithFields(observe, [...groups, ...Object.keys(fields)]);
+  if (problem !== null)
+    problems.error(map.span, problem, { expected: "each field as a named group (?<field>…) in 'match', or in 'with'" });
+  return { observe, with: fields };
+}
+
+/** Returns the kinds of observation that nodes with these settings are able to report. */
+export function observableKinds({ events, driver, logs }: NodeSettings, program: string): readonly Kind[] {
+  if (events || driver !== null || isAsyncProgram(program)) return KIND_NAMES;
+  return logs.flatMap(
+    ({ observe, role, match }) => observe ?? (role || groupsOf(match).includes('role') ? 'role' : []),
+  );
 }
 
 /** @throws SyntaxError if the source is not a regular expression */

@@ -1,4 +1,5 @@
 /** Reads the fields of `protocol` for `speaks: sockets`. */
+import { electionSafety } from '../../checkers/election-safety.js';
 import { assertions, SETUP_COMPLETE } from '../../hosts/servers/events/assertions.js';
 import { logsAssertions } from '../../hosts/servers/events/events-file.js';
 import { type Command, commandFor, isAsyncProgram, type ServerOptions } from '../../hosts/servers/options.js';
@@ -13,7 +14,7 @@ import { checkRoleNames, clientsOf } from './async-programs.js';
 import type { ProtocolChoice, Reading } from './cast.js';
 import { nameOf, readCommand, readFaultModel, type Shell } from './commands.js';
 import { namesIn, readStartOrder, SETTLE } from './roles.js';
-import { groupsOf, readReady, readSettings } from './server-fields.js';
+import { groupsOf, observableKinds, readReady, readSettings } from './server-fields.js';
 
 /** Checks the programs that commands name. */
 interface Loader extends Shell {
@@ -83,18 +84,22 @@ export function readServers(
   }
   const base = support.define(options.run);
   const logs = roles.flatMap((role) => role.options.logs);
-  // The protocol's properties are kept only if a log pattern captures an epoch, because they must determine whether two
-  // leaders share a term.
-  const hasEpochs = logs.some(({ match }) => groupsOf(match).includes('epoch'));
+  // A scenario that captures the epochs of roles asks for `election-safety`.
+  const hasEpochs = logs.some(({ match, observe = 'role' }) => observe === 'role' && groupsOf(match).includes('epoch'));
   const hasAssertions = roles.some(({ options }) => options.events || logsAssertions(options));
+  const observes = [...new Set(roles.flatMap(({ options, program }) => observableKinds(options, program)))];
   const protocol = {
     ...base,
     ...faultModel,
     // The name omits a major version suffix of the import path, such as `/v2`, as Go does when it names a binary.
     name: nameOf([first.program.replace(/(?<=\w)\/v\d+$/, '')]),
     heldRoles: [...new Set([...base.heldRoles, ...logs.flatMap(({ role }) => role ?? [])])],
-    properties: base.properties.filter(({ name }) => (name === assertions.name ? hasAssertions : hasEpochs)),
-    lacksEpochs: !hasEpochs && logs.some(({ role, match }) => role !== undefined || groupsOf(match).includes('role')),
+    properties: base.properties.filter(({ name }) => name !== assertions.name || hasAssertions),
+    checkedIfReported: base.properties
+      .map(({ name }) => name)
+      .filter((name) => name !== electionSafety.name || !hasEpochs),
+    observes,
+    ...(roles.length === 1 && observes.includes('suspect') && !observes.includes('role') && { isDetector: true }),
   };
   const startsFirst = roles.flatMap(({ name, ready }) => (ready === null ? [] : [[name, ready] as const]));
   const startsAfter = readStartOrder(roles, problems);

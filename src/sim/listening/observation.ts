@@ -8,7 +8,12 @@ import type { NodeId } from '../message.js';
  */
 export interface Observations {
   /** A node entered a role. `epoch` is its term, ballot, view or epoch, or 0 if the protocol has none. */
-  role: { readonly role: string; readonly epoch: number };
+  role: {
+    readonly role: string;
+    readonly epoch: number;
+    /** @internal Set if a program gave no epoch. `epoch` then only orders the leaders, and traces omit it. */
+    readonly lacksEpoch?: true;
+  };
   /** A node started to suspect that another node has failed. */
   suspect: { readonly suspect: NodeId };
   /** A node stopped suspecting another node. */

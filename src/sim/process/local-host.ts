@@ -307,11 +307,14 @@ export class LocalHost implements Host, CopyWatcher {
     this.observe({ kind: 'mark', name });
   }
 
-  becomes(role: string, epoch: number): void {
+  becomes(role: string, epoch: number, lacksEpoch = false): void {
     if (!this.isOpen && this.isMuted()) return;
     this.machine.role = role;
     this.machine.epoch = epoch;
-    this.core.report(this.machine.id, { kind: 'role', role, epoch });
+    this.core.report(
+      this.machine.id,
+      lacksEpoch ? { kind: 'role', role, epoch, lacksEpoch } : { kind: 'role', role, epoch },
+    );
   }
 
   /** Returns true if the node crashed during the current handler, in which case its remaining effects are discarded. */

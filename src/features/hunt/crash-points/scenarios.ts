@@ -4,6 +4,7 @@ import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Subject } from '../../../jobs/subject.js';
+import { isOptional } from '../../../runner/checks/examined.js';
 import type { Document } from '../../../scenario/index.js';
 import { survives } from '../../../scenario/model-boundary.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -51,7 +52,10 @@ export class PointScenarios {
     const { base, original, seed } = this;
     const { run, expect, protocol } = original;
     const eventually = expect.eventually
-      .filter(({ after }) => after.kind === 'settle')
+      .filter(
+        ({ after, property, position }) =>
+          after.kind === 'settle' && (position !== null || !isOptional(property, protocol)),
+      )
       .map(({ property, withinUs }) => ({
         [property]: findLiveness(property, protocol)?.value ?? true,
         within: asDuration(withinUs + graceUs),

@@ -1,10 +1,12 @@
 // Decides how a generated scenario ends: what its clients do in the settle phase, and how long that phase may become.
+
 import { converged } from '../../../checkers/liveness/converged.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import { findLiveness } from '../../../checkers/liveness/registry.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import type { Document } from '../../../scenario/index.js';
 import type { EventuallyExpectation, Scenario } from '../../../scenario/scenario.js';
+import { hasDeadline } from '../../../scenario/sections/eventually.js';
 import type { Draws } from '../../../sim/random/draws.js';
 import type { BaseScenario } from './base-scenario.js';
 import { validated } from './fault-model.js';
@@ -86,7 +88,7 @@ export function withTimeForTests(document: Document, { timeoutUs }: Profile, bas
  * miss the deadline of `progress`.
  */
 export function withoutProgress(draft: Draft, base: BaseScenario): Draft {
-  const kept = draft.scenario.expect.eventually.filter(({ property }) => property !== progress.name);
+  const kept = draft.scenario.expect.eventually.filter((each) => each.property !== progress.name && hasDeadline(each));
   const document = withEventually(draft, kept);
   return { document, scenario: base.load(document).scenarios[0]! };
 }
@@ -94,7 +96,7 @@ export function withoutProgress(draft: Draft, base: BaseScenario): Draft {
 /** Returns a function that adds the liveness properties that have no deadline to each version of a scenario. */
 export function addingUntimed(scenario: Scenario, base: BaseScenario): (document: Document) => Document {
   const untimed = untimedProperties(scenario, base).map((name) => ({ [name]: true, within: 'forever' }));
-  const defaults = scenario.expect.eventually.map(({ property }) => property);
+  const defaults = scenario.expect.eventually.filter(hasDeadline).map(({ property }) => property);
   return (document) => {
     if (untimed.length === 0) return document;
     const expect = document.expect as { readonly eventually?: readonly unknown[] };

@@ -1,6 +1,7 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
 import { hostOf } from '../../../protocols/kit/host.js';
+import { isOptional } from '../../../runner/checks/examined.js';
 import { EXERCISE_IT } from '../../../runner/checks/expectations.js';
 import { Findings } from '../../../runner/checks/findings.js';
 import type { Diagnostic, RunResult } from '../../../runner/result.js';
@@ -198,7 +199,7 @@ export class HuntTally {
       return scenario.expect.always.some(({ property, position }) => property === name && position !== null);
     });
     const hasVerdict = idle.length < checks.length || examined.windows > 0 || scenario.expect.never.length > 0;
-    const idleDefaults = idle.filter((each) => !named.includes(each));
+    const idleDefaults = idle.filter((each) => !named.includes(each) && !isOptional(each[0], scenario.protocol));
     return [
       ...named.map(([name, why]): Fact => {
         return { kind: 'idle-check', message: `${name} examined nothing: ${why}`, remedy: EXERCISE_IT };

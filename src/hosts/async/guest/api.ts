@@ -31,6 +31,8 @@ interface LaterMembers {
   readonly incarnation: number;
   /** Reports that the node has applied the log entry at this index, for `state-machine-safety`. The command is JSON data. */
   applied(index: number, command: unknown): void;
+  /** Reports an observation in the format of the events file, such as `{ observe: 'restore', index: 7 }`. */
+  report(record: { readonly observe: string; readonly [field: string]: unknown }): void;
 }
 
 /**

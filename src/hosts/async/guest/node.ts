@@ -1,4 +1,3 @@
-import { canonicalText } from '../../../models/json.js';
 import { copyToKernel, copyToProgram } from '../../../os/data.js';
 import type { Envelope, Port, Write } from '../port.js';
 import type { AsyncNode, AsyncResult, CallOptions } from './api.js';
@@ -93,6 +92,11 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     }
   }
 
+  function report(record: object): void {
+    const problem = port.report(JSON.stringify(copyToKernel({ ...record })));
+    if (problem !== null) throw new TypeError(`node.report cannot read ${inspect(record, 1)}: ${problem}.`);
+  }
+
   const node: AsyncNode = {
     name: names[port.id]!,
     nodes: [...names],
@@ -108,13 +112,13 @@ export function createNode(port: Port, http: AsyncNode['http']): NodeEndpoint {
     },
     http,
     disk,
-    becomes: (role, epoch = 0) => port.becomes(role, epoch),
+    becomes: (role, epoch) => port.becomes(role, epoch),
     applied(index: number, command: unknown = null) {
       if (!Number.isSafeInteger(index) || index < 0)
         throw new TypeError(`node.applied takes a log index and a command, but the index is ${inspect(index, 1)}.`);
-      const text = canonicalText(JSON.parse(JSON.stringify(copyToKernel(command))));
-      port.observe({ kind: 'apply', index, session: -1, sequence: 0, duplicate: false, command: text });
+      report({ observe: 'apply', index, command });
     },
+    report,
     mark: (name) => port.observe({ kind: 'mark', name }),
     observe: (observation) => port.observe(observation),
   };

@@ -1,4 +1,4 @@
-/** The file to which a program appends JSON lines: its client operations, and the records of Antithesis's SDKs. */
+/** The file to which a program appends JSON lines: its client operations, its observations, and the records of Antithesis's SDKs. */
 
 import type { Fields } from '../../../checkers/histories/fields.js';
 import { parseExact } from '../../../models/exact-json.js';
@@ -9,6 +9,7 @@ import type { Directory, RegularFile } from '../../../os/fs/inodes.js';
 import type { Storage } from '../../../os/fs/storage.js';
 import type { Host } from '../../../sim/node.js';
 import { ProgramError } from '../../shared/errors.js';
+import type { ObservationReporter } from '../../shared/observations/reporter.js';
 import type { GuestContext } from '../guest.js';
 import type { ServerOptions } from '../options.js';
 import { isSdkRecord, reportSdkRecord } from './assertions.js';
@@ -47,10 +48,12 @@ export class EventsReader {
   private readonly host: Host;
   private readonly options: ServerOptions;
   private readonly operations: Operations;
+  private readonly observations: ObservationReporter;
   private readonly lines = new LineSplitter();
   private readonly readsLog: boolean;
 
-  constructor(host: Host, options: ServerOptions, storage: Storage) {
+  constructor(host: Host, options: ServerOptions, storage: Storage, observations: ObservationReporter) {
+    this.observations = observations;
     this.host = host;
     this.options = options;
     const reporter = host.operationReporter?.() ?? null;
@@ -96,7 +99,13 @@ export class EventsReader {
     if (text === '') return;
     const record = recordIn(text);
     if (isSdkRecord(record)) reportSdkRecord(record, this.host, this.options);
+    else if ('observe' in record && !('process' in record)) this.observe(record);
     else this.operations.add(record, write);
+  }
+
+  private observe(record: Fields): void {
+    const problem = this.observations.report(record);
+    if (problem !== null) throw new MalformedLine(problem);
   }
 
   private placeOf(number: number): string {
@@ -111,7 +120,7 @@ export class EventsReader {
   }
 }
 
-function excerptOf(text: string): string {
+export function excerptOf(text: string): string {
   return text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN)}…` : text;
 }
 

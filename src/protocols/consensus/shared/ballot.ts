@@ -7,6 +7,8 @@ import type { NodeId } from '../../../sim/message.js';
 export interface Ballot {
   readonly round: number;
   readonly node: NodeId;
+  /** @internal The ballot as a program has written it. Its `node` only breaks ties. */
+  readonly name?: string;
 }
 
 /** Lower than any real ballot. */

@@ -160,7 +160,7 @@ function readSubject(event: EventName, tree: Tree, { cast, problems }: TargetCon
   }
   const known = cast === null ? null : subjectsOf(event, cast);
   const own = hostOf(cast?.protocol ?? {}).runsExecutables
-    ? event !== 'observe'
+    ? event !== 'observe' || cast!.protocol.observes?.includes(tree.text)
     : event === 'observe' && tree.text.includes(':');
   if (known !== null && !own && !isUndeclared(event, cast!) && !known.names.includes(tree.text)) {
     unknownName(known.kind, tree.text, tree.span, known.names, problems);

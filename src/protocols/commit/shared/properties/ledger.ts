@@ -133,7 +133,7 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
    * Only a yes vote can be overwritten, and a no vote is final. A no vote that follows a read-only vote means only that
    * the participant forgot its first vote in a crash.
    */
-  private vote(node: NodeId, transaction: TransactionId, vote: Vote['vote']): void {
+  protected vote(node: NodeId, transaction: TransactionId, vote: Vote['vote']): void {
     const { votes, votedUs } = this.entryOf(transaction);
     if (vote === 'no') this.confirmAbort(node, transaction);
     if ((votes[node] ?? 'yes') !== 'yes') return;
@@ -177,13 +177,13 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
     if (this.pending[node] !== undefined) this.pending[node] = [];
   }
 
-  private notify(): void {
+  protected notify(): void {
     if (this.notified === this.decisions.length) return;
     this.notified = this.decisions.length;
     for (const listener of this.listeners) listener.catchUp();
   }
 
-  private confirm(node: NodeId, transaction: TransactionId, outcome: Outcome, madeUs = this.world.now()): void {
+  protected confirm(node: NodeId, transaction: TransactionId, outcome: Outcome, madeUs = this.world.now()): void {
     const entry = this.entryOf(transaction);
     if (this.hasDecided(node, entry, outcome)) return;
     if (outcome === 'commit') entry.isCommitted = true;
@@ -192,7 +192,7 @@ export class Ledger implements Listener, Hears<'transaction:decided', Decided> {
     this.decisions.push(decision);
   }
 
-  private entryOf(transaction: TransactionId): LedgerEntry {
+  protected entryOf(transaction: TransactionId): LedgerEntry {
     const known = this.entries.get(transaction);
     if (known !== undefined) return known;
     const entry: LedgerEntry = {

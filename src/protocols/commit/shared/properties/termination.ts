@@ -11,7 +11,7 @@ import type { Begun, Decided } from '../observations.js';
 import type { ParticipantRecord } from '../records.js';
 
 /** A participant that voted yes and does not know the outcome. */
-interface Doubt {
+export interface Doubt {
   readonly node: NodeId;
   readonly transaction: TransactionId;
   readonly coordinator: NodeId;
@@ -37,7 +37,7 @@ interface Doubt {
 export class Termination
   implements LivenessMonitor, Hears<'transaction:begun', Begun>, Hears<'transaction:decided', Decided>
 {
-  private readonly world: World;
+  protected readonly world: World;
   private readonly mayBlock: boolean;
   /** The transactions that are currently in doubt at each node. */
   private readonly doubts: Map<TransactionId, Doubt>[];
@@ -45,7 +45,7 @@ export class Termination
   private readonly voted: Map<TransactionId, Doubt>[];
   private doubted = 0;
   /** True once any in-doubt participant has reached a decision. */
-  private hasDecided = false;
+  protected hasDecided = false;
   /** The time of each site's latest restart. */
   private readonly restartedUs = new Map<NodeId, Microseconds>();
   /** The start time of each transaction that its coordinator has not decided yet. */
@@ -66,8 +66,11 @@ export class Termination
 
   onAppend(node: NodeId, _name: string, _index: number, entry: unknown): void {
     const written = entry as ParticipantRecord;
-    if (written.record !== 'prepared') return;
-    const { transaction, coordinator, participants } = written;
+    if (written.record === 'prepared') this.doubt(node, written);
+  }
+
+  protected doubt(node: NodeId, prepared: Pick<Doubt, 'transaction' | 'coordinator' | 'participants'>): void {
+    const { transaction, coordinator, participants } = prepared;
     const votedUs = this.world.now();
     this.doubted += 1;
     const begunUs = this.begunUs.get(transaction) ?? votedUs;
@@ -149,7 +152,7 @@ export class Termination
     return this.world.servers.every((node) => !this.world.isUp(node) || this.doubts[node]!.size === 0);
   }
 
-  private mustDecide(doubt: Doubt, fromUs: Microseconds): boolean {
+  protected mustDecide(doubt: Doubt, fromUs: Microseconds): boolean {
     const { node, transaction, coordinator, participants, votedUs, begunUs } = doubt;
     if (!this.world.isUp(node)) return false;
     if (this.mayBlock) return this.stayedUp(coordinator, fromUs) && areInTouch(this.world, node, coordinator);

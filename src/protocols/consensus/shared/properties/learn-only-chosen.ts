@@ -3,7 +3,7 @@ import type { Hears } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Learns } from '../observations.js';
 import { isSameValue, nameOfValue, type Value } from '../vote.js';
-import { acceptorsOf, VotesCast } from './votes-cast.js';
+import { VotesCast } from './votes-cast.js';
 import { momentOf } from './wording.js';
 
 class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
@@ -28,7 +28,7 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
     const most = this.votes.mostVotesFor(slot, value);
     const why =
       chosen === undefined
-        ? `that value has at most ${most} of ${acceptorsOf(world).length} votes in any one ballot`
+        ? `that value has at most ${most} of ${this.votes.acceptors} votes in any one ballot`
         : `the chosen value is ${nameOfValue(chosen.value)}`;
     this.context.violate(
       [node],

@@ -9,7 +9,8 @@ import { ballotName, describeVote, momentOf } from './wording.js';
 /** A message that carries a ballot. */
 type OfBallot = Message & { readonly ballot: Ballot };
 
-class PromiseKept implements Listener, VoteWatcher {
+/** @internal */
+export class PromiseKept implements Listener, VoteWatcher {
   private readonly context: PropertyContext;
   /** The highest ballot that each server has promised, across restarts. */
   private readonly promised: Ballot[];
@@ -23,13 +24,15 @@ class PromiseKept implements Listener, VoteWatcher {
     this.context = context;
     this.promisesOwn = promisesOwn;
     this.promised = eachOf(context.world.servers, () => NO_BALLOT);
-    context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchVotes(this);
   }
 
   onSend(from: NodeId, _to: NodeId, message: Message, type = message.type): void {
     if (type !== 'Promise' && (type !== 'Prepare' || !this.promisesOwn)) return;
-    const { ballot } = message as OfBallot;
-    if (compareBallots(ballot, this.promised[from]!) > 0) this.notePromise(from, ballot, false);
+    this.promise(from, (message as OfBallot).ballot);
+  }
+
+  promise(server: NodeId, ballot: Ballot): void {
+    if (compareBallots(ballot, this.promised[server]!) > 0) this.notePromise(server, ballot, false);
   }
 
   private notePromise(server: NodeId, ballot: Ballot, byVote: boolean): void {
@@ -39,12 +42,16 @@ class PromiseKept implements Listener, VoteWatcher {
   }
 
   voteCast(vote: CastVote): void {
-    const promised = this.promised[vote.acceptor]!;
-    const order = compareBallots(vote.ballot, promised);
+    this.check(vote);
     // A vote implies a promise. Otherwise, a late vote in a lower ballot would overwrite the higher vote, and the next
     // proposer would never learn of the higher vote.
-    if (order > 0) this.notePromise(vote.acceptor, vote.ballot, true);
-    if (order < 0) this.report(vote, promised);
+    if (compareBallots(vote.ballot, this.promised[vote.acceptor]!) > 0)
+      this.notePromise(vote.acceptor, vote.ballot, true);
+  }
+
+  check(vote: CastVote): void {
+    const promised = this.promised[vote.acceptor]!;
+    if (compareBallots(vote.ballot, promised) < 0) this.report(vote, promised);
   }
 
   private report(vote: CastVote, promised: Ballot): void {
@@ -71,6 +78,10 @@ export function promiseKept({ promisesOwn }: { readonly promisesOwn: boolean }):
     source:
       'Lamport, "Paxos Made Simple", 2001, P1a and section 2.2: "a promise never again to accept"; Lamport\'s TLA+ specification of Paxos, in which a vote ' +
       'also raises the promised ballot',
-    create: (context) => new PromiseKept(context, promisesOwn),
+    create(context) {
+      const promises = new PromiseKept(context, promisesOwn);
+      context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchVotes(promises);
+      return promises;
+    },
   };
 }

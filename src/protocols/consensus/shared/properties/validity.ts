@@ -8,13 +8,16 @@ import { nameOfValue, type Value } from '../vote.js';
 import { CHOSEN } from './subjects.js';
 import { type CastVote, type ChoiceWatcher, VotesCast } from './votes-cast.js';
 
-class Validity implements Listener, Hears<'paxos:propose', Proposes>, ChoiceWatcher {
+/** @internal */
+export class Validity implements Listener, Hears<'paxos:propose', Proposes>, ChoiceWatcher {
   private readonly context: PropertyContext;
-  private readonly proposed = new Set<string>();
+  private readonly proposed: Set<string>;
   /** The latest sequence number invoked in each session. Sequence numbers start at 1. */
   private readonly latest = new Map<number, number>();
 
-  constructor(context: PropertyContext) {
+  /** @param noOps the values that need no proposal */
+  constructor(context: PropertyContext, noOps: readonly string[] = []) {
+    this.proposed = new Set(noOps);
     this.context = context;
     context.shared('votes cast', (world) => new VotesCast(world, context.options)).watchChoices(this);
   }

@@ -49,8 +49,9 @@ interface Written {
  * same ballot, whether or not any node knows this.
  */
 export class VotesCast implements Listener {
-  private readonly world: World;
-  private readonly quorum: number;
+  acceptors: number;
+  protected quorum: number;
+  protected readonly world: World;
   private readonly voteWatchers: VoteWatcher[] = [];
   private readonly choiceWatchers: ChoiceWatcher[] = [];
   /** Each node's unsynced writes, in order. Writes other than votes are recorded as null. */
@@ -67,7 +68,8 @@ export class VotesCast implements Listener {
 
   constructor(world: World, options: PropertyContext['options']) {
     this.world = world;
-    this.quorum = quorumOf(2, options, acceptorsOf(world).length);
+    this.acceptors = acceptorsOf(world).length;
+    this.quorum = quorumOf(2, options, this.acceptors);
     this.pending = eachOf(world.servers, () => []);
   }
 
@@ -191,7 +193,7 @@ export class VotesCast implements Listener {
     }
   }
 
-  private cast(acceptor: NodeId, { slot, vote, atUs }: Written): void {
+  protected cast(acceptor: NodeId, { slot, vote, atUs }: Omit<Written, 'kind'>): void {
     const votes = this.votesIn(slot, vote.ballot);
     if (votes.some((other) => other.acceptor === acceptor && isSameValue(other.value, vote.value))) return;
     const cast = { acceptor, slot, ballot: vote.ballot, value: vote.value, atUs };

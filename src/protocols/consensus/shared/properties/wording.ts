@@ -5,8 +5,8 @@ import { nameOfValue } from '../vote.js';
 import type { CastVote } from './votes-cast.js';
 
 /** Formats a ballot, for example `ballot (3, n2)`. */
-export function ballotName(world: World, { round, node }: Ballot): string {
-  return `ballot (${round}, ${world.nameOf(node)})`;
+export function ballotName(world: World, { round, node, name }: Ballot): string {
+  return `ballot ${name ?? `(${round}, ${world.nameOf(node)})`}`;
 }
 
 /** Returns the node and time of a vote, for highlighting in the trace of a violation. */

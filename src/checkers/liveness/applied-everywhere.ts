@@ -1,0 +1,62 @@
+import type { Microseconds, NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
+import { AppliedIndexes, type Lag } from '../../workloads/reported/applied-indexes.js';
+import { areInTouch } from './in-touch.js';
+import type { LivenessMonitor, Window, WindowOutcome } from './monitor.js';
+
+/** Checks that every replica of a program applies what one of them had applied when the window began. */
+export class AppliedEverywhere extends AppliedIndexes implements LivenessMonitor {
+  private readonly remaining: World;
+  private readonly open = new Map<number, { lags: readonly Lag[]; lastUs: Microseconds }>();
+  /** Under load, some replica is always behind, so a continuation waits only for the entries of the run. */
+  private finalGoals: readonly Lag[] | null = null;
+
+  constructor(world: World, remaining: World) {
+    super(world);
+    this.remaining = remaining;
+  }
+
+  /** A replica that is cut off from another one may be cut off from its leader. */
+  private get available(): readonly NodeId[] {
+    const { remaining } = this;
+    const up = remaining.members.filter((node) => remaining.isUp(node));
+    return up.filter((node) => up.every((other) => areInTouch(this.world, node, other)));
+  }
+
+  onEnd(): void {
+    this.finalGoals ??= this.goalsAmong(this.available);
+  }
+
+  begin({ id, fromUs }: Window): void {
+    const goals = this.finalGoals ?? this.goalsAmong(this.remaining.members);
+    if (goals.length > 0) this.open.set(id, { lags: goals.filter((goal) => this.isBehind(goal)), lastUs: fromUs });
+  }
+
+  protected override move(node: NodeId, group: string | undefined, index: number): void {
+    super.move(node, group, index);
+    for (const window of this.open.values()) {
+      const lags = window.lags.filter((lag) => this.isBehind(lag));
+      if (lags.length < window.lags.length) Object.assign(window, { lags, lastUs: this.world.now() });
+    }
+  }
+
+  end({ id, fromUs }: Window): WindowOutcome {
+    const window = this.open.get(id);
+    this.open.delete(id);
+    const { available } = this;
+    if (window === undefined || available.length < 2) return { kind: 'idle' };
+    const late = window.lags.filter(({ node }) => available.includes(node));
+    if (late.length === 0) return { kind: 'met', tookUs: window.lastUs - fromUs };
+    return { kind: 'late', nodes: [...new Set(late.map(({ node }) => node))], message: this.describe(late[0]!) };
+  }
+
+  private describe({ node, group, goal }: Lag): string {
+    const index = this.positionOf(node, group)?.index ?? -1;
+    const state = index < 0 ? 'has applied nothing' : `has applied only up to index ${index}`;
+    const place = group === undefined ? '' : ` in group ${group}`;
+    return (
+      `${this.world.nameOf(node)} ${state}${place}, but another replica has reached index ${goal}. ` +
+      'A replica that installs a snapshot must report that too.'
+    );
+  }
+}

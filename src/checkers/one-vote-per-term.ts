@@ -1,0 +1,34 @@
+import type { Listener } from '../sim/listening/listener.js';
+import type { Observations } from '../sim/listening/observation.js';
+import type { Microseconds, NodeId } from '../sim/message.js';
+import type { PropertyContext, PropertyDefinition } from './property.js';
+
+class OneVotePerTerm implements Listener {
+  private readonly context: PropertyContext;
+  /** The first vote of each server in each term, keyed by `term/voter`. */
+  private readonly votes = new Map<string, { readonly candidate: NodeId; readonly atUs: Microseconds }>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+  }
+
+  onVote(node: NodeId, { epoch, candidate }: Observations['vote']): void {
+    const { world, violate } = this.context;
+    const key = `${epoch}/${node}`;
+    const nowUs = world.now();
+    const first = this.votes.get(key) ?? { candidate, atUs: nowUs };
+    this.votes.set(key, first);
+    if (first.candidate === candidate) return;
+    // A program may name a candidate by an ID of its own.
+    const [one, other] = [first.candidate, candidate].map((id) => (typeof id === 'number' ? world.nameOf(id) : id));
+    const message = `${world.nameOf(node)} voted for both ${one} and ${other} in term ${epoch}.`;
+    violate([node], message, nowUs, () => [first.atUs, nowUs].map((atUs) => ({ node, atUs })));
+  }
+}
+
+export const oneVotePerTerm: PropertyDefinition = {
+  name: 'one-vote-per-term',
+  about: 'A server votes for at most one candidate in a term, even across restarts.',
+  source: 'Ongaro & Ousterhout 2014, section 5.2',
+  create: (context) => new OneVotePerTerm(context),
+};

@@ -1,0 +1,81 @@
+// The invariants of Paxos take their facts from the built-in protocols' disks and messages. Here, programs supply them.
+import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import type { Ballot } from '../../../protocols/consensus/shared/ballot.js';
+import { agreement } from '../../../protocols/consensus/shared/properties/agreement.js';
+import { learnOnlyChosen } from '../../../protocols/consensus/shared/properties/learn-only-chosen.js';
+import { oneValuePerBallot } from '../../../protocols/consensus/shared/properties/one-value-per-ballot.js';
+import { PromiseKept, promiseKept } from '../../../protocols/consensus/shared/properties/promise-kept.js';
+import { Validity, validity } from '../../../protocols/consensus/shared/properties/validity.js';
+import { type CastVote, VotesCast } from '../../../protocols/consensus/shared/properties/votes-cast.js';
+import type { Vote } from '../../../protocols/consensus/shared/vote.js';
+import { majorityOf } from '../../../protocols/kit/quorum.js';
+import type { NodeId } from '../../../sim/message.js';
+import type { Needs } from './kinds.js';
+import { whenReported } from './per-group.js';
+
+type ReportedVote = Vote & { readonly slot: number; readonly quorum?: number };
+
+/** Values are canonical JSON. */
+const NO_OP = 'null';
+
+class ReportedVotes extends VotesCast {
+  onPaxosVote(node: NodeId, { slot, ballot, value, quorum }: ReportedVote): void {
+    const { world } = this;
+    const peers = world.peersOf!(node);
+    // If each acceptor has a command of its own, its role says nothing about the others.
+    const servers = world.servers.filter((server) => server === node || !world.clients.includes(server));
+    this.acceptors = (peers.length > 1 ? peers : servers).length;
+    this.quorum = quorum ?? majorityOf(this.acceptors);
+    this.cast(node, { slot, vote: { ballot, value }, atUs: world.now() });
+  }
+}
+
+/** A program may run a separate Paxos in each slot, so a vote implies a promise only for its own slot. */
+class ReportedPromises {
+  private readonly context: PropertyContext;
+  /** The key of the promises that cover all slots is undefined. */
+  private readonly bySlot = new Map<number | undefined, PromiseKept>();
+
+  constructor(context: PropertyContext) {
+    this.context = context;
+    votesIn(context).watchVotes(this);
+  }
+
+  onPaxosPromise(node: NodeId, { ballot, slot }: { readonly ballot: Ballot; readonly slot?: number }): void {
+    this.promisesFor(slot).promise(node, ballot);
+  }
+
+  voteCast(vote: CastVote): void {
+    this.promisesFor(undefined).check(vote);
+    this.promisesFor(vote.slot).voteCast(vote);
+  }
+
+  private promisesFor(slot: number | undefined): PromiseKept {
+    if (!this.bySlot.has(slot)) this.bySlot.set(slot, new PromiseKept(this.context, false));
+    return this.bySlot.get(slot)!;
+  }
+}
+
+/** Creates the shared listener before a property can create the built-in one. */
+function votesIn(context: PropertyContext): VotesCast {
+  return context.shared('votes cast', (world) => new ReportedVotes(world, {}));
+}
+
+function ofVotes(property: PropertyDefinition, needs: Needs, create = property.create): PropertyDefinition {
+  return whenReported(property, needs, (context) => {
+    votesIn(context);
+    return create(context);
+  });
+}
+
+export const paxosProperties: readonly PropertyDefinition[] = [
+  ofVotes(agreement, [['paxos:learn', 'paxos:vote']]),
+  ofVotes(validity, ['paxos:propose', 'paxos:vote'], (context) => new Validity(context, [NO_OP])),
+  ofVotes(oneValuePerBallot, ['paxos:vote']),
+  whenReported(
+    promiseKept({ promisesOwn: false }),
+    ['paxos:promise', 'paxos:vote'],
+    (context) => new ReportedPromises(context),
+  ),
+  ofVotes(learnOnlyChosen, ['paxos:vote', 'paxos:learn']),
+];

@@ -1,0 +1,86 @@
+import type { PropertyContext, PropertyDefinition } from '../../../checkers/property.js';
+import { areMet } from '../../../checkers/property.js';
+import { type Listener, listenerMethod } from '../../../sim/listening/listener.js';
+import type { Observation } from '../../../sim/listening/observation.js';
+import type { NodeId } from '../../../sim/message.js';
+import { GROUP_ROLE, howToReport, isKind, type Kind, type Needs } from './kinds.js';
+
+type Callbacks = Readonly<Record<string, ((node: NodeId, observation: Observation) => void) | undefined>>;
+
+/**
+ * Applies a property of node classes to programs. It sees only their observations, and each group separately.
+ *
+ * @param needs the kinds without which the property cannot be checked
+ * @param create replaces the property's own `create`, if that takes its facts from disks and messages
+ */
+export function whenReported(property: PropertyDefinition, needs: Needs, create = property.create): PropertyDefinition {
+  return {
+    ...property,
+    needs,
+    subject: {
+      callback: 'onObservation',
+      whyIdle: howToReport(needs),
+      count: ([groups]) => (groups as PerGroup).examined,
+    },
+    create(context) {
+      context.shared(`${property.name} by group`, () => new PerGroup(context, needs, create));
+      return {};
+    },
+  };
+}
+
+class PerGroup implements Listener {
+  private readonly context: PropertyContext;
+  private readonly needs: Needs;
+  private readonly create: PropertyDefinition['create'];
+  private readonly seen = new Set<Kind>();
+  private readonly groups = new Map<string | undefined, readonly object[]>();
+  private count = 0;
+  /** A violation waits until every needed kind has occurred. A program that reports no votes has not skipped the vote. */
+  private violation: Parameters<PropertyContext['violate']> | null = null;
+
+  constructor(context: PropertyContext, needs: Needs, create: PropertyDefinition['create']) {
+    this.context = context;
+    this.needs = needs;
+    this.create = create;
+  }
+
+  get examined(): number {
+    return areMet(this.needs, [...this.seen]) ? this.count : 0;
+  }
+
+  onObservation(node: NodeId, observation: Observation): void {
+    const kind = observation.kind === GROUP_ROLE ? 'role' : observation.kind;
+    if (!isKind(kind)) return;
+    const { group, role, lacksEpoch } = observation as { group?: string; role?: string; lacksEpoch?: true };
+    if (kind === 'role' && (lacksEpoch || role !== this.context.leaderRole)) return;
+    if (this.needs.flat().includes(kind)) this.count += 1;
+    this.seen.add(kind);
+    const method = listenerMethod(kind);
+    for (const listener of this.listenersOf(group)) (listener as Callbacks)[method]?.(node, observation);
+    if (this.violation === null || this.examined === 0) return;
+    this.context.violate(...this.violation);
+    this.violation = null;
+  }
+
+  private listenersOf(group: string | undefined): readonly object[] {
+    const known = this.groups.get(group);
+    if (known !== undefined) return known;
+    const { world } = this.context;
+    const common = new Map<string, Listener>();
+    const shared: PropertyContext['shared'] = (name, create) => {
+      if (!common.has(name)) common.set(name, create(world));
+      return common.get(name) as never;
+    };
+    const violate: PropertyContext['violate'] = (nodes, message, atUs = world.now(), evidence = () => [], ...rest) => {
+      const moments = evidence();
+      const prefix = group === undefined ? '' : `in group ${group}, `;
+      this.violation ??= [nodes, prefix + message, atUs, () => moments, ...rest];
+    };
+    // A copy of the context would call its getters, which record that the property reads the history.
+    const own = this.create(Object.create(this.context, { shared: { value: shared }, violate: { value: violate } }));
+    const listeners = [...common.values(), own];
+    this.groups.set(group, listeners);
+    return listeners;
+  }
+}

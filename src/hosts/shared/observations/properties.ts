@@ -1,0 +1,54 @@
+// The built-in properties that apply to programs, each with the observations that it needs.
+import { electionSafety } from '../../../checkers/election-safety.js';
+import { AppliedEverywhere } from '../../../checkers/liveness/applied-everywhere.js';
+import { converged } from '../../../checkers/liveness/converged.js';
+import { eventualStrongAccuracy } from '../../../checkers/liveness/eventual-strong-accuracy.js';
+import type { LivenessProperty } from '../../../checkers/liveness/property.js';
+import { amongDetectors } from '../../../checkers/liveness/reported-suspicions.js';
+import { strongCompleteness } from '../../../checkers/liveness/strong-completeness.js';
+import { oneVotePerTerm } from '../../../checkers/one-vote-per-term.js';
+import { builtIn } from '../../../checkers/property.js';
+import { stateMachineSafety } from '../../../checkers/state-machine-safety.js';
+import { blockingTermination } from '../../../protocols/commit/shared/properties/termination.js';
+import { commitProperties, ReportedTermination } from './commit.js';
+import { howToReport, type Needs } from './kinds.js';
+import { paxosProperties } from './paxos.js';
+import { whenReported } from './per-group.js';
+
+export const reportedSafety = builtIn([
+  whenReported(electionSafety, ['role']),
+  whenReported(oneVotePerTerm, ['vote']),
+  whenReported(stateMachineSafety, ['apply']),
+  ...paxosProperties,
+  ...commitProperties,
+]);
+
+/** @param condition what the property needs besides the observations */
+function eventually(property: LivenessProperty, needs: Needs, condition: string, create: LivenessProperty['create']) {
+  const whyIdle = `${howToReport(needs)}, and ${condition}`;
+  return { ...property, needs, whyIdle, create, needsNoDeadline: true, whyNotJudged: () => null };
+}
+
+export const reportedLiveness = builtIn<LivenessProperty>([
+  eventually(
+    converged,
+    ['apply'],
+    'two replicas that are up',
+    ({ world, remaining }) => new AppliedEverywhere(world, remaining),
+  ),
+  eventually(
+    blockingTermination,
+    ['transaction:voted', 'transaction:decided'],
+    'a participant that is able to decide',
+    ({ world }) => new ReportedTermination(world, { mayBlock: true }),
+  ),
+  eventually(strongCompleteness, ['suspect'], 'a node that stays down, in a cluster without a leader', (context) =>
+    amongDetectors(strongCompleteness, context),
+  ),
+  eventually(
+    eventualStrongAccuracy,
+    ['suspect', 'trust'],
+    'a network that stops losing messages, in a cluster without a leader',
+    (context) => amongDetectors(eventualStrongAccuracy, context, { needsTrust: true }),
+  ),
+]);

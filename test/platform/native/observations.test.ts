@@ -1,0 +1,233 @@
+import { describe, expect, it } from 'vitest';
+import { exampleOf, fieldsOf, isKind, KIND_NAMES } from '../../../src/hosts/shared/observations/kinds.js';
+import { reportedSafety } from '../../../src/hosts/shared/observations/properties.js';
+import type { RunResult, TraceRow } from '../../../src/runner/result.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { load, project, scenarioOf, simulate } from '../async/simulate.js';
+import { library } from '../built.js';
+import { isSupported, scenario, shell } from './scenarios.js';
+
+type Step = readonly [node: string, observe: string, fields: object];
+
+/** Runs shell scripts that write one step per second to the events file, starting at 1 s. */
+async function reporting(steps: readonly Step[], fields: object = {}) {
+  const scriptOf = (name: string) => {
+    const own = [...steps.entries()].filter(([, [node]]) => node === name);
+    const lines = own.map(([index, [, observe, rest]], position) => {
+      const line = JSON.stringify({ observe, ...rest });
+      return `sleep ${index - (own[position - 1]?.[0] ?? -1)}; echo '${line}' >> $SPLITBRAIN_EVENTS`;
+    });
+    return [...lines, 'exec sleep 10000'].join('\n');
+  };
+  const directory = project(Object.fromEntries(['n1', 'n2', 'n3', 'n4', 'n5'].map((name) => [name, scriptOf(name)])));
+  const protocol = { speaks: 'sockets', run: ['sh', '{name}'], events: true };
+  const run = { for: `${steps.length + 1}s`, settle: '1s', tests: [] };
+  return simulate(await scenarioOf(directory, { protocol, nodes: 3, run, ...fields })).result;
+}
+
+const violated = ({ violations }: RunResult) => violations.map(({ property }) => property).sort();
+const seconds = ({ metrics }: RunResult, name: string) =>
+  metrics[name]?.map(({ value }) => value && Math.round(value / 1e6));
+
+const apply = (node: string, index: number, command: unknown, group?: string): Step => [
+  node,
+  'apply',
+  { index, command, group },
+];
+const leads = (node: string, epoch?: number, group?: string): Step => [node, 'role', { role: 'Leader', epoch, group }];
+const votes = (node: string, candidate: string): Step => [node, 'vote', { epoch: 1, candidate }];
+const promises = (ballot: unknown, slot?: number): Step => ['n1', 'paxos:promise', { ballot, slot }];
+const accepts = (node: string, ballot: unknown, value: unknown, slot = 1): Step => [
+  node,
+  'paxos:vote',
+  { ballot, value, slot },
+];
+const learns = (node: string, value: string): Step => [node, 'paxos:learn', { value }];
+const proposes: Step = ['n1', 'paxos:propose', { value: 'x' }];
+const begins: Step = ['n1', 'transaction:begun', { transaction: 7, participants: ['n2', 'n3'] }];
+const says = (node: string, vote: string): Step => [node, 'transaction:voted', { transaction: 7, vote }];
+const decides = (node: string, outcome: string): Step => [node, 'transaction:decided', { transaction: 7, outcome }];
+const suspects = (node: string, suspect: string): Step => [node, 'suspect', { suspect }];
+const trusts = (node: string, trusted: string): Step => [node, 'trust', { trusted }];
+const N3_DIES = { faults: [{ at: '1ms', crash: 'n3', for: 'forever' }] };
+
+describe.runIf(isSupported)("a program's observations", () => {
+  it.each<[string, readonly Step[], object?]>([
+    ['election-safety', [leads('n1', 1), leads('n2', 1)]],
+    ['election-safety', [leads('n1', 1, 'a'), leads('n2', 1, 'a')]],
+    ['one-vote-per-term', [votes('n1', '8e9e'), votes('n1', 'n2')]],
+    ['state-machine-safety', [apply('n1', 1, 'a'), apply('n1', 1, 'b')]],
+    ['converged', [apply('n1', 1, 'a'), apply('n2', 1, 'a')]],
+    ['agreement', [learns('n1', 'x'), learns('n2', 'y')]],
+    ['agreement', [accepts('n1', 1, 'x'), accepts('n2', 1, 'x'), accepts('n2', 2, 'y'), accepts('n3', 2, 'y')]],
+    ['validity', [proposes, accepts('n1', 1, 'y'), accepts('n2', 1, 'y')]],
+    ['one-value-per-ballot', [accepts('n1', '1.n1', 'x'), accepts('n2', [1, 'n1'], 'y')]],
+    ['promise-kept', [promises([2, 'n2']), accepts('n1', [2, 'n1'], 'x', 5)]],
+    ['learn-only-chosen', [learns('n2', 'x'), accepts('n1', 1, 'x')]],
+    ['ac1-agreement', [decides('n1', 'commit'), says('n2', 'no')]],
+    ['ac2-commit-validity', [begins, says('n2', 'yes'), decides('n1', 'commit')]],
+    ['ac4-stability', [decides('n1', 'abort'), decides('n1', 'COMMIT')]],
+    ['ac5-termination', [begins, says('n2', 'yes'), decides('n1', 'abort')]],
+    ['strong-completeness', [suspects('n1', 'n3')], N3_DIES],
+    ['eventual-strong-accuracy', [trusts('n1', 'n2'), suspects('n1', 'n2')]],
+  ])('violate %s (case %#)', async (property, steps, fields) => {
+    expect(violated(await reporting(steps, fields))).toEqual([property]);
+  });
+
+  it.each<[string, readonly Step[], object?]>([
+    ['several groups', [leads('n1', 1, 'a'), leads('n2', 1, 'b'), apply('n1', 1, 'x', 'a'), apply('n2', 1, 'y', 'b')]],
+    ['a repeated vote', [votes('n1', 'n2'), votes('n1', '10.0.0.2:8000')]],
+    [
+      'repeats, gaps and a snapshot that ends in an internal entry',
+      [
+        apply('n1', 5, { a: 1, b: 2 }),
+        apply('n1', 5, { b: 2, a: 1 }),
+        ['n2', 'restore', { index: 5 }],
+        ['n3', 'restore', { index: 6 }],
+      ],
+    ],
+    ['a replica that is gone', [apply('n1', 1, 'a'), apply('n2', 1, 'a')], N3_DIES],
+    ['a separate Paxos in each slot', [promises(5, 1), accepts('n1', 5, 'x', 1), accepts('n1', 1, 'y', 2)]],
+    ['a chosen no-op', [proposes, accepts('n1', 1, null), accepts('n2', 1, null)]],
+    ['learned values without votes', [learns('n1', 'x'), learns('n2', 'x')]],
+    ['decisions without votes', [begins, decides('n1', 'commit'), decides('n2', 'commit')]],
+    ['followers that suspect only their leader', [leads('n2', 1), suspects('n1', 'n3')], N3_DIES],
+  ])('allow for %s', async (_, steps, fields) => {
+    expect(await reporting(steps, fields)).toMatchObject({ verdict: 'pass', violations: [] });
+  });
+
+  it('accept the example of every kind', async () => {
+    const result = await reporting(
+      KIND_NAMES.map((kind) => ['n1', kind, JSON.parse(exampleOf(kind))]),
+      { expect: { always: [], eventually: [] } },
+    );
+    expect(result).toMatchObject({ violations: [], marks: ['compacted'] });
+  });
+
+  it.each<[Step, string]>([
+    [['n1', 'aply', {}], "expected 'observe' to be apply"],
+    [['n1', 'vote', { term: 1 }], "'vote' has no field 'term'; its fields are epoch, candidate, group"],
+    [['n1', 'apply', { index: 1 }], `needs the field 'command', as in {"observe":"apply"`],
+    [apply('n1', -1, 'a'), "expected 'index' to be a whole number"],
+    [suspects('n1', 'n9'), "expected 'suspect' to be a node's name or address"],
+  ])('reject %j', async (step, message) => {
+    expect((await reporting([step])).violations[0]!.message).toContain(message);
+  });
+
+  it('give the times of a failure detector', async () => {
+    const steps = [
+      suspects('n1', 'n3'),
+      suspects('n2', 'n3'),
+      suspects('n1', 'n2'),
+      suspects('n1', 'n2'),
+      trusts('n1', 'n2'),
+    ];
+    const result = await reporting(steps, N3_DIES);
+    expect(result.verdict).toBe('pass');
+    expect(seconds(result, 'detection-time')).toEqual([1]);
+    expect(seconds(result, 'mistake-duration')).toEqual([2]);
+  });
+
+  it('give the time in doubt and the time to catch up', async () => {
+    const committed = await reporting([says('n2', 'yes'), decides('n1', 'commit'), decides('n2', 'commit')]);
+    expect(seconds(committed, 'in-doubt-time')).toEqual([2]);
+    const faults = [{ at: '100ms', isolate: 'n3', for: '2s' }];
+    const repaired = await reporting([apply('n1', 9, 'a'), apply('n2', 9, 'a'), ['n3', 'restore', { index: 9 }]], {
+      faults,
+    });
+    expect(seconds(repaired, 'catch-up-time')).toEqual([1]);
+  });
+
+  it('give a detection time only if they show candidates', async () => {
+    const faults = [{ at: '1100ms', crash: 'leader', for: 'forever' }];
+    const stands: Step = ['n2', 'role', { role: 'candidate' }];
+    const result = await reporting([leads('n1'), stands, leads('n2')], { faults });
+    expect([seconds(result, 'detection-time'), seconds(result, 'failover-time')]).toEqual([[1], [2]]);
+    expect(seconds(await reporting([leads('n1')], { faults }), 'detection-time')).toBeUndefined();
+  });
+
+  const server = (script: string, fields: object) => ({
+    protocol: { speaks: 'sockets', run: shell(`${script}; exec sleep 1000`), ...fields },
+    nodes: 2,
+    run: { for: '1s', tests: [] },
+  });
+
+  it('come from log patterns, without invented epochs', async () => {
+    const logs = [
+      { match: 'is (?<role>\\w+)( (?<epoch>\\d+))?' },
+      { match: 'applied (?<command>.*)', observe: 'apply', with: { index: 1 } },
+    ];
+    const fields = server('sleep 0.1; echo is leader; sleep 0.1; echo applied $HOSTNAME', { logs });
+    const { result, trace } = simulate(await scenarioOf(project({}), fields));
+    expect(violated(result)).toEqual(['state-machine-safety']);
+    expect(trace.filter(({ role }) => role === 'leader').map(({ epoch }) => epoch)).toEqual([0, 0]);
+  });
+
+  it('need every field in a log pattern', async () => {
+    const { problems } = await load(project({}), server(':', { logs: [{ match: 'x', observe: 'restore' }] }));
+    expect(problems.join()).toContain("'restore' needs the field 'index'");
+  });
+
+  it.each([
+    ['node.applied(1, node.name)', ['state-machine-safety']],
+    ["node.report({ observe: 'paxos:learn', value: node.name })", ['agreement']],
+    ["node.becomes('leader')", []],
+  ])('come from a driver that calls %s', async (call, expected) => {
+    const directory = project({ 'driver.mjs': `export default (node) => ${call};` });
+    const { result } = simulate(await scenarioOf(directory, server(':', { driver: './driver.mjs' })));
+    expect(violated(result)).toEqual(expected);
+  });
+
+  it('are asked for by a listed property, and by no other', async () => {
+    const listed = { always: ['all', 'one-vote-per-term'], eventually: ['converged'] };
+    const fields = { protocol: { events: true }, run: { for: '1s', seeds: 1, tests: [] }, expect: listed };
+    const { verdict, text } = await library.run(scenario(['sleep', '1000'], fields), { jobs: 1 });
+    expect(verdict).toBe('inconclusive');
+    expect(text).toContain('{"observe":"vote"');
+    expect(text).toContain('{"observe":"apply"');
+    expect(text).not.toContain('paxos');
+  });
+});
+
+/** Translates a row of a built-in protocol's trace to what a program would report. */
+function stepsOf(row: TraceRow): readonly Step[] {
+  const { kind, node } = row;
+  const message = row.message as Readonly<Record<string, unknown>> | undefined;
+  if (kind === 'send' && message?.type === 'Vote')
+    return [[node!, 'transaction:voted', { transaction: message.transaction, vote: message.vote }]];
+  if (!isKind(kind) || kind === 'mark' || kind === 'transaction:begun') return [];
+  const all: Readonly<Record<string, unknown>> = { ...row, command: `${row.session}/${row.sequence}` };
+  return [[node!, kind, Object.fromEntries([...fieldsOf(kind).keys()].map((name) => [name, all[name]]))]];
+}
+
+describe.runIf(isSupported)("a built-in protocol's observations in the events file", () => {
+  const MOST_SEEDS = 300;
+  const restarts = { crash: 'any', every: '100ms', for: '1..10ms' };
+  const partitions = { partition: 'random', every: '200ms', for: '300..600ms', max: 1 };
+  const clients = { count: 2, rate: '3/s' };
+
+  it.each([
+    ['raft', 'quorum-too-small', 'state-machine-safety', { clients, nemesis: [partitions] }],
+    ['paxos', 'own-value-always', 'agreement', { network: { latency: '1..80ms', loss: '20%' } }],
+    ['paxos', 'accept-unchecked', 'promise-kept', { network: { latency: '1..80ms' }, nemesis: [restarts] }],
+    ['two-phase-commit', 'aborts-alone-after-yes', 'ac1-agreement', { clients, network: { loss: '20%' } }],
+  ])('give the verdicts of %s, with and without %s', async (use, bug, property, fields) => {
+    const only = { always: [property], eventually: [] };
+    const usual = { protocol: { use }, nodes: 3, disk: { sync: '0s' }, run: { for: '2s', settle: '500ms' }, ...fields };
+    const faulty = await scenarioOf(project({}), { ...usual, bug, expect: only });
+    const seeds = Array.from({ length: MOST_SEEDS }, (_, index) => index + 1);
+    const seed = seeds.find((each) => runSeed(faulty, each).result.verdict === 'fail');
+    const nodes = faulty.nodes.length;
+    const renamed = (name: string) => `n${faulty.nodes.findIndex((node) => node.name === name) + 1}`;
+    const stepsIn = (trace: readonly TraceRow[]) =>
+      trace.flatMap(stepsOf).map(([node, ...rest]): Step => [renamed(node), ...rest]);
+    const again = await reporting(stepsIn(simulate(faulty, seed).trace), { nodes, expect: only });
+    expect(violated(again), again.violations[0]?.message).toEqual([property]);
+
+    const correct = simulate(await scenarioOf(project({}), { ...usual, expect: only }), seed);
+    const all = { always: reportedSafety.map(({ name }) => name), eventually: [] };
+    const passed = await reporting(stepsIn(correct.trace), { nodes, expect: all });
+    expect([violated(correct.result), violated(passed)]).toEqual([[], []]);
+    expect(passed.examined![property]!.events).toBeGreaterThan(0);
+  });
+});
