@@ -31,6 +31,30 @@ describe.runIf(isSupported)('a native program', () => {
     }
   });
 
+  describe.runIf(find('gcc'))('with asynchronous calls', () => {
+    const source = readFileSync(join(import.meta.dirname, 'asynchronous.c'), 'utf8');
+
+    it('gets the same results as on Linux', async () => {
+      const file = compiled(source);
+      const expected = execFileSync(join(dirname(file), 'program'), { cwd: temporaryDirectory(), encoding: 'utf8' });
+      expect(await replay(file)).toMatchObject({ verdict: 'pass', log: expected.trimEnd().split('\n') });
+    });
+
+    it.each([
+      ['dsync', 'new'],
+      ['sync-after', 'new'],
+      ['sync-beside', 'old'],
+      ['plain', 'old'],
+    ])('finds, after a %s write and a power failure, the %s data', async (way, data) => {
+      const fields = {
+        protocol: { logs: [{ match: 'stored', mark: 'stored' }] },
+        disk: { sync: '20ms' },
+        faults: [{ when: { mark: 'stored', delay: '1ms' }, crash: 'n1', unsynced: 'lost', for: '10ms' }],
+      };
+      expect((await replay(compiled(source, fields, ['./program', way]))).log).toEqual(['stored', data]);
+    });
+  });
+
   describe.runIf(find('gcc'))('that restarts with an open connection', () => {
     const source = `#include <netinet/in.h>
       int main(int count, char **args) {

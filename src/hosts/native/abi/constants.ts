@@ -190,6 +190,7 @@ export const SHM_LOCK = 11;
 export const SHM_UNLOCK = 12;
 export const SHM_HUGETLB = 0x800;
 export const SHM_NORESERVE = 0x1000;
+export const SHM_DEST = 0o1000;
 export const SHM_RDONLY = 0x1000;
 export const SHM_RND = 0x2000;
 export const SHM_REMAP = 0x4000;
@@ -610,3 +611,13 @@ export const WNOHANG = 1;
 export const WNOWAIT = 0x1000000;
 export const WSTOPPED = 2;
 export const WUNTRACED = 2;
+
+// Asynchronous I/O: io_submit(2).
+export const IOCB_CMD_PREAD = 0;
+export const IOCB_CMD_PWRITE = 1;
+export const IOCB_CMD_FSYNC = 2;
+export const IOCB_CMD_FDSYNC = 3;
+export const IOCB_CMD_POLL = 5;
+export const IOCB_CMD_PREADV = 7;
+export const IOCB_CMD_PWRITEV = 8;
+export const IOCB_FLAG_RESFD = 1;

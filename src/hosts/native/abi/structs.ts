@@ -307,3 +307,19 @@ export const Sigaction = new Struct('struct sigaction', 32, {
   sa_flags: i64(8),
   sa_mask: raw(24, 8),
 });
+
+/** io_submit(2). */
+export const Iocb = new Struct('struct iocb', 64, {
+  aio_data: raw(0, 8),
+  aio_rw_flags: i32(12),
+  aio_lio_opcode: u16(16),
+  aio_fildes: i32(20),
+  aio_buf: i64(24),
+  aio_nbytes: i64(32),
+  aio_offset: i64(40),
+  aio_flags: u32(56),
+  aio_resfd: i32(60),
+});
+
+/** io_getevents(2). */
+export const IoEvent = new Struct('struct io_event', 32, { data: raw(0, 8), obj: i64(8), res: i64(16) });

@@ -6,6 +6,8 @@ import { IpcPerm, ShmidDs } from '../abi/structs.js';
 import { E } from '../errno.js';
 import { FileDescription } from '../files/open-files.js';
 import type { SharedMemory } from '../files/shared-ranges.js';
+import type { Kernel } from '../kernel/kernel.js';
+import type { Segment } from '../kernel/segments.js';
 import type { Thread } from '../kernel/tasks.js';
 import { USER_ID } from '../limits.js';
 import { hasAll } from '../memory.js';
@@ -90,6 +92,16 @@ function memfdCreate(thread: Thread, _name: number, flags: number): number {
 
 const keyOfSegment = (shmid: number) => `segment ${shmid}`;
 
+function attachmentsOf({ threads }: Kernel, shmid: number): number {
+  const spaces = new Set(threads.map(({ real }) => real.shared));
+  return [...spaces].flatMap(({ all }) => all).filter((range) => range.memory.key === keyOfSegment(shmid)).length;
+}
+
+function segmentOf(kernel: Kernel, shmid: number): Segment {
+  kernel.parts.segments.freeRemoved((id) => attachmentsOf(kernel, id) > 0);
+  return kernel.parts.segments.get(shmid);
+}
+
 function shmget(thread: Thread, key: number, size: number, shmflg: number): number {
   const { segments } = thread.kernel.parts;
   const existing = key === C.IPC_PRIVATE ? undefined : segments.withKey(key);
@@ -104,7 +116,7 @@ function shmget(thread: Thread, key: number, size: number, shmflg: number): numb
 
 function shmat(thread: Thread, shmid: number, shmaddr: number, shmflg: number): number {
   const { segments } = thread.kernel.parts;
-  const segment = segments.get(shmid);
+  const segment = segmentOf(thread.kernel, shmid);
   const mapping = {
     backing: segments.handleOf(segment),
     address: shmaddr,
@@ -126,11 +138,9 @@ function shmdt({ real }: Thread, shmaddr: number): number {
 }
 
 function shmctl({ kernel, memory }: Thread, shmid: number, cmd: number, buf: number): number {
-  const segment = kernel.parts.segments.get(shmid);
-  if (cmd === C.IPC_RMID) kernel.parts.segments.remove(segment);
+  const segment = segmentOf(kernel, shmid);
+  if (cmd === C.IPC_RMID) kernel.parts.segments.markRemoved(segment);
   if (cmd !== C.IPC_STAT) return 0;
-  const spaces = new Set(kernel.threads.map(({ real }) => real.shared));
-  const attached = [...spaces].flatMap(({ all }) => all).filter((range) => range.memory.key === keyOfSegment(shmid));
   const shm_perm = IpcPerm.encode({
     __key: segment.key,
     uid: USER_ID,
@@ -139,7 +149,10 @@ function shmctl({ kernel, memory }: Thread, shmid: number, cmd: number, buf: num
     cgid: USER_ID,
     mode: segment.mode,
   });
-  return memory.put(buf, ShmidDs.encode({ shm_perm, shm_segsz: segment.size, shm_nattch: attached.length }));
+  return memory.put(
+    buf,
+    ShmidDs.encode({ shm_perm, shm_segsz: segment.size, shm_nattch: attachmentsOf(kernel, shmid) }),
+  );
 }
 
 const NO_SWAP = 'a node never swaps';
@@ -208,9 +221,5 @@ export const MEMORY_CALLS: Declarations = {
   shmget: syscall({ key: int, size: long, shmflg: SHMGET_FLAGS }, shmget),
   shmat: syscall({ shmid: int, shmaddr: pointer, shmflg: SHMAT_FLAGS }, shmat),
   shmdt: syscall({ shmaddr: pointer }, shmdt),
-  shmctl: syscall(
-    { shmid: int, cmd: SHMCTL_COMMAND, buf: pointer },
-    shmctl,
-    'A removed segment cannot be attached again.',
-  ),
+  shmctl: syscall({ shmid: int, cmd: SHMCTL_COMMAND, buf: pointer }, shmctl),
 };

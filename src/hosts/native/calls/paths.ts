@@ -85,8 +85,7 @@ const rename: Call = (thread, olddirfd, oldpath, newdirfd, newpath, flags) => {
     .systemOf(thread)
     .rename(from.directory, from.name, to.directory, to.name, { noReplace: (flags & C.RENAME_NOREPLACE) !== 0 });
   if (from.node === to.node) return 0;
-  files.watches.notify(from, C.IN_MOVED_FROM);
-  files.watches.notify({ ...to, node: from.node }, C.IN_MOVED_TO);
+  files.watches.notifyMoved(from, to);
   if (to.node !== undefined) files.watches.notifyUnlinked(to.node);
   return 0;
 };

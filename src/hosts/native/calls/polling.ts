@@ -1,3 +1,4 @@
+import { release, retain } from '../../../os/descriptors.js';
 import * as C from '../abi/constants.js';
 import { readInteger, writeInteger } from '../abi/struct.js';
 import { EpollEvent, Pollfd } from '../abi/structs.js';
@@ -14,8 +15,8 @@ import { joined } from '../memory.js';
 import { allFlags, allValues, type Declarations, int, pointer, syscall, uint } from './declaration.js';
 import { addDescriptor } from './descriptors.js';
 
-/** The events that make a descriptor ready in `readfds` and in `writefds`. Urgent data never arrives. */
-const SELECTED_EVENTS = [C.POLLIN | C.POLLHUP | C.POLLERR, C.POLLOUT | C.POLLERR];
+/** The events that make a descriptor ready in `readfds`, `writefds` and `exceptfds`. Urgent data never arrives. */
+const SELECTED_EVENTS = [C.POLLIN | C.POLLHUP | C.POLLERR, C.POLLOUT | C.POLLERR, 0];
 
 const afterMs = ({ kernel }: Thread, ms: number) => (ms < 0 ? NEVER : kernel.clock.ns + ms * 1e6);
 
@@ -38,26 +39,42 @@ function poll(thread: Thread, at: number, count: number, deadline: number): numb
   return kernel.scheduler.block(thread, { poll: check, deadline, onEnd: () => memory.put(at, bytes) });
 }
 
+function descriptorsIn(bits: Uint8Array, count: number): readonly number[] {
+  const descriptors: number[] = [];
+  for (let fd = 0; fd < Math.min(count, bits.length * C.CHAR_BIT); fd += 1)
+    if (bits[Math.floor(fd / C.CHAR_BIT)]! & (1 << (fd % C.CHAR_BIT))) descriptors.push(fd);
+  return descriptors;
+}
+
 function select(thread: Thread, count: number, addresses: readonly number[], timeoutAt: number, unit: number): number {
   const { memory, kernel } = thread;
   if (count < 0) return E.EINVAL;
   const deadline = deadlineAfter(thread, timeoutAt, unit);
   const wanted = addresses.map((at) => memory.bytes(at, at === 0 ? 0 : Math.ceil(count / C.CHAR_BIT)));
   const found = wanted.map(({ length }) => new Uint8Array(length));
+  const watched = wanted.flatMap((bits, set) =>
+    descriptorsIn(bits, count).map((fd) => ({ set, fd, description: thread.at(fd) })),
+  );
+  // Linux keeps the files open during the call, so a close by another thread does not end it. When the call ends for
+  // another reason, a closed descriptor counts as ready.
+  for (const { description } of watched) retain(description);
   let ready = 0;
   const check = () => {
-    for (const [index, events] of SELECTED_EVENTS.entries()) {
-      for (let fd = 0; fd < count; fd += 1) {
-        const byte = Math.floor(fd / C.CHAR_BIT);
-        const bit = 1 << (fd % C.CHAR_BIT);
-        if (!(wanted[index]![byte]! & bit) || !(thread.at(fd).events(thread) & events)) continue;
-        found[index]![byte]! |= bit;
-        ready += 1;
-      }
+    const isWoken = watched.some(({ set, description }) => description.events(thread) & SELECTED_EVENTS[set]!);
+    if (!isWoken && kernel.clock.ns < deadline) return undefined;
+    for (const { set, fd } of watched) {
+      const current = thread.process.descriptors.find(fd);
+      if (current != null && !(current.events(thread) & SELECTED_EVENTS[set]!)) continue;
+      found[set]![Math.floor(fd / C.CHAR_BIT)]! |= 1 << (fd % C.CHAR_BIT);
+      ready += 1;
     }
     return ready || undefined;
   };
   const onEnd = () => {
+    for (const { description } of watched) {
+      release(description);
+      kernel.scheduler.hasChanged ||= description.references === 0;
+    }
     if (deadline !== NEVER) memory.put(timeoutAt, timeOf(Math.max(0, deadline - kernel.clock.ns), unit));
     // After a signal, the sets are unchanged.
     if (ready > 0 || deadline <= kernel.clock.ns)

@@ -1,6 +1,7 @@
 import { CALL_NAMES } from '../abi/call-names.js';
 import { E } from '../errno.js';
 import type { Call } from '../kernel/tasks.js';
+import { AIO_CALLS } from './aio.js';
 import { ATTRIBUTE_CALLS } from './attributes.js';
 import { compileCall, type Declarations } from './declaration.js';
 import { DESCRIPTOR_CALLS } from './descriptors.js';
@@ -24,12 +25,13 @@ const INVISIBLE = ['rseq', 'clone3', 'map_shadow_stack'];
 
 /** Calls that many programs try and can do without. */
 const PROBED = [
-  ...['io_uring_setup', 'io_setup', 'pkey_alloc', 'openat2', 'perf_event_open', 'userfaultfd', 'bpf', 'seccomp'],
+  ...['io_uring_setup', 'pkey_alloc', 'openat2', 'perf_event_open', 'userfaultfd', 'bpf', 'seccomp'],
   ...['get_mempolicy', 'set_mempolicy', 'mbind', 'landlock_create_ruleset', 'keyctl', 'name_to_handle_at', 'statmount'],
 ];
 
 /** Every call that is simulated, by name. */
 export const CALLS: Declarations = {
+  ...AIO_CALLS,
   ...ATTRIBUTE_CALLS,
   ...DESCRIPTOR_CALLS,
   ...FILE_CALLS,

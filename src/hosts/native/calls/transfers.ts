@@ -1,5 +1,6 @@
 /** Reading and writing, for every kind of descriptor. */
 
+import type { Sync } from '../../../os/fs/storage.js';
 import * as C from '../abi/constants.js';
 import { DatagramSocket } from '../descriptions/datagram-socket.js';
 import type { Description } from '../descriptions/description.js';
@@ -55,7 +56,7 @@ export function persist(thread: Thread, description: Description, transfer: Tran
   });
 }
 
-function requireAlignment({ flags, node }: FileDescription, vector: Vector, offset: number): void {
+export function requireAlignment({ flags, node }: FileDescription, vector: Vector, offset: number): void {
   if (!(flags & C.O_DIRECT) || node.type !== 'file' || node.isVolatile || lengthOf(vector) === 0) return;
   if ([offset, ...vector.flat()].some((number) => number % DIRECT_ALIGNMENT !== 0)) reject(E.EINVAL);
 }
@@ -116,10 +117,15 @@ export function writeAll(
 }
 
 /** With O_DSYNC or O_SYNC, a write waits for its own pages. Other dirty pages of the file stay unsynced. */
-function afterWrite(thread: Thread, file: DiskFile, at: number, length: number, flags = 0): number {
+export function syncAfterWrite(file: DiskFile, at: number, length: number, flags: number): Sync | null {
   const syncsMetadata = hasAll(file.flags, C.O_SYNC) || (flags & C.RWF_SYNC) !== 0;
-  if (length === 0 || !(syncsMetadata || file.flags & C.O_DSYNC || flags & C.RWF_DSYNC)) return length;
-  return waitForSyncs(thread, [file.file.sync({ dataOnly: !syncsMetadata, range: { at, length } })], length);
+  if (length === 0 || !(syncsMetadata || file.flags & C.O_DSYNC || flags & C.RWF_DSYNC)) return null;
+  return file.file.sync({ dataOnly: !syncsMetadata, range: { at, length } });
+}
+
+function afterWrite(thread: Thread, file: DiskFile, at: number, length: number, flags = 0): number {
+  const sync = syncAfterWrite(file, at, length, flags);
+  return sync === null ? length : waitForSyncs(thread, [sync], length);
 }
 
 /** @param offset null to use and advance the position */

@@ -72,6 +72,7 @@ export class Inotify extends Description {
 
 /** The inotify instances of one node. */
 export class Watches {
+  readonly openFiles = new Set<{ place: Place }>();
   private readonly scheduler: Scheduler;
   private instances: readonly Inotify[] = [];
   private moves = 0;
@@ -94,6 +95,17 @@ export class Watches {
       instance.report(directory, event | (node?.type === 'directory' ? C.IN_ISDIR : 0), name, cookie);
       if (node === undefined || event === C.IN_DELETE || event === C.IN_MOVED_TO || event === C.IN_CREATE) continue;
       instance.report(node, event === C.IN_MOVED_FROM ? C.IN_MOVE_SELF : event);
+    }
+  }
+
+  /** Later events of the files that are open under the old name carry the new one. */
+  notifyMoved(from: Place, to: Place): void {
+    const moved = { ...to, node: from.node };
+    this.notify(from, C.IN_MOVED_FROM);
+    this.notify(moved, C.IN_MOVED_TO);
+    for (const file of this.openFiles) {
+      const { directory, name, node } = file.place;
+      if (node === from.node && directory === from.directory && name === from.name) file.place = moved;
     }
   }
 

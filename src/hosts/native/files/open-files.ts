@@ -73,13 +73,14 @@ export abstract class FileDescription extends Description {
 export class DiskFile extends FileDescription {
   declare readonly node: Inode;
   readonly file: OpenFile;
-  /** Where the file was when it was opened. */
-  private readonly place: Place;
+  /** The name under which the file was opened, which follows renames. */
+  place: Place;
 
   constructor(kernel: Kernel, file: OpenFile, place: Place, flags: number) {
     super(kernel, file.inode, flags);
     this.file = file;
     this.place = place;
+    kernel.files.watches.openFiles.add(this);
     kernel.mappings.onOpen(this.node, 1);
   }
 
@@ -123,6 +124,7 @@ export class DiskFile extends FileDescription {
   override close(): void {
     super.close();
     this.file.close();
+    this.kernel.files.watches.openFiles.delete(this);
     // Another thread may wait for one of the locks.
     this.kernel.scheduler.hasChanged = true;
     this.kernel.mappings.onOpen(this.node, -1);

@@ -50,6 +50,7 @@ export function endProgram(process: Process, kept: Thread | null): void {
   }
   if (kernel.failed[0]?.process !== process) real.kill();
   real.shared.removeUser();
+  process.aioContexts.clear();
   kernel.scheduler.hasChanged = true;
 }
 

@@ -80,6 +80,8 @@ export class Scheduler {
   isLoading = false;
   /** The timers that report every jump of the wall clock, whether or not they are set. */
   readonly jumpWatchers = new Set<{ onClockJump(): void }>();
+  /** Operations that no thread waits for. Each is called whenever something has changed, until it returns true. */
+  readonly background = new Set<() => boolean>();
   private readonly clock: SharedClock;
   private readonly random: RandomStream;
   private readonly steps: Steps;
@@ -225,6 +227,7 @@ export class Scheduler {
     if (isDue) this.fireTimers(ns);
     while (this.hasChanged) {
       this.hasChanged = false;
+      for (const finish of this.background) if (finish()) this.background.delete(finish);
       for (const thread of this.polling) {
         const result = thread.process.isStopped ? undefined : attempt(thread.wait!.poll!);
         if (result !== undefined) this.wake(thread, result);

@@ -1,4 +1,5 @@
 /** System V shared memory. A segment belongs to the boot: it outlives all processes, but not a crash. */
+import * as C from '../abi/constants.js';
 import { E, reject } from '../errno.js';
 import { chunksOf } from '../files/mappings.js';
 import { wholePages } from '../files/shared-ranges.js';
@@ -6,9 +7,9 @@ import type { MemoryFiles } from '../tracer.js';
 
 export interface Segment {
   readonly id: number;
-  readonly key: number;
+  key: number;
   readonly size: number;
-  readonly mode: number;
+  mode: number;
   /** The real memory, while the node has processes. Otherwise `saved` has the contents, so that nothing real can leak. */
   handle: number | null;
   readonly saved: (readonly [offset: number, bytes: Uint8Array])[];
@@ -43,13 +44,23 @@ export class Segments {
     return segment.handle;
   }
 
-  remove({ id, handle }: Segment): void {
-    this.byId.delete(id);
-    if (handle !== null) this.memoryFiles.close(handle);
+  /** The key becomes free at once, but the segment stays for as long as it is attached. */
+  markRemoved(segment: Segment): void {
+    segment.key = C.IPC_PRIVATE;
+    segment.mode |= C.SHM_DEST;
+  }
+
+  freeRemoved(isAttached: (id: number) => boolean): void {
+    for (const { id, mode, handle } of this.byId.values()) {
+      if (!(mode & C.SHM_DEST) || isAttached(id)) continue;
+      this.byId.delete(id);
+      if (handle !== null) this.memoryFiles.close(handle);
+    }
   }
 
   /** Frees the real memory, and keeps the contents for the node's next processes. */
   suspend(): void {
+    this.freeRemoved(() => false);
     for (const segment of this.byId.values()) {
       if (segment.handle === null) continue;
       for (const chunk of chunksOf(this.memoryFiles, segment.handle)) segment.saved.push(chunk);

@@ -15,6 +15,13 @@ export type Call = (thread: Thread, a: number, b: number, c: number, d: number, 
 /** The process on whose behalf a path is resolved, and its thread if it has one yet. */
 export type Caller = Pick<Thread, 'kernel' | 'process'> & { readonly id?: number };
 
+export interface AioContext {
+  readonly capacity: number;
+  inFlight: number;
+  /** The events that the program has not collected yet. */
+  readonly completed: Uint8Array[];
+}
+
 export class Process {
   readonly id: number;
   readonly startedNs: number;
@@ -45,6 +52,8 @@ export class Process {
   readonly pending: Signal[] = [];
   /** The POSIX timers by ID, and the alarm under -1. */
   readonly timers = new Map<number, Timer>();
+  /** The contexts of io_setup, by address. */
+  readonly aioContexts = new Map<number, AioContext>();
   /** The signal that the process gets when its parent ends. */
   deathSignal = 0;
   /** The signal that the parent gets when this process ends. */

@@ -1,0 +1,185 @@
+/** Linux's native asynchronous I/O. A completion promises durability only where the synchronous call would. */
+
+import { release, retain } from '../../../os/descriptors.js';
+import { PAGE_BYTES } from '../../../os/fs/image.js';
+import type { Sync } from '../../../os/fs/storage.js';
+import * as C from '../abi/constants.js';
+import { Iocb, IoEvent } from '../abi/structs.js';
+import { EventCounter } from '../descriptions/notifications.js';
+import { attempt, E, reject } from '../errno.js';
+import { DiskFile, FileDescription } from '../files/open-files.js';
+import { maskAt } from '../kernel/signals.js';
+import type { AioContext, Thread } from '../kernel/tasks.js';
+import { deadlineAfter } from '../kernel/time.js';
+import { joined, LONG_BYTES, lengthOf, longs, type Vector } from '../memory.js';
+import { type Declarations, long, pointer, syscall, uint } from './declaration.js';
+import { requireAlignment, syncAfterWrite } from './transfers.js';
+
+/** The default of /proc/sys/fs/aio-max-nr. */
+const MOST_EVENTS = 65_536;
+/** Linux rounds a context up to whole pages, so programs may submit more than they have asked for. */
+const LEAST_CAPACITY = PAGE_BYTES / IoEvent.size;
+/** A direct write is in flight for this long. A sync that starts in the meantime does not cover it. */
+const DIRECT_WRITE_NS = 100_000;
+const KNOWN_FLAGS = C.RWF_HIPRI | C.RWF_DSYNC | C.RWF_SYNC | C.RWF_NOWAIT | C.RWF_APPEND;
+
+type Request = ReturnType<typeof Iocb.decode>;
+
+/** A request that has been accepted. Any later error is reported in its event. */
+interface Operation {
+  readonly delayNs?: number;
+  perform(): { readonly result: number; readonly sync?: Sync | null };
+}
+
+function setup({ memory, process, real }: Thread, events: number, at: number): number {
+  if (events === 0 || memory.long(at) !== 0) return E.EINVAL;
+  if (events > MOST_EVENTS) return E.EAGAIN;
+  // A context is the address of a ring of events. This page lacks the ring's magic number, so libaio asks the kernel.
+  const flags = C.MAP_PRIVATE | C.MAP_ANONYMOUS;
+  const page = { address: 0, length: PAGE_BYTES, offset: 0, backing: null, isWritable: false };
+  const address = real.map({ ...page, protection: C.PROT_READ | C.PROT_WRITE, flags });
+  if (address < 0) return address;
+  process.aioContexts.set(address, { capacity: Math.max(LEAST_CAPACITY, 2 * events), inFlight: 0, completed: [] });
+  return memory.put(at, longs(address));
+}
+
+function contextAt({ process }: Thread, id: number): AioContext {
+  return process.aioContexts.get(id) ?? reject(E.EINVAL);
+}
+
+function destroy(thread: Thread, id: number): number {
+  const { scheduler } = thread.kernel;
+  const context = contextAt(thread, id);
+  thread.process.aioContexts.delete(id);
+  thread.real.unmap(id, PAGE_BYTES);
+  scheduler.hasChanged = true;
+  return scheduler.block(thread, { poll: () => (context.inFlight === 0 ? 0 : undefined), restarts: 'never' });
+}
+
+/** An invalid request ends the call, which fails only if that request is the first. */
+function submit(thread: Thread, id: number, count: number, list: number): number {
+  const context = contextAt(thread, id);
+  if (count < 0) return E.EINVAL;
+  for (let done = 0; done < count; done += 1) {
+    const error = attempt(() => submitOne(thread, context, thread.memory.long(list + done * LONG_BYTES)));
+    if (error < 0) return done || error;
+  }
+  return count;
+}
+
+function submitOne(thread: Thread, context: AioContext, at: number): number {
+  const { scheduler, clock, gaps } = thread.kernel;
+  if (context.inFlight + context.completed.length >= context.capacity) return E.EAGAIN;
+  const request = Iocb.decode(thread.memory.bytes(at, Iocb.size));
+  const file = thread.at(request.aio_fildes);
+  const counter = request.aio_flags & C.IOCB_FLAG_RESFD ? thread.at(request.aio_resfd) : null;
+  if (counter !== null && !(counter instanceof EventCounter)) return E.EINVAL;
+  if (request.aio_lio_opcode === C.IOCB_CMD_POLL || !(file instanceof FileDescription))
+    return gaps.refuse(thread.process, 'io_submit for polling, or for anything but a file', E.EINVAL);
+  const { delayNs = 0, perform } = operationOf(thread, file, request);
+
+  const complete = (res: number) => {
+    context.inFlight -= 1;
+    context.completed.push(IoEvent.encode({ data: request.aio_data, obj: at, res }));
+    counter?.write(longs(1));
+    release(file);
+    scheduler.hasChanged = true;
+  };
+  const start = () => {
+    const outcome = attempt(perform);
+    if (typeof outcome === 'number') return complete(outcome);
+    const { result, sync } = outcome;
+    const finish = () => {
+      if (sync?.isDone === false) return false;
+      complete(sync?.error ? E[sync.error] : result);
+      return true;
+    };
+    if (!finish()) scheduler.background.add(finish);
+  };
+  context.inFlight += 1;
+  retain(file);
+  if (delayNs === 0) start();
+  else scheduler.setTimer({ deadline: 0, interval: 0, fire: start }, clock.ns + delayNs, 0);
+  return 0;
+}
+
+function operationOf(thread: Thread, file: FileDescription, request: Request): Operation {
+  const {
+    aio_lio_opcode: opcode,
+    aio_buf: buffer,
+    aio_nbytes: length,
+    aio_offset: offset,
+    aio_rw_flags: flags,
+  } = request;
+  if (opcode === C.IOCB_CMD_FSYNC || opcode === C.IOCB_CMD_FDSYNC) {
+    if (buffer || length || offset || flags) reject(E.EINVAL);
+    const dataOnly = opcode === C.IOCB_CMD_FDSYNC;
+    return { perform: () => ({ result: 0, sync: file instanceof DiskFile ? file.file.sync({ dataOnly }) : null }) };
+  }
+  if (offset < 0 || length < 0) reject(E.EINVAL);
+  if (flags & ~KNOWN_FLAGS) reject(E.EOPNOTSUPP);
+  const isVectored = opcode === C.IOCB_CMD_PREADV || opcode === C.IOCB_CMD_PWRITEV;
+  const vector: Vector = isVectored ? thread.memory.vector(buffer, length) : [[buffer, length]];
+  if (opcode === C.IOCB_CMD_PREAD || opcode === C.IOCB_CMD_PREADV) return reading(thread, file, vector, offset);
+  if (opcode === C.IOCB_CMD_PWRITE || opcode === C.IOCB_CMD_PWRITEV) return writing(thread, file, vector, request);
+  return reject(E.EINVAL);
+}
+
+function reading({ memory }: Thread, file: FileDescription, vector: Vector, offset: number): Operation {
+  if (!file.isReadable) reject(E.EBADF);
+  return {
+    perform() {
+      requireAlignment(file, vector, offset);
+      return { result: memory.scatter(vector, file.readAt(offset, lengthOf(vector))) };
+    },
+  };
+}
+
+function writing({ memory }: Thread, file: FileDescription, vector: Vector, request: Request): Operation {
+  if (!(file instanceof DiskFile) || !file.isWritable) return reject(E.EBADF);
+  const flags = request.aio_rw_flags;
+  const isDirect = (file.flags & C.O_DIRECT) !== 0;
+  const bytes = memory.gather(vector).slice();
+  return {
+    delayNs: isDirect ? DIRECT_WRITE_NS : 0,
+    perform() {
+      if (flags & C.RWF_NOWAIT && !isDirect) reject(E.EOPNOTSUPP);
+      const at = file.flags & C.O_APPEND || flags & C.RWF_APPEND ? file.size : request.aio_offset;
+      requireAlignment(file, vector, at);
+      const result = file.writeAt(at, bytes);
+      return { result, sync: syncAfterWrite(file, at, result, flags) };
+    },
+  };
+}
+
+function getEvents(thread: Thread, id: number, least: number, most: number, at: number, timeout: number): number {
+  const { completed } = contextAt(thread, id);
+  if (least < 0 || most < least) return E.EINVAL;
+  const { scheduler, clock } = thread.kernel;
+  const deadline = deadlineAfter(thread, timeout);
+  const poll = () => {
+    if (!thread.process.aioContexts.has(id)) return E.EINVAL;
+    if (completed.length < least && clock.ns < deadline) return undefined;
+    const events = completed.splice(0, most);
+    return thread.memory.put(at, joined(events)) + events.length;
+  };
+  return scheduler.block(thread, { poll, deadline });
+}
+
+const GET_EVENTS = { ctx_id: pointer, min_nr: long, nr: long, events: pointer, timeout: pointer };
+
+export const AIO_CALLS: Declarations = {
+  io_setup: syscall({ nr_events: uint, ctx_idp: pointer }, setup, 'The ring of events cannot be read from memory.'),
+  io_destroy: syscall({ ctx_id: pointer }, destroy),
+  io_submit: syscall(
+    { ctx_id: pointer, nr: long, iocbpp: pointer },
+    submit,
+    'Reads, writes and syncs files. A sync does not cover a direct write that is still in flight.',
+  ),
+  io_cancel: syscall({}, () => E.EINVAL, 'As on Linux, file operations cannot be cancelled.'),
+  io_getevents: syscall(GET_EVENTS, getEvents),
+  io_pgetevents: syscall({ ...GET_EVENTS, usig: pointer }, (thread, id, least, most, events, timeout, usig) => {
+    if (usig !== 0) thread.callMask = maskAt(thread, thread.memory.long(usig));
+    return getEvents(thread, id, least, most, events, timeout);
+  }),
+};
