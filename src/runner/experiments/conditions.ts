@@ -12,7 +12,10 @@ import type { Question } from './question.js';
 import { explanationOf } from './stop-wording.js';
 
 /** Waits for a condition on the state of the servers, such as `all-decided`. */
-export function* awaitCondition(run: Continuation, { property, extraUs, controls }: Question): Interruptible<void> {
+export function* awaitCondition(
+  run: Continuation,
+  { property, isListed, extraUs, controls }: Question,
+): Interruptible<void> {
   const { deadlineUs, retriesUs } = budgetOf(run.scenario);
   let outcome = yield* outcomeAfter(run, property, deadlineUs);
   if (outcome.kind !== 'late' || !run.canContinue) return;
@@ -37,7 +40,7 @@ function* holdsWithoutFaults(run: Continuation, property: string, controls: numb
   const { deadlineUs } = budgetOf(run.scenario);
   for (let offset = 0; offset < controls; offset += 1) {
     const control = yield* run.control(offset);
-    if (control === null || (yield* outcomeAfter(control, property, deadlineUs)).kind !== 'met') return false;
+    if (control === null || (yield* outcomeAfter(control, property, deadlineUs)).kind === 'late') return false;
   }
   return true;
 }

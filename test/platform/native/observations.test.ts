@@ -195,7 +195,7 @@ function stepsOf(row: TraceRow): readonly Step[] {
   const message = row.message as Readonly<Record<string, unknown>> | undefined;
   if (kind === 'send' && message?.type === 'Vote')
     return [[node!, 'transaction:voted', { transaction: message.transaction, vote: message.vote }]];
-  if (!isKind(kind) || kind === 'mark' || kind === 'transaction:begun') return [];
+  if (!isKind(kind) || ['mark', 'suspect', 'transaction:begun'].includes(kind)) return [];
   const all: Readonly<Record<string, unknown>> = { ...row, command: `${row.session}/${row.sequence}` };
   return [[node!, kind, Object.fromEntries([...fieldsOf(kind).keys()].map((name) => [name, all[name]]))]];
 }
