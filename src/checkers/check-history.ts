@@ -1,6 +1,6 @@
 import type { Model } from '../models/model.js';
 import { whoIs } from '../text/process-names.js';
-import type { History, HistoryEvent } from '../workloads/history.js';
+import { type History, type HistoryEvent, placeOfEvent } from '../workloads/history.js';
 import type { Condition, ConditionOptions } from './conditions/condition.js';
 import { conditions, dedicatedConditions } from './conditions/registry.js';
 import {
@@ -67,7 +67,7 @@ function linearizabilityVerdict(history: History, model: Model, options: History
     const failed = failedWriteOf(history, model, violation);
     if (failed === null) return { ...common, verdict: 'fail', detail: violation.message };
     const { process } = history.at(failed.call) as HistoryEvent;
-    const detail = `${violation.message}; only ${whoIs(history, process)} wrote that value, and the write was reported as failed (event ${failed.end})`;
+    const detail = `${violation.message}; only ${whoIs(history, process)} wrote that value, and the write was reported as failed (${placeOfEvent(history, failed.end)})`;
     const events = [...common.events, failed.call, failed.end].sort((left, right) => left - right);
     return { ...common, verdict: 'fail', detail, events };
   }

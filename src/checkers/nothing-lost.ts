@@ -42,6 +42,10 @@ class NothingLost implements Listener {
   private readonly isReported: boolean;
   /** The processes that have begun a read since a write was last invoked or acknowledged. */
   private readonly finalReaders = new Set<number>();
+  private readonly readSinceUs = new Map<number, number>();
+  /** The reported read that began last, whether or not writes followed it. */
+  private latest: (Read & { readonly invokedUs: number }) | null = null;
+  private lastWriteUs = 0;
 
   constructor(context: PropertyContext) {
     const { clients, servers } = context.world;
@@ -60,12 +64,15 @@ class NothingLost implements Listener {
   onInvoke(client: NodeId, { process, f, value }: Observations['invoke']): void {
     if (this.context.model?.operations[f]?.readOnly) {
       this.open.set(process, null);
-      if (this.isReported) this.finalReaders.add(process);
+      if (!this.isReported) return;
+      this.finalReaders.add(process);
+      this.readSinceUs.set(process, this.context.world.now());
       return;
     }
     const write = { value: value as Json, client, answeredUs: null };
     this.open.set(process, write);
     this.writes.push(write);
+    this.lastWriteUs = this.context.world.now();
     this.last.clear();
     this.finalReaders.clear();
   }
@@ -73,6 +80,9 @@ class NothingLost implements Listener {
   onOk(client: NodeId, { process, value }: Observations['ok']): void {
     const write = this.open.get(process);
     const atUs = this.context.world.now();
+    const invokedUs = write ? undefined : this.readSinceUs.get(process);
+    if (invokedUs !== undefined && invokedUs >= (this.latest?.invokedUs ?? 0))
+      this.latest = { node: client, client, atUs, invokedUs, value: value as Json };
     if (write) {
       write.answeredUs = atUs;
       this.finalReaders.clear();
@@ -97,7 +107,7 @@ class NothingLost implements Listener {
   onEnd(): void {
     const { world, inconclusive } = this.context;
     const entryServers = this.isReported ? [] : this.context.entryServers;
-    if (this.writes.length === 0) return;
+    if (this.writes.length === 0 || this.checkLatestRead()) return;
     // A real server that is down, or that redirects clients, no longer speaks for the system. One of them must.
     const serving = entryServers?.filter((server) => !world.isDown(server) && !this.redirecting.has(server));
     for (const server of this.redirecting) this.last.delete(server);
@@ -114,17 +124,37 @@ class NothingLost implements Listener {
     for (const read of this.last.values()) this.checkRead(read);
   }
 
-  private checkRead(read: Read): void {
+  /**
+   * Judges clients that never stop writing. Their reads may be stale, so a read in the second half of the settle phase
+   * must contain only what was acknowledged before that phase. Returns false if this rule does not apply.
+   */
+  private checkLatestRead(): boolean {
+    const { latest } = this;
+    const { world, settleAtUs } = this.context;
+    if (latest === null || settleAtUs === undefined) return false;
+    const middleUs = (settleAtUs + world.now()) / 2;
+    const hasFinalRead = this.last.size > 0 && this.lastWriteUs < middleUs;
+    const hasOldWrite = this.writes.some((write) => isAcknowledgedBy(settleAtUs, write));
+    if (hasFinalRead || latest.invokedUs < middleUs || !hasOldWrite) return false;
+    this.checkRead(latest, settleAtUs);
+    this.context.leavesOut?.(
+      `${nothingLost.name} did not require the writes of the settle phase, because the clients kept writing`,
+    );
+    return true;
+  }
+
+  /** @param dueUs the read must include the writes that were acknowledged by this time */
+  private checkRead(read: Read, dueUs = Number.POSITIVE_INFINITY): void {
     const isSum = typeof this.context.model?.initial === 'number';
-    if (isSum && typeof read.value === 'number') this.checkSum(read, read.value);
+    if (isSum && typeof read.value === 'number') this.checkSum(read, read.value, dueUs);
     // Treat null as an empty list, as Maelstrom does, because Go encodes an empty list as null.
-    else if (!isSum && (read.value === null || isArray(read.value))) this.checkMembers(read, read.value ?? []);
+    else if (!isSum && (read.value === null || isArray(read.value))) this.checkMembers(read, read.value ?? [], dueUs);
     else this.report(read, `returned ${JSON.stringify(read.value)}, which is not a ${isSum ? 'number' : 'list'}`, []);
   }
 
-  private checkMembers(read: Read, members: readonly Json[]): void {
+  private checkMembers(read: Read, members: readonly Json[], dueUs: number): void {
     const held = new Set(members.map(canonicalText));
-    const lost = this.writes.filter(({ value, answeredUs }) => answeredUs !== null && !held.has(canonicalText(value)));
+    const lost = this.writes.filter((write) => isAcknowledgedBy(dueUs, write) && !held.has(canonicalText(write.value)));
     if (lost.length > 0 && lost.every(({ answeredUs }) => answeredUs! > read.atUs)) {
       this.tooEarly(read);
     } else if (lost.length > 0) {
@@ -146,8 +176,8 @@ class NothingLost implements Listener {
   }
 
   /** A write with an unknown outcome may or may not be included in the sum. */
-  private checkSum(read: Read, sum: number): void {
-    const [least, most] = this.boundsAt(Number.POSITIVE_INFINITY);
+  private checkSum(read: Read, sum: number, dueUs: number): void {
+    const [least, most] = this.boundsAt(dueUs);
     if (sum >= least && sum <= most) return;
     const [leastThen, mostThen] = this.boundsAt(read.atUs);
     if (sum >= leastThen && sum <= mostThen) this.tooEarly(read);
@@ -156,9 +186,9 @@ class NothingLost implements Listener {
   }
 
   private boundsAt(atUs: number): readonly [least: number, most: number] {
-    const steps = this.writes.map(({ value, answeredUs }) => ({
-      step: Number(value ?? 1),
-      isDone: answeredUs !== null && answeredUs <= atUs,
+    const steps = this.writes.map((write) => ({
+      step: Number(write.value ?? 1),
+      isDone: isAcknowledgedBy(atUs, write),
     }));
     return boundsOfSum(steps);
   }
@@ -179,6 +209,10 @@ class NothingLost implements Listener {
     evidence.push({ node: read.client, atUs: read.atUs });
     violate([read.node], message, world.now(), () => evidence);
   }
+}
+
+function isAcknowledgedBy(atUs: number, { answeredUs }: Write): boolean {
+  return answeredUs !== null && answeredUs <= atUs;
 }
 
 export const nothingLost: PropertyDefinition = {

@@ -16,9 +16,15 @@ class SessionGuarantee implements Listener {
 
   onEnd(): void {
     const { world, model } = this.context;
-    if (model === null || this.condition.refusal(model) !== null) return;
+    if (model === null) return;
+    const refusal = this.condition.refusal(model);
+    if (refusal !== null) {
+      this.context.leavesOut?.(`${this.condition.name} was not checked: ${refusal}`);
+      return;
+    }
     const history = this.context.events ?? this.context.history;
     const { verdict, detail, events } = this.condition.judge(history, model, { refusals: 'observed' });
+    if (verdict === 'inconclusive') this.context.leavesOut?.(`${this.condition.name} was not checked: ${detail}`);
     if (verdict !== 'fail') return;
     const { clients } = world;
     const moments = events.map((event) => {

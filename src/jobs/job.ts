@@ -62,4 +62,4 @@ export type JobEnd<Result> =
   /** `started` is false if the job was still queued. */
   | { readonly kind: 'stopped'; readonly cause: StopCause; readonly started: boolean }
   /** The worker died or hung. `isRepeatable` is true if a new worker would fail in the same way. */
-  | { readonly kind: 'lost'; readonly reason: string; readonly isRepeatable: boolean };
+  | { readonly kind: 'lost'; readonly reason: string; readonly isRepeatable: boolean; readonly isOutOfMemory?: true };

@@ -117,7 +117,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     ...observers.definition.warnings(),
     ...liveness.warnings,
     ...problems.flatMap(({ property, why, isDecisive }) => (isDecisive ? [] : `the property ${property}: ${why}`)),
-    ...(simulation.warning === null ? [] : [simulation.warning]),
+    ...simulation.warnings,
   ];
   const verdict = seedVerdict({ violations, inconclusive });
   const { loadedCode } = simulation.programs;
@@ -205,8 +205,8 @@ function episodeResult(
 ): FaultEpisode {
   const { id, entry, nodes, startUs, endUs, waitedUs, match } = episode;
   const names = nodes.map((node) => simulation.nameOf(node));
-  const effect =
-    observers.effects.hadNoEffect(episode) || isRedundant(episode, episodes) ? ({ noEffect: true } as const) : {};
+  const isIdle = observers.effects.hadNoEffect(episode) || simulation.deployments.wasSkipped(id);
+  const effect = isIdle || isRedundant(episode, episodes) ? ({ noEffect: true } as const) : {};
   const common = { id, entry: entry.path, verb: entry.verb, nodes: names, startUs, endUs, waitedUs, ...effect };
   return match === null || entry.timing.kind !== 'drawn' ? common : { ...common, match };
 }

@@ -29,4 +29,16 @@ export interface History {
   at(index: number): HistoryEvent | undefined;
   /** Returns the name of a process if the history file names its clients, and null otherwise. */
   nameOf?(process: number): string | null;
+  /** Returns the line of an event, if the history comes from a file. */
+  lineOf?(index: number): number;
+}
+
+export function placeOfEvent(history: History, index: number): string {
+  return history.lineOf === undefined ? `event ${index}` : `line ${history.lineOf(index)}`;
+}
+
+/** Formats an event's time as `at 2.310 s`, or its place if the history has no timestamps. */
+export function momentOf(history: History, index: number): string {
+  const { timeUs } = history.at(index)!;
+  return timeUs > 0 ? `at ${(timeUs / 1_000_000).toFixed(3)} s` : `(${placeOfEvent(history, index)})`;
 }

@@ -62,5 +62,10 @@ describe('a store', () => {
     // Work that the body leaves behind never continues.
     fetch('http://store/unawaited').then(() => process.exit(1));
     sim.sleep(5).then(() => process.exit(1));
+    setTimeout(() => expect(1).toBe(2), 5);
+    // These timers cause no warning.
+    clearTimeout(setTimeout(() => {}, 5));
+    setInterval(() => {}, 5).unref();
+    new Promise((_, reject) => setTimeout(reject, 5));
   });
 });

@@ -1,5 +1,5 @@
 import type { Model } from '../../models/model.js';
-import type { History, HistoryEvent } from '../../workloads/history.js';
+import type { History } from '../../workloads/history.js';
 
 /** The result of checking a condition on a history. */
 export interface ConditionResult {
@@ -61,10 +61,4 @@ export function undecided(detail: string): ConditionResult {
 export function fails(detail: string, events: readonly number[]): ConditionResult {
   const known = [...new Set(events)].filter((event) => event >= 0).sort((left, right) => left - right);
   return { verdict: 'fail', detail, events: known };
-}
-
-/** Formats an event's time as `at 2.310 s`, or its index if the history has no timestamps. */
-export function momentOf(history: History, event: number): string {
-  const { timeUs } = history.at(event) as HistoryEvent;
-  return timeUs > 0 ? `at ${(timeUs / 1_000_000).toFixed(3)} s` : `(event ${event})`;
 }

@@ -1,7 +1,8 @@
 import { isRecord } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
-import { type Condition, fails, momentOf, passes, undecided } from './condition.js';
+import { momentOf } from '../../workloads/history.js';
+import { type Condition, fails, passes, undecided } from './condition.js';
 import { operationsOf } from './operations.js';
 
 /** Checks that the total balance is constant. The check needs neither the initial balances nor the transfers. */

@@ -1,6 +1,6 @@
 import { whoIs } from '../../text/process-names.js';
-import type { History, HistoryEvent } from '../../workloads/history.js';
-import { type Condition, type ConditionResult, fails, momentOf, passes, undecided } from './condition.js';
+import { type History, type HistoryEvent, momentOf } from '../../workloads/history.js';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
 import { type ClientOperation, ofKey, operationsByKey } from './operations.js';
 
 /**

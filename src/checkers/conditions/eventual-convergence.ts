@@ -1,9 +1,9 @@
 import { canonicalText } from '../../models/json.js';
 import type { Model } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
-import type { History } from '../../workloads/history.js';
+import { type History, momentOf } from '../../workloads/history.js';
 import { isKnownRead, type KnownRead, say } from './by-key.js';
-import { type Condition, type ConditionResult, fails, momentOf, passes, undecided } from './condition.js';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
 import { type ClientOperation, ofKey, operationsByKey } from './operations.js';
 import { kindOf, missingFrom, writtenBy } from './versions.js';
 

@@ -1,8 +1,8 @@
 import type { Model } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
-import type { History } from '../../workloads/history.js';
+import { type History, momentOf } from '../../workloads/history.js';
 import { checkReads, isKnownRead, type KeyFinding, type KnownRead, say } from './by-key.js';
-import { type Condition, momentOf } from './condition.js';
+import type { Condition } from './condition.js';
 import { type ClientOperation, ofKey } from './operations.js';
 import { isOlder, missingFrom, ReadVersions, refuseWithoutReads } from './versions.js';
 

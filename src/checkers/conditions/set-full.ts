@@ -1,8 +1,8 @@
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
-import type { History } from '../../workloads/history.js';
-import { type Condition, type ConditionResult, fails, momentOf, passes, undecided } from './condition.js';
+import { type History, momentOf } from '../../workloads/history.js';
+import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
 import { type ClientOperation, ofKey, operationsByKey } from './operations.js';
 
 /**

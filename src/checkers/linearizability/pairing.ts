@@ -1,5 +1,5 @@
 import { whoIs } from '../../text/process-names.js';
-import type { History, HistoryEvent } from '../../workloads/history.js';
+import { type History, type HistoryEvent, placeOfEvent } from '../../workloads/history.js';
 import { MalformedHistory } from './malformed.js';
 
 /** The matched calls and returns of a history. Operations are numbered in invocation order. */
@@ -72,6 +72,6 @@ function overlapping(history: History, index: number, open: number | null): Malf
   const why =
     open === null
       ? 'after an operation that ended as info; that operation may still be in flight, so use a new process number'
-      : `while its '${history.at(open)!.f}' (event ${open}) is open`;
+      : `while its '${history.at(open)!.f}' (${placeOfEvent(history, open)}) is open`;
   return new MalformedHistory(index, `${whoIs(history, process)} calls '${f}' ${why}`);
 }

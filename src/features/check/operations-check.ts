@@ -39,7 +39,6 @@ import {
   historyReport,
   pictureOf,
   shownEvents,
-  withLines,
 } from './report/histories/index.js';
 
 /** The limit on the total number of steps across all searches. Reaching this limit takes about ten seconds. */
@@ -187,8 +186,7 @@ export class OperationsCheck {
       return checkBank(history, model === this.asked ? null : (model.initial as Balances), name, options);
     } catch (error) {
       if (!(error instanceof MalformedHistory)) throw error;
-      const message = withLines(error.message, (event) => history.lineOf(event));
-      throw historyError(file, history.lineOf(error.event), message);
+      throw historyError(file, history.lineOf(error.event), error.message);
     }
   }
 
@@ -263,7 +261,7 @@ function judgedHistory({
   const verdicts = judgements.map(({ condition, verdict, detail, events, linearizability }) => {
     const last = linearizability?.violation?.event ?? events.at(-1);
     const line = last === undefined ? null : lineOf(last);
-    return { name: condition, verdict, detail: withLines(detail, lineOf), line };
+    return { name: condition, verdict, detail, line };
   });
   return { file, model, verdicts };
 }

@@ -1,17 +1,27 @@
+import { withoutNumbers } from '../../hosts/shared/causes.js';
 import { seedsInWords } from '../../jobs/seeds/seeds.js';
 import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
-import { worstVerdict } from '../../runner/verdict/verdicts.js';
+import { table } from '../../runner/verdict/table.js';
+import { verdictOfFact, verdictOfSeverity, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
 import { ALPHA, compareMetric, isTestable } from './compare-metric.js';
 import type { Comparison, ScenarioComparison } from './result.js';
-import { LEAST_SEEDS, type ReportedScenario, type Skipped, SLOW_SEEDS, seriesOf } from './series.js';
+import {
+  LEAST_SEEDS,
+  type ReportedCause,
+  type ReportedScenario,
+  type Skipped,
+  SLOW_SEEDS,
+  seriesOf,
+} from './series.js';
 import { slowSeeds } from './slow-seeds.js';
 import type { Tolerance } from './tolerance.js';
 import { type WorseSeed, worseSeeds } from './worse-seeds.js';
 
 type Remark = ScenarioComparison['remarks'][number];
+type ComparedFact = 'regression' | 'not-compared' | 'failed-before' | 'worse-seed' | 'remark';
 
 /** The number of much worse seeds that get a remark of their own. */
 const LISTED_SEEDS = 3;
@@ -52,8 +62,8 @@ export function compareScenarios(
       ...(means.some(({ outcome }) => outcome === 'regression') ? [] : worseRemarks(worse, replayOf)),
     ];
     const verdict = worstVerdict([
-      metrics.some(({ outcome }) => outcome === 'regression') ? 'fail' : 'pass',
-      ...remarks.map(({ severity }) => (severity === 'note' ? 'pass' : severity)),
+      verdictOfFact(metrics.some(({ outcome }) => outcome === 'regression') ? 'regression' : null),
+      ...remarks.map(({ severity }) => verdictOfSeverity(severity)),
     ]);
     const { name, variant, file } = scenario;
     const compared = {
@@ -91,36 +101,52 @@ function pairsOf(baseline: readonly ReportedScenario[], current: readonly Report
 }
 
 function remarksOn({ before, after }: Pair): readonly Remark[] {
-  if (after === null) return [remark('inconclusive', 'missing from the new report')];
+  if (after === null) return [remark('not-compared', 'missing from the new report')];
   const remarks: Remark[] = [];
   if (after.verdict === 'fail') remarks.push(failureOf(before, after));
-  else if (after.verdict === 'inconclusive') remarks.push(remark('inconclusive', 'inconclusive in the new report'));
-  else if (before?.verdict === 'fail') remarks.push(remark('note', 'no longer fails'));
+  else if (after.verdict === 'inconclusive') remarks.push(remark('not-compared', 'inconclusive in the new report'));
+  else if (before?.verdict === 'fail') remarks.push(remark('remark', 'no longer fails'));
   if (after.runs.length < after.plannedSeeds)
-    remarks.push(remark('inconclusive', `${plural(after.plannedSeeds - after.runs.length, 'seed')} did not run`));
+    remarks.push(remark('not-compared', `${plural(after.plannedSeeds - after.runs.length, 'seed')} did not run`));
   if (after.kept) return remarks;
   if (before === null)
-    remarks.push(remark('note', 'the scenario is not in the baseline, so its metrics were not compared'));
+    remarks.push(remark('remark', 'the scenario is not in the baseline, so its metrics were not compared'));
   const [where, fewest] =
     before !== null && before.runs.length < after.runs.length ? ['the baseline', before] : ['the new report', after];
   if (fewest.runs.length < LEAST_SEEDS) {
     const message = `${where} has ${plural(fewest.runs.length, 'seed')}; comparing metrics requires at least ${LEAST_SEEDS}`;
-    remarks.push(remark('inconclusive', message));
+    remarks.push(remark('not-compared', message));
   }
   if (before?.hash && after.hash && before.hash !== after.hash)
-    remarks.push(remark('note', 'the scenario or its flags changed since the baseline'));
+    remarks.push(remark('remark', 'the scenario or its flags changed since the baseline'));
   return remarks;
 }
 
-/** A failure counts as known if every check that fails now also failed in the baseline. */
+/** A failure counts as known if the baseline has every failed check and every cause too. */
 function failureOf(before: ReportedScenario | null, after: ReportedScenario): Remark {
   const known = before === null ? [] : failedChecksOf(before);
-  const added = failedChecksOf(after).filter((name) => !known.includes(name));
+  const checks = failedChecksOf(after).filter((name) => !known.includes(name));
+  const added = [...checks, ...(before === null ? [] : newCausesOf(before, after))];
   if (before?.verdict === 'fail' && added.length === 0)
-    return remark('note', 'the scenario fails, but it also failed in the baseline');
-  const run = after.runs.find(({ violated }) => violated.some((name) => added.includes(name)));
+    return remark('failed-before', 'the scenario fails, but it also failed in the baseline');
+  const run = after.runs.find(({ violated, findings = [] }) =>
+    [...violated, ...findings].some((name) => added.includes(name)),
+  );
   const message = added.length === 0 ? 'new failure' : `new failure: ${added.map(displayLabel).join(', ')}`;
-  return { severity: 'fail', message, replay: run === undefined ? null : replayCommand(after, run.seed) };
+  return remark('regression', message, run === undefined ? null : replayCommand(after, run.seed));
+}
+
+/** Returns the new causes of the properties for which the baseline names a cause. Older reports name none. */
+function newCausesOf(before: ReportedScenario, after: ReportedScenario): readonly string[] {
+  const causesIn = ({ runs }: ReportedScenario) => runs.flatMap(({ causes = [] }) => causes);
+  // The line of an exception moves whenever its file is edited.
+  const keyOf = ({ property, cause }: ReportedCause) => (property === 'exception' ? withoutNumbers(cause) : cause);
+  const properties = new Set(causesIn(before).map(({ property }) => property));
+  const known = new Set(causesIn(before).map(keyOf));
+  const added = causesIn(after).filter(
+    (each) => !each.expected && properties.has(each.property) && !known.has(keyOf(each)),
+  );
+  return [...new Set(added.map(({ cause }) => cause))];
 }
 
 /** Returns the checks that have a verdict in the baseline, but not in the new report. */
@@ -146,8 +172,8 @@ function uncheckedOf(before: ReportedScenario, after: ReportedScenario): readonl
 function skippedRemark({ reason, remedy, names }: Skipped): Remark {
   const list = names.map(displayLabel).join(', ');
   return remedy === null
-    ? remark('note', `skipped, because ${reason}: ${list}`)
-    : remark('inconclusive', `not compared, because ${reason}: ${list}. ${remedy}`);
+    ? remark('remark', `skipped, because ${reason}: ${list}`)
+    : remark('not-compared', `not compared, because ${reason}: ${list}. ${remedy}`);
 }
 
 function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => string): readonly Remark[] {
@@ -157,7 +183,7 @@ function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => s
     const message =
       `seed ${seed} is much worse than any seed of the baseline: ` +
       `${displayLabel(name)} is ${figure(value, unit)}, against ${figure(worstBefore, unit)} at worst${also}`;
-    return { severity: 'note', message, replay: replayOf(seed) };
+    return remark('worse-seed', message, replayOf(seed));
   });
   const rest = seeds
     .slice(LISTED_SEEDS)
@@ -165,11 +191,11 @@ function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => s
     .sort((a, b) => a - b);
   return rest.length === 0
     ? listed
-    : [...listed, remark('note', `other seeds that are much worse: ${seedsInWords(rest)}`)];
+    : [...listed, remark('worse-seed', `other seeds that are much worse: ${seedsInWords(rest)}`)];
 }
 
 function listed(what: string, names: readonly string[]): readonly Remark[] {
-  return names.length === 0 ? [] : [remark('inconclusive', `${what}: ${names.map(displayLabel).join(', ')}`)];
+  return names.length === 0 ? [] : [remark('not-compared', `${what}: ${names.map(displayLabel).join(', ')}`)];
 }
 
 function failedChecksOf({ runs, expectations }: ReportedScenario): readonly string[] {
@@ -177,8 +203,8 @@ function failedChecksOf({ runs, expectations }: ReportedScenario): readonly stri
   return [...new Set([...runs.flatMap(({ violated }) => violated), ...failedExpectations])];
 }
 
-function remark(severity: Remark['severity'], message: string): Remark {
-  return { severity, message, replay: null };
+function remark(kind: ComparedFact, message: string, replay: string | null = null): Remark {
+  return { severity: table[kind].severity, message, replay };
 }
 
 function summaryOf(scenario: ReportedScenario | null): ScenarioComparison['before'] {

@@ -36,8 +36,16 @@ export interface ReportedRun {
   /** The run's findings, and those of them that the scenario lists as known. */
   readonly findings?: readonly string[];
   readonly known?: readonly string[];
+  readonly causes?: readonly ReportedCause[];
   /** Times are in milliseconds. A censored sample is null. */
   readonly samples: Readonly<Record<string, readonly (number | null)[]>>;
+}
+
+/** A violation that has a cause. */
+export interface ReportedCause {
+  readonly property: string;
+  readonly cause: string;
+  readonly expected?: boolean | undefined;
 }
 
 /** Two sets of independent values, each keyed by seed. */
@@ -89,7 +97,11 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   const failing = bySeed(({ violated }) => Number(violated.length > 0));
   if (isEverPositive(failing)) series.push({ name: FAILING_SEEDS, unit: 'share', moreIsBetter: false, ...failing });
   for (const finding of new Set([...before.runs, ...after.runs].flatMap(({ known = [] }) => known))) {
-    const affected = bySeed(({ findings = [] }) => Number(findings.includes(finding)));
+    // Older reports name only the property.
+    const property = after.runs.flatMap(({ causes = [] }) => causes).find(({ cause }) => cause === finding)?.property;
+    const affected = bySeed(({ findings = [] }) =>
+      Number(findings.some((each) => each === finding || each === property)),
+    );
     series.push({ name: `${KNOWN_SEEDS}.${finding}`, unit: 'share', moreIsBetter: false, ...affected });
   }
   for (const [name, unit] of Object.entries({ ...before.units, ...after.units })) {

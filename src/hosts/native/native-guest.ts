@@ -6,7 +6,6 @@ import { type DirectoryImage, directoryImage } from '../../os/fs/image.js';
 import type { Storage } from '../../os/fs/storage.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { CoreDump, Wait } from '../../sim/process/programs.js';
-import { warnOfUnreadAssertions } from '../servers/events/events-file.js';
 import type { Guest, GuestContext, ProcessRequest, ServerProgram } from '../servers/guest.js';
 import { GuestExit, NotSimulatedError } from '../shared/errors.js';
 import type { Gaps } from '../shared/gaps.js';
@@ -188,7 +187,7 @@ class NativeGuest implements Guest {
     const { unusual } = kernel.gaps;
     if (unusual.size > 0)
       host.warn?.(`${context.name} asked for something that is not simulated: ${[...unusual].join('; ')}`);
-    if (kernel.files.misses.hasSdk) warnOfUnreadAssertions(context);
+    if (kernel.files.misses.hasSdk) context.onSdk?.();
     if (this.status !== null) {
       if (kernel.failed[0]?.real.hasStarvedThreads)
         host.warn?.(

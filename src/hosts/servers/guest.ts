@@ -75,6 +75,8 @@ export interface GuestContext {
   flush(): void;
   /** Delivers what the program has sent to itself. Returns false if there was nothing. */
   deliverLoopback(): boolean;
+  /** Called when the program turns out to use one of Antithesis's SDKs. */
+  onSdk?(): void;
 }
 
 /** A program that a scenario names in `run`. */

@@ -7,7 +7,7 @@ import { GuestExit, GuestFailure, NotSimulatedError, ProgramError } from '../sha
 import { describeGaps, describeHiddenPaths } from '../shared/gaps.js';
 import { LogCapture } from '../shared/log-capture.js';
 import { ObservationReporter } from '../shared/observations/reporter.js';
-import { EventsReader, warnOfUnreadAssertions } from './events/events-file.js';
+import { EventsReader } from './events/events-file.js';
 import type { Guest, GuestContext, ServerProgram } from './guest.js';
 import { LogReader, readableLine } from './log-patterns.js';
 import { OperatorCommands } from './operator-commands.js';
@@ -76,9 +76,10 @@ export class ServerProcess {
         reader.report(host, reporter);
         sockets.flush();
       },
+      onSdk: () => events.onSdk(),
       deliverLoopback: () => net.deliverLoopback(),
     };
-    if (program.hasSdk) warnOfUnreadAssertions(plan);
+    if (program.hasSdk) events.onSdk();
     this.guest = program.start(this.context);
     host.runsProgram?.({
       isPreemptible: this.guest.isPreemptible === true,
@@ -90,6 +91,7 @@ export class ServerProcess {
       distortion: () => this.describeGaps(),
       lastLines: () => this.context.log.excerpt(readableLine),
       runningCommands: () => this.commands.running,
+      hasSilentSdk: () => !this.hasEnded && events.hasSilentSdk,
       unreadLine: () => (this.hasEnded ? null : events.describeUnreadLine()),
       waits: () => (this.hasEnded ? [] : (this.guest.waits?.() ?? [])),
       currentCall: () => this.guest.currentCall?.() ?? null,

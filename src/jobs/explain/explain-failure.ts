@@ -31,7 +31,9 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
     strict,
     record: { untilUs: first.violation.atUs },
   });
-  const violation = again.result.violations.find(({ property }) => property === first.violation.property) ?? null;
+  const ofProperty = again.result.violations.filter(({ property }) => property === first.violation.property);
+  // A stored result may have no cause.
+  const violation = ofProperty.find(({ cause }) => cause === first.violation.cause) ?? ofProperty[0] ?? null;
   const isGone = violation === null && first.violation.property !== 'determinism';
   const trace = again.record?.trace ?? [];
   const { kind, atUs } = violation ?? first.violation;

@@ -101,6 +101,7 @@ function reportedRun({ seed, hash, violations, metrics, latency }: ComparedRun):
     hash,
     violated: violations.filter(({ expected }) => !expected).map(({ property }) => property),
     findings: violations.filter(({ expected, known }) => known || !expected).map(findingOf),
+    causes: violations.flatMap(({ cause, ...rest }) => (cause === undefined ? [] : { ...rest, cause })),
     known: violations.filter(({ known }) => known).map(findingOf),
     samples: { ...Object.fromEntries(samples), [LATENCY]: latency?.meanMs === undefined ? [] : [latency.meanMs] },
   };

@@ -99,7 +99,8 @@ export class WorkerProcess {
   }
 
   private lose(reason: string, isRepeatable: boolean): void {
-    this.receive({ kind: 'end', end: { kind: 'lost', reason, isRepeatable } });
+    const isOutOfMemory = this.isOutOfMemory || this.watchdog.isOutOfMemory;
+    this.receive({ kind: 'end', end: { kind: 'lost', reason, isRepeatable, ...(isOutOfMemory && { isOutOfMemory }) } });
   }
 
   private readSamples(): void {

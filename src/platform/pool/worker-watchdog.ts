@@ -41,13 +41,17 @@ export class WorkerWatchdog {
     this.heapBytes = heapBytes;
   }
 
+  get isOutOfMemory(): boolean {
+    const { phase, bytes } = this.last;
+    return phase === 'events' && bytes > this.heapBytes * FULL && this.worked >= LIMIT_WITH_FULL_MEMORY;
+  }
+
   /** Takes the next sample. Returns why the worker must be killed, or null. */
   check(sample: WorkerSample): string | null {
-    const { turns, phase, cpuSeconds, bytes } = sample;
+    const { turns, phase, cpuSeconds } = sample;
     this.worked = turns === this.last.turns ? this.worked + Math.max(cpuSeconds - this.last.cpuSeconds, MIN_WORK) : 0;
     this.last = sample;
-    if (phase === 'events' && bytes > this.heapBytes * FULL && this.worked >= LIMIT_WITH_FULL_MEMORY)
-      return 'out of memory: a handler keeps allocating and does not return';
+    if (this.isOutOfMemory) return 'out of memory: a handler keeps allocating and does not return';
     const limit = phase === 'events' ? this.handlerSeconds : LIMITS[phase].seconds;
     return this.worked < limit ? null : LIMITS[phase].reason;
   }

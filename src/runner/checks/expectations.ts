@@ -101,12 +101,14 @@ function checkAlways(
   }
   const broken = evidence.violated.get(name);
   if (broken !== undefined) {
-    if (evidence.findings.known.has(name)) return KNOWN;
+    if (evidence.findings.isOnlyKnown(name)) return KNOWN;
     return { kind: 'violated', message: `violated in ${seedCount(broken.seeds)}`, seed: broken.first };
   }
   if (evidence.undecided.has(name)) return undecidedIn(evidence, name);
   const why = evidence.examined.whyIdle(name);
   if (why !== null) return nothingToCheck(why, position);
+  if (evidence.seedFacts.has({ kind: 'silent-sdk', property: name }))
+    return { kind: 'silent-sdk', message: 'a program reported nothing; see the warning' };
   const shifted = { kind: 'violated-when-shifted', property: name } as const;
   if (evidence.seedFacts.has(shifted))
     return { kind: shifted.kind, message: 'holds as written, but is violated if the faults start later' };

@@ -10,9 +10,14 @@ import { findingOf } from '../verdict/verdicts.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined };
 
-/** An entry of `expect.known` is the name of a property, or a part of a cause. Numbers are ignored. */
+export function isSameFinding(one: Failure, other: Failure): boolean {
+  return one.property === other.property && one.cause === other.cause;
+}
+
+/** An entry of `expect.known` is the name of a property, or a part of a cause. The numbers in an exception are ignored. */
 function matches(text: string, { property, cause }: Failure): boolean {
   if (cause === undefined) return text === property;
+  if (property !== 'exception') return text === property || cause.includes(text);
   return withoutNumbers(cause).includes(withoutNumbers(text));
 }
 
@@ -45,6 +50,12 @@ export class Findings {
       if (violation.known) count(this.known, violation, run.seed);
       else if (!violation.expected) count(this.unknown, violation, run.seed);
     }
+  }
+
+  /** @internal Whether a property was violated, and only in ways that the scenario lists as known. */
+  isOnlyKnown(name: string): boolean {
+    const isIn = (findings: Findings['known']) => [...findings.values()].some(({ property }) => property === name);
+    return isIn(this.known) && !isIn(this.unknown);
   }
 
   /** @deprecated Read the `diagnostics` of the scenario's result. */

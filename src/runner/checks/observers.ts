@@ -87,6 +87,7 @@ export function observersOf(
         history,
         inspections,
         searchBudget,
+        settleAtUs: scenario.run.forUs,
       },
       entryServers: !hostOf(protocol).usesDrivers
         ? undefined

@@ -1,7 +1,9 @@
 // A seed passes only if its tests finished. Hosts say how far each program has got, and this file decides what follows.
+
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
 import { faultOf } from '../../faults/traits.js';
+import { assertions } from '../../hosts/servers/events/assertions.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
@@ -108,4 +110,14 @@ export function whyUnfinished({ node, role, where, endedBy }: ProgramEnd, { run 
 
 export function hasFinished(simulation: Simulation, id: NodeId): boolean {
   return simulation.programsOf(id)[0]?.progress().isFinished ?? simulation.programs.exited.has(id);
+}
+
+/** A running program loses whatever it has buffered when the run ends. */
+export function reportSilentSdks(simulation: Simulation): void {
+  const silent = simulation.servers.find((node) => simulation.programsOf(node)[0]?.hasSilentSdk?.());
+  if (silent === undefined) return;
+  const message =
+    `${simulation.nameOf(silent)} uses an Antithesis SDK, but has written no record, so none of its assertions was ` +
+    'checked. If the SDK buffers its output, flush it after each assertion';
+  simulation.facts.add({ kind: 'silent-sdk', property: assertions.name, message });
 }

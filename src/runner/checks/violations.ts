@@ -13,6 +13,7 @@ import type { HistoryRecorder } from '../../workloads/history-recorder.js';
 import type { Extent, RunFact } from '../run-result.js';
 import { stackWithinRun } from '../stack.js';
 import { type FactKind, severityOf } from '../verdict/table.js';
+import { isSameFinding } from './findings.js';
 import { RunningProperty } from './running-property.js';
 import { checkListenerMethods, UserListener } from './user-listener.js';
 
@@ -73,7 +74,7 @@ const TRACKED: PropertyDescriptorMap = {
 };
 
 /** The parts of a run that properties check. */
-interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options'> {
+interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole' | 'options' | 'settleAtUs'> {
   readonly entryServers?: readonly NodeId[] | undefined;
   readonly searchBudget?: number | undefined;
   readonly history: HistoryRecorder;
@@ -81,7 +82,7 @@ interface Watched extends Pick<PropertyContext, 'world' | 'model' | 'leaderRole'
   readonly inspections?: () => number;
 }
 
-/** Runs the properties of one run and keeps the first violation of each. */
+/** Runs the properties of one run and keeps the first violation of each finding. */
 export class PropertyChecker {
   readonly violations: RecordedViolation[] = [];
   readonly inconclusive: { readonly property: string; readonly why: string; readonly isVacuous?: true }[] = [];
@@ -194,6 +195,7 @@ export class PropertyChecker {
       options,
       searchBudget,
       entryServers,
+      settleAtUs: base.settleAtUs,
       shared: (key, create) => {
         const listener = this.shared(key, create);
         running.shared.push(listener);
@@ -201,6 +203,11 @@ export class PropertyChecker {
       },
       inconclusive: (why, isVacuous) =>
         this.inconclusive.push({ property: name, why, ...(isVacuous === true && { isVacuous }) }),
+      violateBy: (cause, node, message) => {
+        const atUs = world.now();
+        const evidence = () => [{ node, atUs }];
+        this.record({ property: name, kind: 'safety', cause, nodes: [node], message, atUs, evidence });
+      },
       leavesOut: (message) => this.report({ kind: 'not-covered', property: name, message }),
       [INTERNALS]: { running, history, violate },
     };
@@ -262,9 +269,9 @@ export class PropertyChecker {
     }
   }
 
-  /** Records a violation, unless its property was already violated in this run. */
+  /** Records a violation, unless the run already has the same finding. */
   record(violation: Violation): void {
-    if (this.violations.some(({ property }) => property === violation.property)) return;
+    if (this.violations.some((each) => isSameFinding(each, violation))) return;
     const status = this.world.servers.map((node) => ({ name: this.world.nameOf(node), status: this.statusOf(node) }));
     const evidence = this.isRecorded ? (violation.evidence?.() ?? []) : [];
     this.violations.push({ ...violation, status, evidence });

@@ -7,10 +7,12 @@ import type { Interruptible } from '../turns.js';
 import { awaitCondition } from './conditions.js';
 import type { Continuation } from './continuation.js';
 import { awaitFinalReads, awaitRepairs, OF_FINAL_READS } from './convergence.js';
+import { awaitDeployments } from './deployments.js';
 import { budgetOf } from './goal.js';
 import { openGroups } from './operation-groups.js';
 import { type Question, questionAbout } from './question.js';
 import { Recovery } from './recovery.js';
+import { awaitRestarts } from './restarts.js';
 import { checkSilentServers } from './silent-servers.js';
 import { awaitTests } from './unfinished-tests.js';
 
@@ -30,6 +32,8 @@ export function* runExperiments(
   const isOpen = () => run.canContinue && violations.every((each) => isExpected(each, expect));
   if (awaitsRepairs && !isOpen()) yield* awaitRepairs(run);
   if (isOpen()) yield* awaitTests(run, programs);
+  if (isOpen()) yield* awaitDeployments(run);
+  if (isOpen()) yield* awaitRestarts(run);
   if (isOpen()) yield* awaitFinalReads(run);
   for (const entry of expect.eventually) {
     if (hasDeadline(entry) || entry.property === progress.name || !isOpen()) continue;

@@ -1,6 +1,7 @@
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { withWarnings } from '../../sim/warnings.js';
 import { Findings } from '../checks/findings.js';
 import type { ClientOutage, RunResult, RunViolation, Verdict } from '../run-result.js';
 import { BlindSpots } from './blind-spots.js';
@@ -93,7 +94,7 @@ export class Evidence {
   readonly outages = new Map<string | null, { readonly outage: ClientOutage; readonly seed: number }>();
   /** One entry per `eventually` expectation. */
   readonly windows: readonly Windows[];
-  /** The warnings of the first run that had any. */
+  /** The distinct warnings of all runs. */
   warnings: readonly string[] | undefined = undefined;
   private readonly bounds: readonly BoundWatch[];
 
@@ -123,7 +124,7 @@ export class Evidence {
       entryOf(this.undecided, property, () => Object.assign(new SeedTally(), { why })).add(seed);
     }
     this.examined.add(run);
-    this.warnings ??= run.warnings;
+    if (run.warnings !== undefined) this.warnings = withWarnings(this.warnings ?? [], run.warnings);
     this.addViolations(run);
     this.findings.add(run);
     this.addFaults(run);
@@ -141,8 +142,10 @@ export class Evidence {
   }
 
   private addViolations({ seed, verdict, violations }: RunResult): void {
-    for (const { property, expected } of violations) {
-      entryOf(this.violated, property, () => Object.assign(new SeedTally(), { expected })).add(seed);
+    for (const property of new Set(violations.map((each) => each.property))) {
+      const tally = entryOf(this.violated, property, () => Object.assign(new SeedTally(), { expected: true }));
+      tally.expected &&= violations.every((each) => each.expected || each.property !== property);
+      tally.add(seed);
     }
     if (verdict !== 'fail' || seed >= (this.firstFailure?.seed ?? Number.POSITIVE_INFINITY)) return;
     const first = violations.filter(({ expected }) => !expected).toSorted((a, b) => a.atUs - b.atUs)[0];

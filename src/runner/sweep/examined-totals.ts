@@ -96,7 +96,7 @@ export class ExaminedTotals {
   withoutSuccess(): string | null {
     const all = Object.values(this.invoked).reduce((sum, count) => sum + count, 0);
     if (all === 0 || Object.values(this.succeeded).some((count) => count > 0)) return null;
-    return `no client operation succeeded (${all} were invoked)`;
+    return `no client operation succeeded (${all} ${all === 1 ? 'was' : 'were'} invoked)`;
   }
 
   /**

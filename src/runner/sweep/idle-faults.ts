@@ -1,7 +1,10 @@
 // Finds the faults that a scenario asks for, but that did nothing. Such a scenario did not test what its author meant.
+
 import { describeFault } from '../../faults/describe-fault.js';
 import { expectedEffects } from '../../faults/effects.js';
+import type { FaultEntry } from '../../faults/fault.js';
 import { stopsNodes } from '../../faults/traits.js';
+import { deploy } from '../../faults/verbs/deploy.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Fact } from '../verdict/facts.js';
 import { isControl, type Swept } from './control-variants.js';
@@ -34,7 +37,7 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
   const ineffective = faults
     .filter(({ path }) => fired.has(path) && !hadEffect(fired, path))
     .map((entry): Fact => {
-      const why = expectedEffects(entry)?.missing ?? 'its targets were already down';
+      const why = whyIneffective(entry);
       const message = `${entry.path} (${describeFault(entry)}) had no effect in ${where}: ${why}`;
       return { kind: isControl(scenario, entry, swept) ? 'control-variant' : 'idle-fault', message, remedy: REMEDY };
     });
@@ -43,6 +46,11 @@ export function idleFaults(scenario: Scenario, firings: Firings): readonly Fact[
     ({ kind }) => kind !== 'idle-by-chance' || seeds.failed === 0,
   );
   return [...silent, ...ineffective, ...lateFaults(scenario, firings), ...random];
+}
+
+function whyIneffective(entry: FaultEntry): string {
+  if (entry.verb === deploy.verb) return 'it was rolled back before the old process had ended';
+  return expectedEffects(entry)?.missing ?? 'its targets were already down';
 }
 
 /**

@@ -126,7 +126,7 @@ const evidence = {
   'no-success': {
     when: 'Safety is checked, but no update succeeds, or a type other than `cas` is invoked ten times and never succeeds.',
     severity: 'inconclusive',
-    except: NOTE_IN_SHARDS,
+    except: { part: 'note' },
     code: 'nothing-checked',
   },
   'silent-client': {
@@ -139,6 +139,21 @@ const evidence = {
     when: 'A program uses an Antithesis SDK, but has no events file.',
     severity: 'inconclusive',
     code: 'undecided',
+  },
+  'silent-sdk': {
+    when: 'A running program has an Antithesis SDK, but has written no record.',
+    severity: 'warning',
+    code: 'nothing-checked',
+  },
+  'never-served': {
+    when: 'No update succeeds in most seeds of a hunt.',
+    severity: 'inconclusive',
+    code: 'nothing-checked',
+  },
+  'hardly-served': {
+    when: 'Fewer than 20% of the operations get a response in most seeds of a hunt.',
+    severity: 'warning',
+    code: 'nothing-checked',
   },
   'short-timeout': {
     when: "A client's first ten responses all arrive after its timeout.",
@@ -266,10 +281,28 @@ const bounds = {
   },
 } as const;
 
-/** The rows, grouped by the rule that they apply. */
-export const rules = { safety, liveness, evidence, scope, bounds };
+const tools = {
+  regression: { when: '`compare` finds a new failure, or a metric that is significantly worse.', severity: 'fail' },
+  'not-compared': {
+    when: '`compare` lacks a scenario, a check, a metric or enough seeds, or the new result is inconclusive.',
+    severity: 'inconclusive',
+  },
+  'failed-before': { when: '`compare` finds only failures that the baseline has too.', severity: 'note' },
+  'worse-seed': { when: '`compare` finds a seed that is much worse than any in the baseline.', severity: 'note' },
+  unreachable: { when: '`explore` visits every state, and none has the mark that it looks for.', severity: 'fail' },
+  'search-incomplete': {
+    when: '`explore` stops before its goal or bound, cannot check a property, or cannot confirm a violation.',
+    severity: 'inconclusive',
+  },
+} as const;
 
-export const table = { ...safety, ...liveness, ...evidence, ...scope, ...bounds } satisfies Record<string, Row>;
+/** The rows, grouped by the rule that they apply. */
+export const rules = { safety, liveness, evidence, scope, bounds, tools };
+
+export const table = { ...safety, ...liveness, ...evidence, ...scope, ...bounds, ...tools } satisfies Record<
+  string,
+  Row
+>;
 
 export type FactKind = keyof typeof table;
 

@@ -1,12 +1,22 @@
 import type { Diagnostic, RunResult, ScenarioResult, Verdict } from '../result.js';
+import { type FactKind, type Severity, severityOf } from './table.js';
 
-// Every verdict is computed in this module. Reports, pages, exit codes and test runners only present the computed
-// verdict.
+// Combines the severities of facts into verdicts. Reports, pages, exit codes and test runners only present them.
 
 /** The most severe verdict in a list. An empty list is inconclusive, because nothing was checked. */
 export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
   if (verdicts.includes('fail')) return 'fail';
   return verdicts.length === 0 || verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
+}
+
+/** Warnings and notes do not keep a result from passing. */
+export function verdictOfSeverity(severity: Severity): Verdict {
+  return severity === 'fail' || severity === 'inconclusive' ? severity : 'pass';
+}
+
+/** The verdict on a result that has this fact, or no fact at all. */
+export function verdictOfFact(kind: FactKind | null): Verdict {
+  return kind === null ? 'pass' : verdictOfSeverity(severityOf(kind));
 }
 
 /**
@@ -75,15 +85,19 @@ interface Explored {
 }
 
 /** The verdict on an exploration. */
-export function explorationVerdict({ question, plan, coverage, found, unconfirmed }: Explored): Verdict {
+export function explorationVerdict(explored: Explored): Verdict {
+  return verdictOfFact(factOfExploration(explored));
+}
+
+function factOfExploration({ question, plan, coverage, found, unconfirmed }: Explored): FactKind | null {
   const { isComplete, covered, states, unchecked } = coverage;
-  if (found !== null) return found.finding.property === question.goal ? 'pass' : 'fail';
-  if (unconfirmed !== null || (unchecked.length > 0 && plan.allowUnchecked !== true)) return 'inconclusive';
-  if (question.goal !== null) return isComplete ? 'fail' : 'inconclusive';
-  if (isComplete) return states === 1 ? 'inconclusive' : 'pass';
+  if (found !== null) return found.finding.property === question.goal ? null : 'violated';
+  if (unconfirmed !== null || (unchecked.length > 0 && plan.allowUnchecked !== true)) return 'search-incomplete';
+  if (question.goal !== null) return isComplete ? 'unreachable' : 'search-incomplete';
+  if (isComplete) return states === 1 ? 'nothing-checked' : null;
   // If the user set a bound, the search must reach it. Otherwise, the headline states the bound that was reached.
   const required = Number.isFinite(question.most) ? question.most : question.by === 'steps' ? 1 : 0;
-  return covered >= required ? 'pass' : 'inconclusive';
+  return covered >= required ? null : 'search-incomplete';
 }
 
 /**
@@ -116,7 +130,7 @@ export function gatedVerdict(
   comparison: { readonly verdict: Verdict } | undefined,
   unmatched: readonly string[] = [],
 ): Verdict {
-  const selection = unmatched.length > 0 ? 'inconclusive' : 'pass';
+  const selection = verdictOfFact(unmatched.length > 0 ? 'seeds-not-run' : null);
   return worstVerdict([commandVerdict(results).verdict, comparison?.verdict ?? 'pass', selection]);
 }
 

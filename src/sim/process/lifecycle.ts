@@ -3,6 +3,7 @@ import { SimulationEvent, START } from '../events/event.js';
 import type { Microseconds, NodeId } from '../message.js';
 import type { Outbox } from '../network/outbox.js';
 import type { TimerService } from '../time/timer-service.js';
+import { Deployments } from './deployments.js';
 import type { Executor } from './executor.js';
 import type { Machine } from './machine.js';
 import type { Release } from './release.js';
@@ -12,6 +13,7 @@ import type { Release } from './release.js';
  * and the process restarts or resumes when the last hold is released.
  */
 export class Lifecycle {
+  readonly deployments = new Deployments();
   private readonly core: Core;
   private readonly executor: Executor;
   private readonly outbox: Outbox;
@@ -67,7 +69,9 @@ export class Lifecycle {
 
   /** Installs a release, which takes effect at the next process start. */
   deploy(node: NodeId, release: Release): void {
-    this.core.machines[node]!.releases.push(release);
+    const machine = this.core.machines[node]!;
+    machine.releases.push(release);
+    this.deployments.installed(release.deployment, machine);
     this.core.tookEffect('release-installed');
   }
 
@@ -77,6 +81,7 @@ export class Lifecycle {
     const index = releases.findIndex((release) => release.deployment === deployment);
     if (index < 0) return false;
     releases.splice(index, 1);
+    this.deployments.withdrawn(deployment, this.core.machines[node]!);
     this.core.tookEffect('release-rolled-back');
     return true;
   }

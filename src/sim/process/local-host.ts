@@ -10,6 +10,7 @@ import type { Host } from '../node.js';
 import type { Distribution } from '../random/distribution.js';
 import type { Signed } from '../signatures.js';
 import type { Simulation } from '../simulation.js';
+import { withWarnings } from '../warnings.js';
 import { EventLoop } from './event-loop.js';
 import type { Machine } from './machine.js';
 import type { NodeFact, ProgramFailure } from './node-facts.js';
@@ -257,8 +258,7 @@ export class LocalHost implements Host, CopyWatcher {
   }
 
   warn(message: string): void {
-    // Keep only the first warning, because its text may contain values that differ on every call.
-    this.simulation.warning ??= message;
+    this.simulation.warnings = withWarnings(this.simulation.warnings, [message]);
   }
 
   reportFact(fact: NodeFact): void {

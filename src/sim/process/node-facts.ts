@@ -1,6 +1,6 @@
 /** Something that a node has shown, which the report must mention. `kind` is a row of the table of verdicts. */
 export interface NodeFact {
-  readonly kind: 'restarted' | 'excused-exit' | 'short-timeout' | 'unread-assertions';
+  readonly kind: 'restarted' | 'excused-exit' | 'short-timeout' | 'unread-assertions' | 'silent-sdk';
   /** What the fact is about. */
   readonly property: string;
   readonly message: string;

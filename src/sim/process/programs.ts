@@ -62,6 +62,8 @@ export interface Program {
   runningCommands?(): readonly string[];
   /** Describes a line of the events file that the program has begun and not ended, if there is one. */
   unreadLine?(): string | null;
+  /** @internal Whether the program has an SDK for assertions, which has written nothing. */
+  hasSilentSdk?(): boolean;
 }
 
 /** What the programs of a run have reported. Reports do not affect the run. */

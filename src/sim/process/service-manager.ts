@@ -20,8 +20,21 @@ export interface ServicePlan {
   readonly readyAt: 'mark' | 'listening' | 'finish';
 }
 
+/** The latest failure after which a restart policy has started a program again. */
+export interface LastFailure {
+  readonly message: string;
+  /** The kernel's time, which includes the start-up. */
+  readonly atUs: Microseconds;
+  /** How long the process had run. */
+  readonly lifetimeUs: Microseconds;
+  readonly delayUs: Microseconds;
+}
+
 /** Starts programs in the order of their dependencies, and restarts them after an exit, as systemd does. */
 export class ServiceManager {
+  /** By the name of the node. An exit without a failure removes the entry. */
+  readonly lastFailures = new Map<string, LastFailure>();
+  private readonly startedUs = new Map<NodeId, Microseconds>();
   private readonly core: Core;
   private readonly waiting = new Set<Machine>();
   private readonly ready = new Set<NodeId>();
@@ -41,6 +54,7 @@ export class ServiceManager {
       onMark: (node, { name }) => {
         if (name === READY) this.reach(node, 'mark');
       },
+      onRestart: (node) => this.startedUs.set(node, this.core.time),
       onCrash: (node) => this.onEnded(this.core.machines[node]!),
     };
   }
@@ -56,6 +70,7 @@ export class ServiceManager {
   reach(node: NodeId, stage: ServicePlan['readyAt']): void {
     const machine = this.core.machines[node]!;
     const readyAt = machine.plan.service?.readyAt;
+    if (stage === 'finish') this.lastFailures.delete(machine.name);
     if (stage === 'finish' && (readyAt !== 'mark' || this.ready.has(node))) this.finished.add(node);
     else if (stage === readyAt) this.ready.add(node);
     else return;
@@ -79,7 +94,7 @@ export class ServiceManager {
    * @param failure describes the exit, if the program has failed
    */
   restartAfterEnd(machine: Machine, delayUs: Microseconds, failure: string | null = null): void {
-    if (failure !== null) this.failures.set(machine, failure);
+    if (failure !== null) this.noteFailure(machine, failure, delayUs);
     if (machine.process === null) this.release(machine, delayUs);
     else this.restarts.push({ machine, delayUs });
   }
@@ -101,6 +116,13 @@ export class ServiceManager {
     );
     const lines = this.core.machines.flatMap(({ host }) => host?.programs[0]?.unreadLine?.() ?? []);
     return [...failing, ...waiting, ...commands, ...lines];
+  }
+
+  private noteFailure(machine: Machine, message: string, delayUs: Microseconds): void {
+    const atUs = this.core.time;
+    const lifetimeUs = atUs - (this.startedUs.get(machine.id) ?? 0);
+    this.failures.set(machine, message);
+    this.lastFailures.set(machine.name, { message, atUs, lifetimeUs, delayUs });
   }
 
   private onEnded(machine: Machine): void {

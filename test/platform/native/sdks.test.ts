@@ -77,8 +77,8 @@ for (const [language, install] of Object.entries(INSTALLERS)) {
       ]);
     });
 
-    it('causes a warning if nothing reads its assertions', async () => {
-      expect(JSON.stringify(await run('always', {}))).toContain("Set 'events: true'");
+    it('is inconclusive if nothing reads its assertions', async () => {
+      expect((await run('always', {})).inconclusive[0]?.why).toContain("Set 'events: true'");
     });
 
     it.runIf(language === 'python3')('is also read from standard output', async () => {

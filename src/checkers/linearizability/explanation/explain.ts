@@ -1,20 +1,12 @@
 import type { Model } from '../../../models/model.js';
 import { whoIs } from '../../../text/process-names.js';
-import type { History } from '../../../workloads/history.js';
+import { type History, momentOf } from '../../../workloads/history.js';
 import type { Kinds } from '../kinds.js';
 import { NOTHING, type ObjectHistory } from '../object-history.js';
 import type { LinearizabilityOptions, LinearizabilityViolation } from '../result.js';
 import type { Transitions } from '../transitions.js';
 import type { FailedSearch } from './locate.js';
-import {
-  describeCall,
-  describeReturn,
-  describeStates,
-  describeTime,
-  MOST_STATES,
-  type Say,
-  sayAll,
-} from './wording.js';
+import { describeCall, describeReturn, describeStates, MOST_STATES, type Say, sayAll } from './wording.js';
 
 /**
  * Describes the earliest return that cannot be linearized on a failing object.
@@ -41,7 +33,7 @@ export function explain(
   const writer = onlyWriter(portfolio, operation);
   const wrote = writer === null || writer === NOTHING ? [] : [history.at(object.source[writer]!)!.value];
   const say = sayAll([asked.value, returned.value, ...wrote, ...possible.slice(0, MOST_STATES)]);
-  const claim = `${nameOf(asked.process)}'s ${describeReturn(asked, returned, expectation, say)} ${describeTime(returned, event)}`;
+  const claim = `${nameOf(asked.process)}'s ${describeReturn(asked, returned, expectation, say)} ${momentOf(history, event)}`;
   return {
     event,
     process: asked.process,
@@ -93,7 +85,7 @@ function sinceWhen(
   if (writer === NOTHING) return ', its initial value';
   const asked = history.at(object.source[writer]!)!;
   const end = object.completion[writer]!;
-  return `, after ${nameOf(asked.process)}'s ${describeCall(asked, say)} returned ${describeTime(history.at(end)!, end)}`;
+  return `, after ${nameOf(asked.process)}'s ${describeCall(asked, say)} returned ${momentOf(history, end)}`;
 }
 
 /**

@@ -48,11 +48,6 @@ export function describeStates(states: readonly Json[], mayBeMore: boolean, say:
   return all.length <= 2 ? `was ${all.join(' or ')}` : `was ${all.slice(0, -1).join(', ')} or ${all.at(-1)}`;
 }
 
-/** Formats an event's time as `at 2.310 s`, or its index if the history has no timestamps. */
-export function describeTime({ timeUs }: HistoryEvent, event: number): string {
-  return timeUs > 0 ? `at ${(timeUs / 1_000_000).toFixed(3)} s` : `(event ${event})`;
-}
-
 function textOf(value: unknown): string {
   return JSON.stringify(value) ?? 'nothing';
 }

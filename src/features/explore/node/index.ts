@@ -20,7 +20,7 @@ import { Stop, type StopReason } from '../../../platform/pool/stop.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { labelOf } from '../../../report/label.js';
 import { plainPainter } from '../../../report/painter.js';
-import { explorationVerdict } from '../../../runner/verdict/verdicts.js';
+import { explorationVerdict, verdictOfFact } from '../../../runner/verdict/verdicts.js';
 import { type Question, twoLeaders } from '../exploration.js';
 import type { ExploreEnd, ExploreState } from '../job.js';
 import { type Explored, exploredReport } from '../report.js';
@@ -130,7 +130,7 @@ async function search(
   if (end.kind === 'stopped') return { state, stopped: stop.reason ?? 'interrupt', lost: null };
   // With a built-in protocol, only the search itself can exhaust the heap, so the coverage reached so far is a valid
   // result.
-  if (end.reason.startsWith('out of memory') && !subject.isUserCode) return { state, stopped: 'memory', lost: null };
+  if (end.isOutOfMemory && !subject.isUserCode) return { state, stopped: 'memory', lost: null };
   return { state, stopped: stop.reason, lost: end.reason };
 }
 
@@ -139,7 +139,8 @@ async function resultOf(subject: Subject, question: Question, searched: Searched
   const { state, stopped, lost } = searched;
   const endedBy = lost?.split('\n')[0] ?? (stopped === null ? null : ENDED_BY[stopped]);
   const { found = null, unconfirmed = null, coverage = null } = state ?? {};
-  const verdict = state === null || lost !== null ? 'inconclusive' : explorationVerdict({ ...state, question });
+  const verdict =
+    state === null || lost !== null ? verdictOfFact('search-incomplete') : explorationVerdict({ ...state, question });
   const artifact = found !== null && options.writeArtifact ? await keep(found, question, subject, options) : null;
   const name = labelOf(scenario);
   const format: (painter: typeof plainPainter, columns: number) => string = (painter, columns) =>

@@ -8,16 +8,18 @@ import type { Diagnostic, RunResult } from '../../../runner/result.js';
 import { MAIN_FUNCTIONS } from '../../../runner/run-result.js';
 import { ExaminedTotals } from '../../../runner/sweep/examined-totals.js';
 import { idleFaults, silentEntries } from '../../../runner/sweep/idle-faults.js';
-import { missingEvidence } from '../../../runner/sweep/missing-evidence.js';
+import { missingEvidence, needsHistory } from '../../../runner/sweep/missing-evidence.js';
 import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
 import { EXCUSES, severityOf } from '../../../runner/verdict/table.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Document } from '../../../scenario/text/document.js';
+import { withWarnings } from '../../../sim/warnings.js';
 import type { Profile } from './profile.js';
 import { omittedFaults } from './programs/coverage.js';
 import type { Finding, HuntEvidence } from './result.js';
+import { ServiceTally } from './service-tally.js';
 
 /** A failing seed of a hunt. */
 export interface Failure extends Pick<Finding, 'property' | 'cause' | 'message' | 'seed'> {
@@ -38,6 +40,14 @@ export function isAboutGeneratedTimeout({ code }: Diagnostic, { clients }: Docum
   return code === 'short-timeout' && (clients as Document | undefined)?.timeout === undefined;
 }
 
+/** Each false assertion of a run is a finding of its own. Shrinking keeps only the first violation. */
+function furtherFailures({ seed, violations }: RunResult): readonly Failure[] {
+  const [, ...later] = violations.filter(({ expected }) => !expected);
+  return later.flatMap(({ property, cause, message }) =>
+    cause === undefined || property === 'exception' ? [] : { property, cause, message, seed, run: null },
+  );
+}
+
 /** Counts the runs of a hunt. The runs come from different scenarios, so only per-run expectations are checked. */
 export class HuntTally {
   private readonly counts = { run: 0, passed: 0, failed: 0, inconclusive: 0, vacuous: 0 };
@@ -50,6 +60,7 @@ export class HuntTally {
   private readonly scenario: Scenario;
   private readonly document: Document;
   private readonly examined: ExaminedTotals;
+  private readonly service: ServiceTally;
   private readonly findings = new Findings();
   private readonly seedFacts = new SeedFacts();
   private warnings: readonly string[] = [];
@@ -63,6 +74,7 @@ export class HuntTally {
   constructor(scenario: Scenario, document: Document = {}) {
     this.scenario = scenario;
     this.document = document;
+    this.service = new ServiceTally(scenario.clients.workload?.model);
     this.examined = new ExaminedTotals(scenario.clients.workload?.model);
   }
 
@@ -98,12 +110,13 @@ export class HuntTally {
     this.addEvidence(run);
     this.findings.add(run);
     this.seedFacts.add(run);
-    if (this.warnings.length === 0 && run.warnings !== undefined) this.warnings = run.warnings;
+    this.service.add(run);
+    this.warnings = withWarnings(this.warnings, run.warnings);
     const failure = this.failureIn(run);
     this.counts.run += 1;
     if (failure !== null) {
       this.counts.failed += 1;
-      this.failures.push(failure);
+      this.failures.push(failure, ...furtherFailures(run));
     } else if (isVacuous(run)) {
       this.counts.vacuous += 1;
       this.firstVacuous ??= run;
@@ -145,7 +158,7 @@ export class HuntTally {
   private get facts(): readonly Fact[] {
     const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
     // Most notes describe the faults and the length of single generated scenarios, which the user did not choose.
-    const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind);
+    const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind) || kind === 'not-covered';
     facts.push(...this.seedFacts.facts.filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)));
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {
@@ -204,6 +217,7 @@ export class HuntTally {
       ...named.map(([name, why]): Fact => {
         return { kind: 'idle-check', message: `${name} examined nothing: ${why}`, remedy: EXERCISE_IT };
       }),
+      ...(needsHistory(scenario) && examined.withoutSuccess() === null ? this.service.facts : []),
       ...examined.tests.facts(scenario),
       ...missingEvidence({ scenario, examined, hasVerdict, idleDefaults }),
     ];

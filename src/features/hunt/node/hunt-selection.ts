@@ -7,7 +7,7 @@ import type { WorkerPool } from '../../../platform/pool/pool.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
-import { commandVerdict, worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { commandVerdict, verdictOfFact, worstVerdict } from '../../../runner/verdict/verdicts.js';
 import type { HuntResult } from '../generate/result.js';
 import { configurationsOf } from './configurations.js';
 import { type HuntOutcome, type HuntPlan, huntSubject } from './hunt-subject.js';
@@ -108,6 +108,6 @@ function withGaps(
 ): HuntResult {
   if (gaps.length === 0) return result;
   const added = gaps.map((gap) => diagnosticOf({ kind: 'seeds-not-run', ...gap }));
-  const verdict = worstVerdict([result.verdict, 'inconclusive']);
+  const verdict = worstVerdict([result.verdict, verdictOfFact('seeds-not-run')]);
   return { ...result, verdict, diagnostics: [...result.diagnostics, ...added] };
 }

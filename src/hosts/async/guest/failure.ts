@@ -111,6 +111,15 @@ export function currentFrames(program: ProgramInfo): readonly string[] {
   return framesOf(error, program).map(({ text }) => text);
 }
 
+/** Returns the places in a test's own code that have started the timers that keep its process alive. */
+export function placesOfTimers(program: ProgramInfo): readonly string[] {
+  return [...current.timers.values()]
+    .filter((timer) => !current.unreferenced.has(timer))
+    .flatMap((timer) => framesOf(current.timerOrigins?.get(timer), program))
+    .map(({ place }) => place)
+    .filter((place) => !place.includes('node_modules/'));
+}
+
 /** Returns the source position of an `await`, unless it belongs to the runtime. */
 export function placesOf(site: AwaitSite, program: ProgramInfo): readonly string[] {
   return frameAt(site, program, undefined).map(({ place }) => place);

@@ -1,5 +1,5 @@
 import { inContext } from './context.js';
-import { countStep, current, unsupported } from './state.js';
+import { countStep, current, executors, unsupported } from './state.js';
 
 type Callback = (value: unknown) => unknown;
 type Executor = (resolve: (value?: unknown) => void, reject: (reason?: unknown) => void) => void;
@@ -55,7 +55,9 @@ export class VirtualPromise {
     if (executor === INTERNAL) return;
     // A pending promise has no other use for its value.
     if (executor.length === 0) this.#value = INTERNAL;
+    executors.running += 1;
     this.#follow(executor, undefined);
+    executors.running -= 1;
   }
 
   #follow(executor: Executor, receiver: unknown): void {

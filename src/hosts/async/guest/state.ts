@@ -63,6 +63,9 @@ class Calls {
   newest: AsyncCall | null = null;
 }
 
+/** Counts the promise executors on the stack. */
+export const executors = { running: 0 };
+
 /** The event loop of one process. */
 export class ProcessState {
   readonly port: Port;
@@ -76,6 +79,8 @@ export class ProcessState {
   /** For the error of a socket, an error with the stack of the call that connected the socket. */
   readonly origins = new WeakMap<object, Error>();
   readonly timers = new Map<number, () => void>();
+  /** In the body of a test, an error with the caller of each timer that may still check something. Otherwise null. */
+  timerOrigins: WeakMap<object, object> | null = null;
   /** The sockets and servers that are open. */
   readonly handles = new Set<object>();
   /** The handles and timer callbacks that do not keep the process alive. */

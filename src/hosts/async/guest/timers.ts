@@ -1,6 +1,6 @@
 import type { TimerName } from '../port.js';
 import { inContext } from './context.js';
-import { countStep, current } from './state.js';
+import { countStep, current, executors } from './state.js';
 
 /**
  * The delay of `setImmediate`. The delay is positive so that virtual time advances for a program that polls with
@@ -29,6 +29,22 @@ export function delayOf(ms: unknown): number {
 }
 
 type Callback = (...args: unknown[]) => void;
+type Starter = 'setTimeout' | 'setInterval' | 'setImmediate';
+
+/** A timer in a promise's executor is usually a sleep, or a timeout that is meant to lose a race. */
+function mayCheck(callback: Callback): boolean {
+  return executors.running === 0 || /assert|expect/.test(String(callback));
+}
+
+/** Returns an object whose stack has only the caller of a timer function. */
+function callerOf(starter: Starter): object {
+  const { stackTraceLimit } = Error;
+  const origin = {};
+  Error.stackTraceLimit = 1;
+  Error.captureStackTrace(origin, timers[starter]);
+  Error.stackTraceLimit = stackTraceLimit;
+  return origin;
+}
 
 class Timeout {
   readonly #id = ++current.lastTimer;
@@ -36,16 +52,17 @@ class Timeout {
   readonly #fire: () => void;
   #isClosed = false;
 
-  constructor(callback: Callback, args: unknown[], delayUs: number, repeats: boolean) {
+  constructor(callback: Callback, args: unknown[], delayUs: number, starter: Starter) {
     if (typeof callback !== 'function')
       throw Object.assign(new TypeError('The "callback" argument must be of type function'), {
         code: 'ERR_INVALID_ARG_TYPE',
       });
     this.#delayUs = delayUs;
     this.#fire = inContext(() => {
-      if (repeats) this.refresh();
+      if (starter === 'setInterval') this.refresh();
       callback.apply(this, args);
     });
+    if (current.timerOrigins !== null && mayCheck(callback)) current.timerOrigins.set(this.#fire, callerOf(starter));
     this.refresh();
   }
 
@@ -90,9 +107,11 @@ export function nextTick(callback: Callback, ...args: unknown[]): void {
 }
 
 export const timers = {
-  setTimeout: (callback: Callback, ms?: unknown, ...args: unknown[]) => new Timeout(callback, args, delayOf(ms), false),
-  setInterval: (callback: Callback, ms?: unknown, ...args: unknown[]) => new Timeout(callback, args, delayOf(ms), true),
-  setImmediate: (callback: Callback, ...args: unknown[]) => new Timeout(callback, args, IMMEDIATE_US, false),
+  setTimeout: (callback: Callback, ms?: unknown, ...args: unknown[]) =>
+    new Timeout(callback, args, delayOf(ms), 'setTimeout'),
+  setInterval: (callback: Callback, ms?: unknown, ...args: unknown[]) =>
+    new Timeout(callback, args, delayOf(ms), 'setInterval'),
+  setImmediate: (callback: Callback, ...args: unknown[]) => new Timeout(callback, args, IMMEDIATE_US, 'setImmediate'),
   clearTimeout: clear,
   clearInterval: clear,
   clearImmediate: clear,

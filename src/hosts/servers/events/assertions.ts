@@ -81,10 +81,9 @@ class Assertions {
 
   onProgramAssertion(node: NodeId, { name, holds, place, details }: Assertion): void {
     if (holds) return;
-    const { world, violate } = this.context;
-    const atUs = world.now();
+    const { world, violateBy } = this.context;
     const parts = [`${world.nameOf(node)} violated '${name}'`, place && `at ${place}`, details && `with ${details}`];
-    violate([node], `${parts.filter(Boolean).join(' ')}.`, atUs, () => [{ node, atUs }]);
+    violateBy!(`assertion '${name}'`, node, `${parts.filter(Boolean).join(' ')}.`);
   }
 }
 

@@ -10,9 +10,8 @@ import type { Storage } from '../../../os/fs/storage.js';
 import type { Host } from '../../../sim/node.js';
 import { ProgramError } from '../../shared/errors.js';
 import type { ObservationReporter } from '../../shared/observations/reporter.js';
-import type { GuestContext } from '../guest.js';
 import type { ServerOptions } from '../options.js';
-import { isSdkRecord, reportSdkRecord } from './assertions.js';
+import { assertions, isSdkRecord, reportSdkRecord } from './assertions.js';
 import { type Line, LineSplitter, LONGEST_LINE_BYTES, MalformedLine } from './lines.js';
 import { Operations } from './operations.js';
 
@@ -22,6 +21,7 @@ const PATH = `/${DIRECTORY}/${NAME}`;
 export const SDK_VARIABLE = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 export const EVENTS_VARIABLES = { SPLITBRAIN_EVENTS: PATH, [SDK_VARIABLE]: PATH };
 
+const DISCARDED = '/dev/null';
 const CHARACTERS_SHOWN = 200;
 
 /** The file is in memory, where no fault reaches it, and programs cannot remove it. */
@@ -35,12 +35,6 @@ export function logsAssertions({ env, events }: ServerOptions): boolean {
   return !events && /^\/dev\/std(out|err)$/.test(env[SDK_VARIABLE] ?? '');
 }
 
-/** Called for a program that uses an SDK. Setting the variable for it unasked would change the runs of stored seeds. */
-export function warnOfUnreadAssertions({ name, host, options }: Pick<GuestContext, 'name' | 'host' | 'options'>): void {
-  if (!options.events && !logsAssertions(options))
-    host.warn?.(`${name} uses an Antithesis SDK, but its assertions are not checked. Set 'events: true' in 'protocol'`);
-}
-
 /** Reads what the programs of one node write between a start and the next end. */
 export class EventsReader {
   /** Whether the node is one of the scenario's clients. */
@@ -51,6 +45,8 @@ export class EventsReader {
   private readonly observations: ObservationReporter;
   private readonly lines = new LineSplitter();
   private readonly readsLog: boolean;
+  private hasSdk = false;
+  private hasSdkRecord = false;
 
   constructor(host: Host, options: ServerOptions, storage: Storage, observations: ObservationReporter) {
     this.observations = observations;
@@ -61,6 +57,23 @@ export class EventsReader {
     this.operations = new Operations(reporter, options.model ?? null);
     this.readsLog = logsAssertions(options);
     if (options.events) createEventsFile(storage).sink = (bytes) => this.lines.add(bytes);
+  }
+
+  /** Called for a program that uses an SDK. Setting the variable for it unasked would change the runs of stored seeds. */
+  onSdk(): void {
+    const { host, options } = this;
+    if (this.hasSdk) return;
+    this.hasSdk = true;
+    if (options.events || this.readsLog || options.env[SDK_VARIABLE] === DISCARDED) return;
+    const message =
+      `${host.nodeName!(host.id)} uses an Antithesis SDK, but its assertions are not checked. Set 'events: true' in ` +
+      `'protocol'. To ignore them, set ${SDK_VARIABLE} to ${DISCARDED} in 'env'`;
+    host.reportFact?.({ kind: 'unread-assertions', property: assertions.name, message });
+  }
+
+  /** Whether an SDK has written nothing so far, perhaps because it buffers its output. */
+  get hasSilentSdk(): boolean {
+    return this.hasSdk && !this.hasSdkRecord && (this.options.events || this.readsLog);
   }
 
   onLog(bytes: Uint8Array): void {
@@ -98,6 +111,7 @@ export class EventsReader {
     if (isTooLong) throw new MalformedLine(`it is longer than ${LONGEST_LINE_BYTES / 2 ** 20} MB`);
     if (text === '') return;
     const record = recordIn(text);
+    this.hasSdkRecord ||= isSdkRecord(record);
     if (isSdkRecord(record)) reportSdkRecord(record, this.host, this.options);
     else if ('observe' in record && !('process' in record)) this.observe(record);
     else this.operations.add(record, write);

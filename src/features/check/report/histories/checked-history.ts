@@ -40,10 +40,3 @@ export function shownEvents(judgements: readonly ConditionVerdict[]): readonly n
     return [...events, ...around, ...(witness ?? []).flatMap(({ order }) => order)];
   });
 }
-
-/**
- * Replaces event indexes in a message with line numbers. Messages use event indexes if the history has no timestamps.
- */
-export function withLines(sentence: string, lineOf: (event: number) => number): string {
-  return sentence.replace(/\(event (\d+)\)/g, (_, event: string) => `(line ${lineOf(Number(event))})`);
-}

@@ -4,7 +4,7 @@ import type { Painter } from '../../../../report/painter.js';
 import { hang, left, plural, printable, stack, widest, wrap } from '../../../../report/terminal/text.js';
 import { historyVerdict } from '../../../../runner/verdict/verdicts.js';
 import { shortenedApart } from '../../../../text/shorten.js';
-import { type CheckedHistory, withLines } from './checked-history.js';
+import type { CheckedHistory } from './checked-history.js';
 import { labelOf, shortNames, timeDiagram } from './diagram.js';
 import { drawnOperations } from './diagram-operations.js';
 
@@ -35,10 +35,7 @@ export function historyReport(
   if (isOneOfMany && historyVerdict(checked) === 'pass') return `${headline(checked, painter)}\n`;
   const width = widest(judgements.map(({ condition }) => condition));
   const blocks = judgements.flatMap((judgement) => {
-    return [
-      conditionLines(judgement, checked, width, painter, columns),
-      ...whyBlocks(judgement, checked, painter, columns),
-    ];
+    return [conditionLines(judgement, width, painter, columns), ...whyBlocks(judgement, checked, painter, columns)];
   });
   const notes = remarks.flatMap((remark) => hang('  ', wrap(printable(remark), columns - 4)));
   return `${stack([[headline(checked, painter)], ...together(blocks), notes])}\n`;
@@ -72,7 +69,6 @@ function headline(checked: CheckedHistory, painter: Painter): string {
 
 function conditionLines(
   { condition, verdict, detail }: ConditionVerdict,
-  { lineOf }: CheckedHistory,
   width: number,
   painter: Painter,
   columns: number,
@@ -80,7 +76,7 @@ function conditionLines(
   const glyph = paintOf(verdict, painter)(words[verdict][0]!);
   const name = left(verdict === 'fail' ? painter.bad(condition) : condition, width);
   const start = `${glyph} ${name}  `;
-  const sentence = printable(withLines(detail, lineOf));
+  const sentence = printable(detail);
   return hang(start, wrap(sentence, columns - width - 4));
 }
 

@@ -3,7 +3,6 @@ export {
   type CheckVerdict,
   type HistoryCounts,
   shownEvents,
-  withLines,
 } from './checked-history.js';
 export { type HistoryReportOptions, historyReport } from './default-report.js';
 export { Excerpt } from './excerpt.js';

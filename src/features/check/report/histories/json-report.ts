@@ -2,7 +2,7 @@ import type { ConditionVerdict } from '../../../../checkers/check-history.js';
 import type { JsonObject, JsonValue } from '../../../../report/reporters/json-report.js';
 import { headDocument } from '../../../../report/reporters/json-report.js';
 import { historyVerdict } from '../../../../runner/verdict/verdicts.js';
-import { type CheckedHistory, withLines } from './checked-history.js';
+import type { CheckedHistory } from './checked-history.js';
 import type { Excerpt } from './excerpt.js';
 
 /**
@@ -29,7 +29,7 @@ function conditionDocument(
   const document = {
     name: condition,
     verdict,
-    detail: withLines(detail, lineOf),
+    detail,
     events: events.map((event) => eventDocument(excerpt, event, lineOf)),
   };
   if (linearizability === null) return document;

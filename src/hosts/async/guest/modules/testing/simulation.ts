@@ -31,6 +31,7 @@ async function runTest(node: AsyncNode, { hosts, within = DEFAULT_WITHIN_MS }: S
     throw new Error(`The test did not finish within ${within} ms of virtual time. To allow more time, raise 'within'.`);
   });
   system.earlyExitError = 'process.exit(0) was called before the test finished. To end a test early, return from it.';
+  system.watchTimers();
   // Wait for a millisecond, so that the hosts start before the body runs.
   await Promise.race([sim.sleep(1).then(() => body(sim)), late]);
   system.earlyExitError = null;
@@ -43,7 +44,7 @@ function warnOfPendingWork(): void {
   const pending = system.pendingWork().slice(0, MOST_PENDING_SHOWN);
   if (pending.length === 0) return;
   system.port.warn(
-    `the test ended with work pending, so any assertion in it never ran: ${pending.join(', ')}. Await every promise that the test starts`,
+    `the test ended with work pending, so any assertion in it never ran: ${pending.join(', ')}. Await every promise that the test starts, and clear its timers`,
   );
 }
 

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { HuntTally } from '../../../src/features/hunt/generate/tally.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { Sweep } from '../../../src/runner/sweep/sweep.js';
+import { scenarioOf, scenariosOf } from '../scenario-of.js';
+
+const FIELDS = 'clients: { count: 1 }\nrun: { for: 1s, settle: 1s, seed: 1 }\nexpect: { eventually: [] }';
+const DEAD = `${FIELDS}\nfaults: [{ at: 0s, crash: all, for: forever }]`;
+
+it.each(['dead', 'dead-shrunk'])('a cluster that serves nobody does not pass as %s', (name) => {
+  const scenario = scenariosOf(`scenario: ${name}\nprotocol: raft\n${DEAD}`)[0]!;
+  const sweep = new Sweep(scenario, { seedsArePartial: false });
+  sweep.add(runSeed(scenario, 1).result);
+  expect(sweep.finish().verdict).toBe('inconclusive');
+});
+
+it('a hunt needs most of its seeds to serve', () => {
+  const scenario = scenarioOf(FIELDS);
+  const live = runSeed(scenario, 1).result;
+  const dead = runSeed(scenarioOf(DEAD), 1).result;
+  const slow = { ...live, operations: { ok: 4, fail: 0, info: 111 } };
+  const severitiesOf = (...runs: (typeof live)[]) => {
+    const tally = new HuntTally(scenario);
+    for (const run of runs) tally.add(run);
+    return tally.diagnostics.map(({ severity }) => severity).filter((severity) => severity !== 'note');
+  };
+  expect(severitiesOf(live, dead)).toEqual([]);
+  expect(severitiesOf(live, dead, dead)).toEqual(['inconclusive']);
+  expect(severitiesOf(live, slow, dead)).toEqual(['warning']);
+});
