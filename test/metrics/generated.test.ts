@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocols } from '../../src/protocols/registry.js';
-import type { RunResult } from '../../src/runner/result.js';
+import type { RunResult, TraceRow } from '../../src/runner/result.js';
 import { runSeed } from '../../src/runner/run.js';
+import type { HistoryEvent } from '../../src/workloads/history.js';
 import { scenariosOf } from '../runner/scenario-of.js';
 import { sized } from '../size.js';
 import { referenceMetrics } from './reference.js';
@@ -41,7 +42,20 @@ function run(protocol: string | object, given: object, faults: readonly object[]
       isDisruptive: ['crash', 'pause', 'isolate'].includes(verb),
     })),
   };
-  return { result, trace: record!.trace, reference: referenceMetrics(record!.history, setting) };
+  return { result, trace: record!.trace, reference: referenceMetrics(historyIn(record!.trace), setting) };
+}
+
+/** What the clients experienced. The run's own history also has the responses that came too late for them. */
+function historyIn(trace: readonly TraceRow[]): readonly HistoryEvent[] {
+  const calls = new Map<unknown, TraceRow>();
+  return trace
+    .filter(({ kind }) => ['invoke', 'ok', 'fail', 'info'].includes(kind))
+    .map((row) => {
+      const { process, kind: type, value, timeUs } = row;
+      if (type === 'invoke') calls.set(process, row);
+      const { f, key } = calls.get(process)!;
+      return { process, type, f, key, value, timeUs } as HistoryEvent;
+    });
 }
 
 function sampleOf({ metrics }: RunResult, name: string, id: number | null = null): number | undefined {

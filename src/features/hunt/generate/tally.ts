@@ -10,6 +10,7 @@ import { ExaminedTotals } from '../../../runner/sweep/examined-totals.js';
 import { idleFaults, silentEntries } from '../../../runner/sweep/idle-faults.js';
 import { missingEvidence, needsHistory } from '../../../runner/sweep/missing-evidence.js';
 import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
+import { ServiceTally } from '../../../runner/sweep/service-tally.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
 import { EXCUSES, severityOf } from '../../../runner/verdict/table.js';
@@ -19,7 +20,6 @@ import { withWarnings } from '../../../sim/warnings.js';
 import type { Profile } from './profile.js';
 import { omittedFaults } from './programs/coverage.js';
 import type { Finding, HuntEvidence } from './result.js';
-import { ServiceTally } from './service-tally.js';
 
 /** A failing seed of a hunt. */
 export interface Failure extends Pick<Finding, 'property' | 'cause' | 'message' | 'seed'> {

@@ -1,6 +1,6 @@
-import type { Model } from '../../../models/model.js';
-import type { RunResult } from '../../../runner/result.js';
-import type { Fact } from '../../../runner/verdict/facts.js';
+import type { Model } from '../../models/model.js';
+import type { RunResult } from '../result.js';
+import type { Fact } from '../verdict/facts.js';
 
 /** A seed hardly serves its clients if a smaller fraction of its operations gets a response. */
 const HARDLY = 0.2;
