@@ -2,7 +2,12 @@ import { groupShapes } from '../faults/groups.js';
 import { partition } from '../faults/verbs/cuts.js';
 import { raft } from '../protocols/consensus/raft/index.js';
 import { faultRecipes } from '../scenario/recipes.js';
-import { TIMING_FIELDS, TRIGGER_EVENTS, TRIGGER_FIELDS } from '../scenario/sections/faults/fault-table.js';
+import {
+  NEMESIS_FIELDS,
+  TIMING_FIELDS,
+  TRIGGER_EVENTS,
+  TRIGGER_FIELDS,
+} from '../scenario/sections/faults/fault-table.js';
 import { sentence } from '../text/display.js';
 import type { Entry } from './catalogue.js';
 
@@ -74,7 +79,12 @@ export function faultSyntaxEntries(): readonly SyntaxEntry[] {
     ...triggers,
     ...targets,
     entryOf('faults', 'examples', 'these entries use the roles and messages of Raft', recipes),
-    ...entriesOf({ at: TIMING_FIELDS.at, for: TIMING_FIELDS.for }, 'fault timing', 'faults'),
+    ...entriesOf(
+      { at: TIMING_FIELDS.at, repeatEvery: TIMING_FIELDS.repeatEvery, for: TIMING_FIELDS.for },
+      'fault timing',
+      'faults',
+    ),
+    ...entriesOf({ every: NEMESIS_FIELDS.every, gap: NEMESIS_FIELDS.gap }, 'nemesis timing', 'nemesis'),
     ...entriesOf(TRIGGER_EVENTS, 'trigger', 'when', 'fires '),
     ...entriesOf(TRIGGER_FIELDS, 'trigger field', 'when'),
     ...entriesOf(SELECTORS, 'selector', 'targets'),

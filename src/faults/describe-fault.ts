@@ -25,7 +25,7 @@ export function describeFault(entry: DescribedEntry): string {
   if (subject.kind === 'groups') return `${noun} ${describeGroups(subject.groups)}`;
   if (subject.kind === 'link') return `${noun} from ${describeTarget(subject.from)} to ${describeTarget(subject.to)}`;
   if (subject.kind === 'membership')
-    return `${changes[subject.change]} ${subject.asLearner ? 'learner ' : ''}${subject.node}`;
+    return `${changes[subject.change]} ${subject.asLearner ? 'learner ' : ''}${subject.target ? describeTarget(subject.target) : subject.node}`;
   return noun;
 }
 

@@ -39,7 +39,14 @@ export type FaultSubject =
   | { readonly kind: 'target'; readonly target: Target }
   | { readonly kind: 'groups'; readonly groups: Groups }
   | { readonly kind: 'link'; readonly from: Target; readonly to: Target }
-  | { readonly kind: 'membership'; readonly change: MembershipChange; readonly node: string; readonly asLearner?: true }
+  | {
+      readonly kind: 'membership';
+      readonly change: MembershipChange;
+      readonly node: string;
+      readonly asLearner?: true;
+      /** Set if `node` is a role, which is resolved when the fault starts. */
+      readonly target?: Target;
+    }
   | { readonly kind: 'message'; readonly action: 'drop' | 'duplicate' | 'hold' }
   | { readonly kind: 'message'; readonly action: 'delay'; readonly delay: Distribution }
   | { readonly kind: 'all' };
@@ -87,8 +94,8 @@ export interface FaultEntry<Kind extends SubjectKind = SubjectKind, Modifiers = 
   readonly subject: Extract<FaultSubject, { readonly kind: Kind }>;
   /** Parsed modifiers by name. Modifiers that the entry does not set are absent. */
   readonly modifiers: Modifiers;
-  readonly timing:
-    | { readonly kind: 'at'; readonly at: Distribution }
+  readonly timing: /** With `repeatUs`, the fault starts again at this interval until the settle phase begins. */
+    | { readonly kind: 'at'; readonly at: Distribution; readonly repeatUs?: Microseconds }
     | { readonly kind: 'when'; readonly trigger: Trigger }
     /** A nemesis fault, whose time was drawn at the start of the run. */
     | { readonly kind: 'drawn' };

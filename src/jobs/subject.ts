@@ -48,6 +48,8 @@ export interface Subject extends SubjectOrigin {
   readonly isUserCode: boolean;
   /** Set if a command has rewritten the user's scenario, so that positions in it do not refer to the user's file. */
   readonly isDerived?: true;
+  /** The name of the user's scenario, if a hunt has renamed it. A corpus stores the hunt's position under this name. */
+  readonly derivedFrom?: string;
   /** Resolves the names in `document`, and in documents derived from it. */
   readonly registry: Registry;
   /** The scenario as plain data, with the changes applied. Computed on first use. */

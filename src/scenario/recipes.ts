@@ -1,3 +1,4 @@
+import { decidesOnce } from '../metrics/protocol/ballots.js';
 import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 
 /** Something that a user wants to do, and the line of YAML that does it. */
@@ -13,8 +14,16 @@ const KEY_MESSAGES: Readonly<Record<string, readonly [name: string, match: strin
   'primary-backup': ['Reply', 'Reply'],
 };
 
+/** A protocol that decides once has finished within milliseconds, so its faults wait for a ballot instead of a time. */
+export function faultTiming(protocol: ProtocolDefinition, time: string): string {
+  const message = decidesOnce(protocol) ? protocol.ballots?.messages[0] : undefined;
+  return message === undefined ? `at: ${time}` : `when: { deliver: ${message} }`;
+}
+
 /** Returns entries for `faults` that use the protocol's own roles and messages. */
-export function faultRecipes({ name, leaderRole, countedRole, receives }: ProtocolDefinition): readonly Recipe[] {
+export function faultRecipes(protocol: ProtocolDefinition): readonly Recipe[] {
+  const { name, leaderRole, countedRole, receives } = protocol;
+  const start = faultTiming(protocol, '2s');
   const target = leaderRole ?? '{ any: 1 }';
   const who = leaderRole === null ? 'a node' : `the ${leaderRole}`;
   const all = countedRole === undefined ? 'all' : 'all-servers';
@@ -25,17 +34,24 @@ export function faultRecipes({ name, leaderRole, countedRole, receives }: Protoc
     [`Lose the second ${message}`, `{ when: { send: ${match}, nth: 2 }, message: drop }`],
   ];
   return [
-    [`Crash ${who} for good`, `{ at: 2..3s, crash: ${target}, for: forever }`],
-    ['Crash two nodes, then restart them', '{ at: 2s, crash: { any: 2 }, for: 3s }'],
-    ['Restart each node in turn', '{ at: 2s, deploy: all, every: 1s, down: 200ms, for: forever }'],
-    ['Freeze a process, as in a GC pause', `{ at: 2s, pause: ${target}, for: 3s }`],
-    ['Wipe a disk (needs expect.always)', '{ at: 2s, restore: any, empty: true, for: 1s }'],
-    ['Slow down a disk', `{ at: 2s, disk: ${target}, slow: 50ms, for: 3s }`],
-    ['Split the network', `{ at: 2s, partition: [[${target}, any], [${all}]], for: 3s }`],
-    ['Cut off a region (needs regions)', `{ at: 2s, isolate: { regionOf: ${target} }, for: 3s }`],
-    ['Cut links in one direction', `{ at: 2s, block: { from: ${all}, to: ${target} }, for: 3s }`],
-    ['Make links slow and lossy', `{ at: 2s, link: { from: ${target}, to: ${all} }, delay: 200ms, loss: 5%, for: 3s }`],
-    ['Make a clock jump', `{ at: 2s, clock: ${target}, jump: -500ms }`],
+    [`Crash ${who} for good`, `{ ${faultTiming(protocol, '2..3s')}, crash: ${target}, for: forever }`],
+    ['Crash two nodes, then restart them', `{ ${start}, crash: { any: 2 }, for: 3s }`],
+    ['Restart each node in turn', `{ ${start}, deploy: all, graceful: true, every: 1s, down: 200ms, for: forever }`],
+    ['Freeze a process, as in a GC pause', `{ ${start}, pause: ${target}, for: 3s }`],
+    [
+      'Repeat a fault at an exact interval',
+      `{ at: ${decidesOnce(protocol) ? '0s' : '2s'}, repeatEvery: 2s, pause: ${target}, for: 500ms }`,
+    ],
+    ['Wipe a disk (needs expect.always)', `{ ${start}, restore: any, empty: true, for: 1s }`],
+    ['Slow down a disk', `{ ${start}, disk: ${target}, slow: 50ms, for: 3s }`],
+    ['Split the network', `{ ${start}, partition: [[${target}, any], [${all}]], for: 3s }`],
+    ['Cut off a region (needs regions)', `{ ${start}, isolate: { regionOf: ${target} }, for: 3s }`],
+    ['Cut links in one direction', `{ ${start}, block: { from: ${all}, to: ${target} }, for: 3s }`],
+    [
+      'Make links slow and lossy',
+      `{ ${start}, link: { from: ${target}, to: ${all} }, delay: 200ms, loss: 5%, for: 3s }`,
+    ],
+    ['Make a clock jump', `{ ${start}, clock: ${target}, jump: -500ms }`],
     ...(message === undefined ? [] : triggered),
   ];
 }
@@ -65,6 +81,7 @@ export function settingRecipes(
   return [
     ...(option === undefined || use === null ? [] : ofOptions),
     ['Compare with and without a fault', 'variants: { faulty: {}, healthy: { faults.0: none } }'],
+    ['Find the limit of a setting', 'find: { largest: network.latency, in: 1..500ms }'],
     ['Inject random faults', 'nemesis: hostile'],
     [
       'Define regions',

@@ -7,7 +7,7 @@ import type { ProtocolDefinition } from '../protocols/kit/definition.js';
 import { hostOf } from '../protocols/kit/host.js';
 import { displayName } from '../text/names.js';
 import { loadScenarios } from './load.js';
-import { faultRecipes, type Recipe, settingRecipes } from './recipes.js';
+import { faultRecipes, faultTiming, type Recipe, settingRecipes } from './recipes.js';
 import { registryWith } from './registry-with.js';
 import { type SystemDefinition, settingsOf } from './systems/definition.js';
 
@@ -112,7 +112,7 @@ function faultLines(protocol: ProtocolDefinition): readonly string[] {
     'faults:',
     // The properties of a failure detector concern permanent failures, so its fault lasts forever. The fault's time is
     // a range, because the detection time depends on when the fault occurs between two heartbeats.
-    `  - { at: ${isDetector ? '2..3s' : '2s'}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
+    `  - { ${faultTiming(protocol, isDetector ? '2..3s' : '2s')}, ${first.verb}: ${leaderRole ?? 'any'}, for: ${isDetector ? 'forever' : '1s'} }`,
   ];
 }
 

@@ -33,7 +33,7 @@ describe.runIf(isSupported)('the guide', () => {
       expect(failure.code).toBe(1);
 
       const pass = splitbrain([...fixed!, '--seeds', '1'], options);
-      expect(pass.stdout).toMatch(/recovery +service up and stable +\d/);
+      expect(pass.stdout).toMatch(/recovery-time +service up and stable +\d/);
       expect(pass.code).toBe(0);
     },
   );

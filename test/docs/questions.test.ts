@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { sized } from '../size.js';
@@ -22,4 +24,17 @@ it.each(questions)('the report of $file shows $figures', ({ file, figures }) => 
 it('the command that adds a figure shows it', () => {
   const [, file, setting] = /splitbrain run (\S+) --set '(.+)'/.exec(text)!;
   expect(reportOf(['run', file!, '--set', setting!]).stdout).toContain('leader-changes.max');
+});
+
+const searches = [...text.matchAll(/```yaml\n([^`]+)```\s+The answer is `(\w+)`/g)];
+
+it.each([0, 1])('search %i gives its answer, also when its JSON report is reopened', (index) => {
+  const [, scenario, answer] = searches[index]!;
+  const directory = temporaryDirectory();
+  writeFileSync(join(directory, 'find.yaml'), scenario!);
+  const reporters = ['--reporter', 'default', '--reporter', 'json=report.json'];
+  const { code, stdout } = splitbrain(['run', 'find.yaml', '--jobs', '1', ...reporters], { directory });
+  expect(code).toBe(0);
+  expect(stdout).toContain(`that passes: ${answer}\n`);
+  expect(splitbrain(['merge', 'report.json'], { directory }).stdout).toBe(stdout);
 });

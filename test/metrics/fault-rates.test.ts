@@ -9,7 +9,7 @@ import { scenariosOf } from '../runner/scenario-of.js';
 import { episode } from './runs.js';
 
 describe('a rate during faults', () => {
-  it('has one sample per lasting fault, and excludes overlapping faults and the settle phase from the baseline', () => {
+  it('has one sample per lasting fault, and takes its baseline from the time before the first fault', () => {
     const times = [5, 10, 15, 25, 26, 29, 30, 60, 95, 100, 110];
     const spans = [
       [10, 30],
@@ -25,7 +25,7 @@ describe('a rate during faults', () => {
         { fault: 1, value: 0 },
         { fault: 3, value: 1 / 10 },
       ],
-      'x.without-faults': [{ fault: null, value: 3 / 70 }],
+      'x.without-faults': [{ fault: null, value: 1 / 10 }],
     });
   });
 });
@@ -44,7 +44,7 @@ describe('the latency during faults', () => {
     const run = { episodes: [episode({ id: 0, startUs: 10, endUs: 20 })], settleUs: 100 } as unknown as MeasuredRun;
     expect(faultRateSamples('x', run, latencyBetween(service))).toEqual({
       'x.during-fault': [{ fault: 0, value: (17 + 21) / 2 }],
-      'x.without-faults': [{ fault: null, value: (2 + 4) / 2 }],
+      'x.without-faults': [{ fault: null, value: 2 }],
     });
   });
 });
@@ -66,12 +66,12 @@ faults: [{ at: 500ms, isolate: participant1, for: 700ms }, { at: 1800ms, restart
   it('are reported, with the rate during the fault', () => {
     const sweep = new Sweep(scenario!, { seedsArePartial: false });
     sweep.add(result);
-    const text = defaultReport([sweep.finish()], { painter: plainPainter, columns: 80 });
+    const text = defaultReport([sweep.finish()], { painter: plainPainter, verbose: true, columns: 80 });
     expect(text).toMatch(
       /during isolation of participant1 +mean +without faults\n +abort-rate per transaction +[\d.]+ % +[\d.]+ %/,
     );
     expect(text).toContain('abort-rate.vote-timeout');
-    expect(text).not.toContain('abort-rate.other');
+    expect(defaultReport([sweep.finish()], { painter: plainPainter, columns: 80 })).not.toContain('abort-rate.other');
   });
 });
 
@@ -82,8 +82,8 @@ run: { for: 1500ms, settle: 500ms, seeds: 1..1 }
 faults: [{ at: 800ms, partition: [[leader, { any: 1 }], all], for: 400ms }]`);
   const sweep = new Sweep(scenario!, { seedsArePartial: false });
   sweep.add(runSeed(scenario!, 1).result);
-  const text = defaultReport([sweep.finish()], { painter: plainPainter, columns: 80 });
+  const text = defaultReport([sweep.finish()], { painter: plainPainter, verbose: true, columns: 80 });
   expect(text).toContain('during partition the leader and a random node | the remaining nodes');
   expect(text).toMatch(/operation-latency +\d{3} ms +[\d.]+ ms/);
-  expect(text).toContain('1 leader change per seed');
+  expect(text).toMatch(/leader-changes +1/);
 });

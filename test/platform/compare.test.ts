@@ -105,7 +105,14 @@ describe('a metric', () => {
     const after = scenario({ 'recovery-time': (seed) => (seed === 17 ? 1500 : noisy(seed)) });
     const { verdict, scenarios, text } = await compared(recovery(), after);
     expect({ verdict, seeds: scenarios[0]!.worseSeeds }).toEqual({ verdict: 'pass', seeds: [17] });
-    expect(text).toContain('seed 17 is much worse');
+    expect(text).toContain('warning: seed 17 is much worse');
+  });
+
+  it('fails with a much slower seed if warnings are denied', async () => {
+    const after = scenario({ 'recovery-time': (seed) => (seed === 17 ? 1500 : noisy(seed)) });
+    expect((await compare({ scenarios: [recovery()] }, { scenarios: [after] }, { denyWarnings: true })).verdict).toBe(
+      'fail',
+    );
   });
 
   it('is printed by --quiet despite a pass only if a seed became much worse', async () => {

@@ -121,7 +121,7 @@ describe('a report of one scenario', () => {
     const short = report([passed], 80).trim();
     expect(short.split('\n').length).toBeLessThanOrEqual(24);
     const full = report([passed], 80, { verbose: true });
-    for (const detail of ['✔ log-matching', 'messages per operation', 'confidence']) {
+    for (const detail of ['✔ log-matching', 'messages-per-operation', 'confidence']) {
       expect(short).not.toContain(detail);
       expect(full).toContain(detail);
     }

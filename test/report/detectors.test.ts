@@ -12,7 +12,7 @@ it('the recovery phases of a detector end at detection', () => {
   const sweep = new Sweep(scenario!, { seedsArePartial: false });
   sweep.add(runSeed(scenario!, 1).result);
   const report = defaultReport([sweep.finish()], { painter: plainPainter, columns: 100 });
-  expect(report).toMatch(/^ +detection +failure noticed/m);
+  expect(report).toMatch(/^ +detection-time +failure noticed/m);
   expect(report).not.toMatch(/failover|recovery|outage|redundancy/);
 });
 

@@ -67,7 +67,7 @@ describe('an unambiguous fix', () => {
     ],
     [
       'protocol: raft\nfaults:\n  - at: 2s\n    isolate: follower\n    every: 3s\n  - { at: 1s, crash: n1 }',
-      'protocol: raft\nfaults:\n  - { at: 1s, crash: n1 }\nnemesis: [{ between: [2s, end], isolate: follower, every: 3s }]',
+      'protocol: raft\nfaults:\n  - at: 2s\n    isolate: follower\n    repeatEvery: 3s\n  - { at: 1s, crash: n1 }',
     ],
     [
       'protocol: raft\nfaults: [{ at: 1s, crash: follower, count: 2 }]',

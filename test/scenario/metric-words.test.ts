@@ -21,7 +21,7 @@ describe('the suggested metric', () => {
     ['failover', 'failover-time'],
     ['leader-failover', 'failover-time'],
     ['recovery', 'recovery-time'],
-    ['redundancy', 'redundancy-time'],
+    ['redundancy', 'catch-up-time'],
     ['latency', 'operation-latency'],
     ['tail_latency', 'operation-latency'],
     ['syncs', 'syncs-per-operation'],

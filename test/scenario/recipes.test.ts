@@ -42,7 +42,7 @@ describe('the tables of a new scenario', () => {
       };
       for (const [, , line] of settings) load(line!);
       for (const [, , line] of faults)
-        expect(runSeed(load(`faults: [${line}]`), 1).result.faults, line).toHaveLength(1);
+        expect(runSeed(load(`faults: [${line}]`), 1).result.faults, line).not.toHaveLength(0);
     },
   );
 

@@ -97,7 +97,8 @@ function headline({ verdict, totals, scenarios, rows, skipped = [] }: SweepPage)
 /** Groups the scenarios that one file expands to through its variants and matrix. */
 function familiesOf(scenarios: readonly ScenarioPage[]): readonly (readonly ScenarioPage[])[] {
   const families = Map.groupBy(
-    scenarios.filter(({ axes }) => axes.length > 0),
+    // The cells of a search ran with different values, so their metrics are not comparable.
+    scenarios.filter(({ axes, threshold }) => axes.length > 0 && threshold === undefined),
     ({ source, name }) => `${source} ${name}`,
   );
   return [...families.values()].filter(({ length }) => length > 1);

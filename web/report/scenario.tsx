@@ -22,7 +22,12 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
     <details
       class={`scenario ${overall}`}
       id={`scenario-${sweep.scenarios.indexOf(scenario)}`}
-      open={isOnly || verdict !== 'pass' || diagnostics.some(({ severity }) => severity === 'warning')}
+      open={
+        isOnly ||
+        scenario.threshold !== undefined ||
+        verdict !== 'pass' ||
+        diagnostics.some(({ severity }) => severity === 'warning')
+      }
     >
       <summary>
         <b>{glyphs[overall]}</b>
@@ -33,6 +38,7 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
           {seeds.passed} of {seeds.run}
         </span>
       </summary>
+      {scenario.threshold && <Threshold {...scenario.threshold} />}
       {playable.length > 0 && (
         <p class="watch">
           {verdict === 'fail' ? 'Watch it fail: ' : 'Watch it: '}
@@ -61,6 +67,38 @@ export function Scenario({ scenario, sweep, isOnly }: Props) {
         <Metrics metrics={metrics} />
       </div>
     </details>
+  );
+}
+
+function Threshold({ answer, reason, headings, rows }: NonNullable<ScenarioPage['threshold']>) {
+  return (
+    <section class="threshold">
+      <h2>{answer}</h2>
+      <p>{reason}</p>
+      <table>
+        <thead>
+          <tr>
+            {headings.map((heading) => (
+              <th key={heading}>{heading}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ value, verdict, figure, length, remark }) => (
+            <tr key={value} class={verdict}>
+              <td>{value}</td>
+              <td>{figure}</td>
+              <td class="plot">
+                <div style={{ width: `${100 * length}%` }} />
+              </td>
+              <td>
+                <b>{`${glyphs[verdict]} ${verdict}`}</b> {remark}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
   );
 }
 

@@ -47,6 +47,7 @@ export function addCompare(program: Command, answer: Answer): void {
     .description('Compare two JSON reports, and fail on a new failure or a significantly worse metric.')
     .argument('<baseline>', 'the earlier report, from `run` or `merge` with --reporter json=FILE')
     .argument('<report>', 'the report to check')
+    .option('--deny-warnings', 'fail a comparison that has warnings')
     .option(...options.tolerance)
     .option(...options.reporter)
     .addHelpText(

@@ -23,8 +23,10 @@ export interface MetricPlan {
   readonly replayOf: (seed: number) => string;
 }
 
-export function compareMetric(series: Series, { tests, tolerance, replayOf }: MetricPlan): MetricComparison {
-  const { name, unit, moreIsBetter } = series;
+export function compareMetric(series: Series, plan: MetricPlan): MetricComparison {
+  const { tests, replayOf } = plan;
+  const { name, unit, moreIsBetter, dictated = 0 } = series;
+  const tolerance = plan.tolerance * (1 - dictated);
   const isPaired = hasPairs(series);
   const before = [...series.before.values()];
   const after = isPaired

@@ -3,6 +3,7 @@ import { seedsInWords } from '../../jobs/seeds/seeds.js';
 import { figure } from '../../report/quantities.js';
 import { replayCommand } from '../../report/reproduce.js';
 import { plural } from '../../report/terminal/text.js';
+import { deniedWarnings } from '../../runner/verdict/facts.js';
 import { table } from '../../runner/verdict/table.js';
 import { verdictOfFact, verdictOfSeverity, worstVerdict } from '../../runner/verdict/verdicts.js';
 import { displayLabel } from '../../text/names.js';
@@ -21,7 +22,7 @@ import type { Tolerance } from './tolerance.js';
 import { type WorseSeed, worseSeeds } from './worse-seeds.js';
 
 type Remark = ScenarioComparison['remarks'][number];
-type ComparedFact = 'regression' | 'not-compared' | 'failed-before' | 'worse-seed' | 'remark';
+type ComparedFact = 'regression' | 'not-compared' | 'failed-before' | 'slower-seed' | 'worse-seed' | 'remark';
 
 /** The number of much worse seeds that get a remark of their own. */
 const LISTED_SEEDS = 3;
@@ -37,6 +38,7 @@ export function compareScenarios(
   baseline: readonly ReportedScenario[],
   current: readonly ReportedScenario[],
   tolerance: Tolerance,
+  denyWarnings = false,
 ): Comparison {
   const pairs = pairsOf(baseline, current).map(({ before, after }) => {
     const isComparable = before && after && Math.min(before.runs.length, after.runs.length) >= LEAST_SEEDS;
@@ -53,14 +55,15 @@ export function compareScenarios(
       return slowSeeds(each, worse, { tests: changed, tolerance: tolerance(each.name + SLOW_SEEDS), replayOf }) ?? [];
     });
     const metrics = [...means, ...tails];
-    const remarks = [
+    const found = [
       ...remarksOn({ before, after }),
       ...(before && after ? listed('checked only in the baseline', uncheckedOf(before, after)) : []),
       ...listed('measured in the baseline, but in too few seeds of the new report', unmeasured),
       ...skipped.map(skippedRemark),
       // A regression of a mean already names its worst seed.
-      ...(means.some(({ outcome }) => outcome === 'regression') ? [] : worseRemarks(worse, replayOf)),
+      ...(means.some(({ outcome }) => outcome === 'regression') ? [] : worseRemarks(worse, tolerance, replayOf)),
     ];
+    const remarks = denyWarnings ? deniedWarnings(found) : found;
     const verdict = worstVerdict([
       verdictOfFact(metrics.some(({ outcome }) => outcome === 'regression') ? 'regression' : null),
       ...remarks.map(({ severity }) => verdictOfSeverity(severity)),
@@ -176,14 +179,26 @@ function skippedRemark({ reason, remedy, names }: Skipped): Remark {
     : remark('not-compared', `not compared, because ${reason}: ${list}. ${remedy}`);
 }
 
-function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => string): readonly Remark[] {
-  const listed = seeds.slice(0, LISTED_SEEDS).map(({ seed, metrics: [first, ...others] }): Remark => {
+function worseRemarks(
+  seeds: readonly WorseSeed[],
+  tolerance: Tolerance,
+  replayOf: (seed: number) => string,
+): readonly Remark[] {
+  // Something that never occurred in the baseline is infinitely worse, which chance often explains.
+  const isSlower = ({ metrics }: WorseSeed) =>
+    metrics.some(
+      ({ name, unit, ratio }) => unit === 'ms' && Number.isFinite(ratio) && ratio > 1 + tolerance(name + SLOW_SEEDS),
+    );
+  const kindOf = (some: readonly WorseSeed[]) => (some.some(isSlower) ? 'slower-seed' : 'worse-seed');
+  const listed = seeds.slice(0, LISTED_SEEDS).map((worse): Remark => {
+    const { seed } = worse;
+    const [first, ...others] = worse.metrics;
     const { name, unit, value, worstBefore } = first!;
     const also = others.length === 0 ? '' : ` (also ${others.map((other) => displayLabel(other.name)).join(', ')})`;
     const message =
       `seed ${seed} is much worse than any seed of the baseline: ` +
       `${displayLabel(name)} is ${figure(value, unit)}, against ${figure(worstBefore, unit)} at worst${also}`;
-    return remark('worse-seed', message, replayOf(seed));
+    return remark(kindOf([worse]), message, replayOf(seed));
   });
   const rest = seeds
     .slice(LISTED_SEEDS)
@@ -191,7 +206,7 @@ function worseRemarks(seeds: readonly WorseSeed[], replayOf: (seed: number) => s
     .sort((a, b) => a - b);
   return rest.length === 0
     ? listed
-    : [...listed, remark('worse-seed', `other seeds that are much worse: ${seedsInWords(rest)}`)];
+    : [...listed, remark(kindOf(seeds.slice(LISTED_SEEDS)), `other seeds that are much worse: ${seedsInWords(rest)}`)];
 }
 
 function listed(what: string, names: readonly string[]): readonly Remark[] {

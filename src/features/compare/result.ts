@@ -32,7 +32,7 @@ export interface ScenarioComparison {
    * verdict.
    */
   readonly remarks: readonly {
-    readonly severity: 'fail' | 'inconclusive' | 'note';
+    readonly severity: 'fail' | 'inconclusive' | 'warning' | 'note';
     readonly message: string;
     readonly replay: string | null;
   }[];

@@ -1,10 +1,13 @@
 import type { MetricRevisions } from '../../metrics/metric.js';
+import { IN_DOUBT_TIME } from '../../metrics/protocol/in-doubt.js';
+import { BLOCKED_TIME } from '../../metrics/protocol/transactions.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { mean } from '../../metrics/statistics/difference.js';
 import type { Unit } from '../../metrics/statistics/statistics.js';
 import { abortReasons } from '../../protocols/commit/shared/abort-reasons.js';
 import type { ReplayTarget } from '../../report/reproduce.js';
 import type { ExpectationResult, Verdict } from '../../runner/result.js';
+import { dictatedFraction } from './dictated-time.js';
 
 /** The parts of a scenario's JSON report that a comparison needs. */
 export interface ReportedScenario extends ReplayTarget {
@@ -39,6 +42,8 @@ export interface ReportedRun {
   readonly causes?: readonly ReportedCause[];
   /** Times are in milliseconds. A censored sample is null. */
   readonly samples: Readonly<Record<string, readonly (number | null)[]>>;
+  /** The length of a sample's fault in milliseconds, or of every temporary fault if the sample belongs to none. */
+  readonly faultLengths?: (metric: string, sample: number) => readonly number[];
 }
 
 /** A violation that has a cause. */
@@ -55,6 +60,8 @@ export interface Series {
   readonly moreIsBetter: boolean;
   readonly before: ReadonlyMap<number, number>;
   readonly after: ReadonlyMap<number, number>;
+  /** The fraction of the baseline's value that the scenario dictates. */
+  readonly dictated?: number;
 }
 
 /** The minimum number of seeds needed for a comparison. */
@@ -106,6 +113,8 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
   }
   for (const [name, unit] of Object.entries({ ...before.units, ...after.units })) {
     if (BREAKDOWNS.has(name)) continue;
+    // A shorter timeout starts this metric's clock earlier, so an improvement would count as a regression.
+    if (name === BLOCKED_TIME && IN_DOUBT_TIME in before.units && IN_DOUBT_TIME in after.units) continue;
     const moreIsBetter = after.moreIsBetter[name] ?? before.moreIsBetter[name];
     const isRevised = (before.metricRevisions[name] ?? 1) !== (after.metricRevisions[name] ?? 1);
     const sampled = bySeed(({ samples }) => samples[name]?.length || null);
@@ -122,7 +131,8 @@ export function seriesOf(before: ReportedScenario, after: ReportedScenario) {
       const censored = bySeed(({ samples }) => meanOf((samples[name] ?? []).map((value) => Number(value === null))));
       const hasCensored = isEverPositive(censored) && shortageIn(censored) === null;
       const short = shortageIn(measured);
-      if (short === null) series.push({ name, unit, moreIsBetter, ...measured });
+      if (short === null)
+        series.push({ name, unit, moreIsBetter, dictated: dictatedFraction(name, before), ...measured });
       else {
         const isCovered =
           hasCensored || hasEqualRuns(before, after, ({ samples }) => JSON.stringify(samples[name] ?? []));

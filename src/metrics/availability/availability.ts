@@ -54,7 +54,7 @@ export const availability = defineMetrics(
         'available-time': [availableTime(run)],
         [ABORTS]: protocol.transactions ? ifAny(abortRate(run)) : [],
         throughput: [service.throughput()],
-        ...faultRateSamples('throughput', run, throughputBetween(run), service.answers[0]),
+        ...faultRateSamples('throughput', run, throughputBetween(run), endOfStartUp(run)),
         ...(protocol.transactions && faultRateSamples(ABORTS, run, abortRateBetween(run))),
       };
     },
@@ -71,8 +71,21 @@ function abortRate({ service: { operations, answered, usefulAnswers } }: Measure
   return finished === 0 ? null : (answered.length - usefulAnswers.length) / finished;
 }
 
-function throughputBetween({ service }: MeasuredRun): RateBetween {
-  return (fromUs, untilUs) => [countBetween(service.answers, fromUs, untilUs), (untilUs - fromUs) / 1_000_000];
+/** Operations that waited for the start-up finish in a burst, which is no part of the rate without faults. */
+function throughputBetween({ service: { answered, answers } }: MeasuredRun): RateBetween {
+  return (fromUs, untilUs, isFault) => {
+    const count = isFault
+      ? countBetween(answers, fromUs, untilUs)
+      : answered.filter(({ invokedUs, endedUs }) => invokedUs >= fromUs && endedUs! < untilUs).length;
+    return [count, (untilUs - fromUs) / 1_000_000];
+  };
+}
+
+/** The time by which the operations that waited for the first answer have finished. */
+function endOfStartUp({ service: { answered, answers } }: MeasuredRun): number {
+  const last = answered.findLast(({ invokedUs }) => invokedUs < answers[0]!);
+  // A client that has fallen behind its schedule invokes its next operation at the very time of the answer.
+  return last === undefined ? 0 : last.endedUs! + 1;
 }
 
 function abortRateBetween({ service: { operations, answers, usefulAnswers } }: MeasuredRun): RateBetween {

@@ -1,5 +1,4 @@
 import type { Listener } from '../../sim/listening/listener.js';
-import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
@@ -17,7 +16,7 @@ export const catchUp = defineMetrics(
         'Per temporary disruptive fault: time from its end until every replica has stored (a program: applied) what was committed by then. Time in which other faults keep the last replica from a majority does not count.',
       words: ['catch', 'catchup', 'redundancy', 'replication'],
       appliesTo: (protocol) => protocol.replicatedLog !== null || mayReportAnything(protocol),
-      afterFault: { name: CATCH_UP_TIME, about: () => 'from the end of the fault' },
+      afterFault: { about: () => 'after the fault ends' },
     },
   },
   ({ world, protocol }) => (protocol.replicatedLog === null ? new AppliedIndexes(world) : { samples: ofStoredLogs }),
@@ -58,14 +57,14 @@ class AppliedIndexes implements Listener, Meter {
     this.world = world;
   }
 
-  onApply(node: NodeId, { index }: Observations['restore']): void {
+  onApply(node: NodeId, { index }: { readonly index: number }): void {
     const replica = this.replicas.get(node) ?? { times: [], indexes: [] };
     this.replicas.set(node, replica);
     replica.times.push(this.world.now());
     replica.indexes.push(index);
   }
 
-  onRestore(node: NodeId, observation: Observations['restore']): void {
+  onRestore(node: NodeId, observation: { readonly index: number }): void {
     this.onApply(node, observation);
   }
 

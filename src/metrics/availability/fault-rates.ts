@@ -1,5 +1,6 @@
 import type { Microseconds } from '../../sim/message.js';
 import type { MeasuredRun, MetricDefinition, Sample } from '../metric.js';
+import type { Period } from './stalls.js';
 
 /**
  * Returns the numerator and the denominator of a rate in the interval from `fromUs` up to, but excluding, `untilUs`.
@@ -31,7 +32,7 @@ export function faultRateMetrics<Name extends string>(
     about: `Per fault: ${name} while the fault is active, until the settle phase at the latest.`,
     duringFault: { name, baseline: `${name}.without-faults` },
   };
-  const without = { ...shared, about: `The ${name} of a run before the settle phase, while no fault is active.` };
+  const without = { ...shared, revision: 2, about: `The ${name} of a run between its start-up and its first fault.` };
   return { [`${name}.during-fault`]: during, [`${name}.without-faults`]: without } as Record<
     Parts<Name>,
     MetricDefinition
@@ -49,25 +50,28 @@ export function faultRateSamples<Name extends string>(
   between: RateBetween,
   startUs: Microseconds = 0,
 ): Record<Parts<Name>, readonly Sample[]> {
-  const during: Sample[] = [];
-  const calm: (readonly [number, number])[] = [];
-  let calmFromUs = startUs;
-  for (const episode of episodes) {
-    const fromUs = Math.min(episode.startUs, settleUs);
-    const untilUs = Math.min(episode.endUs ?? settleUs, settleUs);
-    if (fromUs > calmFromUs) calm.push(between(calmFromUs, fromUs, false));
-    calmFromUs = Math.max(calmFromUs, untilUs);
-    during.push(...sampleOf([between(fromUs, untilUs, true)], episode.id));
-  }
-  if (episodes.length > 0 && calmFromUs < settleUs) calm.push(between(calmFromUs, settleUs, false));
-  return { [`${name}.during-fault`]: during, [`${name}.without-faults`]: sampleOf(calm, null) } as Record<
-    Parts<Name>,
-    Sample[]
-  >;
+  const periods = episodes.map(({ id, startUs, endUs }) => {
+    return { id, fromUs: Math.min(startUs, settleUs), untilUs: Math.min(endUs ?? settleUs, settleUs) };
+  });
+  const during = periods.flatMap(({ id, fromUs, untilUs }) => sampleOf(between(fromUs, untilUs, true), id));
+  const calm = calmPeriodOf(periods, { fromUs: startUs, untilUs: settleUs });
+  const without = calm === null ? [] : sampleOf(between(calm.fromUs, calm.untilUs, false), null);
+  return { [`${name}.during-fault`]: during, [`${name}.without-faults`]: without } as Record<Parts<Name>, Sample[]>;
 }
 
-function sampleOf(parts: readonly (readonly [number, number])[], fault: number | null): Sample[] {
-  const [count, total] = parts.reduce(([a, b], [c, d]) => [a + c, b + d], [0, 0]);
+/**
+ * The effects of a fault outlast it, so only the time before the first one is surely free of them. If there is no such
+ * time, the second half of the time after the last fault is the best substitute.
+ */
+function calmPeriodOf(faults: readonly Period[], { fromUs, untilUs }: Period): Period | null {
+  const [first] = faults;
+  if (first === undefined) return null;
+  if (first.fromUs > fromUs) return { fromUs, untilUs: first.fromUs };
+  const healedUs = faults.reduce((latest, fault) => Math.max(latest, fault.untilUs), fromUs);
+  return healedUs < untilUs ? { fromUs: (healedUs + untilUs) / 2, untilUs } : null;
+}
+
+function sampleOf([count, total]: readonly [number, number], fault: number | null): Sample[] {
   return total > 0 ? [{ value: count / total, fault }] : [];
 }
 

@@ -13,7 +13,7 @@ export const recovery = defineMetrics(
       revision: 3,
       words: ['recovery', 'recover', 'mttr', 'rto'],
       mainFigure: { rank: 1, statistic: 'p50' },
-      afterFault: { name: 'recovery', about: () => 'service up and stable' },
+      afterFault: { about: () => 'service up and stable' },
     },
     'recovery-time.leader': {
       unit: 'ms',
@@ -27,21 +27,21 @@ export const recovery = defineMetrics(
       about: 'Per disruptive fault: its longest outage, or the longest stall before the first answer.',
       revision: 3,
       words: ['unavailable'],
-      afterFault: { name: 'stall', about: () => 'longest without service', isBetweenAnswers: true },
+      afterFault: { about: () => 'longest without service', isBetweenAnswers: true },
     },
     'redundancy-time': {
       unit: 'ms',
       about:
-        'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more.',
+        'Per temporary disruptive fault: time from its start until every replica has durably stored what was committed by its end, except entries that no replica holds any more. Superseded by catch-up-time.',
       revision: 3,
       supersededBy: CATCH_UP_TIME,
       appliesTo: ({ replicatedLog }) => replicatedLog !== null,
-      afterFault: { name: 'redundancy', about: () => 'every replica caught up' },
+      afterFault: { about: () => 'fault and catch-up' },
     },
     'fault-tolerance': {
       unit: 'share',
       about:
-        'Per disruptive fault: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0.',
+        'Per disruptive fault: 1 if the run was safe and service was down for at most the `progress` bound, otherwise 0. The default bound grows with the timeouts, so set `within` to compare settings.',
       revision: 3,
       moreIsBetter: true,
       words: ['tolerance', 'tolerated'],

@@ -35,7 +35,7 @@ export const leaderRole = defineMetrics(
         (protocol.leaderRole !== null && hostOf(protocol).isDeclared) ||
         mayBeDetector(protocol) ||
         protocol.observes?.includes('role') === true,
-      afterFault: { name: 'detection', about: () => 'failure noticed' },
+      afterFault: { about: () => 'failure noticed' },
     },
     'failover-time': {
       unit: 'ms',
@@ -43,7 +43,7 @@ export const leaderRole = defineMetrics(
       revision: 3,
       words: ['failover', 'takeover'],
       appliesTo: hasFailovers,
-      afterFault: { name: 'failover', about: (holder) => `new ${holder} elected` },
+      afterFault: { about: (holder) => `new ${holder} elected` },
     },
     'leader-changes': {
       unit: 'count',

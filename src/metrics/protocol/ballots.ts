@@ -8,7 +8,7 @@ import { defineMetrics, ifAny, type MeasuredRun, type Meter, observedFor } from 
 import { timeWithQuorum } from '../quorum-time.js';
 
 export const DECISION_TIME = 'decision-time';
-const QUORUM_TO_DECISION = 'quorum-to-decision-time';
+export const QUORUM_TO_DECISION = 'quorum-to-decision-time';
 
 /** A protocol with a replicated log has no single decision to measure. */
 export const decidesOnce = ({ ballots, replicatedLog }: MeasuredProtocol) =>
@@ -24,7 +24,8 @@ export const ballots = defineMetrics(
     },
     'decision-time': {
       unit: 'ms',
-      about: 'Per run: time from the first ballot until any node learns the decision.',
+      about:
+        'Per run: time from the first ballot until any node learns the decision. Superseded by quorum-to-decision-time.',
       supersededBy: QUORUM_TO_DECISION,
       appliesTo: decidesOnce,
     },
@@ -32,6 +33,7 @@ export const ballots = defineMetrics(
       unit: 'ms',
       about: "Per contended run: time from a second proposer's first ballot until the decision.",
       words: ['duel'],
+      isDetail: true,
       appliesTo: decidesOnce,
     },
     'messages-per-decision': {

@@ -16,7 +16,7 @@ export const lastDetection = defineMetrics(
       unit: 'ms',
       about: 'Per server that a fault disables: time until every observer has suspected it.',
       appliesTo: mayBeDetector,
-      afterFault: { name: 'all know', about: () => 'last observer suspects' },
+      afterFault: { about: () => 'last observer suspects' },
     },
   },
   (context) => new LastDetection(context.world, detectorsOf(context)),

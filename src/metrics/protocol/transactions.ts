@@ -7,6 +7,8 @@ import type { MeasuredProtocol } from '../metric.js';
 import { defineMetrics, ifAny, type Meter } from '../metric.js';
 import { IN_DOUBT_TIME } from './in-doubt.js';
 
+export const BLOCKED_TIME = 'blocked-time';
+
 const appliesTo = ({ transactions }: MeasuredProtocol) => transactions !== undefined;
 
 /** The phases, blocking and cost of distributed transactions. */
@@ -43,9 +45,10 @@ export const transactions = defineMetrics(
       appliesTo,
       isDetail: true,
     },
-    'blocked-time': {
+    [BLOCKED_TIME]: {
       unit: 'ms',
-      about: 'Per in-doubt participant: time from its first request for the decision until it decides.',
+      about:
+        'Per in-doubt participant: time from its first request for the decision until it decides. Superseded by in-doubt-time.',
       supersededBy: IN_DOUBT_TIME,
       appliesTo,
     },
@@ -268,7 +271,7 @@ export class TransactionMeter
       'transaction-time.execute': each(({ begunUs, committingUs }) => committingUs - begunUs),
       'transaction-time.decide': each(({ committingUs, decidedUs }) => decidedUs - committingUs),
       'transaction-time.commit': each(({ decidedUs, finishedUs }) => finishedUs - decidedUs),
-      'blocked-time': this.blockedTimes(),
+      [BLOCKED_TIME]: this.blockedTimes(),
       'lock-hold-time': this.lockTimes(),
       'messages-per-transaction': mean(({ messages }) => messages),
       'acknowledgements-per-transaction': mean(({ acknowledgements }) => acknowledgements),

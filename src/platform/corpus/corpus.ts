@@ -17,6 +17,8 @@ import { hasSameSettings, isSameKind, signatureOf } from './signature.js';
 export interface Candidate {
   /** The name of the scenario in which the failure was found. */
   readonly name: string;
+  /** Another name under which the corpus may already hold the failure. */
+  readonly alias?: string | undefined;
   /** The fields of that scenario, without any that a hunt generated. */
   readonly document: Document;
   readonly property: string;
@@ -76,8 +78,10 @@ export class Corpus {
    * @throws OutputError if the file cannot be written
    */
   async add(candidate: Candidate, plan: RerunPlan): Promise<{ readonly file: string; readonly isKnown: boolean }> {
-    const stem = `${candidate.name}-${candidate.property}`.replace(/[^\w.-]+/g, '-');
-    const related = this.files().filter((name) => name.replace(/(\.\d+)?\.yaml$/, '') === stem);
+    const stemOf = (name: string) => `${name}-${candidate.property}`.replace(/[^\w.-]+/g, '-');
+    const stem = stemOf(candidate.name);
+    const stems = [stem, stemOf(candidate.alias ?? candidate.name)];
+    const related = this.files().filter((name) => stems.includes(name.replace(/(\.\d+)?\.yaml$/, '')));
     for (const file of related.map((name) => this.pathOf(name))) {
       if (await this.reproduces(file, candidate, plan)) return { file, isKnown: true };
     }

@@ -94,7 +94,7 @@ export async function scenariosIn(document: Stored, file: string): Promise<reado
 
 type ComparedRun = v.InferOutput<typeof comparedReport>['scenarios'][number]['runs'][number];
 
-function reportedRun({ seed, hash, violations, metrics, latency }: ComparedRun): ReportedRun {
+function reportedRun({ seed, hash, violations, metrics, latency, faults }: ComparedRun): ReportedRun {
   const samples = Object.entries(metrics).map(([name, all]) => [name, all.map((s) => s.valueMs ?? s.value ?? null)]);
   return {
     seed,
@@ -104,5 +104,10 @@ function reportedRun({ seed, hash, violations, metrics, latency }: ComparedRun):
     causes: violations.flatMap(({ cause, ...rest }) => (cause === undefined ? [] : { ...rest, cause })),
     known: violations.filter(({ known }) => known).map(findingOf),
     samples: { ...Object.fromEntries(samples), [LATENCY]: latency?.meanMs === undefined ? [] : [latency.meanMs] },
+    faultLengths: (metric, sample) => {
+      const own = metrics[metric]?.[sample]?.fault;
+      const candidates = own == null ? faults : faults.filter(({ id }) => id === own);
+      return candidates.flatMap(({ startMs, endMs }) => (endMs === null ? [] : endMs - startMs));
+    },
   };
 }

@@ -189,9 +189,22 @@ const summary = {
   metricRevisions: v.optional(counts, {}),
 };
 
+const threshold = v.object({
+  goal: v.picklist(['smallest', 'largest']),
+  path: text,
+  firstPassing: v.nullable(text),
+  lastFailing: v.nullable(text),
+  decidedBy: v.nullable(text),
+  isMonotonic: v.boolean(),
+  confirmedBy: v.nullable(v.object({ first: count, last: count })),
+  plotted: v.object({ name: text, unit: v.picklist(['ms', 'share', 'count', '1/s']) }),
+  tried: v.array(v.object({ value: text, verdict, cause: v.nullable(text), figure: v.nullable(finite) })),
+});
+
 const scenario = object(
   {
     ...summary,
+    threshold: v.optional(threshold),
     distributions: v.object({ [LATENCY]: v.object({ values: v.array(time), counts: v.array(finite) }) }),
     runs: v.array(run),
   },
@@ -289,7 +302,11 @@ export const comparedReport = v.object({
           ...v.pick(runFields, ['seed', 'payloadHash']).entries,
           hash: v.optional(text),
           violations: v.array(v.object({ property: text, expected: flag, known: flag, cause: v.optional(text) })),
-          metrics: v.record(text, v.array(v.object({ value: v.nullish(finite), valueMs: v.nullish(finite) }))),
+          metrics: v.record(
+            text,
+            v.array(v.object({ value: v.nullish(finite), valueMs: v.nullish(finite), fault: v.nullish(count) })),
+          ),
+          faults: v.optional(v.array(v.object({ id: count, startMs: finite, endMs: v.nullable(finite) })), []),
           latency: v.nullish(v.object({ meanMs: v.optional(finite) })),
         }),
       ),

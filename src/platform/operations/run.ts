@@ -26,7 +26,7 @@ export interface RunOptions extends SweepOptions {
 export interface ScenarioSummary
   extends Pick<
     ScenarioResult,
-    'verdict' | 'seeds' | 'expectations' | 'diagnostics' | 'metrics' | 'marks' | 'neverFired'
+    'verdict' | 'seeds' | 'expectations' | 'diagnostics' | 'metrics' | 'marks' | 'neverFired' | 'threshold'
   > {
   readonly name: string;
   readonly file: string;
@@ -110,6 +110,7 @@ function summaryOf(result: ScenarioResult, failure: FailureDetail | null): Scena
     metrics,
     marks,
     neverFired,
+    ...(result.threshold && { threshold: result.threshold }),
     firstFailingSeed: evidence.firstFailure?.seed ?? null,
     failure,
   };

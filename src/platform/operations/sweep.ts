@@ -2,6 +2,7 @@ import { getHeapStatistics } from 'node:v8';
 import { atLeastOne, type Shard, selectSeeds } from '../../jobs/seeds/seeds.js';
 import type { Changes } from '../../jobs/subject.js';
 import type { RunResult, ScenarioResult } from '../../runner/result.js';
+import { withThreshold } from '../../runner/threshold/trials.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { countSeeds } from '../../scenario/sections/seeds.js';
 import { parseChanges } from '../load/changes.js';
@@ -9,8 +10,10 @@ import { type Filter, type FilterOptions, filterOf } from '../load/filter.js';
 import { forSweep, type ScenarioInput, type Selection, type SelectOptions, selectScenarios } from '../load/select.js';
 import { WorkerPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
+import { findThreshold, type RunTrial, refuseWithFind, type Searched } from '../sweeps/find-threshold.js';
 import { forecastMemory } from '../sweeps/memory-forecast.js';
-import { type Outcome, type RunPlan, runScenarios, type SubjectSeeds } from '../sweeps/run-scenarios.js';
+import { type Outcome, type RunPlan, runScenarios } from '../sweeps/run-scenarios.js';
+import { discardingStore } from '../sweeps/run-spool.js';
 import { shardOf } from '../sweeps/shard.js';
 import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.js';
 
@@ -72,6 +75,14 @@ export interface SweepHooks extends Pick<RunPlan, 'createStore' | 'onWorkersOnly
   readonly onScenario?: (result: ScenarioResult) => void;
 }
 
+/** Lets the command line follow the searches of `find`, which precede the sweep. */
+export interface SearchHooks {
+  /** Called before the first search, and may refuse it by throwing. */
+  readonly onSearch?: (scenarios: readonly Scenario[]) => void;
+  /** Wraps the sweep of each value. */
+  readonly aroundTrial?: (label: string, outcome: Promise<Outcome>) => Promise<Outcome>;
+}
+
 /**
  * Validates options and scenarios, calls `use` with the prepared sweep, and then releases its workers and timer. Both
  * `run` and the command line use this function. The command line needs the prepared sweep so that it can check its
@@ -79,7 +90,7 @@ export interface SweepHooks extends Pick<RunPlan, 'createStore' | 'onWorkersOnly
  */
 export async function withSweep<Result>(
   inputs: ScenarioInput | readonly ScenarioInput[],
-  options: SweepOptions & Pick<SelectOptions, 'skip'>,
+  options: SweepOptions & Pick<SelectOptions, 'skip'> & SearchHooks,
   use: (sweep: PreparedSweep) => Promise<Result>,
 ): Promise<Result> {
   const { strict = false, checkDeterminism = false, denyWarnings = false } = options;
@@ -94,10 +105,23 @@ export async function withSweep<Result>(
   const pool = options.pool ?? new WorkerPool({ size: jobs });
   const stops: Stop[] = [];
   try {
-    const selection = forSweep(await selectScenarios(inputs, changes, { ...options, pool }), filter, options.onWarning);
-    const sweeps: readonly SubjectSeeds[] = selection.subjects.map((subject) => {
-      return { subject, seeds: selectSeeds(subject.scenario.run.seeds, choice, shard) };
+    const written = forSweep(await selectScenarios(inputs, changes, { ...options, pool }), filter, options.onWarning);
+    refuseWithFind(written.scenarios, {
+      '--shard': options.shard,
+      '--seed': options.seed,
+      '--time-budget': options.timeBudget,
     });
+    if (written.scenarios.some(({ find }) => find !== undefined)) options.onSearch?.(written.scenarios);
+    const common = { strict, checkDeterminism, denyWarnings, jobs, pool };
+    const sweeps: Searched[] = [];
+    for (const subject of written.subjects) {
+      const seeds = selectSeeds(subject.scenario.run.seeds, choice, shard);
+      sweeps.push(await findThreshold({ subject, seeds }, trialRunner(common, options)));
+    }
+    const subjects = sweeps.map(({ subject }) => subject);
+    const selection = { ...written, subjects, scenarios: subjects.map(({ scenario }) => scenario) };
+    const completed = (result: ScenarioResult) =>
+      withThreshold(result, sweeps[selection.scenarios.indexOf(result.scenario)]?.threshold);
     const total = sweeps.reduce((sum, { seeds }) => sum + countSeeds(seeds.ranges), 0);
     for (const line of forecastMemory(selection.scenarios, getHeapStatistics().heap_size_limit))
       options.onWarning?.(line);
@@ -105,15 +129,39 @@ export async function withSweep<Result>(
       const stop = new Stop(options.signal, budgetMs);
       stops.push(stop);
       const onSeed = progressOf(total, options);
-      const plan = { strict, checkDeterminism, denyWarnings, record, maxFailures, jobs, stop, pool, onSeed };
+      const onScenario = (result: ScenarioResult) => hooks.onScenario?.(completed(result));
+      const plan = { ...common, record, maxFailures, stop, onSeed, onScenario };
       const outcome = await runScenarios(sweeps, { ...hooks, ...plan, onWarning: options.onWarning });
-      return { ...outcome, stopped: stop.reason, stop };
+      return { ...outcome, results: outcome.results.map(completed), stopped: stop.reason, stop };
     };
     return await use({ selection, changes, filter, shard, strict, jobs, total, pool, start });
   } finally {
     for (const stop of stops) stop.release();
     if (options.pool === undefined) await pool.close();
   }
+}
+
+function trialRunner(
+  plan: Pick<RunPlan, 'strict' | 'checkDeterminism' | 'denyWarnings' | 'jobs' | 'pool'>,
+  options: SweepOptions & SearchHooks,
+): RunTrial {
+  return async (sweep, label) => {
+    const stop = new Stop(options.signal);
+    try {
+      const running = runScenarios([sweep], {
+        ...plan,
+        stop,
+        record: false,
+        maxFailures: Number.POSITIVE_INFINITY,
+        createStore: () => discardingStore,
+        onSeed: progressOf(countSeeds(sweep.seeds.ranges), options),
+      });
+      const { results } = await (options.aroundTrial?.(label, running) ?? running);
+      return stop.reason === null ? results[0]! : null;
+    } finally {
+      stop.release();
+    }
+  };
 }
 
 function maxFailuresOf({ bail, maxFailures }: SweepOptions): number {

@@ -140,7 +140,9 @@ function summarySince(last: DescribedRow | undefined, all: readonly DescribedRow
     ],
     'successful operation': since.filter(({ kind }) => kind === 'ok'),
   }).flatMap(([noun, { length }]) => (length === 0 ? [] : [plural(length, noun)]));
-  return counts.length === 0 ? '' : ` Since then: ${counts.join(', ')}.`;
+  const others = [...new Set(since.filter(({ kind }) => kind === 'ok').map(({ node }) => node))].sort();
+  const whose = others.length === 0 ? '' : printable(` of ${others.join(', ')}`);
+  return counts.length === 0 ? '' : ` Since then: ${counts.join(', ')}${whose}.`;
 }
 
 function silenceSentence(rows: readonly DescribedRow[], clients: ReadonlySet<string | null>): string {

@@ -14,6 +14,7 @@ import { skipText } from '../skipped.js';
 import { totalsWithUnmatched } from '../terminal/summary.js';
 import { stack } from '../terminal/text.js';
 import { diagnosticText } from '../terminal/verdict.js';
+import { type ThresholdPlot, thresholdPlot } from '../threshold.js';
 import type { Choice, Source } from './order.js';
 
 export type { Choice, Source };
@@ -49,6 +50,7 @@ export interface ScenarioPage {
   readonly expectations: readonly ExpectationResult[];
   readonly diagnostics: readonly { readonly severity: Diagnostic['severity']; readonly text: string }[];
   readonly metrics: readonly MetricPage[];
+  readonly threshold?: ThresholdPlot;
   /** The seeds that can be replayed: the first failing seeds in order, or one example seed if none failed. */
   readonly toWatch: readonly {
     readonly seed: number;
@@ -101,6 +103,7 @@ export function sweepPage(
       }),
       diagnostics: result.diagnostics.map((each) => ({ severity: each.severity, text: diagnosticText(each) })),
       metrics: metricsOf(result),
+      ...(result.threshold && { threshold: thresholdPlot(result.threshold) }),
       toWatch: seedsToWatch(result).map((each) => ({ ...each, recording: player!.recordingOf?.(result, each.seed) })),
       counterexample: verdict === 'fail' ? stack(failureBlocks(result, failureOf(result), plainPainter, COLUMNS)) : '',
       source: sources.indexOf(source),

@@ -39,16 +39,16 @@ export function shortServiceLine(
 
 function leaderChanges({ min, max }: Statistics): string {
   const range = min === max ? number(max ?? 0) : `${number(min ?? 0)} to ${number(max ?? 0)}`;
-  return `${range} leader ${range === '1' ? 'change' : 'changes'} per seed`;
+  return `leader-changes ${range}`;
 }
 
 function availableTime({ mean }: Statistics, { expect }: ScenarioResult['scenario']): string {
-  return `available ${figure(mean, 'share')} of the time (deadline ${duration(expect.deadlineUs)})`;
+  return `available-time ${figure(mean, 'share')} (deadline ${duration(expect.deadlineUs)})`;
 }
 
 /**
- * Formats the lines that summarize service quality and cost, such as `fault tolerance 100 % (at least 98.1 %) · lost
- * writes 0 · …`
+ * Formats the lines that summarize service quality and cost, such as `fault-tolerance 100 % (at least 98.1 %) ·
+ * lost-writes 0 · …`
  */
 export function serviceLines(
   { metrics, scenario }: ScenarioResult,
@@ -65,7 +65,7 @@ export function serviceLines(
   const cost = [
     has('operation-latency') ? latency(metrics['operation-latency']!) : '',
     has('messages-per-operation') ? messages(metrics) : '',
-    has('syncs-per-operation') ? `${figure(metrics['syncs-per-operation']!.mean, 'count')} syncs per operation` : '',
+    has('syncs-per-operation') ? `syncs-per-operation ${figure(metrics['syncs-per-operation']!.mean, 'count')}` : '',
   ];
   const lines = (items: readonly string[]) => {
     return flow(
@@ -90,26 +90,32 @@ function availability({ mean, min, count }: Statistics): string {
 function faultTolerance({ mean, count }: Statistics): string {
   const { low } = wilsonInterval(Math.min(count, (mean ?? 0) * count), count);
   // Round down, so that "at least" never overstates the lower bound.
-  return `fault tolerance ${figure(mean, 'share')} (at least ${share(Math.floor(low * 1_000) / 1_000)})`;
+  return `fault-tolerance ${figure(mean, 'share')} (at least ${share(Math.floor(low * 1_000) / 1_000)})`;
 }
 
 function lostWrites({ mean, count, max }: Statistics, painter: Painter): string {
   const lost = Math.round((mean ?? 0) * count);
-  const text = `lost writes ${number(lost)}`;
+  const text = `lost-writes ${number(lost)}`;
   if (lost === 0) return text;
   return painter.warn(count > 1 ? `${text} (up to ${number(max ?? 0)} in one seed)` : text);
 }
 
 function messages({ 'messages-per-operation': all, 'heartbeats-per-operation': heartbeats }: Metrics): string {
-  const text = `${figure(all!.mean, 'count')} messages per operation`;
+  const text = `messages-per-operation ${figure(all!.mean, 'count')}`;
   return heartbeats?.count ? `${text} (${figure(heartbeats.mean, 'count')} heartbeats)` : text;
 }
 
-function latency({ p50, p99 }: Statistics): string {
-  return `latency ${figure(p50, 'ms')} (p99 ${figure(p99, 'ms')})`;
+function latency({ p50, p99, count }: Statistics): string {
+  const median = `operation-latency ${figure(p50, 'ms')}`;
+  return count === 1 ? median : `${median} (p99 ${figure(p99, 'ms')})`;
 }
 
 const columnNames = ['p50', 'p90', 'p99', 'max'] as const;
+
+/** A stored report may have no samples of the successor, and then still shows the older metric. */
+export function isSuperseded({ supersededBy }: Metric, metrics: Metrics): boolean {
+  return supersededBy !== undefined && supersededBy in metrics;
+}
 
 /** Returns the measured metrics that are not already shown in the service summary or the recovery tables. */
 export function otherMetricsOf({ metrics, evidence }: ScenarioResult, verbose: boolean): readonly Metric[] {
@@ -124,6 +130,7 @@ export function otherMetricsOf({ metrics, evidence }: ScenarioResult, verbose: b
         !inRateTables.has(name) &&
         afterFault === undefined,
     )
+    .filter((metric) => verbose || !isSuperseded(metric, metrics))
     .filter(({ isDetail = false }) => verbose || !(typeof isDetail === 'function' ? isDetail(metrics) : isDetail));
 }
 
@@ -140,9 +147,12 @@ export function otherMetrics(
   // The parts of a metric, such as `abort-rate.voted-no`, follow it.
   const position = ({ name }: Metric) => listed.findIndex((each) => each.name.split('.')[0] === name.split('.')[0]);
   const rows = listed.toSorted((a, b) => position(a) - position(b)).map((metric) => rowOf(metric, metrics));
-  const layout = (shown: readonly number[], showsPer = false) => {
+  const areSingle = listed.every(({ name }) => metrics[name]!.count === 1);
+  const headings = ['samples', ...(areSingle ? ['value'] : columnNames)];
+  const layout = (wanted: readonly number[], showsPer = false) => {
+    const shown = areSingle ? [1] : wanted;
     const pick = (cells: readonly string[]) => shown.map((column) => cells[column]!);
-    const head = [painter.bold('measured'), ...pick(['samples', ...columnNames]).map((name) => painter.dim(name))];
+    const head = [painter.bold('measured'), ...pick(headings).map((name) => painter.dim(name))];
     const body = rows.map(({ name, per, cells }) => [`  ${name}${showsPer ? per : ''}  `, ...pick(cells)]);
     return tableLines([head, ...body], { gap: 2, align: ['left', ...shown.map(() => 'right' as const)] });
   };
@@ -166,7 +176,10 @@ function rowOf({ name, per }: Metric, metrics: Metrics) {
   return {
     name: displayName(name),
     per: perInWords(per),
-    cells: [withCommas(count), ...columnNames.map((column) => figure(statistics[column], unit))],
+    cells: [
+      withCommas(count),
+      ...columnNames.map((column, index) => (count === 1 && index > 0 ? '' : figure(statistics[column], unit))),
+    ],
     censored:
       censored === 0
         ? ''

@@ -1,10 +1,11 @@
-import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
+import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { NameTable } from '../../sim/name-table.js';
 import type { Simulation } from '../../sim/simulation.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
+import { ballotsUnder } from './decision-watch.js';
 import type { Observers } from './observers.js';
 import { entering } from './running-property.js';
 
@@ -36,8 +37,11 @@ export function examinedIn(
       idle.push({ property: operationsOf(role), why: `the role ${role} reported no operation` });
   }
   const [first] = episodes.episodes;
-  if (first !== undefined && decision.atUs < first.startUs)
+  const isMeasured = scenario.expect.metrics.some(({ metric }) => [DECISION_TIME, QUORUM_TO_DECISION].includes(metric));
+  if (isMeasured && first !== undefined && decision.atUs < first.startUs)
     idle.push({ property: DECISION_TIME, why: 'every fault started after the decision' });
+  for (const entry of scenario.faults.filter((each) => decision.precedes(each)))
+    idle.push({ property: ballotsUnder(entry), why: 'started only after the nodes had learned the decision' });
   return { examined, invoked, succeeded, ...(idle.length > 0 && { idle }) };
 }
 

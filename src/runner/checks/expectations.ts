@@ -292,7 +292,9 @@ function inMilliseconds(timeUs: number): string {
 
 /** Formats a value with three significant digits. JSON reports have full precision. */
 export function inUnit(value: number, unit: Statistics['unit']): string {
+  if (value === Number.POSITIVE_INFINITY) return '∞';
   if (unit === 'ms') return inTimeUnit(value);
+  if (unit === '1/s') return `${threeDigits(value)} /s`;
   return unit === 'share' ? `${Number((value * 100).toPrecision(4))} %` : String(threeDigits(value));
 }
 

@@ -9,7 +9,7 @@ import { type WorldMark, WorldMarks } from '../../faults/world-marks.js';
 import { leadershipLogOf } from '../../metrics/leadership/leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from '../../metrics/leadership/leadership-watch.js';
 import type { MetricsContext } from '../../metrics/metric.js';
-import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
+import { decidesOnce } from '../../metrics/protocol/ballots.js';
 import { mayBeDetector } from '../../metrics/protocol/is-detector.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -27,6 +27,7 @@ import { Measurement } from '../recording/measure.js';
 import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
 import { ValueDigest } from '../recording/value-digest.js';
 import { replicasOf } from '../replicas.js';
+import { DecisionWatch } from './decision-watch.js';
 import { DefinitionWatch } from './definition-watch.js';
 import { GapWatch } from './gaps.js';
 import { ignoringByzantine } from './ignoring-byzantine.js';
@@ -47,8 +48,7 @@ export interface Observers {
   readonly redundancy: ReplicatedLogs | null;
   readonly episodes: EpisodeLog;
   readonly marks: MarkSet;
-  /** The time of the first decision, if the scenario bounds it. Otherwise, the time is infinite. */
-  readonly decision: { readonly atUs: number };
+  readonly decision: DecisionWatch;
   readonly definition: DefinitionWatch;
   readonly worldMarks: WorldMarks;
   readonly effects: EffectWatch;
@@ -154,9 +154,8 @@ export function observersOf(
   if (redundancy !== null) listeners.push(honest(redundancy));
   if (suspicions !== null) listeners.push(honest(suspicions));
   if (asksFor(scenario, 'extra-request-handled')) listeners.push(new FloodWatch(worldMarks.names));
-  const decision = { atUs: Number.POSITIVE_INFINITY };
-  if (scenario.expect.metrics.some(({ metric }) => metric === DECISION_TIME))
-    listeners.push({ onCommit: () => (decision.atUs = Math.min(decision.atUs, world.now())) });
+  const decision = new DecisionWatch(world);
+  if (decidesOnce(protocol)) listeners.push(decision);
   if (trace !== null) listeners.unshift(trace);
   // `permanentFailures` must be notified first, because the other watchers query it.
   const watchers = [

@@ -1,8 +1,10 @@
 // A fault at a fixed time meets a periodic timer in the same phase in every seed, so a sweep may measure only the best
 // case. To find out, a few seeds are run again with their faults moved to a later time.
+
 import type { FaultEntry } from '../../faults/fault.js';
 import { streamOf } from '../../faults/injector.js';
 import { metricsOf, REACTION_TIMES } from '../../metrics/registry.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Distribution } from '../../sim/random/distribution.js';
@@ -18,10 +20,16 @@ import type { Interruptible } from '../turns.js';
  */
 export const SHIFTS = [0.031, 0.41, 0.13, 0.79, 0.23, 0.59] as const;
 
-/** The metrics that the reruns measure. Presets and failure detectors exist to predict times, so they need no bound. */
-export function shiftedMetrics({ expect, preset, protocol }: Scenario): readonly string[] {
+/** The metrics that the reruns measure. The default report shows the reaction times, so these need no bound. */
+export function shiftedMetrics({ expect, preset, protocol, variant }: Scenario): readonly string[] {
   const listed = expect.metrics.map(({ metric }) => metric);
-  return [...new Set([...listed, ...(preset !== undefined || protocol.isDetector ? REACTION_TIMES : [])])];
+  // Elections have random timeouts, which hide the phase. Programs are too slow to rerun unasked.
+  const hasFixedTimeouts =
+    protocol.leaderRole !== null && protocol.elections === undefined && hostOf(protocol).kind === 'class';
+  // A table of variants shows only the listed metrics, if there are any.
+  const areShown = variant === null || listed.length === 0;
+  const dependsOnPhase = preset !== undefined || protocol.isDetector || (hasFixedTimeouts && areShown);
+  return [...new Set([...listed, ...(dependsOnPhase ? REACTION_TIMES : [])])];
 }
 
 /** The start time of a scripted fault. A fault at time 0 describes the initial state, so it has no time to shift. */
@@ -91,7 +99,7 @@ function delayed(entry: FaultEntry, byUs: Microseconds): FaultEntry {
   const later = { min: at.min + byUs, max: at.max + byUs, mean: at.mean + byUs };
   return {
     ...entry,
-    timing: { kind: 'at', at: { name: at.name, ...later, quantile: (u) => at.quantile(u) + byUs } },
+    timing: { ...entry.timing, kind: 'at', at: { name: at.name, ...later, quantile: (u) => at.quantile(u) + byUs } },
   };
 }
 

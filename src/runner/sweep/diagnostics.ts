@@ -13,6 +13,7 @@ import { blindSpotsOf } from './blind-spots.js';
 import { isControl, type Swept } from './control-variants.js';
 import { idleFaults } from './idle-faults.js';
 import { missingEvidence } from './missing-evidence.js';
+import { weakBoundsOf } from './weak-bounds.js';
 import { seedCount, whichSeeds, withCommas } from './wording.js';
 
 type Totals = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
@@ -55,7 +56,7 @@ function factsOf(totals: Totals, { scope, fewerWillDo, swept }: RunConditions): 
     ...turnedOff(totals),
     ...lostRoles(totals),
     // These facts compare the statistics of a whole sweep.
-    ...(isPart(scope) ? [] : [...misleading(totals), ...blindSpotsOf(totals)]),
+    ...(isPart(scope) ? [] : [...misleading(totals), ...blindSpotsOf(totals), ...weakBoundsOf(totals)]),
     ...scenarioWarnings(scenario, swept),
     ...(evidence.warnings ?? []).map((message): Fact => ({ kind: 'probable-mistake', message })),
   ];

@@ -1,8 +1,10 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { isBuiltIn } from '../../checkers/property.js';
+import { describeFault } from '../../faults/describe-fault.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { ballotsUnder } from '../checks/decision-watch.js';
 import { operationsOf, reportingRoles, total } from '../checks/examined.js';
 import { type Fact, IN_REASON } from '../verdict/facts.js';
 import type { ExaminedTotals } from './examined-totals.js';
@@ -92,7 +94,19 @@ function gapsOfChecks({ scenario, examined, idleDefaults }: Checked): readonly F
     ([name, why]): Fact => ({ kind: 'idle-own-check', message: `${name} examined nothing: ${why}` }),
   );
   const late = examined.whyIdle(DECISION_TIME);
-  if (late === null) return facts;
+  if (late === null) return [...facts, ...faultsAfterDecision(scenario, examined)];
   const message = `${late}, so ${DECISION_TIME} does not depend on the faults`;
   return [...facts, { kind: 'late-fault', code: 'nothing-checked', message }];
+}
+
+function faultsAfterDecision(
+  { faults, protocol }: Checked['scenario'],
+  examined: Checked['examined'],
+): readonly Fact[] {
+  return faults.flatMap((entry): Fact[] => {
+    const why = examined.whyIdle(ballotsUnder(entry));
+    if (why === null) return [];
+    const remedy = `To strike during a ballot, replace 'at' with 'when: { deliver: ${protocol.ballots?.messages[0]} }'`;
+    return [{ kind: 'late-fault', message: `${entry.path} (${describeFault(entry)}) ${why}`, remedy }];
+  });
 }

@@ -46,6 +46,6 @@ export function unmetVerdict(kind: FactKind, scope: Scope): ExpectationResult['v
 }
 
 /** Turns warnings into failures, as `--deny-warnings` asks. */
-export function deniedWarnings(all: readonly Diagnostic[]): readonly Diagnostic[] {
+export function deniedWarnings<Each extends Pick<Diagnostic, 'severity'>>(all: readonly Each[]): readonly Each[] {
   return all.map((each) => (each.severity === 'warning' ? { ...each, severity: 'fail' } : each));
 }

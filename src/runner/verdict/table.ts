@@ -215,7 +215,7 @@ const evidence = {
     code: 'no-effect',
   },
   'late-fault': {
-    when: 'In any other case, a fault starts after the tests have finished or after the decision that a bound measures.',
+    when: 'In any other case, a fault starts after the tests have finished or after the only decision of a run.',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'no-effect',
@@ -272,7 +272,7 @@ const bounds = {
     severity: 'inconclusive',
   },
   'bound-misleads': {
-    when: 'A bound holds only because of what its metric counts or leaves out by definition, or two shifted reruns miss a statistic.',
+    when: 'A bound holds only because of what its metric counts, pools or leaves out. Or the metric that supersedes it disagrees, or two shifted reruns miss a statistic.',
     severity: 'warning',
   },
   'figure-misleads': {
@@ -288,7 +288,14 @@ const tools = {
     severity: 'inconclusive',
   },
   'failed-before': { when: '`compare` finds only failures that the baseline has too.', severity: 'note' },
-  'worse-seed': { when: '`compare` finds a seed that is much worse than any in the baseline.', severity: 'note' },
+  'slower-seed': {
+    when: '`compare` finds seeds that are much slower than any in the baseline, but too few for significance.',
+    severity: 'warning',
+  },
+  'worse-seed': {
+    when: '`compare` finds a seed that is much worse in a count or a rate, or within the tolerance.',
+    severity: 'note',
+  },
   unreachable: { when: '`explore` visits every state, and none has the mark that it looks for.', severity: 'fail' },
   'search-incomplete': {
     when: '`explore` stops before its goal or bound, cannot check a property, or cannot confirm a violation.',

@@ -14,7 +14,7 @@ it('hunts each configuration once, says what it skipped, and gives the same resu
   });
   const { verdict, configurations, skipped }: HuntResult = json('hunt');
   expect(verdict).toBe('pass');
-  expect(configurations!.map(({ name, seeds }) => `${name} ${seeds.run}`)).toEqual(['calm 12', 'lossy-loss-1 12']);
+  expect(configurations!.map(({ name, seeds }) => `${name} ${seeds.run}`)).toEqual(['store 12', 'store-2 12']);
   expect(skipped!.map(({ name, reason }) => `${name} ${reason}`)).toEqual([
     'later sets skip',
     'crash has the same configuration as calm',
@@ -30,12 +30,12 @@ it('hunts each configuration once, says what it skipped, and gives the same resu
 it('fails a sweep until the finding is fixed, and stores no position', () => {
   const { directory, cli, write } = project({ 'store.js': store({ isDurable: false }) });
   const failed = cli('run --hunt --reporter json=report.json');
-  expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('hunt of calm  violates linearizable') });
+  expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('hunt of store  violates linearizable') });
   expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).verdict).toBe('fail');
   expect(cli('merge report.json').code).toBe(1);
   write('store.js', store({ isDurable: true }));
   expect(cli('run --hunt')).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') });
-  expect(readdirSync(join(directory, 'corpus'))).toEqual(['calm-linearizable.yaml']);
+  expect(readdirSync(join(directory, 'corpus'))).toEqual(['store-linearizable.yaml']);
 });
 
 it('takes a directory of bundled scenarios', () => {

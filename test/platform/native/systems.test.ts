@@ -85,7 +85,7 @@ describe.runIf(isSupported)('a key that the product would ignore', () => {
 describe.runIf(isSupported && has('redis-server'))('the system redis', () => {
   it('counts the writes that it is allowed to lose', () => {
     const { code, text } = run(scenario(`protocol: { system: redis }\n${RESTART}`));
-    expect(text).toMatch(/lost writes [1-9]/);
+    expect(text).toMatch(/lost-writes [1-9]/);
     expect(code).toBe(0);
   });
 

@@ -106,7 +106,7 @@ const claims: Readonly<Record<string, Claim>> = {
     },
   ],
   availableTime: [
-    /available (\S+) % of the time/g,
+    /available-time (\S+) %/g,
     ({ operations, endUs }, percent) => {
       const missed = operations.filter((each) => !isServed(each));
       const downUs = (1 - Number(percent) / 100) * endUs;
@@ -127,7 +127,7 @@ const claims: Readonly<Record<string, Claim>> = {
       isShare(percent, operations.filter(hasResponse).length, operations.filter(({ end }) => end).length),
   ],
   abortRate: [
-    /^ {2}abort-rate per transaction +1 +(\S+) %/gm,
+    /^ {2}abort-rate per transaction +(?:1 +)?(\S+) %/gm,
     ({ operations }, percent) =>
       isShare(
         percent,
@@ -147,22 +147,22 @@ const claims: Readonly<Record<string, Claim>> = {
     },
   ],
   leaderChanges: [
-    /(\d+) leader changes? per seed/g,
+    /leader-changes (\d+)/g,
     ({ facts, rows }, count) => {
       const leaders = rows('role', { role: facts.scenario.protocol.leaderRole }).map(({ node }) => node);
       return leaders.filter((node, index) => index > 0 && node !== leaders[index - 1]).length === Number(count);
     },
   ],
   detection: [
-    tableRow('detection'),
+    tableRow('detection-time'),
     (seen, time) => followsFault(seen, time, [...seen.rows('suspect'), ...stepDowns(seen), ...faultsOnSuspects(seen)]),
   ],
   failover: [
-    tableRow('failover'),
+    tableRow('failover-time'),
     (seen, time) => followsFault(seen, time, seen.rows('role', { role: seen.facts.scenario.protocol.leaderRole })),
   ],
   recovery: [
-    tableRow('recovery'),
+    tableRow('recovery-time'),
     (seen, time) =>
       followsFault(
         seen,
@@ -170,12 +170,26 @@ const claims: Readonly<Record<string, Claim>> = {
         seen.operations.filter(isAnswered).map(({ end }) => end!),
       ),
   ],
-  redundancy: [
-    tableRow('redundancy'),
-    (seen, time) => followsFault(seen, time, [...seen.rows('durable'), ...seen.rows('fault', { phase: 'end' })]),
+  catchUp: [
+    tableRow('catch-up-time'),
+    ({ rows }, time) => {
+      const ends = rows('fault', { phase: 'end' });
+      // Another fault may suspend the measurement, from its start to the end of some fault.
+      const suspensions = rows('fault', { phase: 'start' }).flatMap((start) =>
+        ends.map((end) => [start.timeUs, end.timeUs] as const),
+      );
+      return ends.some(({ timeUs: fromUs }) =>
+        [...rows('durable'), ...ends].some(({ timeUs: untilUs }) => {
+          const within = suspensions.filter(([start, end]) => fromUs <= start && start < end && end <= untilUs);
+          return [0, ...within.map(([start, end]) => end - start)].some((gapUs) =>
+            isDuration(time, untilUs - fromUs - gapUs),
+          );
+        }),
+      );
+    },
   ],
   neverCaughtUp: [
-    /every replica caught up .*∞/g,
+    /catch-up-time .*∞/g,
     (seen) => {
       const replicas = seen.facts.scenario.nodes.filter(({ role }) => role !== 'view-service');
       const isAnyDown = replicas.some(({ name }) => !seen.facts.isRunning(seen.facts.trace.length, name));

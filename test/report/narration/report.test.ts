@@ -62,8 +62,8 @@ describe('the default report', () => {
       clients: { count: 2, rate: 10/s, until: settle }
       run: { for: 4s, settle: 2s, seed: 1 }
       faults: [{ at: 1s..2s, isolate: primary, for: 1500ms }]`);
-    expect(report).toMatch(/lost writes [1-9]/);
-    expect(report).toMatch(/every replica caught up +1\.5\d /);
+    expect(report).toMatch(/lost-writes [1-9]/);
+    expect(report).toMatch(/catch-up-time\D+\d\d\.\d ms/);
   });
 });
 

@@ -40,6 +40,7 @@ const VALUES: Readonly<Record<keyof typeof SCENARIO_FIELDS, readonly unknown[]>>
   expect: [{ never: ['torn-write'] }],
   explore: [{ crashes: 7 }],
   variants: [{ inner: { nodes: 7 } }],
+  find: [{ smallest: 'nodes', in: '3..5' }],
   matrix: [{ nodes: [7] }],
 };
 

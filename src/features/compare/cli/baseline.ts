@@ -10,7 +10,7 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { CompareOptions } from '../node/index.js';
 
 /** The flags with which `run` and `merge` compare their report with an earlier one. */
-export interface BaselineFlags extends Pick<CompareOptions, 'tolerance'>, ProjectFlags {
+export interface BaselineFlags extends Pick<CompareOptions, 'tolerance' | 'denyWarnings'>, ProjectFlags {
   readonly baseline?: string;
   /**
    * True if the user has named or filtered scenarios. The project's baseline may then contain scenarios that did not
@@ -65,7 +65,11 @@ export async function baselineOf(
   refuseOverwriting([baseline], reporters);
   const { prepareComparison, withAccept } = await import('../node/index.js');
   const isSelection = flags.baseline === undefined && flags.isSelection === true;
-  const compare = await prepareComparison(baseline, scenarios, { tolerance: await tolerancesOf(flags), isSelection });
+  const compare = await prepareComparison(baseline, scenarios, {
+    tolerance: await tolerancesOf(flags),
+    isSelection,
+    denyWarnings: flags.denyWarnings,
+  });
   const { comparisonReport } = await import('../report/report.js');
   const accept = `npx splitbrain ${[...command, '--reporter', `json=${baseline}`].map(quoted).join(' ')}`;
   return async (document) => comparisonReport(withAccept(await compare(document), accept));

@@ -18,6 +18,8 @@ export interface CompareOptions extends Pick<CommonOptions, 'painter'> {
    * For a success rate, it applies to the error rate. A list of such values is also accepted.
    */
   readonly tolerance?: string | readonly string[] | undefined;
+  /** Fails a comparison that has warnings. */
+  readonly denyWarnings?: boolean | undefined;
 }
 
 /** The result of `compare`. */
@@ -41,7 +43,7 @@ export async function compare(
     typeof report === 'string' ? readSweep(report) : scenariosIn(report as Stored, name);
   const [before, after] = [await read(baseline, 'The baseline'), await read(current, 'The new report')];
   const names = [...before, ...after].flatMap(({ units }) => Object.keys(units));
-  const compared = compareScenarios(before, after, toleranceOf(options, names));
+  const compared = compareScenarios(before, after, toleranceOf(options, names), options.denyWarnings);
   const areFiles = typeof baseline === 'string' && typeof current === 'string';
   const comparison = areFiles ? withAccept(compared, `cp ${quoted(current)} ${quoted(baseline)}`) : compared;
   return { ...comparison, text: comparisonText(comparison, { painter: options.painter ?? plainPainter, columns: 80 }) };
@@ -65,7 +67,8 @@ export async function prepareComparison(
     ...before.flatMap(({ units }) => Object.keys(units)),
     ...scenarios.flatMap(({ protocol }) => metricsOf(protocol).map(({ name }) => name)),
   ]);
-  return async (report) => compareScenarios(before, await scenariosIn(report, 'The new report'), tolerance);
+  return async (report) =>
+    compareScenarios(before, await scenariosIn(report, 'The new report'), tolerance, options.denyWarnings);
 }
 
 /** Adds the command that replaces the baseline, if that would turn a scenario's verdict into a pass. */

@@ -41,8 +41,8 @@ export function comparisonReport(comparison: Comparison): CommandReport {
 function suiteOf(scenario: ScenarioComparison): ReportSuite {
   const { file, remarks } = scenario;
   const cases: readonly ReportCase[] = remarks.map(({ severity, message, replay }) => ({
-    name: severity === 'note' ? 'note' : 'verdict',
-    verdict: severity === 'note' ? 'not-judged' : severity,
+    name: severity === 'note' || severity === 'warning' ? severity : 'verdict',
+    verdict: severity === 'note' || severity === 'warning' ? 'not-judged' : severity,
     message,
     text: replay === null ? '' : `Reproduce: ${replay}`,
   }));
@@ -66,7 +66,7 @@ function metricCases(scenario: ScenarioComparison): readonly ReportCase[] {
 
 function caseOf(metric: MetricComparison): ReportCase {
   const [before, after, change, interval] = cellsOf(metric);
-  const tolerance = `tolerance ${Number((metric.tolerance * 100).toPrecision(6))}%`;
+  const tolerance = `tolerance ${Number((metric.tolerance * 100).toPrecision(3))}%`;
   return {
     name: metric.name,
     verdict: metric.outcome === 'regression' ? 'fail' : 'pass',

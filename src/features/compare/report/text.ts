@@ -18,6 +18,8 @@ import {
   worstSeedOf,
 } from './words.js';
 
+const MARKS = { fail: 'fail', inconclusive: 'inconclusive', warning: 'inconclusive', note: 'not-judged' } as const;
+
 /** Formats a comparison for the terminal. The text ends with a newline. */
 export function comparisonText(comparison: Comparison, layout: TextLayout): string {
   const { painter, columns, isPart } = layout;
@@ -48,8 +50,8 @@ function scenarioLines(scenario: ScenarioComparison, { painter, columns, verbose
     : [];
   const remarks = scenario.remarks.flatMap(({ severity, message, replay }) => [
     ...hang(
-      `${glyphOf(severity === 'note' ? 'not-judged' : severity, painter)} `,
-      wrap(printable(message), columns - 4),
+      `${glyphOf(MARKS[severity], painter)} `,
+      wrap(printable(severity === 'warning' ? `warning: ${message}` : message), columns - 4),
     ),
     ...(replay === null ? [] : [`  Reproduce: ${replay}`]),
   ]);

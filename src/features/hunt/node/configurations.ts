@@ -36,11 +36,14 @@ export function configurationsOf(selection: Selection) {
     const document = configurationOf(subject);
     const key = keyOf(document, subject);
     const same = found.find((each) => equalJson(each.key, key));
-    const reason = whyNotHunted(subject) ?? (same && `has the same configuration as ${same.subject.scenario.name}`);
+    const reason = whyNotHunted(subject) ?? (same && `has the same configuration as ${same.subject.derivedFrom}`);
     if (reason !== undefined) skipped.push({ name: labelOf(scenario), file: scenario.file, reason });
     else {
-      const taken = found.map((each) => each.subject.scenario.name);
-      found.push({ key, subject: withDocument(subject, { scenario: unusedName(subject, taken), ...document }) });
+      const names = found.map((each) => each.subject.scenario.name);
+      const origins = found.map((each) => each.subject.derivedFrom!);
+      const name = unusedName(scenario.preset ?? scenario.protocol.name, names);
+      const derivedFrom = unusedName(labelOf(scenario), origins);
+      found.push({ key, subject: { ...withDocument(subject, { scenario: name, ...document }), derivedFrom } });
     }
   }
   return { subjects: found.map(({ subject }) => subject), skipped };
@@ -93,10 +96,10 @@ function keyOf(document: Document, { scenario, source, isUserCode }: Subject): J
   return { ...document, protocol: { ...protocol, ...code } } as Json;
 }
 
-/** The name identifies the configuration's findings and its position in a corpus. */
-function unusedName({ scenario }: Subject, taken: readonly string[]): string {
-  const label = labelOf(scenario).slice(0, LONGEST_STEM).toLowerCase();
-  const stem = label.match(/[a-z0-9]+/g)!.join('-');
+/** Turns a text into a scenario name that is not taken. */
+function unusedName(text: string, taken: readonly string[]): string {
+  const label = text.slice(0, LONGEST_STEM).toLowerCase();
+  const stem = label.match(/[a-z0-9]+/g)?.join('-') ?? 'protocol';
   let name = stem;
   for (let number = 2; taken.includes(name); number += 1) name = `${stem}-${number}`;
   return name;

@@ -208,7 +208,10 @@ async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<F
   const unhurried: RerunPlan = { pool, strict, stop: new Stop(plan.signal) };
   try {
     const { scenario, document } = subject;
-    const added = await corpus.add({ name: scenario.name, document, property, cause, text }, again);
+    const added = await corpus.add(
+      { name: scenario.name, alias: subject.derivedFrom, document, property, cause, text },
+      again,
+    );
     const isFinished = added.isKnown || draft.cutOffAfter === null;
     const saved = isFinished
       ? added

@@ -53,7 +53,7 @@ export async function huntSubject(
 ): Promise<HuntOutcome> {
   const { resume = true, signal } = options;
   const { corpus } = plan;
-  const key = positionKeyOf(subject.scenario.name, options);
+  const key = positionKeyOf(subject.derivedFrom ?? subject.scenario.name, options);
   const resumed = resume ? corpus : null;
   const before = resumed === null ? START : readPosition(resumed, key);
   const { tally, lost, reported, stopped, endMs, settings } = await search(

@@ -22,6 +22,7 @@ import { readSubject } from './fault-subject.js';
 import { MATCH_FIELDS, TIMING_FIELDS, TRIGGER_FIELDS } from './fault-table.js';
 import { latest } from './late-faults.js';
 import { readPart } from './release.js';
+import { readRepetition } from './repetition.js';
 import type { TargetContext } from './target.js';
 import { partiesOf, readTrigger } from './trigger.js';
 
@@ -348,8 +349,9 @@ function readTiming(map: MapTree, verb: VerbPart | null, context: EntryContext):
       suggestion: `Set 'run: { for: ${seconds(2 * forUs)} }'.`,
     });
   }
+  const repetition = readRepetition(map, forUs, problems);
   if (trigger !== null) return { kind: 'when', trigger };
-  return start === null ? NO_TIMING : { kind: 'at', at: start };
+  return start === null ? NO_TIMING : { kind: 'at', at: start, ...repetition };
 }
 
 function seconds(durationUs: number): string {

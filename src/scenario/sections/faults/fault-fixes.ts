@@ -1,6 +1,6 @@
 import { suggestName } from '../../../options/synonyms.js';
 import { onOneLine } from '../../fixes/apply.js';
-import { type Fix, removing, renaming, replacing, rewriting } from '../../fixes/fix.js';
+import { type Fix, offering, removing, renaming, replacing, rewriting } from '../../fixes/fix.js';
 import { entryOf, type MapEntry, type MapTree, textOf, valueAt } from '../../text/tree.js';
 import { type Cast, rolesOf } from '../cast.js';
 import { subjectsOf } from './trigger.js';
@@ -100,6 +100,16 @@ export function intoTrigger(map: MapTree, entry: MapEntry): readonly Fix[] {
   return [{ edits: when.keySpan.start < entry.keySpan.start ? edits : edits.reverse(), words: `'when: ${trigger}'` }];
 }
 
+/** An interval in a scheduled fault is exact. Without a start time, the user may have meant a random fault instead. */
+export function asRepeated(map: MapTree, entry: MapEntry): readonly Fix[] {
+  if (entryOf(map, 'at') !== null)
+    return [{ edits: [renaming(entry.keySpan, entry.key, 'repeatEvery')], words: "'repeatEvery'" }];
+  const interval = onOneLine(entry.value);
+  const fields = [`at: ${interval}`, `repeatEvery: ${interval}`];
+  const words = `Write '${fields.join(', ')}' for an exact interval. In 'nemesis', 'every' is the mean of random intervals.`;
+  return [offering(words, rewriting(entry, fields))];
+}
+
 /** Moves an entry from `faults` to `nemesis`, or back. `field` is the timing field that belongs to the other list. */
 export function intoOtherList(map: MapTree, { key, value }: MapEntry, field: string, list: string): readonly Fix[] {
   const at = valueAt(map, 'at');
@@ -114,5 +124,7 @@ export function intoOtherList(map: MapTree, { key, value }: MapEntry, field: str
     { kind: 'remove', at: map.span.start } as const,
     { kind: 'set', path: [list, '-'], text } as const,
   ];
-  return [{ edits, words: `Move the entry to '${list}', as '${text}'.` }];
+  const words = `Move the entry to '${list}', as '${text}'.`;
+  // A nemesis would replace the entry's start time with a random one.
+  return [list === 'nemesis' && at !== null ? offering(words, ...edits) : { edits, words }];
 }

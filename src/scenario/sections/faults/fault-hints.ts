@@ -5,7 +5,7 @@ import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
 import { type MapEntry, type MapTree, type Span, textOf } from '../../text/tree.js';
 import type { Cast } from '../cast.js';
-import { everybodyIn, intoOtherList, linkFrom } from './fault-fixes.js';
+import { asRepeated, everybodyIn, intoOtherList, linkFrom } from './fault-fixes.js';
 
 // Hints for fault entries that use Jepsen, Chaos Mesh or Toxiproxy syntax and cannot be fixed by renaming one word.
 
@@ -107,6 +107,14 @@ export function isMisplaced(map: MapTree, entry: MapEntry, timing: readonly stri
       ? synonymOf(key, others)
       : null;
   if (meant === null) return false;
+  if (meant === 'every') {
+    problems.error(keySpan, `'${key}' is not a field of a scheduled fault`, {
+      fixes: asRepeated(map, entry),
+      suggestion:
+        "Use 'at' and 'repeatEvery' for an exact interval. In 'nemesis', 'every' is the mean of random intervals.",
+    });
+    return true;
+  }
   const [kind, section] = isScripted ? ['random or repeated', 'nemesis'] : ['scheduled', 'faults'];
   problems.error(keySpan, `'${key}' is for ${kind} faults`, {
     fixes: intoOtherList(map, entry, meant, section),

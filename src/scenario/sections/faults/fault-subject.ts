@@ -6,6 +6,7 @@ import { onOneLine } from '../../fixes/apply.js';
 import { offering, replacing, rewriting } from '../../fixes/fix.js';
 import { asMap, checkKeys, unknownName } from '../../text/section.js';
 import { described, type MapEntry, type Tree, valueAt } from '../../text/tree.js';
+import { rolesOf } from '../cast.js';
 import { readGroups } from './groups.js';
 import { readTarget, SOME_TARGET, type TargetContext } from './target.js';
 
@@ -91,6 +92,8 @@ function readMembership(fault: MapEntry, context: TargetContext): FaultSubject {
     problems.error(entry.keySpan, "'expected: refused' cannot be used with 'addLearner'", {
       expected: 'add or remove',
     });
+  if (change !== 'add' && context.cast !== null && rolesOf(context.cast).includes(node))
+    return { kind: 'membership', change, node, target: readTarget(entry.value, context) };
   if (entry.key === 'promote') checkLearner(node, entry, context);
   else if (change === 'add') checkAdded(node, entry.value, fault, context);
   else checkMember(node, entry.value, context);

@@ -3,6 +3,12 @@ import type { Shapes } from '../../fields/shape.js';
 /** The timing fields of an entry of `faults`. */
 export const TIMING_FIELDS = {
   at: { kind: 'durations', about: 'start time, sampled per seed', default: null },
+  repeatEvery: {
+    kind: 'duration',
+    about: 'exact interval at which the fault starts again, from `at` until the settle phase begins',
+    default: null,
+    positive: true,
+  },
   when: { kind: 'special', special: 'trigger', about: 'the event that triggers the fault', default: null },
   for: {
     kind: 'special',
@@ -92,7 +98,8 @@ export const NEMESIS_NETWORK_FIELDS = {
 export const NEMESIS_FIELDS = {
   every: {
     kind: 'duration',
-    about: 'mean interval between faults, exponentially distributed',
+    about:
+      'mean interval between faults, exponentially distributed; for an exact interval, use `repeatEvery` in `faults`',
     default: null,
     positive: true,
   },

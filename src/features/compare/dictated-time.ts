@@ -1,0 +1,28 @@
+// A time that spans a fault consists of the fault's length, which the scenario dictates, and the time that the system
+// needs. A tolerance applies only to the second part.
+import { mayIncludeFault } from '../../metrics/laws.js';
+import { mean } from '../../metrics/statistics/difference.js';
+import type { ReportedRun, ReportedScenario } from './series.js';
+
+/** A wait begins with the first request that meets the fault, so it may be this fraction of the fault's length. */
+const NEARLY_ALL = 0.9;
+
+/** Returns the fraction of a metric's value that the lengths of the faults account for, averaged over the seeds. */
+export function dictatedFraction(metric: string, { runs }: ReportedScenario): number {
+  if (!mayIncludeFault(metric)) return 0;
+  const fractions = runs.flatMap((run) => fractionIn(metric, run) ?? []);
+  // A seed that finishes while its faults are active shows that the system need not wait for their end.
+  return fractions.length === 0 || fractions.includes(0) ? 0 : mean(fractions);
+}
+
+function fractionIn(metric: string, { samples, faultLengths }: ReportedRun): number | null {
+  let total = 0;
+  let dictated = 0;
+  for (const [index, value] of (samples[metric] ?? []).entries()) {
+    if (value === null) continue;
+    const spanned = (faultLengths?.(metric, index) ?? []).filter((length) => NEARLY_ALL * length <= value);
+    total += value;
+    dictated += Math.min(value, Math.max(0, ...spanned));
+  }
+  return total === 0 ? null : dictated / total;
+}

@@ -1,0 +1,63 @@
+// Reports bounds whose verdict would change with a better metric, or without the samples of other faults.
+
+import { describeFault } from '../../faults/describe-fault.js';
+import { metricNamed } from '../../metrics/metric.js';
+import type { MetricExpectation } from '../../scenario/scenario.js';
+import { displayLabel } from '../../text/names.js';
+import { groupBy } from '../../workloads/history-recorder.js';
+import { inUnit, judged } from '../checks/expectations.js';
+import type { ScenarioResult } from '../result.js';
+import type { Fact } from '../verdict/facts.js';
+
+type Totals = Pick<ScenarioResult, 'scenario' | 'evidence'>;
+
+export function weakBoundsOf(totals: Totals): readonly Fact[] {
+  return totals.scenario.expect.metrics
+    .filter(({ metric }) => totals.evidence.samples.of(metric).count > 0)
+    .flatMap((bound) => [...superseded(bound, totals), ...diluted(bound, totals)]);
+}
+
+function superseded(bound: MetricExpectation, { evidence: { metrics, samples } }: Totals): readonly Fact[] {
+  const { supersededBy, unit } = metricNamed(bound.metric, metrics);
+  if (supersededBy === undefined || samples.of(supersededBy).count === 0) return [];
+  const { isMet } = judged(bound, samples.of(bound.metric), unit);
+  const successor = judged(bound, samples.of(supersededBy), unit);
+  if (successor.isMet === isMet) return [];
+  const message =
+    `${bound.name} ${isMet ? 'meets' : 'misses'} its bound, but ${supersededBy}, which supersedes it, ` +
+    `would ${isMet ? 'miss' : 'meet'} it with ${inUnit(successor.value, unit)}`;
+  const remedy = `Set the bound on ${supersededBy}; 'splitbrain explain ${supersededBy}' defines it`;
+  return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
+}
+
+/** A mean or a percentile pools the samples of all faults, so harmless faults can outnumber a harmful one. */
+function diluted(bound: MetricExpectation, { scenario, evidence: { metrics, samples } }: Totals): readonly Fact[] {
+  const { unit, moreIsBetter } = metricNamed(bound.metric, metrics);
+  const isOnBest = bound.stat === (moreIsBetter ? 'max' : 'min');
+  if (isOnBest || !judged(bound, samples.of(bound.metric), unit).isMet) return [];
+  return faultGroupsOf(scenario).flatMap(({ name, paths }): Fact[] => {
+    const own = samples.of(bound.metric, new Set(paths));
+    if (own.count === 0) return [];
+    const { tooLow, tooHigh, value } = judged(bound, own, unit);
+    if (!(moreIsBetter ? tooLow : tooHigh)) return [];
+    const message =
+      `${displayLabel(bound.name)} meets its bound only because it pools several faults. ` +
+      `For ${name} alone, it is ${inUnit(value, unit)}`;
+    const remedy = 'Set the bound on every sample, or give that fault its own scenario';
+    return [{ kind: 'bound-misleads', message, remedy, line: bound.position?.line }];
+  });
+}
+
+/** Entries that inject the same fault belong together, and so do all those of a named nemesis. */
+function faultGroupsOf({ faults, nemesis }: Totals['scenario']) {
+  const random = nemesis?.entries ?? [];
+  const isNamed = nemesis?.mix !== undefined;
+  const written = groupBy([...faults, ...(isNamed ? [] : random)], ({ verb, subject, modifiers, lasts }) =>
+    JSON.stringify([verb, subject, modifiers, lasts]),
+  );
+  const groups = [...written.values()].map((entries) => {
+    const paths = entries.map(({ path }) => path);
+    return { name: `${paths.join(', ')} (${describeFault(entries[0]!)})`, paths };
+  });
+  return isNamed ? [...groups, { name: 'the nemesis', paths: random.map(({ path }) => path) }] : groups;
+}

@@ -1,0 +1,27 @@
+import type { Unit } from '../../metrics/statistics/statistics.js';
+import type { Verdict } from '../run-result.js';
+
+/** The result of `find`. Values are written as in a scenario, such as `250ms`. */
+export type Threshold = {
+  readonly goal: 'smallest' | 'largest';
+  readonly path: string;
+  /** The best value that passes and is confirmed, or null if there is none. */
+  readonly firstPassing: string | null;
+  /** Its neighbour that does not pass, or null if there is none. */
+  readonly lastFailing: string | null;
+  /** The expectation that this neighbour does not meet. */
+  readonly decidedBy: string | null;
+  /** False if a value beyond `firstPassing` does not pass. */
+  readonly isMonotonic: boolean;
+  /** The seeds that confirmed the answer, none of which the search had used. */
+  readonly confirmedBy: { readonly first: number; readonly last: number } | null;
+  /** What the figures of `tried` measure: the deciding metric, or else the fraction of seeds that fail. */
+  readonly plotted: { readonly name: string; readonly unit: Unit };
+  /** In ascending order. A figure is null if it has no samples or is censored. */
+  readonly tried: readonly {
+    readonly value: string;
+    readonly verdict: Verdict;
+    readonly cause: string | null;
+    readonly figure: number | null;
+  }[];
+};

@@ -1,0 +1,26 @@
+import { readLeaf } from '../../fields/leaf.js';
+import type { Problems } from '../../text/problem.js';
+import { entryOf, type MapTree } from '../../text/tree.js';
+import { TIMING_FIELDS } from './fault-table.js';
+
+/** Every repetition is scheduled at the start of a run, and listed in its result. */
+const MOST_REPETITIONS = 10_000;
+
+/** Reads the `repeatEvery` of a fault entry. */
+export function readRepetition(map: MapTree, forUs: number, problems: Problems): { readonly repeatUs?: number } {
+  const entry = entryOf(map, 'repeatEvery');
+  if (entry === null) return {};
+  if (entryOf(map, 'when') !== null) {
+    problems.error(entry.keySpan, "'repeatEvery' needs 'at' instead of 'when'", {
+      suggestion: "To fire at every matching event, write 'every: true'.",
+    });
+  }
+  const repeatUs = readLeaf(entry.value, TIMING_FIELDS.repeatEvery, problems);
+  if (typeof repeatUs !== 'number') return {};
+  if (forUs > MOST_REPETITIONS * repeatUs) {
+    problems.error(entry.value.span, `this interval fits into 'run.for' more than ${MOST_REPETITIONS} times`, {
+      suggestion: 'Increase the interval, or shorten the run.',
+    });
+  }
+  return { repeatUs };
+}

@@ -1,0 +1,166 @@
+// Scenarios whose figures follow from their settings.
+import { describe, expect, it } from 'vitest';
+import { compareScenarios } from '../../../src/features/compare/compare.js';
+import { compareMetric } from '../../../src/features/compare/compare-metric.js';
+import { defineMetrics } from '../../../src/metrics/metric.js';
+import { scenariosIn } from '../../../src/platform/formats/read-report.js';
+import { run } from '../../../src/platform/operations/run.js';
+import { plainPainter } from '../../../src/report/painter.js';
+import { reportDocument } from '../../../src/report/reporters/json-report.js';
+import { defaultReport } from '../../../src/report/terminal/default-report.js';
+import type { ScenarioResult } from '../../../src/runner/result.js';
+import { runSeed } from '../../../src/runner/run.js';
+import { resultOfSeed } from '../../../src/runner/sweep/sweep.js';
+import { loadScenarios } from '../../../src/scenario/load.js';
+import { registryWith } from '../../../src/scenario/registry-with.js';
+import { swept } from './systems.js';
+
+const warningsOf = ({ diagnostics }: ScenarioResult) =>
+  diagnostics.flatMap(({ severity, message }) => (severity === 'warning' ? message : [])).join('\n');
+const textOf = (result: ScenarioResult) => defaultReport([result], { painter: plainPainter, columns: 80 });
+const raft = { protocol: 'raft', nodes: 3, clients: { count: 2, rate: '20/s' }, run: { for: '5s' } };
+
+describe('metrics', () => {
+  const inDoubt = (decisionTimeout: string) =>
+    swept({
+      protocol: { use: 'two-phase-commit', decisionTimeout },
+      clients: { count: 1, rate: '10/s' },
+      run: { for: '4s' },
+      faults: [{ when: { deliver: 'Vote', nth: 5 }, crash: 'receiver', for: '2s' }],
+      expect: { metrics: { 'blocked-time.max': { atMost: '1s' } } },
+    });
+
+  it('measure the time in doubt from the vote', () => {
+    const slow = inDoubt('2500ms');
+    expect(slow.metrics['in-doubt-time']!.max).toBeCloseTo(2500, -2);
+    expect(warningsOf(slow)).toContain('in-doubt-time, which supersedes it, would miss it');
+    const fast = inDoubt('300ms');
+    expect(fast.metrics['in-doubt-time']!.max).toBeCloseTo(2100, -2);
+    expect(warningsOf(fast)).toBe('');
+  });
+
+  it('split the redundancy time into the fault and the catch-up, and print one sample once', () => {
+    const result = swept({ ...raft, faults: [{ at: '1s', crash: 'follower', for: '3s' }] }, 1);
+    expect(result.metrics['redundancy-time']!.max! - result.metrics['catch-up-time']!.max!).toBeCloseTo(3000);
+    expect(textOf(result)).toMatch(/catch-up-time\D+[\d.]+ ms\n/);
+    expect(textOf(result)).not.toMatch(/redundancy|without faults|p50/);
+  });
+
+  it('leave the time without a quorum out of a decision', () => {
+    const { metrics } = swept({
+      protocol: 'paxos',
+      faults: [{ when: { deliver: 'Prepare' }, crash: 'majority', for: '2s' }],
+    });
+    expect(metrics['decision-time']!.max! - metrics['quorum-to-decision-time']!.max!).toBeCloseTo(2000);
+  });
+
+  it('keep the start-up and the effects of a fault out of the rates without faults', () => {
+    const early = swept({ ...raft, faults: [{ at: '500ms', crash: 'follower' }] });
+    expect(early.metrics['throughput.without-faults']!.mean).toBeLessThan(42);
+    const { metrics } = swept({
+      protocol: { use: 'heartbeat', period: '1s', shift: '500ms' },
+      faults: [{ at: '2800..2900ms', isolate: 'n1', for: '400ms' }],
+    });
+    expect(metrics['mistake-rate']!.min).toBeGreaterThan(0);
+    expect(metrics['mistake-rate.without-faults']!.max).toBe(0);
+  });
+
+  it('get a note if a fixed time hides their worst case', async () => {
+    const faults = [{ at: '2s', crash: 'primary', for: 'forever' }];
+    const scenario = {
+      scenario: 'fixed',
+      protocol: 'primary-backup',
+      clients: { count: 1, rate: '20/s' },
+      run: { for: '3s' },
+      faults,
+    };
+    expect((await run(scenario, { seeds: 6, jobs: 1 })).text).toContain('detection-time depends on the fixed time');
+  });
+
+  it.each(['catch-up-time', 'in-doubt-time', 'quorum-to-decision-time'])("give way to a protocol's own %s", (name) => {
+    const own = defineMetrics({ [name]: { unit: 'count', about: 'Seven.' } }, () => ({
+      samples: () => ({ [name]: [7] }),
+    }));
+    const protocol = { ...swept(raft, 0).scenario.protocol, name: 'own', metrics: [own] };
+    const text = JSON.stringify({
+      ...raft,
+      scenario: 'own',
+      protocol: { use: './own.js' },
+      faults: [{ at: '1s', crash: 'follower', for: '1s' }],
+      expect: { metrics: { [name]: { atMost: 7 } } },
+    });
+    const { scenarios, problems } = loadScenarios({ file: '', text, registry: registryWith([], protocol) });
+    expect(problems).toEqual([]);
+    const result = resultOfSeed(scenarios[0]!, runSeed(scenarios[0]!, 1).result);
+    expect(result.metrics[name]).toMatchObject({ unit: 'count', count: 1, max: 7 });
+    expect(textOf(result).includes('redundancy-time')).toBe(name === 'catch-up-time');
+  });
+
+  it('meet a bound that they equal', () => {
+    const metrics = { 'lost-writes': { atMost: 0 }, availability: { atLeast: '100%' } };
+    expect(swept({ ...raft, expect: { metrics } }, 1).verdict).toBe('pass');
+  });
+});
+
+describe('a comparison', () => {
+  it('applies no tolerance to the length of a fault', async () => {
+    const reportWith = (electionTimeout: string) => {
+      const result = swept(
+        {
+          ...raft,
+          protocol: { use: 'raft', electionTimeout },
+          run: { for: '32s' },
+          faults: [{ at: '2s', crash: 'all', for: '30s' }],
+        },
+        10,
+      );
+      return scenariosIn(reportDocument([result], { version: '1' }) as never, 'report.json');
+    };
+    const { scenarios } = compareScenarios(await reportWith('150..300ms'), await reportWith('1000..1300ms'), () => 0.1);
+    const recovery = scenarios[0]!.metrics.find(({ name }) => name === 'recovery-time')!;
+    expect(recovery.change.estimate).toBeLessThan(0.1);
+    expect(recovery.outcome).toBe('regression');
+  });
+
+  it('multiplies a p-value by the number of tests', () => {
+    const after = new Map([13, 9, 14, 12, 10, 15, 11, 13, 12, 14].entries());
+    const before = new Map([...after.keys()].map((seed) => [seed, 10]));
+    const series = { name: 'rounds', unit: 'count', moreIsBetter: false, before, after } as const;
+    const among = (tests: number) => compareMetric(series, { tests, tolerance: 0.1, replayOf: String });
+    expect(among(20).pValue).toBeCloseTo(20 * among(1).pValue, 10);
+    expect([among(1).outcome, among(20).outcome]).toEqual(['regression', 'unchanged']);
+  });
+});
+
+describe('a fault', () => {
+  it('repeats at an exact interval until the settle phase', () => {
+    const [result] = swept({ ...raft, faults: [{ at: '1s', repeatEvery: '2s', pause: 'n1', for: '800ms' }] }, 1).runs;
+    expect(result!.faults.map(({ startUs, endUs }) => [startUs, endUs])).toEqual([
+      [1_000_000, 1_800_000],
+      [3_000_000, 3_800_000],
+    ]);
+  });
+
+  it('restarts nodes gracefully, without an election timeout', () => {
+    const outage = (graceful: boolean) =>
+      swept({ ...raft, faults: [{ at: '1s', deploy: 'all', graceful, down: '200ms', for: 'forever' }] }).metrics[
+        'longest-outage'
+      ]!;
+    expect(outage(true).max).toBeLessThan(150);
+    expect(outage(false).min).toBeGreaterThan(150);
+  });
+
+  it('transfers leadership to a role', () => {
+    const { metrics, verdict } = swept({ ...raft, faults: [{ at: '1s', reconfigure: { transfer: 'follower' } }] });
+    expect(metrics['leader-changes']).toMatchObject({ min: 1, max: 1 });
+    expect(verdict).toBe('pass');
+  });
+
+  it('gets a warning if it follows the decision', () => {
+    const faults = [
+      { when: { deliver: 'Prepare' }, crash: 'n5', for: '100ms' },
+      { at: '5s', crash: { any: 3 }, for: 'forever' },
+    ];
+    expect(warningsOf(swept({ protocol: 'paxos', nodes: 5, faults }))).toMatch(/^faults\[1\] .* started only after/);
+  });
+});

@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { type RunOptions, run } from '../../../src/platform/operations/run.js';
+
+const heartbeat = {
+  scenario: 'search',
+  protocol: { use: 'heartbeat', period: '100ms' },
+  nodes: 3,
+  network: { latency: '1..137ms' },
+  run: { for: '5s', seeds: '1..3' },
+  expect: { metrics: { 'mistake-rate': { atMost: 0 } } },
+  find: { smallest: 'protocol.shift', in: '50ms..2s' },
+};
+
+async function found(fields: object, options: RunOptions = {}) {
+  const report = await run({ ...heartbeat, ...fields }, { jobs: 1, ...options });
+  return { ...report, threshold: report.scenarios[0]!.threshold! };
+}
+
+describe('find agrees with a formula', () => {
+  it.each([
+    ['a heartbeat is never late if the shift is the longest delay', 137, {}],
+    [
+      'Paxos decides in four message delays',
+      250 / 4,
+      {
+        protocol: { use: 'paxos', proposers: 1, timeout: '2s' },
+        disk: { sync: 0 },
+        expect: { metrics: { 'quorum-to-decision-time': { atMost: '250ms' } } },
+        find: { largest: 'network.latency', in: '1..400ms' },
+      },
+    ],
+    [
+      'a participant is in doubt for two message delays',
+      90 / 2,
+      {
+        protocol: 'two-phase-commit',
+        clients: { count: 1, rate: '2/s' },
+        disk: { sync: 0 },
+        expect: { metrics: { 'in-doubt-time.p50': { atMost: '90ms' } } },
+        find: { largest: 'network.latency', in: '1..100ms' },
+      },
+    ],
+    [
+      'Raft needs 2f + 1 nodes',
+      5,
+      {
+        protocol: 'raft',
+        network: {},
+        clients: { count: 1, rate: '10/s' },
+        faults: [{ at: '1..2s', crash: { any: 2 }, for: '3s' }],
+        expect: { metrics: { 'recovery-time': { atMost: '2s' } } },
+        find: { smallest: 'nodes', in: '3..9' },
+      },
+    ],
+  ])('%s', async (_, exact, fields) => {
+    const { verdict, threshold } = await found(fields);
+    expect(verdict).toBe('pass');
+    expect(Math.abs(Number.parseFloat(threshold.firstPassing!) / exact - 1)).toBeLessThanOrEqual(0.05);
+    expect(threshold.tried.length).toBeLessThanOrEqual(15);
+    expect(threshold.confirmedBy).toEqual({ first: 4, last: 6 });
+  });
+});
+
+it('answers each cell of a matrix', async () => {
+  const { text } = await found({ matrix: { 'network.latency': ['119ms', '299ms'] } });
+  expect(text).toMatch(/119ms .* 120ms .*\n299ms .* 300ms /);
+});
+
+it('fails if no value passes', async () => {
+  const { verdict, threshold } = await found({ find: { ...heartbeat.find, in: '50..60ms' } });
+  expect(verdict).toBe('fail');
+  expect(threshold).toMatchObject({ firstPassing: null, decidedBy: 'mistake-rate' });
+});
+
+it('does not accept an inconclusive value', async () => {
+  const { threshold } = await found({
+    expect: { metrics: { 'mistake-duration': { atMost: '10s' } }, eventually: [] },
+    find: { largest: 'protocol.shift', in: '50ms..2s' },
+  });
+  expect(threshold.tried.at(-1)!.verdict).toBe('inconclusive');
+  expect(threshold.firstPassing).toMatch(/^13\d/);
+});
+
+it('says if the results are not monotonic', async () => {
+  const metrics = { ...heartbeat.expect.metrics, 'detection-time': { atMost: '600ms' } };
+  const { text } = await found({ faults: [{ at: '1..4s', crash: 'n1', for: 'forever' }], expect: { metrics } });
+  expect(text).toContain('not monotonic');
+});
+
+it('searches on if new seeds refute an answer', async () => {
+  const lossy = { network: { loss: '20%' } };
+  const refuted = [];
+  for (const seed of [1, 2, 3, 4]) {
+    const { threshold } = await found(lossy, { seeds: `${seed}..${seed}` });
+    const { last } = threshold.confirmedBy!;
+    const protocol = { ...heartbeat.protocol, shift: threshold.firstPassing };
+    expect((await found({ ...lossy, protocol, find: 'none' }, { seeds: `${seed}..${last}` })).verdict).toBe('pass');
+    refuted.push(last > seed + 1);
+  }
+  expect(refuted).toContain(true);
+});
+
+it('is inconclusive if it is interrupted', async () => {
+  const controller = new AbortController();
+  const { verdict, text } = await found({}, { signal: controller.signal, onProgress: () => controller.abort() });
+  expect(verdict).toBe('inconclusive');
+  expect(text).toContain('did not finish');
+});
+
+it.each([{ shard: '1/2' }, { seed: 1 }, { timeBudget: '1m' }])('refuses %o', async (options) => {
+  await expect(found({}, options)).rejects.toThrow("cannot be combined with 'find'");
+});
+
+it.each([
+  [{ find: { smallest: 'protocol.shfit', in: '1..2s' } }, "'shfit'"],
+  [{ find: { smallest: 'protocol.shift', in: '1..2' } }, 'has no unit'],
+  [{ find: { smallest: 'nodes', in: '5..3' } }, 'must be below'],
+  [{ find: { smallest: 'nodes' } }, "'find' needs 'in'"],
+  [{ find: { smallest: 'run.seeds', in: '1..5' } }, 'cannot vary'],
+  [{ matrix: { 'protocol.shift': ['1s'] } }, 'also sets'],
+])('rejects %j', async (fields, message) => {
+  await expect(found(fields)).rejects.toThrow(message);
+});
