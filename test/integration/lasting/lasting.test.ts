@@ -1,0 +1,67 @@
+// Crosses the kinds of lasting failure with the kinds of fault, the commands and the kinds of node.
+import { execFileSync } from 'node:child_process';
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { find, isSupported } from '../../platform/native/scenarios.js';
+import { sampled } from '../../size.js';
+
+/** What the report must say about each mistake. A deadline may notice a failure before the continuation does. */
+const SYMPTOMS = {
+  key: /mayStop: \[\{ keys: \[x1\]|no response since/,
+  type: /mayStop: \[updates\]|no response since/,
+  thread: /mayStop: \[\{ clients: \[(c1|load1)\]|no response since/,
+  everything: /mayStop: \[all\]|no response since/,
+  acknowledgement: /read of x\d returned/,
+};
+const HOSTS = isSupported && find('cc') ? ['class', 'async', 'native'] : ['class', 'async'];
+
+const cells = Object.keys(SYMPTOMS).flatMap((mistake) =>
+  ['ended', 'lasting'].flatMap((faults) =>
+    ['run', 'hunt'].flatMap((command) => HOSTS.map((host) => ({ mistake, faults, command, host }))),
+  ),
+);
+
+function scenarioOf(cell: (typeof cells)[number], mistake: string) {
+  const common = { env: { MISTAKE: mistake }, survives: ['crash', 'clock'] };
+  const server = { run: './native', ready: 'Listening' };
+  const protocol = {
+    class: { use: './class.mjs', mistake },
+    async: { ...common, main: './async.mjs' },
+    native: { ...common, speaks: 'sockets', ...server, driver: './driver.mjs' },
+  }[cell.host];
+  const clients = { workload: 'register', mix: { read: 2, write: 1 }, count: 2, rate: '10/s', keys: 2 };
+  const generated = { protocol, nodes: 1, clients: { ...clients, timeout: '100ms', retry: { attempts: 1 } } };
+  const run = { server, load: { run: './native client', after: 'server' } };
+  const reported = { protocol: { ...common, speaks: 'sockets', run }, clients: { from: 'load' } };
+  const hasThreads = cell.host === 'native' && cell.mistake === 'thread';
+  const target = hasThreads ? 'server' : 'n1';
+  const faults = [
+    ...(cell.command === 'run' ? [{ at: '1s', crash: target, for: '500ms' }] : []),
+    ...(cell.faults === 'lasting' ? [{ at: '100ms', clock: target, jump: '1s' }] : []),
+  ];
+  const length = cell.command === 'run' ? { for: '2s', seeds: '1..2' } : {};
+  return { scenario: 'lasting', ...(hasThreads ? reported : generated), faults, run: length };
+}
+
+it.each(sampled(cells, 7))('$command reports a failure of $mistake with $faults faults on a $host node', (cell) => {
+  const directory = temporaryDirectory();
+  cpSync(import.meta.dirname, directory, { recursive: true });
+  if (cell.host === 'native') execFileSync('cc', ['-w', '-pthread', '-o', 'native', 'native.c'], { cwd: directory });
+  const flags = cell.command === 'hunt' ? ['--seeds', '12', '--bail'] : [];
+  const resultWith = (mistake: string) => {
+    writeFileSync(join(directory, 'a.yaml'), JSON.stringify(scenarioOf(cell, mistake)));
+    const { code, stdout, stderr } = splitbrain([cell.command, 'a.yaml', '--jobs', '1', ...flags], { directory });
+    return { code, report: `${stdout}${stderr}`.replace(/\s+/g, ' ') };
+  };
+
+  const broken = resultWith(cell.mistake);
+  expect(broken.report).toMatch(SYMPTOMS[cell.mistake as keyof typeof SYMPTOMS]);
+  const mayWarn = cell.faults === 'lasting' && cell.mistake !== 'acknowledgement' && /warning/.test(broken.report);
+  expect(mayWarn ? [0, 1] : [1], broken.report).toContain(broken.code);
+
+  const correct = resultWith(cell.mistake === 'acknowledgement' ? 'late' : 'none');
+  expect(correct.report).not.toContain('mayStop');
+  expect(correct.code, correct.report).toBe(0);
+});
