@@ -1,10 +1,11 @@
 import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
 import { faultNamed } from '../faults/traits.js';
 import type { Decisive } from '../jobs/shrink/decisive.js';
+import type { WeakestCrash } from '../jobs/shrink/weakest-crash.js';
 import type { FaultEpisode, Intercepted, ScenarioResult, TraceRow } from '../runner/result.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { figure, moment } from './quantities.js';
-import { printable } from './terminal/text.js';
+import { printable, wrap } from './terminal/text.js';
 
 /** Like `describeFault`, but safe to print on a terminal. */
 export function faultInWords(entry: DescribedEntry): string {
@@ -40,6 +41,26 @@ export function hitInWords(
 export function decisiveSentence({ verb, nodes, cut, process, startUs, intercepted }: Decisive): string {
   const fault = intercepted === undefined ? hitInWords(verb, nodes, cut, process) : interceptedInWords(intercepted);
   return `Without the ${fault} at ${moment(startUs)} the run passes.`;
+}
+
+const WEAKEST_CRASHES: Readonly<Record<WeakestCrash['kind'], string>> = {
+  process:
+    'This seed also fails with kills instead of power failures, so unsynced files are not the cause. ' +
+    "If the program need not survive a restart, remove such faults, and set this in 'protocol':",
+  ext4:
+    'This seed fails with a power failure, even on ext4, and passes with kills instead. ' +
+    "If the program need not survive one, replace each crash by a kill, and set this in 'protocol':",
+  posix:
+    'This seed fails with a power failure that keeps only what POSIX promises. It passes with kills instead, and on ext4. ' +
+    "If the program may rely on ext4, set this in 'protocol':",
+};
+
+/** Says which crash a failure needs, and gives the line of YAML that excludes it. */
+export function weakestCrashLines(weakest: WeakestCrash | undefined, columns: number): readonly string[] {
+  if (weakest === undefined) return [];
+  const { kind, survives } = weakest;
+  const line = kind === 'posix' ? 'fileSystem: ext4' : `survives: [${survives.join(', ')}]`;
+  return [...wrap(WEAKEST_CRASHES[kind], columns), `  ${line}`];
 }
 
 /** Describes a message fault, such as `drop of Vote from n1 to n2` or `300 ms delay of Vote from n1 to n2`. */

@@ -9,6 +9,7 @@ import { hasStacks, stacksAt } from '../inspect/inspect.js';
 import { inspectWindows } from '../inspect/windows.js';
 import type { Job } from '../job.js';
 import { type Decisive, findDecisiveFault } from '../shrink/decisive.js';
+import { findWeakestCrash } from '../shrink/weakest-crash.js';
 import type { Explanation, Failure } from './failure.js';
 import { explainMissedBound } from './missed-bound.js';
 
@@ -64,8 +65,11 @@ export const explainJob: Job<Failure & { readonly strict: boolean }, Explanation
   const short = explanationWith(null);
   yield short;
   const { document, registry } = subject;
-  const decisive = yield* findDecisiveFault({ document, scenario, registry, seed: first.seed, strict }, again);
-  const full = decisive === null ? short : explanationWith(decisive);
+  const plan = { document, scenario, registry, seed: first.seed, strict };
+  const weakest = yield* findWeakestCrash(plan, again);
+  if (weakest !== null) yield { ...short, weakest };
+  const decisive = yield* findDecisiveFault(plan, again);
+  const full = { ...(decisive === null ? short : explanationWith(decisive)), ...(weakest && { weakest }) };
   yield full;
   if (full.windows !== undefined)
     yield { ...full, windows: yield* inspectWindows(scenario, first.seed, strict, full.windows) };

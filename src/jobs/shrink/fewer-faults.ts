@@ -48,7 +48,7 @@ function* findExcerpt(failing: Failing, attempt: Attempt, otherSeeds: number): I
  * Removes halves of the schedule, then quarters, and so on down to single faults (Zeller & Hildebrandt 2002). Later
  * chunks are tried first, because their removal leaves more of the run unchanged.
  */
-function* removeChunks(start: Failing, attempt: Attempt, otherSeeds: number): Interruptible<Failing> {
+export function* removeChunks(start: Failing, attempt: Attempt, otherSeeds: number): Interruptible<Failing> {
   let failing = start;
   const count = () => faultsOf(failing.document).length;
   for (let size = Math.ceil(count() / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(Math.min(size, count()) / 2)) {

@@ -22,8 +22,19 @@ export const passes: readonly Pass[] = [
   rounderTimes,
 ];
 
+/** The passes that are worth their runs if each run takes seconds. */
+export const largePasses: readonly Pass[] = [fewerClients, calmerWorld];
+
 export function faultsOf({ faults }: Document): readonly Fields[] {
   return Array.isArray(faults) ? faults : [];
+}
+
+/** Removes all faults of one type at once, starting with the most frequent type, such as hundreds of dropped messages. */
+export function* fewerKindsOfFault({ document }: Failing): Generator<Document> {
+  const faults = faultsOf(document);
+  const verbOf = (fault: Fields) => Object.keys(fault).find((key) => faultNamed(key));
+  const rests = [...new Set(faults.map(verbOf))].map((verb) => faults.filter((fault) => verbOf(fault) !== verb));
+  for (const rest of rests.sort((a, b) => a.length - b.length)) yield { ...document, faults: rest };
 }
 
 /** Removes single faults, which other reductions may have made unnecessary. */

@@ -1,4 +1,6 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
+import { hostOf } from '../../protocols/kit/host.js';
+import type { RunResult, TraceRow } from '../../runner/result.js';
 import { runSeedInterruptibly } from '../../runner/run.js';
 import { type Interruptible, withoutPause } from '../../runner/turns.js';
 import { type Document, loadScenarios } from '../../scenario/index.js';
@@ -6,8 +8,17 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { isEqual } from '../../sim/plain-data.js';
 import { type Decisive, decisiveFault } from './decisive.js';
 import { earlierFaults } from './earlier-faults.js';
-import { removeFaults } from './fewer-faults.js';
-import { earlierEnd, fewerNemesisEntries, type Pass, passes, undisturbed } from './passes.js';
+import { removeChunks, removeFaults } from './fewer-faults.js';
+import {
+  cutAtViolation,
+  earlierEnd,
+  fewerKindsOfFault,
+  fewerNemesisEntries,
+  largePasses,
+  type Pass,
+  passes,
+  undisturbed,
+} from './passes.js';
 import { pinned } from './pin.js';
 import { asDuration } from './times.js';
 import { type Failing, Trial, type TrialPlan } from './trial.js';
@@ -43,6 +54,14 @@ const OTHER_SEEDS = 8;
  * single faults can be removed only from a fixed schedule.
  */
 const PINNING_SEEDS = 40;
+
+/** A run of real servers with this many events takes about a second. */
+const COSTLY_EVENTS = 5000;
+
+/** Whether a run takes too long for hundreds of candidates. This depends on counts, so it is the same on every machine. */
+export function isCostly({ protocol }: Scenario, { events }: RunResult): boolean {
+  return hostOf(protocol).kind === 'server' && events >= COSTLY_EVENTS;
+}
 
 /**
  * Shrinks a failing run, and accepts a reduction only if the same property is still violated. The best result so far is
@@ -89,6 +108,7 @@ export class ShrinkSearch {
     this.after = this.before;
     yield* this.attempt(withExplicitFields(this.before.document, scenario, violation), 0);
     const trace = original.record?.trace ?? [];
+    if (isCostly(scenario, original.result)) return yield* this.shrinkCostly(original.result, trace);
     const scripted = yield* this.attempt(pinned(this.after.document, original.result, trace, scenario), 0);
     yield* this.repeat(earlierEnd, 0);
     if (scripted !== null) this.decisive = yield* decisiveFault(scripted, trial, trace);
@@ -102,6 +122,21 @@ export class ShrinkSearch {
       for (const pass of passes) yield* this.repeat(pass, OTHER_SEEDS);
     }
     this.end = trial.isOver ? 'run-limit' : 'minimal';
+  }
+
+  /**
+   * A few dozen runs must suffice, so each reduction is tried once, with the same seed. Those that leave the start of the
+   * run unchanged come first, because they usually succeed and make all later runs shorter.
+   */
+  private *shrinkCostly(result: RunResult, trace: readonly TraceRow[]): Interruptible<void> {
+    const scripted = yield* this.attempt(pinned(this.after!.document, result, trace, this.plan.scenario), 0);
+    const cut = cutAtViolation(this.after!);
+    if (cut !== null) yield* this.attempt(cut, 0);
+    if (scripted === null) yield* this.repeat(fewerNemesisEntries, 0);
+    yield* this.repeat(fewerKindsOfFault, 0);
+    yield* removeChunks(this.after!, (candidate) => this.attempt(candidate, 0), 0);
+    for (const pass of largePasses) yield* this.repeat(pass, 0);
+    this.end = this.trial!.isOver ? 'run-limit' : 'minimal';
   }
 
   /**

@@ -1,0 +1,70 @@
+// Many programs do not promise to survive a power failure. A report therefore says whether a milder crash fails too.
+import { faultNamed } from '../../faults/traits.js';
+import { crash, restart } from '../../faults/verbs/crash.js';
+import { kill } from '../../faults/verbs/terminate.js';
+import { hostOf } from '../../protocols/kit/host.js';
+import type { RunRecord, RunResult } from '../../runner/result.js';
+import type { Interruptible } from '../../runner/turns.js';
+import type { Document } from '../../scenario/index.js';
+import type { DecisivePlan } from './decisive.js';
+import { type Fields, faultsOf } from './passes.js';
+import { pinned } from './pin.js';
+import { Trial } from './trial.js';
+
+const POWER_FAILURES: readonly string[] = [crash.verb, restart.verb];
+
+export interface WeakestCrash {
+  /** A kill, a power failure on ext4, or a power failure that keeps only what POSIX promises. */
+  readonly kind: 'process' | 'ext4' | 'posix';
+  /** The fault model without the faults of this kind. */
+  readonly survives: readonly string[];
+}
+
+/** Reruns a failing seed with milder crashes. Returns null if crashes do not matter, or if a rerun fails in another way. */
+export function* findWeakestCrash(
+  { document, scenario, seed, strict, registry }: DecisivePlan,
+  { result, record }: { readonly result: RunResult; readonly record: RunRecord | null },
+): Interruptible<WeakestCrash | null> {
+  const { protocol, options, nemesis, file } = scenario;
+  const wanted = result.violations.find(({ expected }) => !expected);
+  if (wanted === undefined || hostOf(protocol).kind !== 'server') return null;
+  if (!result.faults.some(({ verb, startUs }) => POWER_FAILURES.includes(verb) && startUs <= wanted.atUs)) return null;
+  const trial = new Trial({ wanted, strict, registry, file });
+  function* outcomeOf(candidate: Document): Interruptible<'same' | 'pass' | 'other'> {
+    if ((yield* trial.attempt(candidate, [seed])) !== null) return 'same';
+    return trial.hasPassed(candidate, seed) ? 'pass' : 'other';
+  }
+  // A named nemesis has no entries that could be changed.
+  const isListed = nemesis === null || Array.isArray(document.nemesis);
+  const listed = isListed ? document : pinned(document, result, record?.trace ?? [], scenario);
+  if (!isListed && (yield* outcomeOf(listed)) !== 'same') return null;
+
+  const others = protocol.survives.filter((verb) => !POWER_FAILURES.includes(verb));
+  const killed = yield* outcomeOf(withPowerFailuresAs(listed, asKill));
+  if (killed === 'other') return null;
+  if (killed === 'same') {
+    if ((yield* outcomeOf(withPowerFailuresAs(listed, () => []))) === 'same') return null;
+    return { kind: 'process', survives: others.filter((verb) => faultNamed(verb)?.noWorseThan?.({}) !== crash.verb) };
+  }
+  const withExt4 = { ...listed, protocol: { ...(listed.protocol as Fields), fileSystem: 'ext4' } };
+  const onExt4 = options.fileSystem === 'ext4' ? 'same' : yield* outcomeOf(withExt4);
+  if (onExt4 === 'other') return null;
+  return { kind: onExt4 === 'same' ? 'ext4' : 'posix', survives: [...new Set([kill.verb, ...others])] };
+}
+
+function withPowerFailuresAs(document: Document, replace: (entry: Fields) => readonly Fields[]): Document {
+  const changed = (entries: readonly Fields[]) =>
+    entries.flatMap((entry) => (POWER_FAILURES.some((verb) => verb in entry) ? replace(entry) : [entry]));
+  const { nemesis } = document;
+  return {
+    ...document,
+    faults: changed(faultsOf(document)),
+    ...(Array.isArray(nemesis) && { nemesis: changed(nemesis) }),
+  };
+}
+
+function asKill(entry: Fields): readonly Fields[] {
+  const timing = Object.entries(entry).filter(([key]) => !POWER_FAILURES.includes(key) && !(key in crash.modifiers));
+  const target = entry[crash.verb] ?? entry[restart.verb];
+  return [{ ...Object.fromEntries(timing), [kill.verb]: target, ...(restart.verb in entry && { for: '1us' }) }];
+}

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { library } from '../built.js';
+import { isSupported, scenario, shell } from './scenarios.js';
+
+/** A server that runs `first` at its first start, and must pass `check` at its second. */
+async function reportOf(first: string, check: string) {
+  const script = `if [ -e started ]; then ${check} || exit 1; else mkdir started; sync; ${first}; fi; exec sleep 100`;
+  const faults = [{ at: '1s', crash: 'n1', unsynced: 'lost', for: '10ms' }];
+  const file = scenario(shell(script), { faults, run: { for: '2s', seeds: 1, tests: [] } });
+  return (await library.run(file, { jobs: 1 })).text;
+}
+
+it.runIf(isSupported).each([
+  ['any restart', ':', /also fails with kills.*survives: \[pause, partition/s],
+  ['an unsynced file', 'echo 1 > data', /even on ext4.*survives: \[kill, stop, pause/s],
+  ['an unsynced directory', 'echo 1 > data; sync data', /what POSIX.*fileSystem: ext4/s],
+])('names the weakest crash for a failure after %s', async (_, first, expected) => {
+  expect(await reportOf(first, '[ -s data ]')).toMatch(expected);
+});
+
+it.runIf(isSupported)('blames no crash for a failure that needs none', async () => {
+  const text = await reportOf('sleep 1.5; exit 1', 'false');
+  expect(text).toContain('FAIL');
+  expect(text).not.toContain('survives');
+});
