@@ -120,6 +120,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     ...simulation.warnings,
   ];
   const verdict = seedVerdict({ violations, inconclusive });
+  const recoveries = observers.recoveries?.counts ?? {};
   const { loadedCode } = simulation.programs;
   return {
     ...sealed,
@@ -129,6 +130,7 @@ export function resultOfRun(run: ObservedRun, sealed: SealedResult): RunResult {
     ...(verdict !== 'pass' && { digest: observers.digest.of(observers.history.eventsInTime) }),
     ...(verdict !== 'pass' && loadedCode.size > 0 && { loadedCode: [...loadedCode] }),
     eventually: windowsOf(run),
+    ...(Object.keys(recoveries).length > 0 && { recoveries }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(facts.length > 0 && { facts }),
   };

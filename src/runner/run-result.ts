@@ -54,6 +54,8 @@ export interface RunResult {
   readonly programs?: readonly ProgramEnd[];
   /** The real executables and libraries that native programs have loaded. Absent if the seed has passed. */
   readonly loadedCode?: readonly string[];
+  /** @internal The elections, catch-ups and snapshots that servers reported. */
+  readonly recoveries?: Counts;
   /** The number of client operations of each type. */
   readonly invoked?: Counts;
   /** The number of successful client operations of each type. */

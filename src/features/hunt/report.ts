@@ -131,6 +131,7 @@ function headline(result: HuntResult, painter: Painter): string {
 function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readonly string[] {
   if (evidence === undefined || seeds.run === 0) return [];
   const { virtualTimeMs, operations, faults } = evidence;
+  const covered = Object.entries(evidence.recoveries ?? {}).map(([name, count]) => `${name} ${withCommas(count)}`);
   const byCount = Object.entries(faults).sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
   const rows = [
     ['time', `${duration(virtualTimeMs * 1000)} virtual`],
@@ -141,6 +142,7 @@ function evidenceLines({ evidence, seeds }: HuntResult, columns: number): readon
         : `${withCommas(operations.succeeded)} of ${withCommas(operations.invoked)} succeeded`,
     ],
     ['faults', byCount.map(([verb, count]) => `${verb} ${withCommas(count)}`).join(', ') || 'none'],
+    ...(covered.length === 0 ? [] : [['covered', covered.join(', ')] as const]),
   ] as const;
   return rows.flatMap(([label, text]) => hang(left(label, 12), wrap(printable(text), columns - 12)));
 }

@@ -250,7 +250,12 @@ const search = v.object({
   generatedScenarios: count,
   crashPoints: v.optional(v.record(text, v.object({ points: count, tried: count, partlyTried: count }))),
   evidence: v.optional(
-    v.object({ virtualTimeMs: count, operations: v.object({ invoked: count, succeeded: count }), faults: counts }),
+    v.object({
+      virtualTimeMs: count,
+      operations: v.object({ invoked: count, succeeded: count }),
+      faults: counts,
+      recoveries: v.optional(counts),
+    }),
   ),
   failures: v.record(text, count),
   causes: v.exactOptional(counts),

@@ -24,6 +24,7 @@ import { PermanentFailures } from '../liveness/permanent-failures.js';
 import { RemainingWorld } from '../liveness/surviving-cluster.js';
 import { EpisodeLog } from '../recording/episode-log.js';
 import { Measurement } from '../recording/measure.js';
+import { RecoveryCounts } from '../recording/recovery-counts.js';
 import { TraceRecorder, type TraceWindow } from '../recording/trace-recorder.js';
 import { ValueDigest } from '../recording/value-digest.js';
 import { replicasOf } from '../replicas.js';
@@ -48,6 +49,7 @@ export interface Observers {
   readonly redundancy: ReplicatedLogs | null;
   readonly episodes: EpisodeLog;
   readonly marks: MarkSet;
+  readonly recoveries: RecoveryCounts | null;
   readonly decision: DecisionWatch;
   readonly definition: DefinitionWatch;
   readonly worldMarks: WorldMarks;
@@ -149,6 +151,8 @@ export function observersOf(
   const mayBeIdle = (entry: FaultEntry) => hostOf(protocol).hasTests || expectedEffects(entry) !== null;
   const needsEffects = scenario.nemesis !== null || scenario.faults.some(mayBeIdle);
   if (needsEffects) listeners.push(effects);
+  const recoveries = protocol.observes?.length ? new RecoveryCounts(world) : null;
+  if (recoveries !== null) listeners.push(recoveries);
   const gaps = new GapWatch();
   if (hostOf(protocol).hasTests) listeners.push(gaps);
   if (redundancy !== null) listeners.push(honest(redundancy));
@@ -164,6 +168,7 @@ export function observersOf(
     episodes,
     liveness,
     worldMarks,
+    ...(recoveries === null ? [] : [recoveries]),
     ...(needsEffects ? [effects] : []),
   ];
   return {
@@ -178,6 +183,7 @@ export function observersOf(
     redundancy,
     episodes,
     marks,
+    recoveries,
     decision,
     definition,
     worldMarks,

@@ -154,6 +154,19 @@ export const contendingClients: ClientPattern = (context) => {
   };
 };
 
+/** Impatient clients at every server, so that a leader keeps getting writes after it has lost its followers. */
+export const pinnedClients: ClientPattern = (context) => {
+  const { draws, time } = context;
+  const workload = randomWorkload(context, preferringFirst(context));
+  return {
+    ...common(context, workload, 0.15, 0.5),
+    count: 6,
+    rate: time.rate(4, 12),
+    keys: keysOf(draws, workload, draws.pick([4, 8])),
+    ask: 'nearest',
+  };
+};
+
 /** Maelstrom's clients follow their own schedule. */
 function withPhases({ base }: ClientContext, phases: Document): Document {
   return base.sets('clients', 'maelstrom') ? {} : { phases };

@@ -10,6 +10,8 @@ export interface GeneratorVersion {
   readonly fitsPrograms: boolean;
   /** Its own faults replace a named nemesis in the scenario. */
   readonly replacesNamedNemesis: boolean;
+  /** It aims faults at what servers report, with the strategies in `programs/reported.ts`. */
+  readonly usesObservations: boolean;
 }
 
 const ONE: GeneratorVersion = {
@@ -18,6 +20,7 @@ const ONE: GeneratorVersion = {
   variesWorkload: false,
   fitsPrograms: false,
   replacesNamedNemesis: false,
+  usesObservations: false,
 };
 const TWO: GeneratorVersion = { ...ONE, about: 'adds recurring faults', probes: true };
 const THREE: GeneratorVersion = {
@@ -27,7 +30,8 @@ const THREE: GeneratorVersion = {
   fitsPrograms: true,
   replacesNamedNemesis: true,
 };
+const FOUR: GeneratorVersion = { ...THREE, about: "aims at servers' observations", usesObservations: true };
 
-export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = { 1: ONE, 2: TWO, 3: THREE };
+export const GENERATORS: Readonly<Record<number, GeneratorVersion>> = { 1: ONE, 2: TWO, 3: THREE, 4: FOUR };
 
-export const DEFAULT_GENERATOR = 3;
+export const DEFAULT_GENERATOR = 4;

@@ -2,7 +2,7 @@ import { converged } from '../../../checkers/liveness/converged.js';
 import { progress } from '../../../checkers/liveness/progress.js';
 import { type LivenessProperty, usualWithinUs } from '../../../checkers/liveness/property.js';
 import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
-import { findLiveness } from '../../../checkers/liveness/registry.js';
+import { findLiveness, reportedLivenessOf } from '../../../checkers/liveness/registry.js';
 import { faultOf } from '../../../faults/traits.js';
 import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
@@ -51,6 +51,11 @@ export function withLiveness(
     ...properties.map(usualWithinUs),
   );
   const { settleUs } = base.fixedRun;
+  const hasHealed = scenario.faults.every(({ lasts }) => lasts !== 'forever');
+  // After a permanent fault, only the properties of a detector are sure to apply.
+  const reported = reportedLivenessOf(scenario.protocol, isTurnedOff ? [] : profile.programs?.observed).filter(
+    (name) => hasHealed || findLiveness(name, scenario.protocol)!.awaitsNoMessage,
+  );
   const version = (factor: number): Document => {
     const withinUs = boundUs * factor;
     const eventually = properties.map(({ name, value = true }) =>
@@ -61,7 +66,7 @@ export function withLiveness(
     return {
       ...document,
       run: { ...(document.run as Document), settle: inUs(settleUs ?? withinUs + boundUs / 8) },
-      expect: { ...(document.expect as Document), eventually: factor === 0 ? [] : eventually },
+      expect: { ...(document.expect as Document), eventually: [...(factor === 0 ? [] : eventually), ...reported] },
     };
   };
   if (settleUs === null) return { short: version(1), long: version(CONFIRMATION) };
@@ -78,7 +83,9 @@ export function untimedProperties(scenario: Scenario, base: BaseScenario): reado
   const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness), ...base.listedLiveness];
   const hasHistory = clients.count > 0 || clients.from !== undefined;
   return [...new Set(promised)].filter((name) => {
-    const { needsNoDeadline, needsClients } = findLiveness(name, protocol)!;
+    const { needsNoDeadline, needsClients, needs } = findLiveness(name, protocol)!;
+    // No control excuses these, so only scenarios with reliable hardware check them.
+    if (needs !== undefined) return false;
     return (
       needsNoDeadline && (hasHistory || !needsClients) && expect.eventually.every(({ property }) => property !== name)
     );

@@ -64,10 +64,13 @@ export function* probe(base: BaseScenario): Interruptible<Profile> {
   const { run } = base.scenario;
   const watch = base.generator.fitsPrograms && !isDeclared ? new ProgramWatch({ nodes: scenario.nodes, run }) : null;
   const observed = new Probe(scenario, watch, watch !== null && hasTests ? run.forUs + run.settleUs : null);
+  if (base.generator.usesObservations) observed.observable = protocol.observes?.filter((kind) => kind !== 'mark') ?? [];
   try {
     const profile = yield* observed.profile();
     if (watch === null || (!hasTests && watch.seen.writers.length === 0)) return profile;
-    return { ...profile, ...observed.names, programs: { ...watch.seen, eventsPerSecond: observed.eventsPerSecond } };
+    const { eventsPerSecond, reported } = observed;
+    const programs = { ...watch.seen, eventsPerSecond, ...(reported.size > 0 && { observed: [...reported] }) };
+    return { ...profile, ...observed.names, programs };
   } finally {
     observed.simulation.stop();
   }
@@ -83,6 +86,9 @@ interface Reactions {
 class Probe {
   readonly simulation: Simulation;
   eventsPerSecond = 0;
+  /** The kinds of observation to look for, and those of them that have occurred. */
+  observable: readonly string[] = [];
+  readonly reported = new Set<string>();
   private readonly scenario: Scenario;
   private readonly idleUs: Microseconds | null;
   private readonly run: Run;
@@ -135,7 +141,8 @@ class Probe {
   *profile(): Interruptible<Profile> {
     if (!this.run.start()) return DEFAULT_PROFILE;
     const { leaderRole = null, roles = {} } = this.scenario.protocol;
-    const isReady = () => (this.hasClients ? this.reactions.responseUs !== undefined : this.hasLeader);
+    const isReady = () =>
+      this.hasClients ? this.reactions.responseUs !== undefined : this.hasLeader || this.isLeaderless;
     const startsUp = this.hasClients || leaderRole !== null;
     if (startsUp && !(yield* this.waitUntil(isReady))) return DEFAULT_PROFILE;
     const startupUs = this.simulation.now();
@@ -175,7 +182,7 @@ class Probe {
   /** Crashes the leader, or each server in turn if no leader is known. Returns the slowest reaction. */
   private *crashServers(isElected: boolean, startupUs: Microseconds) {
     const { simulation } = this;
-    const { isDetector = false } = this.scenario.protocol;
+    const isDetector = this.scenario.protocol.isDetector === true || (this.isLeaderless && this.reported.has('trust'));
     let reactionUs = 0;
     for (const server of replicasOf(this.scenario, simulation).slice(0, isElected ? 2 : MOST_CRASHES)) {
       const target = isElected ? this.leader : server;
@@ -259,6 +266,10 @@ class Probe {
       if (isTolerated) tolerated.push(kind);
     }
     return tolerated;
+  }
+
+  private get isLeaderless(): boolean {
+    return this.reported.size > 0 && !this.reported.has('role');
   }
 
   private get hasClients(): boolean {
@@ -359,6 +370,9 @@ class Probe {
         if (!isServer(from) || !isServer(to) || from === to) return;
         note(this.messages, type);
         this.recent.push({ from, to, type });
+      },
+      onObservation: (_node, { kind }) => {
+        if (this.observable.includes(kind)) this.reported.add(kind);
       },
       onCell: onWrite,
       onAppend: (node, name) => {

@@ -29,7 +29,7 @@ export interface Profile {
   readonly allServe: boolean;
   /** The faults during which clients continued to get responses. */
   readonly progressDespite: readonly PersistentFault[];
-  /** Set in generator 3 if the nodes are programs with sockets or files. */
+  /** Set from generator 3 on if the nodes are programs with sockets or files. */
   readonly programs?: ProgramProfile;
 }
 

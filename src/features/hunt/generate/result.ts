@@ -63,6 +63,8 @@ export interface HuntEvidence {
   readonly operations: { readonly invoked: number; readonly succeeded: number };
   /** The number of faults of each kind, such as `{ crash: 120 }`. */
   readonly faults: Readonly<Record<string, number>>;
+  /** The numbers of `elections`, `catch-ups` and installed `snapshots`, as far as servers report them. */
+  readonly recoveries?: Readonly<Record<string, number>> | undefined;
 }
 
 /** The coverage of the file operations that have the same call, file and neighbouring calls. */

@@ -74,7 +74,7 @@ export class ScenarioGenerator {
   private generate(index: number): GeneratedScenario {
     const { name, profile } = this.settings;
     if (profile?.programs === undefined) return this.forAnyProtocol(index);
-    const turn = turnForPrograms(index, this.base, profile.programs);
+    const turn = turnForPrograms(index, this.base, profile);
     if (typeof turn === 'number') return this.forAnyProtocol(turn);
     const draws = new Draws(randomStream(name, `programs ${index}`));
     return this.recurring(draws, this.adapted(turn, draws), profile) ?? this.oneOff(draws, profile);

@@ -66,6 +66,7 @@ export class HuntTally {
   private warnings: readonly string[] = [];
   private firstVacuous: RunResult | null = null;
   private readonly totals = { virtualTimeUs: 0, invoked: 0, succeeded: 0 };
+  private readonly recoveries = new Map<string, number>();
   private readonly faultsByVerb = new Map<string, number>();
   /** How often each fault entry fired. The user's own entries have the same paths in every generated scenario. */
   private readonly fired = new Map<string, { episodes: number; withoutEffect: number }>();
@@ -108,6 +109,8 @@ export class HuntTally {
     for (const mark of run.marks) this.marks.add(mark);
     this.examined.add(run);
     this.addEvidence(run);
+    for (const [name, count] of Object.entries(run.recoveries ?? {}))
+      this.recoveries.set(name, (this.recoveries.get(name) ?? 0) + count);
     this.findings.add(run);
     this.seedFacts.add(run);
     this.service.add(run);
@@ -144,6 +147,7 @@ export class HuntTally {
       virtualTimeMs: Math.round(virtualTimeUs / 1000),
       operations,
       faults: Object.fromEntries(this.faultsByVerb),
+      ...(this.recoveries.size > 0 && { recoveries: Object.fromEntries(this.recoveries) }),
     };
   }
 

@@ -1,4 +1,5 @@
 import { lostSeedsDiagnostic } from '../../../jobs/seeds/collector.js';
+import { isCostly } from '../../../jobs/shrink/shrink.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { Corpus } from '../../../platform/corpus/corpus.js';
@@ -13,7 +14,7 @@ import { MAX_BATCH, type SeedSource } from '../../../platform/sweeps/seed-source
 import { hostOf } from '../../../protocols/kit/host.js';
 import { quoted } from '../../../report/reproduce.js';
 import type { Diagnostic } from '../../../runner/result.js';
-import { commandVerdict, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
 import { GENERATORS } from '../generate/generators.js';
 import { DEFAULT_PROFILE } from '../generate/profile.js';
 import { uncheckedWarning } from '../generate/programs/coverage.js';
@@ -64,7 +65,11 @@ export async function huntSubject(
     options,
   );
   const failures = [...tally.failures, ...lost];
-  const chosen = worthShrinking(failures);
+  // If runs are costly, the time suffices only for one failure of each kind.
+  const chosen = worthShrinking(failures).filter((failure, index, all) => {
+    const isFirst = all.findIndex((other) => findingOf(other) === findingOf(failure)) === index;
+    return isFirst || failure.run === null || !isCostly(subject.scenario, failure.run);
+  });
   const soonMs = performance.now() + SHRINKING.leastMs;
   const untilMs = signal?.aborted ? soonMs : Math.max(soonMs, endMs);
   const { seeds } = tally;
@@ -118,8 +123,6 @@ async function search(
     if (isFull() || (tally.failures.length > 0 && searching.reason !== null)) stop.expire();
   };
   void searching.when.then(stopIfDue);
-  const warning = uncheckedWarning(subject.scenario);
-  if (warning !== null) onWarning?.(warning);
   const version = generatorVersionOf(options);
   try {
     // If the protocol crashes or hangs during the probe, continue with the default profile. The seeds will then fail in
@@ -131,6 +134,8 @@ async function search(
       profile: probed && (probed.kind === 'done' ? probed.result : DEFAULT_PROFILE),
     };
     tally.profile = settings.profile;
+    const warning = uncheckedWarning(subject.scenario, settings.profile);
+    if (warning !== null) onWarning?.(warning);
     const sweep = { subject, seeds: { ranges: [{ first, last: first + count - 1 }], partial: true } };
     const outcome = await runScenarios([sweep], {
       stop,

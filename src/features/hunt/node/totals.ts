@@ -34,6 +34,9 @@ function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEviden
       succeeded: sum(parts.map(({ operations }) => operations.succeeded)),
     },
     faults: sumByName(parts.map(({ faults }) => faults)),
+    ...(parts.some(({ recoveries }) => recoveries) && {
+      recoveries: sumByName(parts.map(({ recoveries = {} }) => recoveries)),
+    }),
   };
 }
 

@@ -7,7 +7,7 @@ import { FileNames } from '../../crash-points/file-names.js';
 /** A database may have thousands of files, so only those that it changes most often are kept. */
 const MOST_FILES = 8;
 
-/** What the probe has learnt about programs, which declare nothing about themselves. Only generator 3 uses this. */
+/** What the probe has learnt about programs, which declare nothing about themselves. */
 export interface ProgramProfile {
   /** The servers that changed files. Tests are left out, unless every node is a test. */
   readonly writers: readonly string[];
@@ -17,6 +17,8 @@ export interface ProgramProfile {
   readonly links: readonly (readonly [from: string, to: string])[];
   /** The events in a virtual second of a healthy cluster under load, or 0 if they were not counted. */
   readonly eventsPerSecond: number;
+  /** The kinds of observation that servers reported, if the generator uses them. */
+  readonly observed?: readonly string[];
 }
 
 /** Returns the nodes that generated faults may stop. If every node is a test, the tests are the system under test. */

@@ -1,0 +1,145 @@
+// The messages of real servers are opaque, so these strategies aim at the steps that the servers report.
+import type { Document } from '../../../../scenario/index.js';
+import type { BaseScenario } from '../base-scenario.js';
+import { busyClients, type ClientPattern, pinnedClients, steadyClients } from '../client-patterns.js';
+import { laggingNode, leaderChurn, shortLeadership } from '../fault-patterns.js';
+import { bridges } from '../network-patterns.js';
+import { outage, type Pattern, type PatternContext, percent, quickRestart } from '../pattern.js';
+import type { Profile } from '../profile.js';
+import type { Strategy } from '../strategies/index.js';
+
+/** Later writes would repair a replica that is stuck. */
+const thenIdle: ClientPattern = (context) => ({ ...pinnedClients(context), until: 'settle' });
+
+/** Isolates one leader after another. The last one returns when the settle phase begins. */
+const isolatedLeaders: Pattern = ({ draws, time, leader, from, until }) => {
+  const faults: Document[] = [];
+  for (let end = until; end > from + 2; ) {
+    const start = Math.max(from + 0.5, end - draws.between(3, 7));
+    faults.unshift({
+      at: time.exactly(start),
+      isolate: leader,
+      ...(end < until && { for: time.exactly(end - start) }),
+    });
+    end = start - draws.between(1, 3);
+  }
+  return faults;
+};
+
+/** Followers store entries that the leader cannot commit, and that it or its successor sends again. */
+const deafLeaders: Pattern = ({ time, leader }) => [
+  { block: { from: 'all', to: leader }, every: time.random(0.5, 2), for: time.range(0.3, 1.5), max: 1 },
+];
+
+/** A log that was repaired wrongly on disk looks right until its server reads it again. */
+const finalRestart: Pattern = (context) => [
+  { at: context.time.exactly(context.until * 0.95), ...quickRestart(context, 'all') },
+];
+
+function after({ draws, time }: PatternContext, observe: string, [low, high]: readonly [number, number]): Document {
+  // A server also reports while it recovers. If it always failed then, it would never take part again.
+  const when = { observe, uptime: time.exactly(0.5), delay: time.random(0.001, 0.05) };
+  return { when, chance: percent(draws, low, high) };
+}
+
+/** If servers do not report their votes, any of them may have voted for a new leader. */
+const restartedVoters: Pattern = (context) =>
+  context.profile.programs!.observed!.includes('vote')
+    ? [{ ...after(context, 'vote', [50, 100]), ...quickRestart(context, 'sender') }]
+    : [{ ...after(context, context.leader!, [50, 100]), ...quickRestart(context, 'follower') }];
+
+const interruptedSnapshots: Pattern = (context) => {
+  const fault = context.draws.chance(0.6) ? quickRestart(context, 'sender') : outage(context, context.leader ?? 'any');
+  return [{ ...after(context, 'restore', [50, 100]), ...fault }];
+};
+
+/** The kinds of observation that have a strategy of their own, or that promise nothing. */
+const NOT_STEPS = ['role', 'vote', 'restore', 'trust', 'paxos:propose'];
+
+function stepsOf({ programs }: Profile): readonly string[] {
+  return (programs?.observed ?? []).filter((kind) => !NOT_STEPS.includes(kind));
+}
+
+/** Interrupts a server right after a step, such as a promise or a decision, before the others know of it. */
+const interruptedSteps: Pattern = (context) => {
+  const { draws, profile } = context;
+  const fault = draws.chance(0.5) ? quickRestart(context, 'sender') : outage(context, 'sender');
+  const observe = draws.pick(stepsOf(profile));
+  return [{ ...after(context, observe, [10, 60]), ...(draws.chance(0.5) && { when: { observe } }), ...fault, max: 1 }];
+};
+
+const deposedWriter: Strategy = {
+  name: 'deposed-writer',
+  faults: [[isolatedLeaders, 1]],
+  clients: [[thenIdle, 1]],
+  length: [8, 20],
+  liveness: 'healed',
+};
+
+const repairedLogs: Strategy = {
+  name: 'repaired-logs',
+  faults: [
+    [leaderChurn, 1],
+    [deafLeaders, 0.7],
+    [shortLeadership, 0.5],
+    [finalRestart, 1],
+  ],
+  clients: [
+    [pinnedClients, 1],
+    [busyClients, 1],
+  ],
+  length: [10, 24],
+  liveness: 'healed',
+};
+
+const contestedVotes: Strategy = {
+  name: 'contested-votes',
+  faults: [
+    [restartedVoters, 1],
+    [bridges, 0.7],
+    [leaderChurn, 1],
+    [shortLeadership, 0.5],
+  ],
+  clients: [[steadyClients, 1]],
+  liveness: 'none',
+};
+
+const snapshots: Strategy = {
+  name: 'snapshots',
+  faults: [
+    [laggingNode, 1],
+    [interruptedSnapshots, 1],
+    [finalRestart, 0.5],
+  ],
+  clients: [
+    [thenIdle, 1],
+    [busyClients, 1],
+  ],
+  length: [10, 24],
+  liveness: 'healed',
+};
+
+const reportedSteps: Strategy = {
+  name: 'reported-steps',
+  faults: [
+    [interruptedSteps, 1],
+    [interruptedSteps, 0.5],
+    [bridges, 0.3],
+  ],
+  clients: [[steadyClients, 1]],
+  length: [8, 20],
+  liveness: 'healed',
+};
+
+/** Returns the strategies that suit what the probe saw, in the order of their turns. */
+export function reportedStrategies(profile: Profile, { scenario }: BaseScenario): readonly Strategy[] {
+  const observed = profile.programs?.observed;
+  if (observed === undefined) return [];
+  // The probe may be too short to see a snapshot.
+  const mayRestore = observed.includes('apply') && scenario.protocol.observes?.includes('restore');
+  return [
+    ...(profile.hasLeader ? [deposedWriter, repairedLogs, contestedVotes] : []),
+    ...(mayRestore ? [snapshots] : []),
+    ...(stepsOf(profile).length > 0 ? [reportedSteps] : []),
+  ];
+}
