@@ -2,6 +2,7 @@ import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
 import type { PropertyContext, PropertyDefinition } from './property.js';
+import { reportViolation } from './property.js';
 
 class OneVotePerTerm implements Listener {
   private readonly context: PropertyContext;
@@ -13,7 +14,7 @@ class OneVotePerTerm implements Listener {
   }
 
   onVote(node: NodeId, { epoch, candidate }: Observations['vote']): void {
-    const { world, violate } = this.context;
+    const { world } = this.context;
     const key = `${epoch}/${node}`;
     const nowUs = world.now();
     const first = this.votes.get(key) ?? { candidate, atUs: nowUs };
@@ -22,7 +23,9 @@ class OneVotePerTerm implements Listener {
     // A program may name a candidate by an ID of its own.
     const [one, other] = [first.candidate, candidate].map((id) => (typeof id === 'number' ? world.nameOf(id) : id));
     const message = `${world.nameOf(node)} voted for both ${one} and ${other} in term ${epoch}.`;
-    violate([node], message, nowUs, () => [first.atUs, nowUs].map((atUs) => ({ node, atUs })));
+    reportViolation(this.context, [node], { text: message, epochs: [epoch] }, nowUs, () =>
+      [first.atUs, nowUs].map((atUs) => ({ node, atUs })),
+    );
   }
 }
 

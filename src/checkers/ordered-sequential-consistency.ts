@@ -5,6 +5,7 @@ import { AppliedCommands } from '../workloads/applied-commands.js';
 import { SEQUENCES } from '../workloads/history.js';
 import { type ClientOperation, operationsOf } from './conditions/operations.js';
 import type { PropertyContext, PropertyDefinition } from './property.js';
+import { reportViolation } from './property.js';
 import { seconds } from './wording.js';
 
 /**
@@ -116,9 +117,13 @@ class OrderedSequentialConsistency implements Listener {
     const object = key === '' ? '' : ` of ${key}`;
     const given = asked === null ? '' : ` ${JSON.stringify(asked)}`;
     const result = returned === undefined ? '' : ` → ${JSON.stringify(returned)}`;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [client],
-      `${this.context.world.nameOf(client)}'s ${f}${object}${given}${result} (completed at ${seconds(answeredUs)}) ${what}.`,
+      {
+        text: `${this.context.world.nameOf(client)}'s ${f}${object}${given}${result} (completed at ${seconds(answeredUs)}) ${what}.`,
+        timesUs: [answeredUs],
+      },
       answeredUs,
       () => [
         { node: client, atUs: calledUs },

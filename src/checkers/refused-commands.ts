@@ -2,6 +2,7 @@ import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
 import type { PropertyContext, PropertyDefinition } from './property.js';
+import { reportViolation } from './property.js';
 import { seconds } from './wording.js';
 
 /** A membership change that must be rejected. */
@@ -59,9 +60,13 @@ class RefusedCommands implements Listener {
       const [name, who] = [world.nameOf(member), world.nameOf(asked)];
       const among = members.map((each) => world.nameOf(each)).join(' ');
       const done = change === 'add' ? `adds ${name}` : `removes ${name}`;
-      this.context.violate(
+      reportViolation(
+        this.context,
         [asked, node],
-        `${who} ${done}, but should have refused the request at ${seconds(atUs)}: the members are ${among}.`,
+        {
+          text: `${who} ${done}, but should have refused the request at ${seconds(atUs)}: the members are ${among}.`,
+          timesUs: [atUs],
+        },
         world.now(),
         () => [{ node: asked, atUs }],
       );

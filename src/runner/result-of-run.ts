@@ -1,5 +1,6 @@
 import { progress } from '../checkers/liveness/progress.js';
 import { usualWithinUs } from '../checkers/liveness/property.js';
+import type { ViolationTopics } from '../checkers/property.js';
 import type { Injector } from '../faults/injector.js';
 import { isRedundant } from '../faults/redundant.js';
 import { latenciesOf, rangeOf } from '../metrics/availability/operation-latency.js';
@@ -194,6 +195,7 @@ function violationResult(
     status: Object.fromEntries(
       status.map(({ name, status: fields }) => [name, fields && (names.within(fields) as Status)]),
     ),
+    ...(violation.topics && { topics: names.within(violation.topics) as ViolationTopics }),
     ...(moments.length === 0 ? {} : { evidence: moments }),
     ...(Number.isSafeInteger(logIndex) ? { logIndex: logIndex! } : {}),
     ...(violation.extent && { extent: violation.extent }),

@@ -1,3 +1,4 @@
+import type { ViolationTopics } from '../checkers/property.js';
 import type { Sample } from '../metrics/metric.js';
 import type { Status } from '../sim/world.js';
 import type { HistoryEvent } from '../workloads/history.js';
@@ -160,6 +161,8 @@ export interface RunViolation {
   readonly evidence?: readonly { readonly node: string; readonly atUs: number }[];
   /** The index of the replicated log entry that the violation concerns, if the property states one. */
   readonly logIndex?: number;
+  /** @internal As in `Violation`, with ballots in the form that they have in the trace. */
+  readonly topics?: ViolationTopics;
   /** For a liveness violation: none of the listed nodes is waiting for a message. */
   readonly awaitsNoMessage?: boolean;
   /** @internal How much of the service has stopped for good. Shrinking preserves this. */

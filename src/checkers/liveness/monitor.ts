@@ -1,6 +1,6 @@
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { Moment } from '../property.js';
+import type { Moment, ViolationTopics } from '../property.js';
 
 /** An interval of a run within which a liveness property must be satisfied. */
 export interface Window {
@@ -19,6 +19,8 @@ export type WindowOutcome =
       readonly kind: 'late';
       readonly nodes: readonly NodeId[];
       readonly message: string;
+      /** @internal */
+      readonly topics?: ViolationTopics;
       /** The events that the counterexample should show. They are given if the cause is a wrong result, not a stall. */
       readonly evidence?: readonly Moment[];
     }

@@ -26,7 +26,7 @@ export interface RecordedViolation extends Omit<Violation, 'evidence'> {
 }
 
 /** Something that a seed has shown about a check. The nodes and the evidence are used if the fact fails the seed. */
-export interface SeedFact extends Pick<Violation, 'property' | 'message' | 'evidence' | 'awaitsNoMessage'> {
+export interface SeedFact extends Pick<Violation, 'property' | 'message' | 'topics' | 'evidence' | 'awaitsNoMessage'> {
   readonly kind: FactKind;
   readonly extent?: Extent;
   readonly nodes?: readonly NodeId[];
@@ -176,14 +176,22 @@ export class PropertyChecker {
   private contextOf(running: RunningProperty, base: Watched): PropertyContext {
     const { name } = running;
     const { world, model, leaderRole = null, options = {}, history, searchBudget, entryServers } = base;
-    const violate: PropertyContext['violate'] = (nodes, message, atUs = world.now(), evidence = () => [], logIndex) => {
+    const violate: PropertyContext['violate'] = (
+      nodes,
+      message,
+      atUs = world.now(),
+      evidence = () => [],
+      logIndex,
+      stated,
+    ) => {
       if (!Array.isArray(nodes) || typeof message !== 'string') {
         throw new Error(
           `the property ${name} calls violate(${typeof nodes}, ${typeof message}): expected a list of nodes and a message string`,
         );
       }
+      const topics = stated ?? (running.user === null ? {} : undefined);
       const involved = [...new Set<NodeId>(nodes)];
-      this.record({ property: name, kind: 'safety', nodes: involved, message, atUs, evidence, logIndex });
+      this.record({ property: name, kind: 'safety', nodes: involved, message, topics, atUs, evidence, logIndex });
     };
     // The context is built field by field, because V8 may give a spread copy its own hidden class, which slows every
     // access.
@@ -218,7 +226,7 @@ export class PropertyChecker {
   report({ kind, nodes = [], ...fact }: SeedFact): void {
     const { property, message } = fact;
     const severity = severityOf(kind);
-    if (severity === 'fail') this.record({ ...fact, kind: 'liveness', nodes, atUs: this.world.now() });
+    if (severity === 'fail') this.record({ topics: {}, ...fact, kind: 'liveness', nodes, atUs: this.world.now() });
     else if (severity === 'inconclusive') this.inconclusive.push({ property, why: message });
     else this.facts.push({ kind: kind as RunFact['kind'], property, message });
   }

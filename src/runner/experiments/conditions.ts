@@ -33,7 +33,13 @@ export function* awaitCondition(
   if (outcome.kind !== 'late' || !run.canContinue) return;
   const explanation = explanationOf(run, stop, [{ servers: outcome.nodes.map((node) => run.simulation.nameOf(node)) }]);
   const message = `${outcome.message} The run was continued until ${seconds(run.simulation.now())}. ${explanation}`;
-  run.observers.judge.report({ kind: kindOfStop(stop), property, message, nodes: outcome.nodes });
+  run.observers.judge.report({
+    kind: kindOfStop(stop),
+    property,
+    message,
+    nodes: outcome.nodes,
+    topics: outcome.topics ?? {},
+  });
 }
 
 function* holdsWithoutFaults(run: Continuation, property: string, controls: number): Interruptible<boolean> {

@@ -4,6 +4,7 @@ import { progress } from '../../checkers/liveness/progress.js';
 import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
+import { isBuiltIn } from '../../checkers/property.js';
 import { seconds } from '../../checkers/wording.js';
 import type { Episode } from '../../faults/episode.js';
 import type { FaultWatcher } from '../../faults/injector.js';
@@ -241,6 +242,7 @@ export class LivenessWatch implements FaultWatcher {
       nodes: outcome.nodes,
       message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}${remedy}`,
       atUs,
+      topics: isBuiltIn(this.properties[window.expectation]!) ? (outcome.topics ?? {}) : undefined,
       evidence: () => outcome.evidence ?? [],
       ...(awaitsNoMessage ? { awaitsNoMessage } : {}),
     });

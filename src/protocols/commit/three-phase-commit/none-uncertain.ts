@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../checkers/property.js';
+import { reportViolation } from '../../../checkers/property.js';
 import { eachOf } from '../../../sim/each-of.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { TransactionId } from '../shared/messages.js';
@@ -32,9 +33,13 @@ class NoneUncertain extends DecisionChecker {
     const { transaction, participants, votedUs } = entry;
     const left = participants.find((each) => each !== node && this.uncertain[each]!.has(transaction));
     if (left === undefined) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node, left],
-      `transaction ${transaction}: ${this.nameOf(node)} committed while ${this.nameOf(left)}, which voted yes and stayed up, was still uncertain.`,
+      {
+        text: `transaction ${transaction}: ${this.nameOf(node)} committed while ${this.nameOf(left)}, which voted yes and stayed up, was still uncertain.`,
+        transactions: [transaction],
+      },
       atUs,
       () => [
         { node: left, atUs: votedUs[left] ?? madeUs },

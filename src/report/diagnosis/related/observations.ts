@@ -35,7 +35,7 @@ export function accumulatedBefore(
   const violating = last?.rows.findLast(({ row }) => isCustom(row))?.row;
   if (last === undefined || violating === undefined) return [];
   const earlier = steps.slice(0, last.index);
-  const identifiers = identifiersOf(violating, new Topics(violation.message));
+  const identifiers = identifiersOf(violating, new Topics(violation));
   const isSame = (fields: readonly Field[]) =>
     identifiers.some(([name, value]) => fields.some(([other, held]) => other === name && held === value));
   const observed = earlier.flatMap((step) => {

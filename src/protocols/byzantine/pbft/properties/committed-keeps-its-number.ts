@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
@@ -45,10 +46,15 @@ class CommittedKeepsItsNumber implements Listener {
     if (digest === first.digest || view <= first.view) return;
     const { world } = this.context;
     const atUs = world.now();
-    this.context.violate(
+    reportViolation(
+      this.context,
       [first.node, node],
-      `${world.nameOf(node)} prepared a request with sequence number ${key} in view ${view}, ` +
-        `but ${world.nameOf(first.node)} had committed a different request with that number.`,
+      {
+        text:
+          `${world.nameOf(node)} prepared a request with sequence number ${key} in view ${view}, ` +
+          `but ${world.nameOf(first.node)} had committed a different request with that number.`,
+        epochs: [view],
+      },
       atUs,
       () => [first, { node, atUs }],
     );

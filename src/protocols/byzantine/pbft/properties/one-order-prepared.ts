@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import type { Certificate, Digest } from '../messages.js';
@@ -27,9 +28,13 @@ class OneOrderPrepared implements Listener {
     const first = this.first.get(place);
     if (first === undefined) this.first.set(place, here);
     else if (first.digest !== digest) {
-      this.context.violate(
+      reportViolation(
+        this.context,
         [first.node, node],
-        `${world.nameOf(first.node)} and ${world.nameOf(node)} prepared different requests with sequence number ${key} in view ${view}.`,
+        {
+          text: `${world.nameOf(first.node)} and ${world.nameOf(node)} prepared different requests with sequence number ${key} in view ${view}.`,
+          epochs: [view],
+        },
         here.atUs,
         () => [first, here],
       );

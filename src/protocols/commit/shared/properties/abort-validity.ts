@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import type { TransactionId } from '../messages.js';
@@ -51,11 +52,12 @@ class AbortValidity implements Listener, Hears<'transaction:begun', Begun>, Hear
     if (begun?.by !== node) return;
     this.begun.delete(transaction);
     if (outcome === 'commit' || this.lastTroubleUs >= begun.atUs || this.ledger.isRefused(transaction)) return;
-    this.context.violate(
-      [node],
-      `${this.context.world.nameOf(node)} aborted transaction ${transaction}, although no participant voted no and there was no ` +
+    reportViolation(this.context, [node], {
+      text:
+        `${this.context.world.nameOf(node)} aborted transaction ${transaction}, although no participant voted no and there was no ` +
         'crash, message loss or timeout after it began.',
-    );
+      transactions: [transaction],
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import { DecisionChecker } from './decision-checker.js';
 import type { FirmDecision } from './ledger.js';
@@ -13,9 +14,10 @@ class AtomicAgreement extends DecisionChecker {
     const [one, two] = [other, decision].map(
       (each) => `${this.nameOf(each.node)} ${verb(each)} at ${seconds(each.atUs)}`,
     );
-    this.context.violate(
+    reportViolation(
+      this.context,
       [other.node, decision.node],
-      `transaction ${entry.transaction}: ${one}, but ${two}.`,
+      { text: `transaction ${entry.transaction}: ${one}, but ${two}.`, transactions: [entry.transaction] },
       decision.atUs,
       () => [...this.momentsOf(other), ...this.momentsOf(decision)],
     );

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Log } from '../../../../sim/disk/disk-types.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
@@ -23,10 +24,10 @@ class AppliedIsCommitted implements Listener {
     this.logs[node] ??= world.diskOf(node).log('log');
     const { transaction, record } = this.logs[node].at(index)!;
     if (record === 'commit' || record === 'committed-alone') return;
-    this.context.violate(
-      [node],
-      `transaction ${transaction} was applied on ${world.nameOf(node)}, but its log record is "${record}", not "commit".`,
-    );
+    reportViolation(this.context, [node], {
+      text: `transaction ${transaction} was applied on ${world.nameOf(node)}, but its log record is "${record}", not "commit".`,
+      transactions: [transaction],
+    });
   }
 }
 

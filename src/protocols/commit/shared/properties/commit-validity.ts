@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { DecisionChecker } from './decision-checker.js';
 import type { FirmDecision } from './ledger.js';
 import { DECIDED } from './ledger.js';
@@ -17,9 +18,13 @@ class CommitValidity extends DecisionChecker {
     const reasons = against.map(
       (other) => `${this.nameOf(other)} ${votes[other] === undefined ? 'has not voted' : 'voted no'}`,
     );
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node, ...against],
-      `${this.nameOf(node)} committed transaction ${transaction}, but ${reasons.join(' and ')}.`,
+      {
+        text: `${this.nameOf(node)} committed transaction ${transaction}, but ${reasons.join(' and ')}.`,
+        transactions: [transaction],
+      },
       atUs,
       () => [
         ...participants.flatMap((other) =>

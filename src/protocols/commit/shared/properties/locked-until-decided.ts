@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
@@ -56,10 +57,15 @@ class LockedUntilDecided
     for (const other of this.undecided[node]!) {
       if (other.transaction === transaction || !Object.hasOwn(other.writes, account)) continue;
       const { world } = this.context;
-      this.context.violate(
+      reportViolation(
+        this.context,
         [node],
-        `on ${world.nameOf(node)}, transaction ${transaction} ${mode === 'read' ? 'read' : 'wrote'} ${account} while transaction ` +
-          `${other.transaction} was prepared to write that account and was still undecided.`,
+        {
+          text:
+            `on ${world.nameOf(node)}, transaction ${transaction} ${mode === 'read' ? 'read' : 'wrote'} ${account} while transaction ` +
+            `${other.transaction} was prepared to write that account and was still undecided.`,
+          transactions: [transaction, other.transaction],
+        },
         world.now(),
         () => [
           { node, atUs: other.atUs },

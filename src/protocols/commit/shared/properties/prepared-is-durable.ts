@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import type { TransactionId, Vote } from '../messages.js';
@@ -19,11 +20,12 @@ class PreparedIsDurable implements Listener {
   private check(from: NodeId, sent: Vote): void {
     if (sent.vote !== 'yes' || this.canStillCommit(from, sent.transaction)) return;
     const name = this.context.world.nameOf(from);
-    this.context.violate(
-      [from],
-      `${name} voted yes on transaction ${sent.transaction} before its prepare record was durable, ` +
+    reportViolation(this.context, [from], {
+      text:
+        `${name} voted yes on transaction ${sent.transaction} before its prepare record was durable, ` +
         'so it would be unable to commit after a crash.',
-    );
+      transactions: [sent.transaction],
+    });
   }
 
   /**

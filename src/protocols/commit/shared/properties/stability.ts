@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import { DecisionChecker } from './decision-checker.js';
 import type { FirmDecision } from './ledger.js';
@@ -11,10 +12,16 @@ class Stability extends DecisionChecker {
     const first = this.firstOf(decision);
     if (first === decision) return;
     const name = this.nameOf(node);
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${name} decided at ${seconds(first.atUs)} to ${first.outcome} transaction ${entry.transaction}, ` +
-        `but at ${seconds(atUs)} it decided to ${outcome} it.`,
+      {
+        text:
+          `${name} decided at ${seconds(first.atUs)} to ${first.outcome} transaction ${entry.transaction}, ` +
+          `but at ${seconds(atUs)} it decided to ${outcome} it.`,
+        transactions: [entry.transaction],
+        timesUs: [first.atUs, atUs],
+      },
       atUs,
       () => [...this.momentsOf(first), ...this.momentsOf(decision)],
     );

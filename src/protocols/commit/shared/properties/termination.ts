@@ -141,7 +141,11 @@ export class Termination
         ({ node, transaction, sinceUs }) =>
           `${this.world.nameOf(node)} has been in doubt about transaction ${transaction} since ${seconds(sinceUs)}`,
       );
-      return { kind: 'late', nodes: late.map(({ node }) => node), message: `${descriptions.join('; ')}.` };
+      const topics = {
+        transactions: late.map(({ transaction }) => transaction),
+        timesUs: late.map(({ sinceUs }) => sinceUs),
+      };
+      return { kind: 'late', topics, nodes: late.map(({ node }) => node), message: `${descriptions.join('; ')}.` };
     }
     if (slowest !== undefined) return { kind: 'met', tookUs: slowest };
     return this.hasDecided && this.noLiveNodeInDoubt() ? { kind: 'met', tookUs: 0 } : { kind: 'idle' };

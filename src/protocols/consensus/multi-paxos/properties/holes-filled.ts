@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { type Ballot, isSameBallot } from '../../shared/ballot.js';
@@ -34,9 +35,13 @@ class HolesFilled implements Listener {
     while (asked.next < first && this.votes.chosenIn(asked.next) !== undefined) asked.next += 1;
     if (asked.next < first) {
       const name = this.context.world.nameOf(from);
-      this.context.violate(
+      reportViolation(
+        this.context,
         [from],
-        `${name} proposed slot ${first} but skipped undecided slot ${asked.next}, so later commands can never be executed.`,
+        {
+          text: `${name} proposed slot ${first} but skipped undecided slot ${asked.next}, so later commands can never be executed.`,
+          indexes: [first, asked.next],
+        },
         this.context.world.now(),
         undefined,
         asked.next,

@@ -1,4 +1,5 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
@@ -51,9 +52,13 @@ class NoHolesApplied implements Listener {
     const { world } = this.context;
     const before = this.last[node]!;
     const times = [this.lastUs[node] ?? world.now(), world.now()];
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} applied slot ${index} directly after slot ${before}, skipping slot ${before + 1}.`,
+      {
+        text: `${world.nameOf(node)} applied slot ${index} directly after slot ${before}, skipping slot ${before + 1}.`,
+        indexes: [index, before, before + 1],
+      },
       world.now(),
       () => times.map((atUs) => ({ node, atUs })),
       before + 1,
@@ -62,9 +67,14 @@ class NoHolesApplied implements Listener {
 
   private reportConflict(index: number, first: Application, other: Application): void {
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [first.node, other.node],
-      `in slot ${index}, ${world.nameOf(first.node)} applied ${commandName(first)}, but ${world.nameOf(other.node)} applied ${commandName(other)}.`,
+      {
+        text: `in slot ${index}, ${world.nameOf(first.node)} applied ${commandName(first)}, but ${world.nameOf(other.node)} applied ${commandName(other)}.`,
+        indexes: [index],
+        commands: [first, other],
+      },
       other.atUs,
       () => [first, other],
       index,

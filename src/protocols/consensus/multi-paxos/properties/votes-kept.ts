@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Command, SnapshotOfState } from '../messages.js';
@@ -16,11 +17,12 @@ class VotesKept implements Listener {
 
   onMap(node: NodeId, name: string, slot: string | number, vote: unknown): void {
     if (vote !== undefined || name !== 'accepted' || Number(slot) <= this.knownTo(node)) return;
-    this.context.violate(
-      [node],
-      `${this.context.world.nameOf(node)} deleted its vote in slot ${slot} before learning the chosen value, ` +
+    reportViolation(this.context, [node], {
+      text:
+        `${this.context.world.nameOf(node)} deleted its vote in slot ${slot} before learning the chosen value, ` +
         'so it cannot report the vote to the next leader.',
-    );
+      indexes: [Number(slot)],
+    });
   }
 
   private knownTo(node: NodeId): number {

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -24,10 +25,16 @@ class CommittedIsDurable implements Listener {
     this.committed.onDurable(node);
     if (index <= this.committed.length) return;
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} committed up to index ${index} in term ${epoch}, but only ${this.committed.length} ` +
-        'entries are committed. No later entry was persisted by a quorum during the term that created the entry.',
+      {
+        text:
+          `${world.nameOf(node)} committed up to index ${index} in term ${epoch}, but only ${this.committed.length} ` +
+          'entries are committed. No later entry was persisted by a quorum during the term that created the entry.',
+        epochs: [epoch],
+        indexes: [index],
+      },
       world.now(),
       undefined,
       index,

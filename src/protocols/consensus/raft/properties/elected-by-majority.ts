@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -30,10 +31,10 @@ class ElectedByMajority implements Listener {
     if (voters.length >= majorityOf(members.length)) return;
     const { world } = this.context;
     const named = voters.length === 0 ? 'no server' : voters.map((voter) => world.nameOf(voter)).join(' and ');
-    this.context.violate(
-      [node, ...voters],
-      `${world.nameOf(node)} became leader of term ${epoch} with votes from ${named}: ${voters.length} of ${members.length} members is not a majority.`,
-    );
+    reportViolation(this.context, [node, ...voters], {
+      text: `${world.nameOf(node)} became leader of term ${epoch} with votes from ${named}: ${voters.length} of ${members.length} members is not a majority.`,
+      epochs: [epoch],
+    });
   }
 }
 

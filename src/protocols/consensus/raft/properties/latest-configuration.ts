@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Configuration } from '../membership.js';
@@ -42,9 +43,13 @@ class LatestConfiguration implements Listener {
     if (taken === undefined || (taken.length === members.length && taken.every((member, at) => member === members[at])))
       return;
     const [names, named] = [taken, members].map((each) => each.map((member) => world.nameOf(member)).join(', '));
-    this.context.violate(
+    reportViolation(
+      this.context,
       [from],
-      `${world.nameOf(from)} uses the configuration ${names}, but entry ${index} of its log sets the members to ${named}.`,
+      {
+        text: `${world.nameOf(from)} uses the configuration ${names}, but entry ${index} of its log sets the members to ${named}.`,
+        indexes: [index],
+      },
       world.now(),
       undefined,
       index,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 
@@ -12,9 +13,13 @@ class LeaderAppendOnly implements Listener {
   onTruncate(node: NodeId, name: string, length: number): void {
     const { world } = this.context;
     if (name !== 'log' || world.roleOf(node) !== 'leader') return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)}, leader of term ${world.epochOf(node)}, truncated its own log to ${length} entries.`,
+      {
+        text: `${world.nameOf(node)}, leader of term ${world.epochOf(node)}, truncated its own log to ${length} entries.`,
+        epochs: [world.epochOf(node)],
+      },
       world.now(),
       undefined,
       length + 1,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
@@ -28,11 +29,17 @@ class LeaderCompleteness implements Listener {
       log.at(index) === undefined
         ? `ends at ${log.length}`
         : `has an entry from term ${log.at(index)!.term} at that index`;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} ` +
-        `without entry ${index} of term ${term}. ` +
-        `That entry was committed in term ${committedIn}, but the new leader's log ${found}.`,
+      {
+        text:
+          `${world.nameOf(node)} became leader of term ${epoch} at ${seconds(world.now())} ` +
+          `without entry ${index} of term ${term}. ` +
+          `That entry was committed in term ${committedIn}, but the new leader's log ${found}.`,
+        epochs: [epoch, term, committedIn],
+        indexes: [index],
+      },
       world.now(),
       undefined,
       index,

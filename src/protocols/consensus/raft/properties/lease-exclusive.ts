@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
@@ -39,9 +40,14 @@ class LeaseExclusive implements Listener {
     const { node, term, sinceUs } = successor;
     const own = world.epochOf(holder);
     if (own >= term) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [holder, node],
-      `${world.nameOf(holder)} can still serve reads under its lease from term ${own}, but ${world.nameOf(node)} has been leader of term ${term} since ${seconds(sinceUs)}.`,
+      {
+        text: `${world.nameOf(holder)} can still serve reads under its lease from term ${own}, but ${world.nameOf(node)} has been leader of term ${term} since ${seconds(sinceUs)}.`,
+        epochs: [own, term],
+        timesUs: [sinceUs],
+      },
       world.now(),
       () => [
         { node, atUs: sinceUs },

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -191,9 +192,14 @@ class LogMatching implements Listener {
 
   private mismatch(node: NodeId, index: number, { term }: Entry, other: NodeId): void {
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [other, node],
-      `the logs of ${world.nameOf(other)} and ${world.nameOf(node)} both have an entry of term ${term} at index ${index}, but differ at or before that index.`,
+      {
+        text: `the logs of ${world.nameOf(other)} and ${world.nameOf(node)} both have an entry of term ${term} at index ${index}, but differ at or before that index.`,
+        epochs: [term],
+        indexes: [index],
+      },
       world.now(),
       undefined,
       index,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -41,9 +42,14 @@ class OneChangeAtATime implements Listener {
     const before = this.committed.configurationsOf(term).at(-2)!;
     const wrong = this.wrongWith(node, term, before, members, learners);
     if (wrong === null) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)}, leader of term ${term}, appended a configuration at index ${index} ${wrong}.`,
+      {
+        text: `${world.nameOf(node)}, leader of term ${term}, appended a configuration at index ${index} ${wrong}.`,
+        epochs: [term],
+        indexes: [before.index, index],
+      },
       world.now(),
       undefined,
       index,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
@@ -61,10 +62,10 @@ class VoteDurability implements Listener {
     }
     if (durable < term) {
       const { world } = this.context;
-      this.context.violate(
-        [from],
-        `${world.nameOf(from)} sent ${type} for term ${term} to ${world.nameOf(to)} while its disk still held term ${durable}, so a crash would roll back its term.`,
-      );
+      reportViolation(this.context, [from], {
+        text: `${world.nameOf(from)} sent ${type} for term ${term} to ${world.nameOf(to)} while its disk still held term ${durable}, so a crash would roll back its term.`,
+        epochs: [term, durable],
+      });
     } else if (value === durable) this.safeTerms[from] = this.highestSentTerm[from]!;
     if (type === 'RequestVoteReply' && (message as RequestVoteReply).granted) this.checkVote(from, to, term);
     if (type === 'RequestVote') this.checkVote(from, from, term);
@@ -73,10 +74,15 @@ class VoteDurability implements Listener {
   /** Reports a server whose durable term is lower than a term in which it has sent messages. */
   private reportLostTerm(node: NodeId, durable: number): void {
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} has sent messages in term ${this.highestSentTerm[node]}, but its durable term ` +
-        `went back to term ${durable}. The server could therefore vote twice in one term.`,
+      {
+        text:
+          `${world.nameOf(node)} has sent messages in term ${this.highestSentTerm[node]}, but its durable term ` +
+          `went back to term ${durable}. The server could therefore vote twice in one term.`,
+        epochs: [this.highestSentTerm[node]!, durable],
+      },
       world.now(),
       () => [this.firstSentUs[node]!, this.loweredUs[node] ?? world.now()].map((atUs) => ({ node, atUs })),
     );
@@ -86,10 +92,10 @@ class VoteDurability implements Listener {
     const { world } = this.context;
     const earlier = this.votes[voter]!.get(term);
     if (earlier !== undefined && earlier !== candidate) {
-      this.context.violate(
-        [voter, earlier, candidate],
-        `${world.nameOf(voter)} voted for ${world.nameOf(candidate)} in term ${term} after voting for ${world.nameOf(earlier)} in the same term.`,
-      );
+      reportViolation(this.context, [voter, earlier, candidate], {
+        text: `${world.nameOf(voter)} voted for ${world.nameOf(candidate)} in term ${term} after voting for ${world.nameOf(earlier)} in the same term.`,
+        epochs: [term],
+      });
     }
     this.votes[voter]!.set(term, candidate);
     const disk = this.disks.of(voter);
@@ -98,11 +104,12 @@ class VoteDurability implements Listener {
     const { durable } = disk.votedFor;
     if (durable === candidate) return;
     const held = durable === null ? 'none' : world.nameOf(durable);
-    this.context.violate(
-      [voter, candidate],
-      `${world.nameOf(voter)} sent its term ${term} vote for ${world.nameOf(candidate)} before persisting it (votedFor on disk: ${held}), ` +
+    reportViolation(this.context, [voter, candidate], {
+      text:
+        `${world.nameOf(voter)} sent its term ${term} vote for ${world.nameOf(candidate)} before persisting it (votedFor on disk: ${held}), ` +
         'so it could vote again after a crash.',
-    );
+      epochs: [term],
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { compareBallots, isSameBallot } from '../ballot.js';
@@ -25,10 +26,16 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
     const { world } = this.context;
     // The evidence includes the proposer of the later ballot, which should have learned of the other value in phase 1.
     const later = compareBallots(vote.ballot, first.ballot) > 0 ? vote.ballot : first.ballot;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [first.acceptor, vote.acceptor],
-      `two values were chosen in instance ${vote.slot}: a quorum voted for ${nameOfValue(first.value)} in ` +
-        `${ballotName(world, first.ballot)}, and another for ${nameOfValue(vote.value)} in ${ballotName(world, vote.ballot)}.`,
+      {
+        text:
+          `two values were chosen in instance ${vote.slot}: a quorum voted for ${nameOfValue(first.value)} in ` +
+          `${ballotName(world, first.ballot)}, and another for ${nameOfValue(vote.value)} in ${ballotName(world, vote.ballot)}.`,
+        indexes: [vote.slot],
+        ballots: [first.ballot, vote.ballot],
+      },
       world.now(),
       () => [...this.votes.proposerOf(later), ...[first, vote].flatMap((each) => this.quorumOf(each)).map(momentOf)],
       vote.slot,
@@ -36,14 +43,19 @@ class Agreement implements ChoiceWatcher, Hears<'paxos:learn', Learns> {
   }
 
   onPaxosLearn(node: NodeId, { slot, value }: Learns): void {
-    const { world, violate } = this.context;
+    const { world } = this.context;
     const first = this.learned.get(slot);
     if (first === undefined) this.learned.set(slot, { node, value, atUs: world.now() });
     if (first === undefined || isSameValue(first.value, value)) return;
-    violate(
+    reportViolation(
+      this.context,
       [first.node, node],
-      `two values were learned in instance ${slot}: ${nameOfValue(first.value)} by ${world.nameOf(first.node)}, and ` +
-        `${nameOfValue(value)} by ${world.nameOf(node)}.`,
+      {
+        text:
+          `two values were learned in instance ${slot}: ${nameOfValue(first.value)} by ${world.nameOf(first.node)}, and ` +
+          `${nameOfValue(value)} by ${world.nameOf(node)}.`,
+        indexes: [slot],
+      },
       world.now(),
       () => [first, { node, atUs: world.now() }],
       slot,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Learns } from '../observations.js';
@@ -30,9 +31,10 @@ class LearnOnlyChosen implements Hears<'paxos:learn', Learns> {
       chosen === undefined
         ? `that value has at most ${most} of ${this.votes.acceptors} votes in any one ballot`
         : `the chosen value is ${nameOfValue(chosen.value)}`;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} learned ${nameOfValue(value)} in instance ${slot}, but ${why}.`,
+      { text: `${world.nameOf(node)} learned ${nameOfValue(value)} in instance ${slot}, but ${why}.`, indexes: [slot] },
       world.now(),
       () => [...this.votes.votesFor(slot, value).map(momentOf), { node, atUs: world.now() }],
       slot,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { isSameValue } from '../vote.js';
 import { VOTED } from './subjects.js';
 import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
@@ -18,9 +19,14 @@ class OneValuePerBallot implements VoteWatcher {
 
   private report(first: CastVote, vote: CastVote): void {
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [first.acceptor, vote.acceptor],
-      `two values received votes in the same ballot of instance ${vote.slot}: ${describeVote(world, first)}, and ${describeVote(world, vote)}.`,
+      {
+        text: `two values received votes in the same ballot of instance ${vote.slot}: ${describeVote(world, first)}, and ${describeVote(world, vote)}.`,
+        indexes: [vote.slot],
+        ballots: [first.ballot, vote.ballot],
+      },
       world.now(),
       () => [first, vote].map(momentOf),
     );

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { isSameValue, nameOfValue } from '../vote.js';
 import { VOTED } from './subjects.js';
 import { type CastVote, VotesCast, type VoteWatcher } from './votes-cast.js';
@@ -19,10 +20,16 @@ class OneVote implements VoteWatcher {
 
   private report(earlier: CastVote, vote: CastVote): void {
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [vote.acceptor],
-      `${world.nameOf(vote.acceptor)} voted twice in ${ballotName(world, vote.ballot)} of instance ${vote.slot}: ` +
-        `for ${nameOfValue(earlier.value)} and for ${nameOfValue(vote.value)}.`,
+      {
+        text:
+          `${world.nameOf(vote.acceptor)} voted twice in ${ballotName(world, vote.ballot)} of instance ${vote.slot}: ` +
+          `for ${nameOfValue(earlier.value)} and for ${nameOfValue(vote.value)}.`,
+        indexes: [vote.slot],
+        ballots: [vote.ballot],
+      },
       world.now(),
       () => [earlier, vote].map(momentOf),
     );

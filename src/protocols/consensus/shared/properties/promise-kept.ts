@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
@@ -57,9 +58,14 @@ export class PromiseKept implements Listener, VoteWatcher {
   private report(vote: CastVote, promised: Ballot): void {
     const { world } = this.context;
     const earlier = this.byVote[vote.acceptor]! ? 'voted in' : 'promised';
-    this.context.violate(
+    reportViolation(
+      this.context,
       [vote.acceptor],
-      `${describeVote(world, vote)} of instance ${vote.slot}, after it had ${earlier} ${ballotName(world, promised)}.`,
+      {
+        text: `${describeVote(world, vote)} of instance ${vote.slot}, after it had ${earlier} ${ballotName(world, promised)}.`,
+        indexes: [vote.slot],
+        ballots: [promised, vote.ballot],
+      },
       world.now(),
       () => [{ node: vote.acceptor, atUs: this.promisedUs[vote.acceptor]! }, momentOf(vote)],
     );

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -73,9 +74,14 @@ class ProposalIsSafe implements Listener, VoteWatcher {
       ignored === null
         ? `only ${promisers.length} of ${acceptorsOf(world).length} acceptors had promised that ballot to its proposer`
         : `among the acceptors that promised that ballot, ${describeVote(world, ignored)}`;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [vote.acceptor, ...(ignored === null ? [] : [ignored.acceptor])],
-      `${describeVote(world, vote)} of instance ${vote.slot}, but ${why}.`,
+      {
+        text: `${describeVote(world, vote)} of instance ${vote.slot}, but ${why}.`,
+        indexes: [vote.slot],
+        ballots: [vote.ballot, ...(ignored === null ? [] : [ignored.ballot])],
+      },
       world.now(),
       () => [...(ignored === null ? [] : [momentOf(ignored)]), ...this.votes.proposerOf(vote.ballot), momentOf(vote)],
     );

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { EXTRA_LOAD_SESSIONS } from '../../../../models/extra-load.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
@@ -32,10 +33,10 @@ export class Validity implements Listener, Hears<'paxos:propose', Proposes>, Cho
 
   valueChosen(vote: CastVote): void {
     if (this.wasProposed(vote.value)) return;
-    this.context.violate(
-      [vote.acceptor],
-      `${nameOfValue(vote.value)} was chosen in instance ${vote.slot}, but it was never proposed.`,
-    );
+    reportViolation(this.context, [vote.acceptor], {
+      text: `${nameOfValue(vote.value)} was chosen in instance ${vote.slot}, but it was never proposed.`,
+      indexes: [vote.slot],
+    });
   }
 
   /**

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -28,10 +29,16 @@ class CommittedIsDurable implements Listener {
       return;
     }
     const who = holders.length === 0 ? 'no server' : `only ${holders.map((each) => world.nameOf(each)).join(' and ')}`;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} committed up to index ${index} in epoch ${epoch}, ` +
-        `but ${who} had persisted that entry in the history of that epoch.`,
+      {
+        text:
+          `${world.nameOf(node)} committed up to index ${index} in epoch ${epoch}, ` +
+          `but ${who} had persisted that entry in the history of that epoch.`,
+        epochs: [epoch],
+        indexes: [index],
+      },
       world.now(),
       undefined,
       index,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -32,11 +33,12 @@ class EpochIsNew implements Listener {
     const earlier = [...(reported ?? [])].filter(([, accepted]) => accepted < epoch);
     if (earlier.length + 1 >= needed) return;
     const names = [node, ...earlier.map(([server]) => server)].map((each) => world.nameOf(each)).join(' ');
-    this.context.violate(
-      [node],
-      `${world.nameOf(node)} proposed epoch ${epoch} without a quorum. ${needed} servers must report that ` +
+    reportViolation(this.context, [node], {
+      text:
+        `${world.nameOf(node)} proposed epoch ${epoch} without a quorum. ${needed} servers must report that ` +
         `their accepted epoch is earlier, but only ${names} did.`,
-    );
+      epochs: [epoch],
+    });
   }
 }
 

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, Microseconds, NodeId } from '../../../../sim/message.js';
@@ -26,10 +27,10 @@ class EpochsKept implements Listener {
   onCell(node: NodeId, name: string, value: unknown): void {
     const { epoch } = this.promised[node]!;
     if (name !== 'acceptedEpoch' || (value as number) >= epoch) return;
-    this.context.violate(
-      [node],
-      `${this.context.world.nameOf(node)} accepted epoch ${value} after promising epoch ${epoch}.`,
-    );
+    reportViolation(this.context, [node], {
+      text: `${this.context.world.nameOf(node)} accepted epoch ${value} after promising epoch ${epoch}.`,
+      epochs: [Number(value), epoch],
+    });
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {
@@ -54,18 +55,23 @@ class EpochsKept implements Listener {
     if (epoch > known.epoch) this.promised[from] = { epoch, leader, atUs: world.now() };
     const { durable } = world.diskOf(from).cell('acceptedEpoch', 0);
     if (durable >= epoch) return;
-    this.context.violate(
-      [from],
-      `${world.nameOf(from)} promised epoch ${epoch} to ${world.nameOf(leader)} while its durable epoch was ` +
+    reportViolation(this.context, [from], {
+      text:
+        `${world.nameOf(from)} promised epoch ${epoch} to ${world.nameOf(leader)} while its durable epoch was ` +
         `${durable}, so it could promise the same epoch again after a crash.`,
-    );
+      epochs: [epoch],
+    });
   }
 
   private report(from: NodeId, to: NodeId, { epoch, leader, atUs }: Promised, what: string): void {
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [from, to],
-      `${world.nameOf(from)} promised epoch ${epoch} to ${leader === from ? 'itself' : world.nameOf(leader!)}, and then ${what}.`,
+      {
+        text: `${world.nameOf(from)} promised epoch ${epoch} to ${leader === from ? 'itself' : world.nameOf(leader!)}, and then ${what}.`,
+        epochs: [epoch],
+      },
       world.now(),
       () => [
         { node: from, atUs },

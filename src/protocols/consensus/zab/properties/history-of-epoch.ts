@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import type { NewLeader, SnapshotOfState, Transaction } from '../messages.js';
@@ -40,9 +41,13 @@ class HistoryOfEpoch implements Listener {
     const { world } = this.context;
     const snapshot = world.diskOf(node).cell<SnapshotOfState | null>('snapshot', null).value?.last.index ?? 0;
     if (name !== 'history' || snapshot >= firstKept - 1) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} compacted its history up to index ${firstKept - 1}, but its snapshot only covers up to index ${snapshot}.`,
+      {
+        text: `${world.nameOf(node)} compacted its history up to index ${firstKept - 1}, but its snapshot only covers up to index ${snapshot}.`,
+        indexes: [firstKept - 1, snapshot],
+      },
       world.now(),
       undefined,
       firstKept - 1,
@@ -59,10 +64,10 @@ class HistoryOfEpoch implements Listener {
     );
     const beginning = this.beginnings.get(epoch) ?? 0;
     if (length >= Math.min(beginning, this.truncations.get(`${node} ${epoch}`) ?? beginning)) return;
-    this.context.violate(
-      [node],
-      `${world.nameOf(node)} restarted in epoch ${epoch} with ${length} transactions, but the initial history of that epoch has ${beginning}.`,
-    );
+    reportViolation(this.context, [node], {
+      text: `${world.nameOf(node)} restarted in epoch ${epoch} with ${length} transactions, but the initial history of that epoch has ${beginning}.`,
+      epochs: [epoch],
+    });
   }
 }
 

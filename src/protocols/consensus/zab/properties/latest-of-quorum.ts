@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -54,11 +55,16 @@ class LatestOfQuorum implements Listener {
     if (followers.length + 1 >= needed) return;
     const now = { node, atUs: world.now() };
     const names = [node, ...followers.map(([follower]) => follower)].map((each) => world.nameOf(each)).join(' ');
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} began epoch ${attempt.epoch} with its own history, but without a quorum. ` +
-        `${needed} servers must promise the epoch and have no history more recent than the leader's, ` +
-        `but only ${names} did.`,
+      {
+        text:
+          `${world.nameOf(node)} began epoch ${attempt.epoch} with its own history, but without a quorum. ` +
+          `${needed} servers must promise the epoch and have no history more recent than the leader's, ` +
+          `but only ${names} did.`,
+        epochs: [attempt.epoch],
+      },
       now.atUs,
       () => [now],
     );

@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
 
@@ -31,9 +32,13 @@ class PrimaryIntegrity extends Deliveries {
 
   private check({ node, epoch, delivered, atUs }: Beginning, transaction: Placed): void {
     if (transaction.epoch >= epoch || transaction.index <= delivered) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${this.nameOf(node)} began to broadcast in epoch ${epoch} without having delivered ${describeTransaction(transaction)}.`,
+      {
+        text: `${this.nameOf(node)} began to broadcast in epoch ${epoch} without having delivered ${describeTransaction(transaction)}.`,
+        epochs: [epoch],
+      },
       this.context.world.now(),
       () => [{ node, atUs }],
     );

@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
 
@@ -10,10 +11,15 @@ class TotalOrder extends Deliveries {
   protected override delivers(node: NodeId, transaction: Placed): void {
     const before = this.last.get(node)?.index ?? 0;
     if (transaction.index === before + 1) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${this.nameOf(node)} delivered ${describeTransaction(transaction)} ` +
-        `right after ${before === 0 ? 'the server started' : `index ${before}`}.`,
+      {
+        text:
+          `${this.nameOf(node)} delivered ${describeTransaction(transaction)} ` +
+          `right after ${before === 0 ? 'the server started' : `index ${before}`}.`,
+        indexes: [before],
+      },
       this.context.world.now(),
       undefined,
       transaction.index,

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
@@ -49,9 +50,13 @@ class IncarnationOrder implements Hears<'swim:view', View>, Hears<'swim:incarnat
     const now = world.now();
     const held = this.views[observer]!.get(member) ?? unheard;
     if (incarnation > this.issued[member]!) {
-      this.context.violate(
+      reportViolation(
+        this.context,
         [observer, member],
-        `${world.nameOf(observer)} marked ${world.nameOf(member)} as ${state}(${incarnation}), but ${world.nameOf(member)} never went beyond incarnation ${this.issued[member]}.`,
+        {
+          text: `${world.nameOf(observer)} marked ${world.nameOf(member)} as ${state}(${incarnation}), but ${world.nameOf(member)} never went beyond incarnation ${this.issued[member]}.`,
+          epochs: [this.issued[member]!],
+        },
         now,
         () => [
           { node: member, atUs: this.issuedUs[member] ?? 0 },

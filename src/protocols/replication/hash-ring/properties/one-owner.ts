@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { type Layout, type Range, replacedRanges } from '../messages.js';
@@ -30,7 +31,10 @@ class OneOwner implements Listener {
       this.owners.set(key, owner);
       if (other === owner) continue;
       const names = `${world.nameOf(other)} and ${world.nameOf(owner)}`;
-      this.context.violate([other, owner], `range ${index} has two owners in epoch ${range.epoch}: ${names}.`);
+      reportViolation(this.context, [other, owner], {
+        text: `range ${index} has two owners in epoch ${range.epoch}: ${names}.`,
+        epochs: [range.epoch],
+      });
     }
     this.known = ranges;
   }

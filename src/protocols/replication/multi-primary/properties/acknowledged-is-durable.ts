@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
 import type { Reply } from '../../../../models/client.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
@@ -43,9 +44,13 @@ class AcknowledgedIsDurable implements Pick<Listener, 'onSend' | 'onCrash'>, Hea
     const held = world.diskOf(from).map<Held>('objects').durable(update.operation.key);
     if ((held?.vector[from] ?? 0) >= update.number) return;
     const now = { node: from, atUs: world.now() };
-    this.context.violate(
+    reportViolation(
+      this.context,
       [from],
-      `${world.nameOf(from)} acknowledged ${commandName({ session, sequence })} before the update was durable, so a crash could lose it.`,
+      {
+        text: `${world.nameOf(from)} acknowledged ${commandName({ session, sequence })} before the update was durable, so a crash could lose it.`,
+        commands: [{ session, sequence }],
+      },
       now.atUs,
       () => [now],
     );

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
@@ -61,9 +62,13 @@ class BoundedResponseTime implements Listener {
     this.syncs[node]! += 1;
     for (const { session, sequence, atUs, syncs } of this.open[node]!.values()) {
       if (syncs === null || this.syncs[node]! - syncs < SYNCS) continue;
-      this.context.violate(
+      reportViolation(
+        this.context,
         [node],
-        `${world.nameOf(node)} received ${commandName({ session, sequence })} ${(world.now() - atUs) / 1000} ms ago and has neither replied nor redirected the client.`,
+        {
+          text: `${world.nameOf(node)} received ${commandName({ session, sequence })} ${(world.now() - atUs) / 1000} ms ago and has neither replied nor redirected the client.`,
+          commands: [{ session, sequence }],
+        },
         world.now(),
         () => [{ node, atUs }],
       );

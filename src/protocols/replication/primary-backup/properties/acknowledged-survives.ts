@@ -1,4 +1,5 @@
 import type { Moment, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -19,9 +20,14 @@ class AcknowledgedSurvives extends AcknowledgedUpdates {
     const missing = this.missingOn(node);
     if (missing === null) return;
     const what = missing.count === 1 ? 'an acknowledged update is' : `${missing.count} acknowledged updates are`;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${what} lost: ${this.context.world.nameOf(node)}, the primary of view ${epoch}, does not have ${commandName(missing.first)}.`,
+      {
+        text: `${what} lost: ${this.context.world.nameOf(node)}, the primary of view ${epoch}, does not have ${commandName(missing.first)}.`,
+        epochs: [epoch],
+        commands: [missing.first],
+      },
       this.context.world.now(),
       () => [missing.first.acknowledgement, { node, atUs }],
     );

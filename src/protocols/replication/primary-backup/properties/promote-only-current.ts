@@ -1,4 +1,5 @@
 import type { PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -16,10 +17,16 @@ class PromoteOnlyCurrent extends AcknowledgedUpdates {
     this.latest = epoch;
     const missing = this.missingOn(node);
     if (missing === null) return;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${this.context.world.nameOf(node)} became primary of view ${epoch} without ${commandName(missing.first)}` +
-        `${missing.count === 1 ? '' : ` and ${missing.count - 1} more`}, which had already been acknowledged.`,
+      {
+        text:
+          `${this.context.world.nameOf(node)} became primary of view ${epoch} without ${commandName(missing.first)}` +
+          `${missing.count === 1 ? '' : ` and ${missing.count - 1} more`}, which had already been acknowledged.`,
+        epochs: [epoch],
+        commands: [missing.first],
+      },
       this.context.world.now(),
       () => [missing.first.acknowledgement, { node, atUs: this.context.world.now() }],
     );

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { reportViolation } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import { eachOf } from '../../../../sim/each-of.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
@@ -34,9 +35,14 @@ class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, 
     const leaderRole = this.primaries.get(epoch);
     if (leaderRole === undefined) this.primaries.set(epoch, { node, sinceUs: world.now() });
     else if (leaderRole.node !== node) {
-      this.context.violate(
+      reportViolation(
+        this.context,
         [leaderRole.node, node],
-        `view ${epoch} has two primaries: ${world.nameOf(leaderRole.node)} since ${seconds(leaderRole.sinceUs)}, ${world.nameOf(node)} since ${seconds(world.now())}.`,
+        {
+          text: `view ${epoch} has two primaries: ${world.nameOf(leaderRole.node)} since ${seconds(leaderRole.sinceUs)}, ${world.nameOf(node)} since ${seconds(world.now())}.`,
+          epochs: [epoch],
+          timesUs: [leaderRole.sinceUs],
+        },
         world.now(),
         () => [
           { node: leaderRole.node, atUs: leaderRole.sinceUs },
@@ -65,9 +71,13 @@ class SinglePrimary implements Pick<Listener, 'onRole' | 'onCell' | 'onCrash'>, 
   onReplicaUpdate(node: NodeId, { view }: Update): void {
     if (view >= this.seen[node]!) return;
     const { world } = this.context;
-    this.context.violate(
+    reportViolation(
+      this.context,
       [node],
-      `${world.nameOf(node)} accepted an update from view ${view} after seeing view ${this.seen[node]}.`,
+      {
+        text: `${world.nameOf(node)} accepted an update from view ${view} after seeing view ${this.seen[node]}.`,
+        epochs: [view, this.seen[node]!],
+      },
       world.now(),
       () => [
         { node, atUs: this.seenUs[node]! },
