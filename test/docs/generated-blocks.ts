@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { genericProperties } from '../../src/checkers/registry.js';
+import { KINDS } from '../../src/hosts/shared/observations/kinds.js';
+import { reportedLiveness, reportedSafety } from '../../src/hosts/shared/observations/properties.js';
 import { metricsOf } from '../../src/metrics/registry.js';
 import type { Field } from '../../src/options/fields.js';
 import type { BugDefinition, ProtocolDefinition } from '../../src/protocols/kit/definition.js';
@@ -34,6 +36,18 @@ export function propertyBlocks(): Blocks {
       livenessProperties.map(({ name, value = 'true', about }) => [code(`${name}: ${value}`), sentence(about)]),
     ),
   };
+}
+
+/** The generated parts of `docs/reference/events.md`. */
+export function observationBlocks(): Blocks {
+  const properties = [...reportedSafety, ...reportedLiveness];
+  const rows = Object.entries(KINDS).map(([kind, { when, required, optional }]) => [
+    code(kind),
+    [...Object.keys(required).map(code), ...Object.keys(optional).map((name) => `(${code(name)})`)].join(', '),
+    when,
+    properties.flatMap(({ name, needs }) => (needs!.flat().includes(kind) ? code(name) : [])).join(', '),
+  ]);
+  return { observations: table(['`observe`', 'Fields (optional)', 'Report it when the node', 'Properties'], rows) };
 }
 
 const SCOPES: Readonly<Record<Scope, readonly [name: string, meaning: string]>> = {

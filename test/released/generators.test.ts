@@ -57,12 +57,13 @@ it('keeps the scenarios of each generator for a node class', async () => {
 it.runIf(process.platform === 'linux' && process.arch === 'x64')('keeps them for a server', async () => {
   const logs = [{ match: 'became (?<role>\\w+) (?<epoch>\\d+)' }];
   const protocol = { speaks: 'sockets', run: 'sleep 1000', driver: './driver.mjs', logs };
-  const profiles = [null, SERVER, { ...SERVER, programs: PROGRAMS }];
+  const profiles = [null, SERVER, { ...SERVER, programs: PROGRAMS }, { ...SERVER, programs: { ...PROGRAMS, observed: ['role', 'vote', 'apply'] } }];
   expect(await hashesOf({ protocol, nodes: 3, clients: { workload: 'kv' } }, profiles)).toMatchInlineSnapshot(`
     [
       "c094f815f6faeedb",
       "7323aa8a3cc70327",
       "c88d9975557144b6",
+      "fbeb8902210f938d",
     ]
   `);
 });

@@ -6,7 +6,14 @@ import { scenarioReference } from '../../scripts/reference/reference.js';
 import { systemCallReference } from '../../scripts/reference/system-calls.js';
 import { protocols } from '../../src/protocols/registry.js';
 import { defaultRegistry, loadScenarios } from '../../src/scenario/index.js';
-import { metricBlocks, propertyBlocks, protocolBlocks, verdictBlocks, withBlocks } from '../docs/generated-blocks.js';
+import {
+  metricBlocks,
+  observationBlocks,
+  propertyBlocks,
+  protocolBlocks,
+  verdictBlocks,
+  withBlocks,
+} from '../docs/generated-blocks.js';
 import { aliasBlocks, cliBlocks } from '../docs/reference-blocks.js';
 
 // These tests fail if a generated file is stale. To regenerate: `npx vitest run test/scenario/generated.test.ts -u`.
@@ -56,6 +63,7 @@ test.each([
   ['docs/reference/cli.md', cliBlocks()] as const,
   ['docs/reference/aliases.md', aliasBlocks()] as const,
   ['docs/reference/properties.md', propertyBlocks()] as const,
+  ['docs/reference/events.md', observationBlocks()] as const,
   ['docs/reference/verdicts.md', verdictBlocks()] as const,
   ['docs/reference/metrics.md', metricBlocks(protocols)] as const,
   ...protocols.map((protocol) => [`docs/protocols/${protocol.name}.md`, protocolBlocks(protocol)] as const),

@@ -110,8 +110,7 @@ export const NODE_FIELDS = {
   },
   logs: {
     kind: 'list',
-    about:
-      'rules that derive held roles and marks from standard output and error. Held roles enable `crash: leader` and the failover metrics, and epochs enable `election-safety`',
+    about: 'rules that derive held roles, marks and other observations from standard output and error',
     default: 'none',
     fields: LOG_PATTERN_FIELDS,
   },

@@ -37,6 +37,30 @@ it.runIf(isSupported && find('gcc'))('names the window of a kill, with the nativ
   expect(text).toMatch(/killed after renaming \S+data to \S+old, before creating \S+data\.\n# +at replace /);
 });
 
+describe.runIf(isSupported)('a hunt of servers that report observations', () => {
+  const report = (fields: string) => `echo '{"observe":${fields}}' >> $SPLITBRAIN_EVENTS`;
+  const hunted = (script: string, seeds: number) => {
+    const fields = { protocol: { events: true }, nodes: 2, run: { tests: [] } };
+    return library.hunt(scenario(shell(`${script}; exec sleep 100000`), fields as never), {
+      seeds,
+      jobs: 1,
+      bail: true,
+    });
+  };
+
+  it('says what its seeds have covered', async () => {
+    const leads = `[ $HOSTNAME = n1 ] && ${report('"role","role":"leader","epoch":1')}`;
+    const { verdict, text } = await hunted(`${leads}; ${report('"apply","index":1,"command":1')}`, 1);
+    expect(verdict).toBe('pass');
+    expect(text).toMatch(/covered .*elections 1/);
+  });
+
+  it('finds a replica that is stuck', async () => {
+    const { failures } = await hunted(`[ $HOSTNAME = n1 ] && ${report('"apply","index":1,"command":1')}`, 1);
+    expect(failures).toEqual({ converged: 1 });
+  });
+});
+
 describe.runIf(isSupported)('a hunt of a server', () => {
   const protocol = { speaks: 'sockets', run: shell('. ./library.sh; exec sleep 100000'), survives: ['crash'] };
   const writing = (file: string) => `echo 1 > /tmp/${file}`;
