@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { DEFAULT_GENERATOR, GENERATORS } from '../../features/hunt/generate/generators.js';
+import { DEFAULT_GENERATOR, GENERATORS } from '../../features/hunt/generators.js';
 import type { Answer } from '../exit-code.js';
 import { addScenarioOptions, examples, options } from '../help.js';
 

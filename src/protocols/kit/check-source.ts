@@ -57,6 +57,7 @@ const fields: Readonly<Record<Exclude<keyof ProtocolDefinition, Alias>, Rule>> =
   survives: rules.optional(rules.names),
   nemesisFaults: rules.optional(rules.names),
   omitsSurvives: rules.optional(rules.flag),
+  lacksEpochs: rules.optional(rules.flag),
   observes: rules.optional(rules.names),
   survivesToo: rules.optional(rules.callable),
   lies: rules.optional(rules.callables),

@@ -297,6 +297,8 @@ export interface ProtocolDefinition {
    * sync completes.
    */
   readonly blocksInSyncs?: boolean;
+  /** @deprecated Has no effect. */
+  readonly lacksEpochs?: boolean;
   /** @internal The kinds of observation that the programs of a scenario are able to report. */
   readonly observes?: readonly string[];
   /** Set by `defineAsync`. Async programs may use any message type, and do not report suspected failures. */

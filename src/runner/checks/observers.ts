@@ -151,7 +151,7 @@ export function observersOf(
   const mayBeIdle = (entry: FaultEntry) => hostOf(protocol).hasTests || expectedEffects(entry) !== null;
   const needsEffects = scenario.nemesis !== null || scenario.faults.some(mayBeIdle);
   if (needsEffects) listeners.push(effects);
-  const recoveries = protocol.observes?.length ? new RecoveryCounts(world) : null;
+  const recoveries = protocol.observes?.length ? new RecoveryCounts(world, protocol.leaderRole!) : null;
   if (recoveries !== null) listeners.push(recoveries);
   const gaps = new GapWatch();
   if (hostOf(protocol).hasTests) listeners.push(gaps);

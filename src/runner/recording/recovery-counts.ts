@@ -1,6 +1,7 @@
 import type { Episode } from '../../faults/episode.js';
 import type { Observation } from '../../sim/listening/observation.js';
 import type { NodeId } from '../../sim/message.js';
+import type { World } from '../../sim/world.js';
 import { AppliedIndexes, type AtIndex, type Lag } from '../../workloads/reported/applied-indexes.js';
 
 /** Counts the steps of recovery that servers report, so that a hunt can say what its seeds have exercised. */
@@ -8,9 +9,15 @@ export class RecoveryCounts extends AppliedIndexes {
   /** A count is missing if the servers report nothing of its kind. */
   readonly counts: Record<string, number> = {};
   private lags: readonly Lag[] = [];
+  private readonly leaderRole: string;
+
+  constructor(world: World, leaderRole: string) {
+    super(world);
+    this.leaderRole = leaderRole;
+  }
 
   onObservation(_node: NodeId, observation: Observation): void {
-    if ('role' in observation) this.add('elections', Number(observation.role === 'leader'));
+    if ('role' in observation) this.add('elections', Number(observation.role === this.leaderRole));
   }
 
   /** A server that loads its own snapshot at a restart gets no further than it was. */

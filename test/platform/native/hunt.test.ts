@@ -55,6 +55,20 @@ describe.runIf(isSupported)('a hunt of servers that report observations', () => 
     expect(text).toMatch(/covered .*elections 1/);
   });
 
+  it('generates a valid scenario for each aim', async () => {
+    const protocol = { speaks: 'sockets', run: 'sleep 1000', events: true };
+    const { subjects } = await load(project({}), { protocol, nodes: 3, run: undefined });
+    const observed = ['role', 'vote', 'apply', 'paxos:vote'];
+    const profile = {
+      ...DEFAULT_PROFILE,
+      hasLeader: true,
+      programs: { writers: [], files: [], links: [], eventsPerSecond: 1, observed },
+    };
+    const generator = new ScenarioGenerator(BaseScenario.of(subjects[0]!, 4), { name: 'test', profile });
+    const kinds = [1, 3, 5, 7, 9].map((seed) => generator.of(seed).kind);
+    expect(kinds).toEqual(['deposed-writer', 'repaired-logs', 'contested-votes', 'snapshots', 'reported-steps']);
+  });
+
   it('finds a replica that is stuck', async () => {
     const { failures } = await hunted(`[ $HOSTNAME = n1 ] && ${report('"apply","index":1,"command":1')}`, 1);
     expect(failures).toEqual({ converged: 1 });

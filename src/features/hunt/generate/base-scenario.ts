@@ -9,7 +9,7 @@ import { type Document, loadScenarios, type Registry } from '../../../scenario/i
 import type { Scenario } from '../../../scenario/scenario.js';
 import { drawnFrom } from '../../../scenario/sections/cast.js';
 import type { Microseconds } from '../../../sim/message.js';
-import { GENERATORS, type GeneratorVersion } from './generators.js';
+import { GENERATORS, type GeneratorVersion } from '../generators.js';
 
 /** The part of a scenario that the user wrote, which all generated scenarios share. */
 export class BaseScenario {

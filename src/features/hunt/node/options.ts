@@ -7,8 +7,8 @@ import type { FilterOptions } from '../../../platform/load/filter.js';
 import { budgetMsOf, type CommonOptions, type TimeBudget } from '../../../platform/operations/options.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
 import { quoted } from '../../../report/reproduce.js';
-import { DEFAULT_GENERATOR, GENERATORS } from '../generate/generators.js';
 import { huntSeeds } from '../generate/shards.js';
+import { DEFAULT_GENERATOR, GENERATORS } from '../generators.js';
 
 /** Options of `hunt`. */
 export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions {

@@ -76,6 +76,9 @@ export const KIND_NAMES = Object.keys(KINDS) as readonly Kind[];
 /** A role in a group has its own kind, because faults and metrics know only one role per node. */
 export const GROUP_ROLE = 'group:role';
 
+/** The observation of a snapshot, which shares its name with a fault. */
+export const SNAPSHOT: Kind = 'restore';
+
 export function isKind(name: unknown): name is Kind {
   return KIND_NAMES.includes(name as Kind);
 }

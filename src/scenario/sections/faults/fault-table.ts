@@ -47,7 +47,7 @@ export const TRIGGER_FIELDS = {
   unsynced: { kind: 'flag', about: 'match only if the sender has writes that are not yet durable', default: false },
   uptime: {
     kind: 'duration',
-    about: 'match a change to a file only if the node has been running for this long',
+    about: 'match an observation or a change to a file only if the node has been running for this long',
     default: '0',
   },
   ...MATCH_FIELDS,
@@ -64,7 +64,10 @@ export const TRIGGER_EVENTS = {
     beside: ['from', 'to', 'where', 'unsynced'],
   },
   deliver: { about: 'before a message of this type is handled', beside: ['from', 'to', 'where'] },
-  observe: { about: 'when a node reports an observation of this kind or enters this held role', beside: ['node'] },
+  observe: {
+    about: 'when a node reports an observation of this kind or enters this held role',
+    beside: ['node', 'uptime'],
+  },
   mark: { about: 'when a node reaches this coverage mark', beside: ['node'] },
   write: { about: 'after a handler writes to this cell, log or map, before the write is durable', beside: ['node'] },
   durable: { about: 'when a write to this cell, log or map becomes durable', beside: ['node'] },

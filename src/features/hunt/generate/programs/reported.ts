@@ -1,4 +1,5 @@
 // The messages of real servers are opaque, so these strategies aim at the steps that the servers report.
+import { SNAPSHOT } from '../../../../hosts/shared/observations/kinds.js';
 import type { Document } from '../../../../scenario/index.js';
 import type { BaseScenario } from '../base-scenario.js';
 import { busyClients, type ClientPattern, pinnedClients, steadyClients } from '../client-patterns.js';
@@ -38,7 +39,7 @@ const finalRestart: Pattern = (context) => [
 
 function after({ draws, time }: PatternContext, observe: string, [low, high]: readonly [number, number]): Document {
   // A server also reports while it recovers. If it always failed then, it would never take part again.
-  const when = { observe, uptime: time.exactly(0.5), delay: time.random(0.001, 0.05) };
+  const when = { observe, uptime: time.exactly(0.2), delay: time.random(0.001, 0.05) };
   return { when, chance: percent(draws, low, high) };
 }
 
@@ -50,11 +51,11 @@ const restartedVoters: Pattern = (context) =>
 
 const interruptedSnapshots: Pattern = (context) => {
   const fault = context.draws.chance(0.6) ? quickRestart(context, 'sender') : outage(context, context.leader ?? 'any');
-  return [{ ...after(context, 'restore', [50, 100]), ...fault }];
+  return [{ ...after(context, SNAPSHOT, [50, 100]), ...fault }];
 };
 
 /** The kinds of observation that have a strategy of their own, or that promise nothing. */
-const NOT_STEPS = ['role', 'vote', 'restore', 'trust', 'paxos:propose'];
+const NOT_STEPS = ['role', 'vote', SNAPSHOT, 'trust', 'paxos:propose'];
 
 function stepsOf({ programs }: Profile): readonly string[] {
   return (programs?.observed ?? []).filter((kind) => !NOT_STEPS.includes(kind));
@@ -136,7 +137,7 @@ export function reportedStrategies(profile: Profile, { scenario }: BaseScenario)
   const observed = profile.programs?.observed;
   if (observed === undefined) return [];
   // The probe may be too short to see a snapshot.
-  const mayRestore = observed.includes('apply') && scenario.protocol.observes?.includes('restore');
+  const mayRestore = observed.includes('apply') && scenario.protocol.observes?.includes(SNAPSHOT);
   return [
     ...(profile.hasLeader ? [deposedWriter, repairedLogs, contestedVotes] : []),
     ...(mayRestore ? [snapshots] : []),
