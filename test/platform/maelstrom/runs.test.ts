@@ -185,8 +185,28 @@ it('warns if the client timeout is below the round trip', () => {
     ({ body, reply }) =>
       reply({ echo: body.echo });
   const withLatency = (latency: string) =>
-    runWith(echo, `clients: { workload: echo }\nnetwork: { latency: ${latency} }\nrun: { for: 1s, settle: 1s }`)
-      .warnings;
-  expect(withLatency('100ms')).toEqual([expect.stringContaining("'clients.timeout'")]);
+    runWith(
+      echo,
+      `clients: { workload: echo }\nnetwork: { latency: ${latency} }\nrun: { for: 1s, settle: 1s }`,
+    ).facts?.find(({ kind }) => kind === 'short-timeout')?.message;
+  expect(withLatency('100ms')).toContain("'clients.timeout'");
   expect(withLatency('10ms')).toBeUndefined();
+});
+
+it.each([
+  ['the same text', (text: string) => text, []],
+  ['another text', () => 'other', ['linearizable']],
+])('checks an echo that arrives after its timeout, with %s', (_, change, properties) => {
+  // The first response waits for the next request, which the only client sends when it has given up.
+  const lateOnce: FakeProgram = () => {
+    let requests = 0;
+    let respondLate = () => {};
+    return ({ body, reply }) => {
+      if (body.type === 'echo') requests += 1;
+      if (requests === 2) respondLate();
+      if (requests === 1) respondLate = () => reply({ echo: change(body.echo) });
+      else reply({ echo: body.echo });
+    };
+  };
+  expect(violated(runTest(lateOnce, '-w echo --node-count 1 --time-limit 10'))).toEqual(properties);
 });

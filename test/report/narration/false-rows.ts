@@ -68,7 +68,10 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
       );
     case 'ok':
     case 'fail':
+    case 'late':
     case 'info': {
+      const outcome = kind === 'late' && row.outcome === 'ok' ? 'ok' : kind;
+      const delay = kind === 'late' ? /^late response, after (\S+ \w+)/ : /^after (\S+ \w+)/;
       const invoke = facts.trace.findLast(
         (each, index) => index < at && each.kind === 'invoke' && each.process === row.process,
       )!;
@@ -76,12 +79,11 @@ function describes(text: string, note: string, facts: Facts, at: number, cells: 
         ok: / succeeds$| returns /,
         fail: row.refused ? / is refused$/ : / fails$/,
         info: /^gives up on /,
-      }[kind];
-      const values = [invoke.f, invoke.key, invoke.value ?? (kind === 'ok' ? (row.value ?? 'null') : '')];
+        late: / is refused$/,
+      }[outcome];
+      const values = [invoke.f, invoke.key, invoke.value ?? (outcome === 'ok' ? (row.value ?? 'null') : '')];
       return (
-        ending.test(text) &&
-        shows(text, values) &&
-        isDuration(/^after (\S+ \w+)/.exec(note)?.[1] ?? '', timeUs - invoke.timeUs)
+        ending.test(text) && shows(text, values) && isDuration(delay.exec(note)?.[1] ?? '', timeUs - invoke.timeUs)
       );
     }
     default: {
