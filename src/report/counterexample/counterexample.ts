@@ -150,8 +150,7 @@ class TraceDescriber {
     if (kind === 'fault' && intercepted !== undefined && phase === 'end') return 'detail';
     // A node that is stopped has a row of its own.
     if (kind === 'fault') return isShownByNodes(row) ? 'detail' : 'event';
-    if (kind === this.work || kind === 'ok' || kind === 'late' || (kind === 'fail' && refused === true))
-      return 'routine';
+    if (kind === this.work || kind === 'ok' || (kind === 'fail' && refused === true)) return 'routine';
     if (kind === 'apply' || kind === 'commit') return duplicate === true ? 'event' : 'detail';
     return details.has(kind) ? 'detail' : 'event';
   }
