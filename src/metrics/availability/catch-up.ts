@@ -1,6 +1,5 @@
-import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import type { World } from '../../sim/world.js';
+import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import { defineMetrics, type MeasuredRun, type Meter, mayReportAnything, observedFor, type Sample } from '../metric.js';
 import { timeWithQuorum } from '../quorum-time.js';
@@ -19,7 +18,7 @@ export const catchUp = defineMetrics(
       afterFault: { about: () => 'after the fault ends' },
     },
   },
-  ({ world, protocol }) => (protocol.replicatedLog === null ? new AppliedIndexes(world) : { samples: ofStoredLogs }),
+  ({ world, protocol }) => (protocol.replicatedLog === null ? new ReportedCatchUp(world) : { samples: ofStoredLogs }),
 );
 
 /** A replica and the time at which it caught up, which is infinite if it never did. */
@@ -48,29 +47,34 @@ function ofStoredLogs(run: MeasuredRun) {
   return { [CATCH_UP_TIME]: samples };
 }
 
+interface Reports {
+  readonly times: Microseconds[];
+  readonly indexes: number[];
+}
+
 /** Follows replicas whose logs the simulator cannot read, by the indexes that they report. */
-class AppliedIndexes implements Listener, Meter {
-  private readonly world: World;
-  private readonly replicas = new Map<NodeId, { readonly times: Microseconds[]; readonly indexes: number[] }>();
+class ReportedCatchUp extends AppliedIndexes implements Meter {
+  private readonly reports = new Map<string | undefined, Map<NodeId, Reports>>();
 
-  constructor(world: World) {
-    this.world = world;
+  protected override move(node: NodeId, group: string | undefined, index: number): void {
+    super.move(node, group, index);
+    const { times, indexes } = this.reportsOf(node, group);
+    times.push(this.world.now());
+    indexes.push(index);
   }
 
-  onApply(node: NodeId, { index }: { readonly index: number }): void {
-    const replica = this.replicas.get(node) ?? { times: [], indexes: [] };
-    this.replicas.set(node, replica);
-    replica.times.push(this.world.now());
-    replica.indexes.push(index);
-  }
-
-  onRestore(node: NodeId, observation: { readonly index: number }): void {
-    this.onApply(node, observation);
+  private reportsOf(node: NodeId, group: string | undefined): Reports {
+    const replicas = this.reports.get(group) ?? new Map<NodeId, Reports>();
+    this.reports.set(group, replicas);
+    if (!replicas.has(node)) replicas.set(node, { times: [], indexes: [] });
+    return replicas.get(node)!;
   }
 
   samples(run: MeasuredRun) {
     const samples = endedFaults(run).flatMap((episode) => {
-      const arrivals = this.arrivalsAfter(episode.endUs!).filter((each) => !this.isLost(each, run));
+      const arrivals = [...this.reports.keys()]
+        .flatMap((group) => this.arrivalsAfter(episode.endUs!, group))
+        .filter((each) => !this.isLost(each, run));
       if (arrivals.length === 0) return [];
       const last = arrivals.reduce((latest, each) => (each.timeUs > latest.timeUs ? each : latest));
       return [sampleOf(episode, last, run)];
@@ -78,8 +82,9 @@ class AppliedIndexes implements Listener, Meter {
     return { [CATCH_UP_TIME]: samples };
   }
 
-  private arrivalsAfter(fromUs: Microseconds): readonly Arrival[] {
-    const replicas = [...this.replicas].map(([node, { times, indexes }]) => {
+  private arrivalsAfter(fromUs: Microseconds, group: string | undefined): readonly Arrival[] {
+    const replicas = this.replicasOf(group).map((node) => {
+      const { times, indexes } = this.reportsOf(node, group);
       return { node, times, indexes, latest: countBefore(times, fromUs) - 1 };
     });
     const goal = Math.max(...replicas.map(({ indexes, latest }) => indexes[latest] ?? -1));

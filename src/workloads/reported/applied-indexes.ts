@@ -60,12 +60,18 @@ export class AppliedIndexes implements Listener {
     return this.groups.get(group)?.positions.get(node);
   }
 
+  /** A replica that has applied nothing is known by its role. A named group, however, may live on only some servers. */
+  protected replicasOf(group: Group): readonly NodeId[] {
+    const reporters = [...(this.groups.get(group)?.positions.keys() ?? [])];
+    return group === undefined
+      ? [...new Set(reporters.flatMap((node) => this.world.peersOf?.(node) ?? node))]
+      : reporters;
+  }
+
   /** Pairs each replica among these nodes with the highest index that one of them has reached in its group. */
   goalsAmong(nodes: readonly NodeId[]): readonly Lag[] {
     return [...this.groups].flatMap(([group, { positions }]) => {
-      // A named group may live on only some of the servers.
-      const members = [...positions.keys()].flatMap((node) => (group === undefined ? this.world.peersOf!(node) : node));
-      const replicas = nodes.filter((node) => members.includes(node));
+      const replicas = this.replicasOf(group).filter((node) => nodes.includes(node));
       const current = replicas.flatMap((node) => positions.get(node) ?? []).filter(({ isStale }) => !isStale);
       const goal = Math.max(-1, ...current.map(({ index }) => index));
       return goal < 0 || replicas.length < 2 ? [] : replicas.map((node) => ({ node, group, goal }));

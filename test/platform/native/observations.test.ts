@@ -136,6 +136,10 @@ describe.runIf(isSupported)("a program's observations", () => {
       faults,
     });
     expect(seconds(repaired, 'catch-up-time')).toEqual([1]);
+    const grouped = await reporting([apply('n1', 9, 'a', 'g'), apply('n2', 2, 'a', 'h'), apply('n3', 2, 'a', 'h')], {
+      faults,
+    });
+    expect(seconds(grouped, 'catch-up-time')).toEqual([1]);
   });
 
   it('give a detection time only if they show candidates', async () => {
@@ -176,6 +180,22 @@ describe.runIf(isSupported)("a program's observations", () => {
     const directory = project({ 'driver.mjs': `export default (node) => ${call};` });
     const { result } = simulate(await scenarioOf(directory, server(':', { driver: './driver.mjs' })));
     expect(violated(result)).toEqual(expected);
+  });
+
+  it('do not outlast a restart in the table of states', async () => {
+    const script = 'if mkdir started; then sync; echo is leader; fi; exec sleep 1000';
+    const file = scenario(shell(script), {
+      protocol: { driver: './driver.mjs', logs: [{ match: 'is (?<role>leader)' }] },
+      files: {
+        'driver.mjs': "export default (node) => node.incarnation > 1 || node.serve(() => ({ outcome: 'ok' }));",
+      },
+      clients: { count: 1, workload: 'lin-kv', mix: { write: 1 }, rate: '5/s' },
+      faults: [{ at: '1s', crash: 'n1', for: '500ms' }],
+      run: { for: '2s', seeds: 1 },
+    });
+    const { text } = await library.run(file, { jobs: 1 });
+    expect(text).toContain('last sent');
+    expect(text.slice(text.indexOf('last sent')).split('\n')[1]).not.toContain('leader');
   });
 
   it('are asked for by a listed property, and by no other', async () => {
