@@ -1,7 +1,9 @@
 /** Rewrites each `system` of a scenario as the roles of a protocol with `speaks: sockets`. */
 
 import { nothingLost } from '../../checkers/nothing-lost.js';
+import { areMet } from '../../checkers/property.js';
 import { assertions } from '../../hosts/servers/events/assertions.js';
+import type { LogPattern } from '../../hosts/servers/log-patterns.js';
 import { commandFor } from '../../hosts/servers/options.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../fields/programs.js';
@@ -133,11 +135,17 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
             : nameOf(commandFor(optionsOfRole(choice, application).run, application)!.slice(0, 1)),
         ...(isAlone && {
           about: system.definition.about,
-          promises: () => [...(guarantee?.checks ?? []), assertions.name],
+          promises: () => [...(guarantee?.checks ?? []), assertions.name, ...checkedByLogs(choice)],
         }),
       },
     }),
   };
+}
+
+/** Whoever adds a log pattern for an observation wants its properties, besides the guarantees of the product. */
+function checkedByLogs({ protocol, options }: ProtocolChoice): readonly string[] {
+  const kinds = (options.logs as readonly LogPattern[]).flatMap(({ observe }) => observe ?? []);
+  return protocol.properties.filter(({ needs }) => needs && areMet(needs, kinds)).map(({ name }) => name);
 }
 
 /** Tells the nodes of each system how to change their settings, and tells their drivers whether a final check waits. */

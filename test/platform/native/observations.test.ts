@@ -5,7 +5,7 @@ import type { RunResult, TraceRow } from '../../../src/runner/result.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { load, project, scenarioOf, simulate } from '../async/simulate.js';
 import { library } from '../built.js';
-import { isSupported, scenario, shell } from './scenarios.js';
+import { find, isSupported, scenario, shell } from './scenarios.js';
 
 type Step = readonly [node: string, observe: string, fields: object];
 
@@ -165,6 +165,12 @@ describe.runIf(isSupported)("a program's observations", () => {
     const { result, trace } = simulate(await scenarioOf(project({}), fields));
     expect(violated(result)).toEqual(['state-machine-safety']);
     expect(trace.filter(({ role }) => role === 'leader').map(({ epoch }) => epoch)).toEqual([0, 0]);
+  });
+
+  it.runIf(find('etcd'))('add to the guarantees of a system', async () => {
+    const logs = [{ match: 'for (?<candidate>.+) at term (?<epoch>.+)', observe: 'vote' }];
+    const loaded = await scenarioOf(project({}), { protocol: { system: 'etcd', logs }, nodes: 3 });
+    expect(loaded.expect.always.map(({ property }) => property)).toContain('one-vote-per-term');
   });
 
   it('need every field in a log pattern', async () => {
