@@ -36,5 +36,6 @@ it.each([0, 1])('search %i gives its answer, also when its JSON report is reopen
   const { code, stdout } = splitbrain(['run', 'find.yaml', '--jobs', '1', ...reporters], { directory });
   expect(code).toBe(0);
   expect(stdout).toContain(`that passes: ${answer}\n`);
+  expect(splitbrain(['run', 'find.yaml', '--jobs', '2'], { directory }).stdout).toBe(stdout);
   expect(splitbrain(['merge', 'report.json'], { directory }).stdout).toBe(stdout);
 });

@@ -1,6 +1,8 @@
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { isBuiltIn } from '../../checkers/property.js';
 import { describeFault } from '../../faults/describe-fault.js';
+import { stopsNodes } from '../../faults/traits.js';
+import { pause } from '../../faults/verbs/pause.js';
 import { DECISION_TIME } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -107,6 +109,14 @@ function faultsAfterDecision(
     const why = examined.whyIdle(ballotsUnder(entry));
     if (why === null) return [];
     const remedy = `To strike during a ballot, replace 'at' with 'when: { deliver: ${protocol.ballots?.messages[0]} }'`;
-    return [{ kind: 'late-fault', message: `${entry.path} (${describeFault(entry)}) ${why}`, remedy }];
+    // A restart still tests whether the node remembers its votes.
+    const restarts = stopsNodes(entry) && entry.verb !== pause.verb && entry.lasts !== 'forever';
+    return [
+      {
+        kind: restarts ? 'figure-misleads' : 'late-fault',
+        message: `${entry.path} (${describeFault(entry)}) ${why}`,
+        remedy,
+      },
+    ];
   });
 }

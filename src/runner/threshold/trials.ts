@@ -94,7 +94,7 @@ function notesOn(threshold: Threshold, { scenario, seeds }: ScenarioResult): rea
   const percent = Math.ceil(wilsonInterval(0, count).high * 100);
   const hasStatistic = scenario.expect.metrics.some(({ stat }) => stat !== null && stat !== 'min' && stat !== 'max');
   const confirmation =
-    `${path} = ${firstPassing} also passes in ${seedCount(count)} that the search did not use (${first}..${last}). ` +
+    `the ${goal} ${path} that passes is ${firstPassing}, confirmed by ${seedCount(count)} that the search did not use (${first}..${last}). ` +
     `With 95 % confidence, at most ${percent} % of all seeds fail a check of a single run` +
     (hasStatistic ? '. A mean or a percentile near its bound may still miss it with other seeds' : '');
   const beyond = goal === 'smallest' ? 'larger' : 'smaller';

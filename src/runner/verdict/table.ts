@@ -215,7 +215,7 @@ const evidence = {
     code: 'no-effect',
   },
   'late-fault': {
-    when: 'In any other case, a fault starts after the tests have finished or after the only decision of a run.',
+    when: 'In any other case, a fault starts after the tests have finished or after the only decision of a run (a restart then gets a note).',
     severity: 'warning',
     except: NOTE_IN_PARTS,
     code: 'no-effect',

@@ -160,6 +160,7 @@ describe('a fault', () => {
     const faults = [
       { when: { deliver: 'Prepare' }, crash: 'n5', for: '100ms' },
       { at: '5s', crash: { any: 3 }, for: 'forever' },
+      { at: '4s', restart: 'n1' },
     ];
     expect(warningsOf(swept({ protocol: 'paxos', nodes: 5, faults }))).toMatch(/^faults\[1\] .* started only after/);
   });

@@ -121,3 +121,14 @@ it.each([
 ])('rejects %j', async (fields, message) => {
   await expect(found(fields)).rejects.toThrow(message);
 });
+
+it('keeps the proportions of a random timeout', async () => {
+  const { threshold } = await found({
+    protocol: 'raft',
+    network: {},
+    clients: { count: 1, rate: '5/s' },
+    expect: {},
+    find: { smallest: 'protocol.electionTimeout', in: '200..205ms' },
+  });
+  expect(threshold).toMatchObject({ firstPassing: '200..400ms', lastFailing: null });
+});

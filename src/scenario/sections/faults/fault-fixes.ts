@@ -28,7 +28,7 @@ export function slowByDuration(map: MapTree, cast: Cast | null): readonly Fix[] 
   const link = linkFrom(onOneLine(slow.value), cast);
   const edits = [rewriting(slow, [link]), renaming(by.keySpan, 'by', 'delay')];
   const words = `'${link}, delay: ${onOneLine(by.value)}'`;
-  return [{ edits: slow.keySpan.start < by.keySpan.start ? edits.reverse() : edits, words }];
+  return [{ edits: slow.keySpan.start < by.keySpan.start ? edits.reverse() : edits, words, isGuess: true }];
 }
 
 /** The selector for every server. */

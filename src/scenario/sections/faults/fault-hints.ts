@@ -107,7 +107,8 @@ export function isMisplaced(map: MapTree, entry: MapEntry, timing: readonly stri
       ? synonymOf(key, others)
       : null;
   if (meant === null) return false;
-  if (meant === 'every') {
+  const isInterval = meant === 'times' && /\d\s*[a-z]+$/.test(textOf(entry.value) ?? '');
+  if (meant === 'every' || isInterval) {
     problems.error(keySpan, `'${key}' is not a field of a scheduled fault`, {
       fixes: asRepeated(map, entry),
       suggestion:
