@@ -62,10 +62,6 @@ describe('an unambiguous fix', () => {
     ['protocol raft', 'protocol: raft'],
     ['protocol: { use: heartbeat, detector: phi-accrual }', 'protocol: { use: phi-accrual }'],
     [
-      'protocol: 2pc\nfaults:\n  - at: 2s\n    slow: participant\n    by: 300ms',
-      'protocol: two-phase-commit\nfaults:\n  - at: 2s\n    link: { from: { any: 1, of: participant }, to: all-servers }\n    delay: 300ms',
-    ],
-    [
       'protocol: raft\nfaults:\n  - at: 2s\n    isolate: follower\n    every: 3s\n  - { at: 1s, crash: n1 }',
       'protocol: raft\nfaults:\n  - at: 2s\n    isolate: follower\n    repeatEvery: 3s\n  - { at: 1s, crash: n1 }',
     ],
@@ -201,4 +197,14 @@ describe("without 'run.for'", () => {
     expect(lengthOf('faults: [{ at: 10s, crash: n1, for: 60s }]')).toBe(10_000_000);
     expect(lengthOf('run: { for: 10s }\nfaults: [{ at: 11s, crash: n1 }]')).toBeUndefined();
   });
+});
+
+it.each([
+  ['{ at: 2s, slow: n1, by: 300ms }', 'delay: 300ms'],
+  ['{ at: 2s, times: 3, crash: n1, for: 1s }', 'nemesis'],
+  ['{ every: 2s, crash: n1, for: 1s }', 'repeatEvery'],
+])('a fix that may change the meaning of %s is only suggested', (fault, suggestion) => {
+  const wrong = `protocol: raft\nfaults: [${fault}]`;
+  expect(fixed(`scenario: a\n${wrong}\n`)).toBe(`scenario: a\n${wrong}\n`);
+  expect(advice(wrong)).toContain(suggestion);
 });
