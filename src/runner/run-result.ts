@@ -3,7 +3,6 @@ import type { Sample } from '../metrics/metric.js';
 import type { Status } from '../sim/world.js';
 import type { HistoryEvent } from '../workloads/history.js';
 import type { RemarkKind } from './verdict/facts.js';
-import type { FormerKind } from './verdict/table.js';
 
 /** `inconclusive` means that a requested check could not be completed. */
 export type Verdict = 'pass' | 'fail' | 'inconclusive';
@@ -96,7 +95,7 @@ export type Extent = 'everything' | 'type' | 'key' | 'client';
 
 /** Something that a seed has shown about a check. `kind` names its row in docs/reference/verdicts.md. */
 export interface RunFact {
-  readonly kind: RemarkKind | FormerKind;
+  readonly kind: RemarkKind;
   readonly property: string;
   readonly message: string;
 }

@@ -28,6 +28,8 @@ const ACCEPTED: Readonly<Record<string, RegExp>> = {
   '0.1.0.json': /^splitbrain\/ProtocolDefinition \.monitors \[\]/,
   // Calls of these members are untyped: see `AddedMembers`.
   '0.2.0.json': /^splitbrain\/Host \.(sign|signedBy) /,
+  // This member was internal, and no loaded scenario had it.
+  '0.6.0.json': /^splitbrain\/Scenario \.faults \[\](: hit\?| \.hit:)/,
 };
 
 /** `Outages` is exported only as a type, so no program can call its constructor. */

@@ -145,13 +145,16 @@ function checkEventually({ scenario, evidence }: Case, expectation: EventuallyEx
     if (hasFact('same-in-control')) return { kind: 'same-in-control', message: 'it also stops without the faults' };
     const { needs, whyIdle } = findLiveness(property, scenario.protocol)!;
     if (needs !== undefined && !windows?.count) return nothingToCheck(whyIdle!, position);
+    if (hasFact('may-stop') && scenario.expect.mayStop === undefined)
+      return { kind: 'may-stop', message: 'the lasting faults exceed what the protocol tolerates' };
     return { kind: 'holds', message: '' };
   }
   if (windows !== undefined && windows.slowest !== null) {
     const { tookUs, seed } = windows.slowest;
     return { kind: 'holds', message: `slowest ${inMilliseconds(tookUs)}, seed ${seed}` };
   }
-  if (hasFact('may-stop')) return { kind: 'may-stop', message: 'the clients waited only for operations that may stop' };
+  if (hasFact('may-stop') && scenario.expect.mayStop !== undefined)
+    return { kind: 'may-stop', message: 'the clients waited only for operations that may stop' };
   const why = findLiveness(property, scenario.protocol)?.whyIdle;
   if (why !== undefined) return nothingToCheck(why, position);
   if (after.kind === 'settle' && withinUs > scenario.run.settleUs) {

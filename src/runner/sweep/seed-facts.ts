@@ -1,5 +1,5 @@
 import type { RunFact, RunResult } from '../run-result.js';
-import type { Fact, RemarkKind } from '../verdict/facts.js';
+import type { Fact } from '../verdict/facts.js';
 import { currentKind } from '../verdict/table.js';
 import { entryOf, SeedTally } from './tally.js';
 import { whichSeeds } from './wording.js';
@@ -26,11 +26,11 @@ export class SeedFacts {
 
   get facts(): readonly Fact[] {
     return [...this.tallies.values()].map(({ kind, message, seeds, first }) => {
-      return { kind: currentKind<RemarkKind>(kind), message: `in ${whichSeeds({ seeds, lowest: first })}: ${message}` };
+      return { kind, message: `in ${whichSeeds({ seeds, lowest: first })}: ${message}` };
     });
   }
 }
 
 function keyOf({ kind, property }: Omit<RunFact, 'message'>): string {
-  return `${currentKind<RemarkKind>(kind)} ${property}`;
+  return `${currentKind(kind)} ${property}`;
 }

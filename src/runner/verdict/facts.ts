@@ -1,12 +1,12 @@
 import type { Diagnostic, ExpectationResult } from '../result.js';
-import { type FactKind, type Row, type Scope, severityOf, table } from './table.js';
+import { currentKind, type FactKind, type FormerKind, type Row, type Scope, severityOf, table } from './table.js';
 
 type InconclusiveKind = {
   [Kind in FactKind]: (typeof table)[Kind]['severity'] extends 'inconclusive' ? Kind : never;
 }[FactKind];
 
 /** The kinds of fact that need no remedy. */
-export type RemarkKind = Exclude<FactKind, InconclusiveKind>;
+export type RemarkKind = Exclude<FactKind, InconclusiveKind> | FormerKind;
 
 interface Observed {
   /** What was observed, or what was missing. */
@@ -30,7 +30,7 @@ export function textOf({ message, remedy }: Fact): string {
 }
 
 export function diagnosticOf(fact: Fact, scope: Scope = 'whole'): Diagnostic {
-  const row: Row = table[fact.kind];
+  const row: Row = table[currentKind(fact.kind)];
   return {
     code: fact.code ?? row.code ?? 'scenario',
     severity: severityOf(fact.kind, scope),
@@ -40,7 +40,7 @@ export function diagnosticOf(fact: Fact, scope: Scope = 'whole'): Diagnostic {
 }
 
 /** The verdict on an expectation that a fact keeps from passing. */
-export function unmetVerdict(kind: FactKind, scope: Scope): ExpectationResult['verdict'] {
+export function unmetVerdict(kind: Fact['kind'], scope: Scope): ExpectationResult['verdict'] {
   const severity = severityOf(kind, scope);
   return severity === 'fail' || severity === 'inconclusive' ? severity : 'not-judged';
 }

@@ -323,14 +323,14 @@ export const FORMER_KINDS = {
 
 export type FormerKind = keyof typeof FORMER_KINDS;
 
-export function currentKind<Kind extends FactKind>(kind: Kind | FormerKind): Kind {
-  return (FORMER_KINDS[kind as FormerKind] ?? kind) as Kind;
+export function currentKind(kind: FactKind | FormerKind): FactKind {
+  return FORMER_KINDS[kind as FormerKind] ?? kind;
 }
 
 /** The notes that excuse a failure. Every command shows them, even if it omits other notes. */
-export const EXCUSES: readonly FactKind[] = ['may-stop', 'same-in-control', 'restarted', 'excused-exit'];
+export const EXCUSES: readonly (FactKind | FormerKind)[] = ['may-stop', 'same-in-control', 'restarted', 'excused-exit'];
 
 export function severityOf(kind: FactKind | FormerKind, covered: Scope = 'whole'): Severity {
-  const { severity, except }: Row = table[currentKind<FactKind>(kind)];
+  const { severity, except }: Row = table[currentKind(kind)];
   return except?.[covered] ?? severity;
 }
