@@ -24,10 +24,13 @@ export function startPlanOf(scenario: Scenario, { role }: ServerPlan): Pick<Node
   const { protocol, nodes, run, startsFirst = {}, startsAfter = {} } = scenario;
   if (!hostOf(protocol).hasTests) return {};
   const own = role ?? 'node';
-  const awaited = startsAfter[own] ?? [];
+  const withReady = Object.keys(startsFirst);
+  const isEarly = withReady.some((early) => early === own || awaitedBy(early, startsAfter).has(own));
+  // The roles start in the same order, whether or not the start-up precedes time 0.
+  const awaited = [...(startsAfter[own] ?? []), ...(run.includesStartUp && !isEarly ? withReady : [])];
   const withoutReady = run.tests?.includes(own) ? 'finish' : 'listening';
   return {
-    startsFirst: Object.keys(startsFirst).some((early) => early === own || awaitedBy(early, startsAfter).has(own)),
+    startsFirst: isEarly && !run.includesStartUp,
     service: {
       after: nodes.flatMap((node, id) => (awaited.includes(node.role ?? 'node') ? (id as NodeId) : [])),
       isFinalCheck: awaited.includes(SETTLE),

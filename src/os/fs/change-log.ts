@@ -5,7 +5,7 @@ import { LimitExceeded } from '../errno.js';
 import type { Step, Unsynced } from './durability.js';
 import type { ByteRange } from './file-crash.js';
 import { FILES, type FileRecord } from './file-record.js';
-import type { Inode } from './inodes.js';
+import type { Inode, Restore } from './inodes.js';
 import { FILE_LIMITS } from './limits.js';
 
 const WRITEBACK_INTERVAL_US = 1_000_000;
@@ -83,6 +83,16 @@ export class ChangeLog {
   settle({ inode, sequence, dataOnly, range }: StartedSync): void {
     if (range !== undefined && inode?.type === 'file') this.unsynced.syncRange(inode, sequence, dataOnly, range);
     else this.unsynced.sync(inode, sequence, dataOnly);
+  }
+
+  /** Saves all that a power failure changes. */
+  checkpoint(): Restore {
+    const { seed, nextWritebackUs } = this;
+    const restore = this.unsynced.checkpoint();
+    return () => {
+      restore();
+      Object.assign(this, { seed, nextWritebackUs });
+    };
   }
 
   writeBack(): void {

@@ -7,7 +7,7 @@ import { drawIndex, type RandomStream } from '../../sim/random/random.js';
 import { assert } from '../assert.js';
 import { FailedPages } from './failed-pages.js';
 import { type ByteRange, type DataChange, isSynced, pagesOf, tearingPointOf, undoDataChanges } from './file-crash.js';
-import type { Directory, Inode, RegularFile } from './inodes.js';
+import type { Directory, Inode, RegularFile, Restore } from './inodes.js';
 
 /**
  * The rules of the file system.
@@ -222,6 +222,45 @@ export class Unsynced {
     return count;
   }
 
+  /** Saves all that syncs and a crash change, including the files. */
+  checkpoint(): Restore {
+    const { data, transactions, touching, lastMove, emptied } = this;
+    const names = transactions.flatMap((transaction) => transaction.names ?? []);
+    const entries = names.flatMap((change) => change.entries);
+    const changed = new Set([...data.keys(), ...entries.map(({ directory }) => directory)]);
+    const named = [...names.map(({ inode }) => inode), ...entries.flatMap(({ before }) => before ?? [])];
+    const restores = [
+      ...[...changed, this.failed].map((each) => each.checkpoint()),
+      ...named.map((inode) => inode.checkpointName()),
+    ];
+    const saved = transactions.map((transaction) => ({ ...transaction }));
+    this.data = new Map([...data].map(([file, changes]) => [file, changes.map(copyOf)]));
+    this.touching = new Map(touching);
+    return () => {
+      for (const restore of restores) restore();
+      for (const [index, transaction] of transactions.entries()) Object.assign(transaction, saved[index]);
+      Object.assign(this, { data, transactions, touching, lastMove, emptied });
+    };
+  }
+
+  /** Saves the contents and the names of one inode, so that they alone can be brought back after a crash. */
+  checkpointOf(number: number): Restore {
+    const file = [...this.data.keys()].find((each) => each.number === number);
+    const restoreContents = file?.checkpoint();
+    const pending = this.transactions.flatMap(({ names, isDurable }) => (isDurable ? [] : (names ?? [])));
+    // A name is of no use without the directories that lead to it.
+    const lineage = new Set<Inode>();
+    const meant = file ?? pending.find(({ inode }) => inode.number === number)?.inode;
+    for (let inode = meant ?? null; inode !== null; inode = inode.parent) lineage.add(inode);
+    const entries = pending
+      .flatMap((change) => (lineage.has(change.inode) ? change.entries : []))
+      .map(({ directory, name }) => ({ directory, name, inode: directory.get(name) }));
+    return () => {
+      restoreContents?.();
+      for (const { directory, name, inode } of entries) directory.set(name, inode);
+    };
+  }
+
   /** Makes the latest change durable, with only what the file system writes before it. */
   keepLatest(): void {
     const latest = this.latestData();
@@ -310,6 +349,10 @@ export class Unsynced {
       return random() < 0.25 ? pending.at(-1) : pending[drawIndex(random, pending.length + 1) - 1];
     });
   }
+}
+
+function copyOf(change: DataChange): DataChange {
+  return { ...change, ...(change.syncedPages && { syncedPages: new Set(change.syncedPages) }) };
 }
 
 function undoNames({ names }: Transaction): void {

@@ -4,11 +4,11 @@
  */
 import type { DataChange } from './file-crash.js';
 import { PAGE_BYTES } from './image.js';
-import type { RegularFile } from './inodes.js';
+import type { RegularFile, Restore } from './inodes.js';
 
 export class FailedPages {
   /** What the disk has instead of each such page, by file and offset. */
-  private readonly onDisk = new Map<RegularFile, Map<number, Uint8Array>>();
+  private onDisk = new Map<RegularFile, Map<number, Uint8Array>>();
 
   /** Records that these changes, which are the latest ones of the file, never reach the disk. */
   add(file: RegularFile, changes: readonly DataChange[]): void {
@@ -43,6 +43,16 @@ export class FailedPages {
       writes.push({ sequence, timeUs, at: start, length: bytes.length, sizeBefore, before: [[start, bytes]] });
     }
     return writes;
+  }
+
+  /** Saves all that `crash` changes. */
+  checkpoint(): Restore {
+    const onDisk = new Map(this.onDisk);
+    const files = [...onDisk.keys()].map((file) => file.checkpoint());
+    return () => {
+      this.onDisk = onDisk;
+      for (const restore of files) restore();
+    };
   }
 
   /** Replaces the failed pages with what the disk has, and returns their ranges. */

@@ -16,6 +16,9 @@ export interface Mapping {
   collect?(): void;
 }
 
+/** Returns something to the state of its checkpoint. It may be called once. */
+export type Restore = () => void;
+
 abstract class BaseInode {
   readonly number: number;
   /** The permission bits. */
@@ -54,6 +57,11 @@ abstract class BaseInode {
   get path(): string {
     return this.parent === null ? '/' : this.parent.pathOf(this.name);
   }
+
+  checkpointName(): Restore {
+    const { nameCount, parent, name } = this;
+    return () => Object.assign(this, { nameCount, parent, name });
+  }
 }
 
 /** A sparse file. It shares the pages of its image until it writes to them. */
@@ -66,6 +74,8 @@ export class RegularFile extends BaseInode {
   reservedBytes = 0;
   /** Whether the file was created without a name, and may still be given its first one. */
   awaitsName = false;
+  /** Whether a program has called `sync_file_range` on the file since its last sync. */
+  isRangeFlushed = false;
   /** If set, this function receives everything that programs write, and the file stores nothing. */
   sink: ((bytes: Uint8Array) => void) | null = null;
   #image: Pick<FileImage, 'size' | 'pages'>;
@@ -169,6 +179,22 @@ export class RegularFile extends BaseInode {
     return own;
   }
 
+  /** False while the file certainly has the contents with which it was loaded or created. */
+  get isChanged(): boolean {
+    return this.#size !== null;
+  }
+
+  checkpoint(): Restore {
+    const image = this.share();
+    const { reservedBytes } = this;
+    return () => {
+      this.#image = image;
+      this.#pages = null;
+      this.#size = image.size;
+      this.reservedBytes = reservedBytes;
+    };
+  }
+
   /** Returns the contents without copying them. Later writes copy the pages that they change. */
   share(): Pick<FileImage, 'size' | 'pages'> {
     this.#image = { size: this.size, pages: this.#pages ?? this.#image.pages };
@@ -183,7 +209,7 @@ export class Directory extends BaseInode {
   readonly #load: (image: Image) => Inode;
   #image: DirectoryImage;
   /** The entries that have been looked up or changed. Null hides an entry of the image. */
-  readonly #entries = new Map<string, Inode | null>();
+  #entries = new Map<string, Inode | null>();
 
   constructor(number: number, image: DirectoryImage, nowUs: number, load: (image: Image) => Inode) {
     super(number, image, nowUs);
@@ -229,6 +255,17 @@ export class Directory extends BaseInode {
     inode.name = name;
     inode.isVolatile ||= this.isVolatile;
     return inode;
+  }
+
+  get usedEntries(): ReadonlyMap<string, Inode | null> {
+    return this.#entries;
+  }
+
+  checkpoint(): Restore {
+    const entries = new Map(this.#entries);
+    return () => {
+      this.#entries = entries;
+    };
   }
 
   /** Discards every change. */

@@ -3,7 +3,7 @@
  * the syncs and shows the change in traces.
  */
 
-import type { Corruption, DiskDamage } from '../../sim/disk/disk-health.js';
+import type { Corruption, CrashState, DiskDamage } from '../../sim/disk/disk-health.js';
 import type { DiskDevice, FileStore, UndoneChange } from '../../sim/disk/file-store.js';
 import type { RandomStream } from '../../sim/random/random.js';
 import { assert } from '../assert.js';
@@ -71,6 +71,16 @@ export class Storage implements FileStore {
   discardedRecords = 0;
   /** How many syncs have had data to write. Only these can fail. */
   flushes = 0;
+  /** The files on the disk that have had a writable shared mapping. */
+  readonly storedFiles = new Set<RegularFile>();
+  /** The paths of the mapped files whose earlier values a power failure could not keep. */
+  readonly unwatchedPaths = new Set<string>();
+  /** Whether the current changes are stores to a mapping. */
+  isStoring = false;
+  /** Called after each system call of a native program, which is when a fault that the call has triggered starts. */
+  afterCall: (() => void) | null = null;
+  /** For an experiment: the inode that keeps all its changes in the power failure at this time. */
+  spared: { readonly inode: number; readonly timeUs: number } | null = null;
   readonly errors: FileErrors;
   private readonly device: DiskDevice;
   private readonly options: StorageOptions;
@@ -143,8 +153,15 @@ export class Storage implements FileStore {
     const page = new Uint8Array(PAGE_BYTES);
     for (let done = 0; done < Math.min(bytes.length, file.size - at); done += PAGE_BYTES) {
       const stored = bytes.subarray(done, done + file.read(at + done, page));
-      if (!startsWith(page, stored)) this.write(file, at + done, stored);
+      if (startsWith(page, stored)) continue;
+      this.isStoring = true;
+      this.write(file, at + done, stored);
+      this.isStoring = false;
     }
+  }
+
+  get watchesMappings(): boolean {
+    return this.device.health.watchesMappings === true;
   }
 
   /** Notes that a file may be mapped, so that its mappings are collected when the process ends. */
@@ -283,6 +300,7 @@ export class Storage implements FileStore {
     if (this.log.unsynced.dirtyFiles(inode).length > 0) this.flushes += 1;
     let hasFailed = this.device.health.errors.length > 0 && this.errors.failWrites(inode, sequence);
     if (inode?.type === 'file') {
+      inode.isRangeFlushed = false;
       const { failures } = inode;
       hasFailed = failures.count > (reportedFailures ?? failures.reported);
       failures.reported = failures.count;
@@ -365,12 +383,27 @@ export class Storage implements FileStore {
     this.crashes += 1;
     for (const directory of this.volatileRoots) directory.reset();
     const { crashState = null } = this.device.health;
+    // A chosen state keeps no value that a later store has overwritten.
+    if (!this.watchesMappings && typeof crashState !== 'string')
+      for (const file of this.storedFiles) if (file.nameCount > 0) this.unwatchedPaths.add(file.path);
+    const { spared } = this;
+    const restoreSpared = spared?.timeUs === this.device.now() ? this.log.unsynced.checkpointOf(spared.inode) : null;
     const undone =
       crashState === null
         ? leaveRandomState(this.log, this.device, kept, isTorn)
         : leaveState(this.log, this.device, crashState);
+    restoreSpared?.();
     this.space.recount({ hasCrashed: true });
     return undone;
+  }
+
+  /** Shows the disk as a power failure would leave it now, and then returns it to its present state. */
+  preview<Result>(state: CrashState, inspect: () => Result): Result {
+    const restore = this.log.checkpoint();
+    leaveState(this.log, this.device, state);
+    const result = inspect();
+    restore();
+    return result;
   }
 
   corrupt(how: Corruption, random: RandomStream, path = '/'): DiskDamage | null {
@@ -411,7 +444,12 @@ class SyncProgress implements Sync {
   }
 }
 
+/** Both arrays begin at a multiple of four bytes. Comparing words matters, because every mapped page passes through here. */
 function startsWith(bytes: Uint8Array, prefix: Uint8Array): boolean {
-  for (let at = 0; at < prefix.length; at += 1) if (bytes[at] !== prefix[at]) return false;
+  const count = prefix.length >> 2;
+  const words = new Int32Array(bytes.buffer, bytes.byteOffset, count);
+  const prefixWords = new Int32Array(prefix.buffer, prefix.byteOffset, count);
+  for (let at = 0; at < count; at += 1) if (words[at] !== prefixWords[at]) return false;
+  for (let at = 4 * count; at < prefix.length; at += 1) if (bytes[at] !== prefix[at]) return false;
   return true;
 }

@@ -1,7 +1,9 @@
 // A gap is something that a program asked for and that is not simulated. It can have caused a failure only on a node
 // that it could reach.
+
 import type { Violation } from '../../checkers/property.js';
 import { NOT_SIMULATED } from '../../hosts/shared/errors.js';
+import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Simulation } from '../../sim/simulation.js';
@@ -14,6 +16,19 @@ export function gapIn(simulation: Simulation, nodes: readonly NodeId[] = simulat
     if (gap !== null) return gap;
   }
   return null;
+}
+
+/** Says which values a power failure could have kept on Linux, but not in this run. */
+export function unwatchedMappings(simulation: Simulation): readonly SeedFact[] {
+  for (const node of simulation.servers) {
+    const [path] = (simulation.diskOf(node) as NodeDisk).fileStore?.unwatchedPaths ?? [];
+    if (path === undefined) continue;
+    const message =
+      `a power failure could not keep short-lived values of mapped files, such as ${path}. ` +
+      "To include them, set 'disk: { watchMappings: true }'";
+    return [{ kind: 'not-covered', property: NOT_SIMULATED, message }];
+  }
+  return [];
 }
 
 /** Records which nodes have sent each other a message. */

@@ -35,6 +35,8 @@ export interface DiskDevice {
 export interface FileStore extends StoredHandle {
   /** How many of its records the journal has discarded so far. */
   readonly discardedRecords: number;
+  /** @internal The paths of the mapped files whose earlier values a power failure could not keep. */
+  readonly unwatchedPaths?: ReadonlySet<string>;
   /** Called before the resources of a process are released. */
   endProcess(): void;
   /** Makes durable what background writeback has written by now. */

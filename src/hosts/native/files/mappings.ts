@@ -113,6 +113,7 @@ export class Mappings {
     const mirror = this.mirrors.get(file);
     if (mirror === undefined) return;
     mirror.isWritable = true;
+    if (!file.isVolatile) kernel.parts.storage.storedFiles.add(file);
     if (timer.deadline === NEVER) kernel.scheduler.setTimer(timer, kernel.clock.ns + COLLECTION_NS, COLLECTION_NS);
   }
 
@@ -124,6 +125,11 @@ export class Mappings {
 
   collect(): void {
     for (const mirror of this.mirrors.values()) mirror.collect();
+  }
+
+  /** Leaves out shared memory, which is often large and survives no power failure. */
+  collectFromDisk(): void {
+    for (const [file, mirror] of this.mirrors) if (!file.isVolatile) mirror.collect();
   }
 
   private drop(file: RegularFile): void {

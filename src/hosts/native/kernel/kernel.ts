@@ -156,9 +156,12 @@ export class Kernel {
     clock.ns += NS_PER_CALL;
     process.cpuNs += clock.ns - startNs;
     if (stop !== STOP.stillSpins) scheduler.releaseSpinning();
+    const { storage } = this.parts;
+    if (storage.watchesMappings) this.mappings.collectFromDisk();
     if (stop === STOP.call) this.handleCall(thread);
     else if (stop === STOP.polls) this.handlePolling(thread);
     else scheduler.spin(thread);
+    storage.afterCall?.();
   }
 
   private handlePolling(thread: Thread): void {
