@@ -33,12 +33,15 @@ export interface Candidate {
  */
 export class Corpus {
   readonly directory: string;
+  /** False for the output directory, which holds the findings of a hunt without `--corpus`. */
+  readonly isRequested: boolean;
   /** The results of the files that have run, by path. */
   private readonly results = new Map<string, readonly ScenarioResult[]>();
 
   /** @throws UsageError if the path is a file */
   constructor(directory: string, flag: '--keep' | '--corpus' | null) {
     this.directory = directory;
+    this.isRequested = flag !== null;
     if (flag !== null && existsSync(directory) && !statSync(directory).isDirectory()) {
       throw new UsageError(
         `${flag} takes a directory, and ${directory} is a file.`,
@@ -51,12 +54,9 @@ export class Corpus {
     return resolve(dirname(file)) === resolve(this.directory);
   }
 
-  /**
-   * Returns true if a scenario will still run after it is saved in this directory. A scenario with external programs
-   * may fail to run there, because the programs' paths are relative to the scenario file.
-   */
+  /** The output directory gets only the artifacts of executables, because an artifact also identifies their versions. */
   accepts({ scenario, source }: Subject): boolean {
-    return !hostOf(scenario.protocol).runsExecutables || this.holds(source.file);
+    return this.isRequested || !hostOf(scenario.protocol).runsExecutables || this.holds(source.file);
   }
 
   pathOf(name: string): string {

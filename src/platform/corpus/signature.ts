@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { PROGRAM_FIELDS } from '../../scenario/fields/programs.js';
 import type { Document } from '../../scenario/text/document.js';
 import { Problems } from '../../scenario/text/problem.js';
 import { dataOf, sourceOf } from '../../scenario/text/tree.js';
@@ -21,8 +22,6 @@ export interface Signature {
   readonly faults: number;
 }
 
-/** The fields of `protocol` that identify the protocol rather than set its options. */
-const NAMING = ['use', 'preset', 'run', 'speaks', 'survives', 'main', 'replace', 'goRuntime', 'driver', 'logs'];
 const NETWORK = { loss: 'message loss', duplicate: 'message duplication', corrupt: 'message corruption' };
 
 export function signatureOf(text: string): Signature {
@@ -33,23 +32,30 @@ export function signatureOf(text: string): Signature {
     const [verb = ''] = Object.keys(entry);
     return when === undefined ? verb : `${verb} at ${Object.keys(mapOf(when))[0]}`;
   });
-  // With `speaks: sockets`, all fields of `protocol` configure the server, so none of them counts as an option.
-  const options = Object.keys(protocol.speaks === 'sockets' || protocol.system !== undefined ? {} : protocol)
-    .filter((name) => !NAMING.includes(name))
+  const naming = namingFieldsOf(protocol);
+  const options = Object.keys(protocol)
+    .filter((name) => !naming.includes(name))
     .sort();
   const verbs = [...new Set(faults)].sort();
   const listed = (...parts: readonly (readonly string[])[]) =>
     parts.flatMap((part) => (part.length === 0 ? [] : [part.join(', ')])).join(' · ');
   return {
-    protocol: JSON.stringify([
-      ...NAMING.map((name) => protocol[name]),
-      ...(protocol.system === undefined ? [] : [protocol.system]),
-    ]),
+    protocol: JSON.stringify(naming.map((name) => [name, protocol[name]])),
     bug: typeof document.bug === 'string' ? document.bug : null,
     kind: listed(verbs, options) || (document.nemesis ? 'random faults' : 'no fault'),
     needs: listed([...verbs, ...disturbancesOf(document)], options) || 'no fault',
     faults: faults.length,
   };
+}
+
+/** Returns the fields of `protocol` that identify the protocol rather than set its options. */
+function namingFieldsOf(protocol: Document): readonly string[] {
+  if (protocol.use !== undefined) return ['use'];
+  if (protocol.preset !== undefined) return ['preset'];
+  // The further fields of a system configure the product.
+  return Object.keys(protocol)
+    .filter((name) => protocol.system !== undefined || Object.hasOwn(PROGRAM_FIELDS, name))
+    .sort();
 }
 
 function disturbancesOf({ network, nemesis, clocks }: Document): readonly string[] {

@@ -16,6 +16,8 @@ export interface Artifact {
   readonly kind: 'failure' | 'schedule';
   readonly tool: { readonly name: 'splitbrain'; readonly version: string };
   readonly source: ScenarioSource;
+  /** The directory in which the path of `source` starts, relative to the artifact's. Default: the parent directory. */
+  readonly workingDirectory?: string | undefined;
   readonly changes: Changes;
   readonly scenario: string;
   readonly seed: number;

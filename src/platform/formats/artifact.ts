@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import { UsageError } from '../../options/usage-error.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { forwardSlashes } from '../files/files.js';
@@ -59,5 +59,8 @@ export function artifactNames(scenarios: readonly Scenario[]): ReadonlyMap<Scena
 /** @throws OutputError if it cannot be written */
 export async function writeArtifact(path: string, artifact: Artifact): Promise<void> {
   makeDirectory(dirname(path));
-  await writeFileAtomically(path, [`${JSON.stringify(artifact, null, 2)}\n`]);
+  const workingDirectory = forwardSlashes(relative(dirname(path), '.'));
+  const isImplied = workingDirectory === '..' || isAbsolute(artifact.source.file);
+  const stored = isImplied ? artifact : { ...artifact, workingDirectory };
+  await writeFileAtomically(path, [`${JSON.stringify(stored, null, 2)}\n`]);
 }

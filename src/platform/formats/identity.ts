@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Subject } from '../../jobs/subject.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { packageRoot } from '../files/package-root.js';
 import { binariesOf } from '../hosts/wasm/binaries.js';
+import { programHomeOf } from '../load/program-home.js';
 
 /** Hashes that identify a scenario and its protocol code. The hashes do not depend on the location of the files. */
 export type Identity = {
@@ -41,7 +42,8 @@ export async function identityOf(subject: Subject): Promise<Identity> {
   const { document, isUserCode, source } = subject;
   const scenario = hashOf([JSON.stringify(document)]);
   if (!isUserCode) return { scenario, protocol: null };
-  const named = wordsIn(document.protocol).map((word) => resolve(dirname(source.file), word));
+  const home = programHomeOf(source, subject.changes);
+  const named = wordsIn(document.protocol).map((word) => resolve(home, word));
   const { localModules } = await import('../load/imports.js');
   const files = await Promise.all(named.map((file) => (/\.[cm]?[jt]sx?$/.test(file) ? localModules(file) : [file])));
   // Git may convert line endings on checkout.

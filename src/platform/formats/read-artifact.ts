@@ -9,6 +9,7 @@ const HINT = `Artifacts are written to ${ARTIFACTS}/ when a seed fails.`;
 /** Only the fields that a replay depends on are validated. */
 const failure = {
   source: sourceSchema,
+  workingDirectory: v.optional(v.string()),
   seed: count,
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, '16 hexadecimal digits')),
   digest: v.optional(v.string()),

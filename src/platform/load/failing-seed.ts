@@ -1,7 +1,11 @@
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
 import { parseInteger } from '../../jobs/seeds/seeds.js';
 import type { Changes, Subject } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { forwardSlashes } from '../files/files.js';
 import type { Artifact } from '../formats/artifact.js';
 import { reusableSearchPath } from '../hosts/native/recorded-path.js';
 import { changedBinaries, changedMachine } from '../hosts/wasm/binaries.js';
@@ -65,7 +69,8 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
       `To see its trace: splitbrain replay ${file}`,
     );
   }
-  const { source, changes, seed, strict } = artifact;
+  const { changes, seed, strict } = artifact;
+  const source = { ...artifact.source, file: scenarioPathOf(artifact, file) };
   const stored: Changes = {
     ...changes,
     isStored: true,
@@ -74,7 +79,18 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   };
   const subject = onlySubject(await selectScenarios(source, stored, options), command);
   const { protocol } = subject.scenario;
+  if (hostOf(protocol).runsExecutables && !existsSync(source.file))
+    options.onWarning?.(
+      `warning: ${resolve(source.file)} does not exist, so its programs may be missing too. ` +
+        `Run this command in the directory that has ${artifact.source.file}.`,
+    );
   for (const warning of [...changedBinaries(artifact.binaries, protocol), ...changedMachine(artifact.native, protocol)])
     options.onWarning?.(warning);
   return { subject, seed, strict, artifact };
+}
+
+/** The code of a scenario lies beside its file. The current directory comes first, because it may have a fixed version. */
+function scenarioPathOf({ source: { file }, workingDirectory = '..' }: Artifact, artifactPath: string): string {
+  const original = resolve(dirname(artifactPath), workingDirectory, file);
+  return existsSync(file) || !existsSync(original) ? file : forwardSlashes(relative('.', original));
 }

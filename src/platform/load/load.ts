@@ -17,6 +17,7 @@ import type { Servers } from '../hosts/servers.js';
 import { PROJECT_FILES } from '../project/names.js';
 import { baseFilesOf, withBases } from './bases.js';
 import { withConfigOfFlag } from './config-files.js';
+import { programHomeOf } from './program-home.js';
 import { allProtocols, protocolsNamedIn } from './protocols.js';
 
 export type { Changes, ScenarioSource };
@@ -47,7 +48,7 @@ export async function loadSource(
   const customPath = customProtocolPath(text, changes.overrides);
   const customFile = customPath === null ? undefined : aroundProtocol(file, customPath);
   const programs = namesExecutables(text, changes.overrides)
-    ? (await import('../hosts/programs/programs.js')).programsOf(dirname(file), changes.searchPath)
+    ? (await import('../hosts/programs/programs.js')).programsOf(programHomeOf(source, changes), changes.searchPath)
     : undefined;
   const read = (protocols: readonly ProtocolDefinition[]) => {
     const registry = registryWith(protocols, custom ?? undefined, customFile, programs);
@@ -78,7 +79,7 @@ async function linkProblem(
   changes: Changes,
 ): Promise<Problem | null> {
   try {
-    await servers.link(file);
+    await servers.link(resolve(programHomeOf({ file, text }, changes), basename(file)));
     return null;
   } catch (error) {
     if (!(error instanceof (await import('./custom-protocol.js')).CustomProtocolError)) throw error;

@@ -1,4 +1,4 @@
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { atLeastOne } from '../../jobs/seeds/seeds.js';
 import type { Shrunk } from '../../jobs/shrink/shrink.js';
 import { shrunkDocument } from '../../jobs/shrink/shrink-job.js';
@@ -81,7 +81,6 @@ export async function shrinkRun(
 ): Promise<ShrinkResult> {
   const { name, expect } = subject.scenario;
   const { output, drawnBy = artifact?.drawnBy ?? null } = options;
-  if (output !== undefined) refuseMovingPrograms(subject, output);
   const { best, stopped, lost } = await search({ subject, seed, strict }, pool, options);
   if (best === null) {
     if (stopped !== null || lost !== null) return { name, seed, strict, shrunk: null, stopped, lost };
@@ -128,23 +127,20 @@ async function search(
   }
 }
 
-function refuseMovingPrograms({ scenario, source }: Subject, output: string): void {
-  if (!hostOf(scenario.protocol).runsExecutables || dirname(resolve(output)) === dirname(resolve(source.file))) return;
-  throw new UsageError(
-    `A scenario at ${output} would not find the programs that ${source.file} runs.`,
-    `Save the shrunk scenario next to the original: -o ${forwardSlashes(join(dirname(source.file), basename(output)))}`,
-  );
-}
-
 /**
- * Adjusts the paths of protocol files and async programs when a scenario moves to a different directory, because those
+ * Adjusts the paths of protocol files and programs when a scenario moves to a different directory, because those
  * paths are relative to the scenario.
  */
-export function movedTo(output: string, document: Document, { source }: Subject): Document {
+export function movedTo(output: string, document: Document, { source, scenario }: Subject): Document {
   const moved = (file: string) => {
     const path = forwardSlashes(relative(dirname(resolve(output)), resolve(dirname(source.file), file)));
-    return /^\.\.?\//.test(path) ? path : `./${path}`;
+    return /^\.\.?(\/|$)/.test(path) ? path : `./${path}`;
   };
+  if (hostOf(scenario.protocol).runsExecutables) {
+    const { directory: before = '.', ...fields } = document;
+    const directory = moved(String(before));
+    return directory === './' ? fields : { scenario: fields.scenario, directory, ...fields };
+  }
   const allMoved = (files: Readonly<Record<string, string | null | false>>) =>
     Object.fromEntries(Object.entries(files).map(([name, file]) => [name, file && moved(file)]));
   const text = JSON.stringify(document);

@@ -9,6 +9,7 @@ import { goSourcesOf } from '../hosts/wasm/go-sources.js';
 import { baseFilesOf, configPathsOf } from '../load/bases.js';
 import { localModules } from '../load/imports.js';
 import { readSources } from '../load/load.js';
+import { programHomeOf } from '../load/program-home.js';
 
 /** A scenario file and everything that its runs depend on. */
 export interface Dependencies {
@@ -49,7 +50,8 @@ export function dependenciesOf(
 }
 
 async function codeOf({ file, text }: ScenarioSource, overrides: Changes['overrides']): Promise<readonly string[]> {
-  const beside = (path: string) => resolve(dirname(file), path);
+  const home = programHomeOf({ file, text }, { overrides });
+  const beside = (path: string) => resolve(home, path);
   const protocol = customProtocolPath(text, overrides);
   if (protocol !== null) return modulesOf([beside(protocol), ...programsNamedIn(beside(protocol))]);
   const named = asyncProgramsOf(text, overrides);

@@ -260,4 +260,11 @@ export const PROGRAM_FIELDS: Shapes = {
   ...SERVER_FIELDS,
 };
 
+const FILE_NAMING_VALUES = ['command-or-roles', 'command-by-role', 'path', 'files', 'config'];
+
+/** The fields whose values can name the files of executables. `init` is the usual input of a system. */
+export const FILE_NAMING_FIELDS: readonly string[] = Object.entries(PROGRAM_FIELDS)
+  .flatMap(([name, shape]) => (shape.kind === 'special' && FILE_NAMING_VALUES.includes(shape.special) ? name : []))
+  .concat('init');
+
 export const WIRE_PROTOCOLS: readonly string[] = ['maelstrom', 'sockets'];

@@ -40,7 +40,7 @@ export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options:
   const { tally, failures, lost, undecided, coverage, stopped } = search;
   const { name } = subject.scenario;
   const saving = savingPlanOf(subject, plan, options);
-  const findings = await pointFindingsOf(failures, saving, (failed) =>
+  const { findings, areSaved } = await pointFindingsOf(failures, saving, (failed) =>
     options.onProgress?.({ phase: 'shrink', scenario: name, done: tally.seeds.run, failed, leftMs: null }),
   );
   const diagnostics = withReplay(search.diagnostics, undecided && (await savePointRun(undecided, saving)));
@@ -63,7 +63,7 @@ export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options:
     diagnostics,
     unreachedMarks: [],
   };
-  return { result, stopped, isSaved: true };
+  return { result, stopped, isSaved: areSaved };
 }
 
 function requireFiles({ scenario }: Subject): void {

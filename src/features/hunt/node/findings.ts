@@ -2,7 +2,7 @@ import { type Subject, subjectOf } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
 import type { Corpus } from '../../../platform/corpus/corpus.js';
 import { describeRerun, type RerunPlan, rerun } from '../../../platform/corpus/rerun.js';
-import { isSameKind, type Signature, signatureOf } from '../../../platform/corpus/signature.js';
+import { type Signature, signatureOf } from '../../../platform/corpus/signature.js';
 import { OutputError } from '../../../platform/files/write-all.js';
 import { artifactOf, artifactPath, writeArtifact } from '../../../platform/formats/artifact.js';
 import { parseChanges } from '../../../platform/load/changes.js';
@@ -19,6 +19,7 @@ import { generatorOf } from '../generate/hunt-job.js';
 import type { Finding } from '../generate/result.js';
 import type { GeneratorSettings } from '../generate/scenario-generator.js';
 import { type Failure, isAboutGeneratedTimeout } from '../generate/tally.js';
+import { distinctFindings } from './distinct-findings.js';
 
 export interface SavingPlan {
   readonly subject: Subject;
@@ -48,8 +49,14 @@ export interface Draft extends Failure {
   readonly cutOffAfter: number | null;
   readonly signature: Signature;
   readonly artifact: string | null;
-  /** Returns the report of the artifact's run. It is needed if the scenario cannot be saved. */
+  /** Returns the report of the artifact's run. A draft that has this function is always explained. */
   describe?(): Promise<string>;
+}
+
+export interface SavedFindings {
+  readonly findings: readonly Finding[];
+  /** False if the user's corpus could not take one of them. */
+  readonly areSaved: boolean;
 }
 
 /** The number of failures to shrink per property. Failures of the same property may have different causes. */
@@ -80,7 +87,7 @@ export function worthShrinking<Each extends Failure>(failures: readonly Each[]):
  * Shrinks failures in parallel, and saves the smallest scenario for each kind of failure. Every violated property gets
  * at least one finding.
  */
-export async function findingsOf(failures: readonly Failure[], plan: FindingsPlan): Promise<readonly Finding[]> {
+export async function findingsOf(failures: readonly Failure[], plan: FindingsPlan): Promise<SavedFindings> {
   const drafts: Draft[] = [];
   const waiting = [...failures];
   const lanes = Math.min(plan.pool.size, failures.length);
@@ -96,13 +103,16 @@ export async function findingsOf(failures: readonly Failure[], plan: FindingsPla
   return saveDrafts(drafts, plan);
 }
 
-export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Promise<readonly Finding[]> {
+export async function saveDrafts(drafts: readonly Draft[], plan: SavingPlan): Promise<SavedFindings> {
   const findings: Finding[] = [];
-  for (const draft of distinct(drafts)) {
+  let areSaved = true;
+  for (const draft of distinctFindings(drafts)) {
     const isSmallest = !findings.some((each) => findingOf(each) === findingOf(draft));
-    findings.push(await save(draft, isSmallest, plan));
+    const finding = await save(draft, isSmallest || draft.describe !== undefined, plan);
+    findings.push(finding);
+    if (plan.corpus?.isRequested && finding.file === draft.artifact) areSaved = false;
   }
-  return findings;
+  return { findings, areSaved };
 }
 
 async function draftOf(failure: Failure, budgetMs: number, plan: FindingsPlan): Promise<Draft> {
@@ -170,20 +180,6 @@ export async function saveRun(
     () => path,
     (error) => warn(error, plan),
   );
-}
-
-/**
- * Returns the smallest draft finding for each property and kind of failure. An unshrunk draft is kept only if there is
- * no other draft for its property.
- */
-function distinct(drafts: readonly Draft[]): readonly Draft[] {
-  const kept: Draft[] = [];
-  const bySize = (a: Draft, b: Draft) => a.signature.faults - b.signature.faults || a.seed - b.seed;
-  for (const draft of drafts.toSorted((a, b) => Number(b.isShrunk) - Number(a.isShrunk) || bySize(a, b))) {
-    const related = kept.filter((each) => findingOf(each) === findingOf(draft));
-    if (!related.some(({ signature }) => !draft.isShrunk || isSameKind(signature, draft.signature))) kept.push(draft);
-  }
-  return kept.sort((a, b) => (a.property < b.property ? -1 : a.property > b.property ? 1 : 0));
 }
 
 async function save(draft: Draft, explain: boolean, plan: SavingPlan): Promise<Finding> {

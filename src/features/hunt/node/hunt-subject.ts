@@ -76,12 +76,13 @@ export async function huntSubject(
   const progress = { scenario: subject.scenario.name, done: seeds.run, failed: chosen.length };
   if (chosen.length > 0) options.onProgress?.({ phase: 'shrink', ...progress, leftMs: timeUntil(untilMs) });
   const saving: FindingsPlan = { ...savingPlanOf(subject, plan, options), settings, untilMs };
-  const findings = await findingsOf(chosen, saving);
+  const { findings, areSaved } = await findingsOf(chosen, saving);
   const undecided = tally.firstUndecided && (await saveArtifact(tally.firstUndecided, saving));
   const tried = seeds.run + lost.length;
   const marks = [...before.marks, ...tally.marks];
   const position = { next: before.next + tried - (tried % SEEDS_PER_SCENARIO), marks };
-  const isSaved = resumed === null || (await attempt(savePosition(resumed, key, position), options));
+  // The next hunt must meet a finding again if the corpus lacks it.
+  const isSaved = areSaved && (resumed === null || (await attempt(savePosition(resumed, key, position), options)));
   const diagnostics = withReplay([...reported, ...tally.diagnostics], undecided);
   const own = scenarioVerdict({ seeds: { ...seeds, planned: tried }, expectations: [], diagnostics });
   const { verdict, isUnreliable } = commandVerdict([{ verdict: own, diagnostics }]);
@@ -204,10 +205,6 @@ function probe(subject: Subject, version: number, pool: WorkerPool, signal: Abor
 
 export function savingPlanOf(subject: Subject, plan: HuntPlan, options: HuntOptions): SavingPlan {
   const { name = '1', signal, onWarning } = options;
-  if (plan.corpus?.accepts(subject) === false)
-    onWarning?.(
-      `note: findings are not saved in ${plan.corpus.directory}, because they would not find their programs there`,
-    );
   const outputDir = options.writeArtifacts ? outputDirOf(options) : null;
   return {
     ...plan,

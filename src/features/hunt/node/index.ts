@@ -34,7 +34,7 @@ export interface HuntReport extends HuntResult {
   readonly identity: Identity;
   /** `flags` are the options that all shards must have in common. */
   readonly shard: { readonly index: number; readonly of: number; readonly flags: string } | null;
-  /** False if the position of the hunt could not be written to the corpus. */
+  /** False if a finding or the position of the hunt could not be written to the corpus. */
   readonly isSaved: boolean;
   /** The report that `splitbrain hunt` prints. */
   readonly text: string;

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { isSameKind, signatureOf } from '../../../platform/corpus/signature.js';
 import { findReports } from '../../../platform/files/files.js';
 import { requireAllShards } from '../../../platform/formats/match-shards.js';
 import { readHuntShard } from '../../../platform/formats/read-report.js';
@@ -7,9 +6,10 @@ import type { MergeOptions } from '../../../platform/operations/merge.js';
 import { plainPainter } from '../../../report/painter.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { diagnosticOf } from '../../../runner/verdict/facts.js';
-import { findingOf, worstVerdict } from '../../../runner/verdict/verdicts.js';
+import { worstVerdict } from '../../../runner/verdict/verdicts.js';
 import type { Finding, HuntResult } from '../generate/result.js';
 import { huntText } from '../report.js';
+import { distinctFindings } from './distinct-findings.js';
 import { totalsOf } from './totals.js';
 
 type HuntShard = ReturnType<typeof readHuntShard>;
@@ -46,7 +46,7 @@ function merged(shards: readonly HuntResult[], interrupted: readonly Diagnostic[
     verdict: worstVerdict([totals.verdict, ...interrupted.map(() => 'inconclusive' as const)]),
     findings:
       configurations?.flatMap(({ findings }) => findings) ??
-      distinct(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
+      distinctFindings(shards.flatMap(({ findings }) => findings)).map(asFoundHere),
     regressions: firstOfEach(regressions, (a, b) => a.file === b.file && a.verdict === b.verdict),
     diagnostics: firstOfEach(diagnostics, (a, b) => a.message === b.message),
     unreachedMarks: unreachedMarks.filter((mark) => shards.every((shard) => shard.unreachedMarks.includes(mark))),
@@ -63,28 +63,6 @@ function differenceOf(a: HuntShard, b: HuntShard): string | null {
 function interruptionOf({ shard }: HuntShard): Diagnostic {
   const message = `shard ${shard.index} was stopped by a signal`;
   return diagnosticOf({ kind: 'seeds-not-run', message, remedy: 'Run that shard again' });
-}
-
-/**
- * If shards share a corpus, a finding that is new in one shard is reported as known by later shards. New findings
- * therefore take precedence.
- */
-function distinct(findings: readonly Finding[]): readonly Finding[] {
-  const ranked = findings
-    .map((finding) => ({ ...finding, signature: signatureOf(finding.text) }))
-    .sort(
-      (a, b) =>
-        (a.property < b.property ? -1 : Number(a.property > b.property)) ||
-        Number(b.isShrunk) - Number(a.isShrunk) ||
-        Number(a.isKnown) - Number(b.isKnown) ||
-        a.signature.faults - b.signature.faults ||
-        a.seed - b.seed,
-    );
-  return firstOfEach(
-    ranked,
-    (earlier, later) =>
-      findingOf(earlier) === findingOf(later) && (!later.isShrunk || isSameKind(earlier.signature, later.signature)),
-  ).map(({ signature: _signature, ...finding }) => finding);
 }
 
 /**

@@ -10,9 +10,16 @@ import { findingOf } from '../../../runner/verdict/verdicts.js';
 import { writeDocument } from '../../../scenario/text/document.js';
 import type { PointRun } from '../crash-points/observed-run.js';
 import { PointScenarios } from '../crash-points/scenarios.js';
-import type { Finding } from '../generate/result.js';
 import type { Failure } from '../generate/tally.js';
-import { type Draft, derivedSubject, type SavingPlan, saveDrafts, saveRun, worthShrinking } from './findings.js';
+import {
+  type Draft,
+  derivedSubject,
+  type SavedFindings,
+  type SavingPlan,
+  saveDrafts,
+  saveRun,
+  worthShrinking,
+} from './findings.js';
 
 export interface PointFailure extends Failure, PointRun {
   /** The type of fault at the point, or its error. Null if no fault was added. */
@@ -24,7 +31,7 @@ export async function pointFindingsOf(
   failures: readonly PointFailure[],
   plan: SavingPlan,
   onStart: (count: number) => void,
-): Promise<readonly Finding[]> {
+): Promise<SavedFindings> {
   const kinds = failures.map((each) => `${findingOf(each)} ${each.fault}`);
   const chosen = worthShrinking(failures.filter((_, index) => kinds.indexOf(kinds[index]!) === index));
   if (chosen.length > 0) onStart(chosen.length);
