@@ -10,6 +10,7 @@ export const jobs = {
   },
   hunt: async () => (await import('../features/hunt/generate/hunt-job.js')).huntJob,
   'survey-points': async () => (await import('../features/hunt/crash-points/survey-job.js')).surveyJob,
+  'crash-states': async () => (await import('../features/hunt/crash-points/states-job.js')).statesJob,
   'attempt-point': async () => (await import('../features/hunt/crash-points/attempt-job.js')).attemptJob,
   'reduce-point': async () => (await import('../features/hunt/crash-points/reduce-job.js')).reduceJob,
   probe: async (platform: JobPlatform, subject: Subject | null) =>

@@ -12,6 +12,7 @@ function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = 
     const timing = { after: { nth }, before: { nth }, timeUs: nth, answeredUs: nth, restartedUs: null };
     return {
       node: 'n1',
+      index: nth,
       call,
       file: '/log',
       neighbours: [null, null],
@@ -19,10 +20,16 @@ function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = 
       unsynced: 2,
       canTear: true,
       isEarly: false,
+      isServing: true,
       ...timing,
     } as const;
   });
-  const plan = new CrashPlan(points, { verbs: ['kill', 'crash', 'disk'], shard, roleOf: () => null });
+  const plan = new CrashPlan({ document: {}, points }, null, {
+    isExhaustive: false,
+    verbs: ['kill', 'crash', 'disk'],
+    shard,
+    roleOf: () => null,
+  });
   return Array.from({ length: plan.size }, () => plan.take()!);
 }
 

@@ -162,11 +162,10 @@ function scopeOf({
 }
 
 function pointsText(kinds: readonly CrashPointKind[]): string {
-  const total = (key: keyof CrashPointKind) => kinds.reduce((sum, kind) => sum + kind[key], 0);
-  const triedKinds = kinds.filter(({ tried }) => tried > 0).length;
-  const part = triedKinds < kinds.length ? `${withCommas(triedKinds)} of ` : '';
-  const more = total('partlyTried') > 0 ? ` (${withCommas(total('partlyTried'))} more in part)` : '';
-  return `${withCommas(total('tried'))} of ${plural(total('points'), 'point')}${more}, ${part}${plural(kinds.length, 'kind')}`;
+  const total = (key: keyof CrashPointKind) => kinds.reduce((sum, kind) => sum + (kind[key] ?? 0), 0);
+  const all = `${plural(total('points'), 'point')}, ${plural(kinds.length, 'kind')}`;
+  if (total('done') === total('attempts')) return `${withCommas(total('tried'))} of ${all}`;
+  return `${withCommas(total('done'))} of ${plural(total('attempts'), 'attempt')} at ${all}`;
 }
 
 /** Formats a counterexample. A counterexample that was not saved is printed in full so that it is not lost. */

@@ -61,6 +61,7 @@ export class OpenFile implements Description {
     if ((offset ?? 0) < 0) fail('EINVAL');
     if (bytes.length === 0) return 0;
     if (this.file.sink !== null) {
+      this.storage.sinkWrites += 1;
       this.file.sink(bytes);
       return bytes.length;
     }

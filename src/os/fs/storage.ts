@@ -77,10 +77,12 @@ export class Storage implements FileStore {
   readonly unwatchedPaths = new Set<string>();
   /** Whether the current changes are stores to a mapping. */
   isStoring = false;
-  /** Called after each system call of a native program, which is when a fault that the call has triggered starts. */
-  afterCall: (() => void) | null = null;
-  /** For an experiment: the inode that keeps all its changes in the power failure at this time. */
-  spared: { readonly inode: number; readonly timeUs: number } | null = null;
+  /** What to do at the end of a native program's current system call, when a fault that it has triggered would start. */
+  readonly afterCall: (() => void)[] = [];
+  /** How often programs have written to a file with a sink, such as the events file. */
+  sinkWrites = 0;
+  /** For an experiment: returns the inode that keeps all its changes if the power fails now. */
+  sparedInode: () => number | null = () => null;
   readonly errors: FileErrors;
   private readonly device: DiskDevice;
   private readonly options: StorageOptions;
@@ -386,8 +388,8 @@ export class Storage implements FileStore {
     // A chosen state keeps no value that a later store has overwritten.
     if (!this.watchesMappings && typeof crashState !== 'string')
       for (const file of this.storedFiles) if (file.nameCount > 0) this.unwatchedPaths.add(file.path);
-    const { spared } = this;
-    const restoreSpared = spared?.timeUs === this.device.now() ? this.log.unsynced.checkpointOf(spared.inode) : null;
+    const spared = this.sparedInode();
+    const restoreSpared = spared === null ? null : this.log.unsynced.checkpointOf(spared);
     const undone =
       crashState === null
         ? leaveRandomState(this.log, this.device, kept, isTorn)

@@ -248,7 +248,18 @@ const search = v.object({
   isUnreliable: v.boolean(),
   seeds: v.object({ run: count, passed: count, failed: count, inconclusive: count, lost: count, earlier: count }),
   generatedScenarios: count,
-  crashPoints: v.optional(v.record(text, v.object({ points: count, tried: count, partlyTried: count }))),
+  crashPoints: v.optional(
+    v.record(
+      text,
+      v.object({
+        points: count,
+        tried: count,
+        partlyTried: count,
+        attempts: v.optional(count),
+        done: v.optional(count),
+      }),
+    ),
+  ),
   evidence: v.optional(
     v.object({
       virtualTimeMs: count,

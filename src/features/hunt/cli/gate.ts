@@ -62,7 +62,7 @@ function progressLine(
   const left = leftMs === null ? [] : [`${spokenSeconds(Math.max(0, Math.ceil((leftMs - ageMs) / 1000)))} left`];
   if (phase === 'shrink') return [`shrinking ${plural(failed, 'failure')}`, ...left].join(' · ');
   return [
-    planned === undefined ? plural(done, 'seed') : `${withCommas(done)} of ${plural(planned, 'run')}`,
+    planned === undefined ? plural(done, 'seed') : `${withCommas(done)} of ${plural(planned, 'attempt')}`,
     `${spokenRate((done * 1000) / elapsedMs)} per second`,
     ...(failed === 0 ? [] : [`${withCommas(failed)} failed`]),
     ...left,

@@ -1,5 +1,7 @@
+import { READY } from '../../../hosts/servers/options.js';
 import type { ByteRange } from '../../../os/fs/file-crash.js';
 import { FILES, type FileRecord } from '../../../os/fs/file-record.js';
+import type { RegularFile } from '../../../os/fs/inodes.js';
 import type { Storage } from '../../../os/fs/storage.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
 import type { NodeDisk } from '../../../sim/disk/node-disk.js';
@@ -21,6 +23,10 @@ export interface FileOperation {
   readonly restartedUs: Microseconds | null;
 }
 
+export function storageOf(simulation: Simulation, node: NodeId): Storage | null {
+  return (simulation.diskOf(node) as NodeDisk).fileStore as Storage | null;
+}
+
 /** Records the file operations of a run, and the updates that clients complete. */
 export class Activity {
   /** The operations of the fault phase, by the node's name. */
@@ -28,13 +34,31 @@ export class Activity {
   /** The successful client operations other than reads, in the order of their responses. */
   readonly updates: { readonly invokedUs: Microseconds; readonly answeredUs: Microseconds; readonly value: unknown }[] =
     [];
-  /** No fault can fire before the programs are ready. */
-  readonly startUp = { operations: 0, durationUs: 0 };
+  /** The nodes that changed files before time 0, where no fault can fire. */
+  readonly earlyWriters = new Set<string>();
+  /** The paths of all changed files, including those of the start-up. */
+  readonly paths = new Set<string>();
+  /** When the last node first became ready. */
+  readyUs = 0;
+  /** When the last successful read began. */
+  lastReadUs = 0;
+  hasExited = false;
+  private simulation!: Simulation;
+  private readonly onOperation: (node: NodeId, index: number) => void;
   private readonly restartedUs = new Map<NodeId, Microseconds>();
   private readonly counters = new Map<NodeId, { readonly allocations: number; readonly flushes: number }>();
 
+  constructor(onOperation: Activity['onOperation'] = () => {}) {
+    this.onOperation = onOperation;
+  }
+
   listener(simulation: Simulation, untilUs: Microseconds): Listener {
-    const inFlight = new Map<number, { readonly invokedUs: Microseconds; readonly value: unknown }>();
+    this.simulation = simulation;
+    const inFlight = new Map<
+      number,
+      { readonly invokedUs: Microseconds; readonly f: string; readonly value: unknown }
+    >();
+    const ready = new Set<NodeId>();
     return {
       onAppend: (node, name, _index, record) => {
         const isOver = !simulation.isStartingUp && simulation.now() >= untilUs;
@@ -44,15 +68,37 @@ export class Activity {
       onRestart: (node) => {
         if (!simulation.isStartingUp) this.restartedUs.set(node, simulation.now());
       },
+      onCrash: (_, { exited = false }) => {
+        this.hasExited ||= exited;
+      },
+      onMark: (node, { name }) => {
+        if (name !== READY || ready.has(node)) return;
+        ready.add(node);
+        this.readyUs = simulation.now();
+      },
       onInvoke: (_, { process, f, value }) => {
-        if (f === 'read') inFlight.delete(process);
-        else inFlight.set(process, { invokedUs: simulation.now(), value });
+        inFlight.set(process, { invokedUs: simulation.now(), f, value });
       },
       onOk: (_, { process }) => {
-        const update = inFlight.get(process);
-        if (update !== undefined) this.updates.push({ ...update, answeredUs: simulation.now() });
+        const operation = inFlight.get(process);
+        if (operation?.f === 'read') this.lastReadUs = Math.max(this.lastReadUs, operation.invokedUs);
+        else if (operation !== undefined) this.updates.push({ ...operation, answeredUs: simulation.now() });
       },
     };
+  }
+
+  /** How long the programs ran before time 0. */
+  get startUpUs(): Microseconds {
+    return this.simulation.originUs;
+  }
+
+  get lastRestartUs(): Microseconds {
+    return Math.max(0, ...this.restartedUs.values());
+  }
+
+  /** The files that programs have mapped for writing. */
+  get mappedFiles(): readonly RegularFile[] {
+    return this.simulation.servers.flatMap((node) => [...(storageOf(this.simulation, node)?.storedFiles ?? [])]);
   }
 
   /** The times at which the updates that began after a moment were acknowledged. */
@@ -62,15 +108,17 @@ export class Activity {
 
   private add(simulation: Simulation, node: NodeId, record: FileRecord): void {
     if (record.op === 'start' || !simulation.isRunning(node)) return;
-    const storage = (simulation.diskOf(node) as NodeDisk).fileStore as Storage;
+    const storage = storageOf(simulation, node)!;
     const error = this.errorOf(node, record, storage);
+    this.paths.add(record.path);
     if (simulation.isStartingUp) {
-      this.startUp.operations += 1;
+      this.earlyWriters.add(simulation.nameOf(node));
       return;
     }
-    this.startUp.durationUs = simulation.originUs;
     const isWrite = record.op === 'write';
-    entryOf(this.operations, simulation.nameOf(node), () => []).push({
+    const operations = entryOf(this.operations, simulation.nameOf(node), () => []);
+    this.onOperation(node, operations.length);
+    operations.push({
       timeUs: simulation.now(),
       record: isWrite ? { ...record, data: '' } : record,
       written: isWrite ? { at: record.at, length: record.data.length } : null,
@@ -83,10 +131,11 @@ export class Activity {
   private errorOf(
     node: NodeId,
     { op }: FileRecord,
-    { flushes, space: { allocations } }: Storage,
+    { flushes, isStoring, space: { allocations } }: Storage,
   ): FileOperation['error'] {
     const before = this.counters.get(node) ?? { allocations: 0, flushes: 0 };
     this.counters.set(node, { allocations, flushes });
+    if (isStoring) return null;
     if (flushes > before.flushes) return 'EIO';
     return op === 'mkdir' || allocations > before.allocations ? 'ENOSPC' : null;
   }

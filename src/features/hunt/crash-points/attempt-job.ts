@@ -1,79 +1,102 @@
-import { disk } from '../../../faults/verbs/disk.js';
 import type { Job } from '../../../jobs/job.js';
 import type { RunResult } from '../../../runner/result.js';
 import type { Microseconds } from '../../../sim/message.js';
-import { observedRun, type PointRun } from './observed-run.js';
+import { RESTART_DELAY_US } from '../../../sim/process/service-manager.js';
+import { FileNames } from './file-names.js';
+import { isDecided, observedRun, type PointRun } from './observed-run.js';
 import type { Attempt } from './plan.js';
 import { DOWNTIME_US } from './point-faults.js';
-import { type CrashPoint, DISCARDING, pointsOf } from './points.js';
+import { DISCARDING, pointsOf } from './points.js';
 import { PointScenarios } from './scenarios.js';
-import type { Pace } from './survey-job.js';
+import type { Recording, Setup } from './survey-job.js';
 
 /** A recovery from a fault may take this many times as long as the measured one. */
 const SLOWER_RECOVERY = 8;
 
-export interface AttemptInput {
+export interface AttemptInput extends Setup {
   readonly attempt: Attempt;
-  readonly pace: Pace;
+  /** Whether the program exited after the last such disk error, so that it will probably need time for a restart. */
+  readonly expectsExit: boolean;
   readonly strict: boolean;
 }
 
 export interface AttemptRun extends PointRun {
   /** False if the fault did not fire, because the run differed from the one that showed the point. */
   readonly isReached: boolean;
+  readonly hasExited: boolean;
   /** The node's operations between its first and its last restart. Empty for a point that is itself in a recovery. */
-  readonly recovery: readonly CrashPoint[];
+  readonly recovery: Recording;
 }
 
-/** Injects a fault at a point, lets clients write again, and restarts the node once more. */
+/** Injects a fault at a point, and lets clients write again. A long attempt then restarts the node once more. */
 export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subject, input) {
-  const scenarios = new PointScenarios(subject);
-  const { point, faults } = input.attempt;
-  const [firstUs, ...later] = restartTimesOf(input.attempt, input.pace);
-  let run = yield* restartingAt(firstUs!, scenarios, input);
-  for (const restartUs of later) {
-    if (run.updatedUs !== undefined || run.result.verdict === 'fail') break;
-    run = yield* restartingAt(restartUs, scenarios, input);
-  }
-  const points = run.result.verdict === 'pass' ? pointsOf(point.node, run.activity) : [];
+  const { point, faults, lastRestart, isCreation } = input.attempt;
+  const scenarios = new PointScenarios(subject, { watchesMappings: input.watchesMappings, isCreation });
+  let run = yield* untilUpdated(scenarios, input);
+  if (input.expectsExit && lastRestart === 'soon' && !run.activity.hasExited && isClean(run.result))
+    run = yield* untilUpdated(scenarios, { ...input, expectsExit: false });
+  const { activity, updatedUs = run.restartUs } = run;
+  const points = isClean(run.result) ? pointsOf(point.node, activity, new FileNames(input.randomNames)) : [];
   const following = points.filter(({ timeUs }) => timeUs > point.timeUs && timeUs < run.restartUs);
-  const recovery = faults.length > 1 ? [] : following.filter(({ restartedUs }) => (restartedUs ?? 0) > point.timeUs);
+  const restarted = following.filter(({ restartedUs }) => (restartedUs ?? 0) > point.timeUs);
+  const recovery = { document: run.document, points: faults.length > 1 ? [] : restarted };
   // An update that follows a partial record may be unreadable, until a compaction rewrites it from memory.
-  const { updatedUs = run.restartUs } = run;
   const mayBeRepaired = following.some(({ call, timeUs }) => DISCARDING.includes(call) && timeUs > updatedUs);
-  if (point.call === 'write' && mayBeRepaired) run = yield* restartingAt(updatedUs + 1, scenarios, input);
+  if (point.call === 'write' && mayBeRepaired && lastRestart === 'soon')
+    run = yield* restartingAt(updatedUs + 1, scenarios, input);
   const { document, result, restartUs } = run;
   const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;
   const isReached = result.faults.some((each) => each.entry === entry && each.startUs <= restartUs);
-  return { document, result, isReached, recovery };
+  return { document, result, isReached, hasExited: activity.hasExited, recovery };
 };
 
-/** Runs an attempt. `updatedUs` is the first acknowledgement of an update between the fault and the last restart. */
+/** Delays the last restart until an update has succeeded before it. */
+function* untilUpdated(scenarios: PointScenarios, input: AttemptInput) {
+  const [firstUs, ...later] = restartTimesOf(input);
+  let run = yield* restartingAt(firstUs!, scenarios, input);
+  for (const restartUs of later) {
+    if (run.updatedUs !== undefined || run.result.violations.length > 0) break;
+    run = yield* restartingAt(restartUs, scenarios, input);
+  }
+  return run;
+}
+
+/** Runs an attempt. `updatedUs` is the first acknowledgement of an update between the fault and `restartUs`. */
 function* restartingAt(restartUs: Microseconds, scenarios: PointScenarios, { attempt, pace, strict }: AttemptInput) {
-  const { point, faults } = attempt;
-  const added = [...faults, scenarios.restart(point.node, restartUs)];
+  const { point, faults, lastRestart } = attempt;
+  const added = lastRestart === 'none' ? faults : [...faults, scenarios.restart(point.node, restartUs)];
+  const untilUs = restartUs + DOWNTIME_US;
   const runWith = (graceUs: Microseconds) =>
-    observedRun(scenarios, scenarios.with(added, restartUs + DOWNTIME_US, inWholeMs(graceUs)), strict);
-  const quick = yield* runWith(pace.recoveryUs);
-  const run = mayNeedTime(quick.result) ? yield* runWith(SLOWER_RECOVERY * pace.recoveryUs) : quick;
+    observedRun(scenarios, scenarios.with(added, untilUs, inWholeMs(graceUs)), strict);
+  const isBrief = pace.settleUs !== null && lastRestart !== 'late';
+  const brief = isBrief ? scenarios.briefly(added, untilUs, pace.settleUs, inWholeMs(pace.recoveryUs)) : null;
+  let run = brief && (yield* observedRun(scenarios, brief, strict));
+  // Only a run with the user's own settle phase can fail.
+  if (run === null || !isDecided(run, point.timeUs)) run = yield* runWith(pace.recoveryUs);
+  if (mayNeedTime(run.result)) run = yield* runWith(SLOWER_RECOVERY * pace.recoveryUs);
   const updatedUs = run.activity.answersSince(point.timeUs).find((timeUs) => timeUs < restartUs);
   return { ...run, restartUs, updatedUs };
+}
+
+/** A run with a known finding passes too. */
+function isClean({ verdict, violations }: RunResult): boolean {
+  return verdict === 'pass' && violations.length === 0;
 }
 
 function mayNeedTime({ verdict, violations }: RunResult): boolean {
   return verdict !== 'pass' && violations.every(({ kind }) => kind === 'liveness');
 }
 
-/** The times to try for the last restart. The next one is needed if no update has succeeded since the fault. */
-function restartTimesOf(
-  { point, faults, lastRestart }: Attempt,
-  { updatesUs, recoveryUs, repeatUs }: Pace,
-): Microseconds[] {
+/** The times to try for the last restart, or for the end of the fault phase if there is none. */
+function restartTimesOf({ attempt, pace, expectsExit }: AttemptInput): Microseconds[] {
+  const { point, leaves, lastRestart } = attempt;
+  const { updatesUs, recoveryUs, repeatUs } = pace;
   if (lastRestart === 'at-once') return [point.answeredUs + 1];
   const after = (...delays: Microseconds[]) => delays.map((delayUs) => inWholeMs(point.timeUs + delayUs));
-  if (lastRestart === 'late' || updatesUs === null) return after(repeatUs);
-  const mayKeepRunning = disk.verb in faults.at(-1)!;
-  return mayKeepRunning ? after(updatesUs, recoveryUs, repeatUs) : after(recoveryUs, repeatUs);
+  const mayExit = leaves === null;
+  const exitUs = mayExit ? RESTART_DELAY_US - DOWNTIME_US : 0;
+  if (lastRestart === 'late' || updatesUs === null) return after(exitUs + repeatUs);
+  return after(...(mayExit && !expectsExit ? [updatesUs] : []), exitUs + recoveryUs, exitUs + repeatUs);
 }
 
 function inWholeMs(timeUs: Microseconds): Microseconds {

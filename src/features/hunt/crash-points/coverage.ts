@@ -33,7 +33,7 @@ export function omissionsOf(coverage: Coverage): readonly Fact[] {
 
 /** Says what even a complete search of this scenario leaves out. */
 export function* limitsOfSurvey(
-  { points, startUpOperations, spared, blindness, result }: Survey,
+  { points, creation, mappedFiles, setup, spared, blindness, result }: Survey,
   scenario: Scenario,
 ): Generator<Fact> {
   if (result.verdict !== 'pass') {
@@ -45,10 +45,13 @@ export function* limitsOfSurvey(
     yield { kind: 'points-not-tried', message, remedy: 'Enable persistence, and let clients or a test write' };
   }
   if (blindness !== null) yield { kind: 'points-not-tried', ...BLINDNESS[blindness] };
-  if (startUpOperations > 0) {
-    const message = `no fault can reach the ${plural(startUpOperations, 'file operation')} before the programs are first ready`;
-    yield { kind: 'not-covered', message };
+  if (creation !== null && creation.result.verdict !== 'pass') {
+    const message = 'the first start of the programs was not searched, because a run that includes it does not pass';
+    yield { kind: 'points-not-tried', message, remedy: 'To see why, use run with --set run.includesStartUp=true' };
   }
+  if ([scenario.options, ...Object.values(scenario.roleOptions ?? {})].some((options) => options['prepare']))
+    yield { kind: 'not-covered', message: "no fault interrupted the command in 'prepare'" };
+  if (mappedFiles.length > 0) yield uncoveredStores(mappedFiles.join(', '), setup?.watchesMappings === true);
   for (const [verb, faults] of [
     [crash.verb, 'power failures'],
     [disk.verb, 'disk errors'],
@@ -59,4 +62,14 @@ export function* limitsOfSurvey(
   if (spared.length > 0)
     yield { kind: 'not-covered', message: `the files of tests and clients got no faults: ${spared.join(', ')}` };
   if (scenario.nemesis !== null) yield { kind: 'remark', message: 'the nemesis was turned off' };
+}
+
+function uncoveredStores(files: string, isWatched: boolean): Fact {
+  const message = `no fault came between two stores to the mapping of ${files}`;
+  if (isWatched) return { kind: 'not-covered', message: `${message}, unless a system call separated them` };
+  return {
+    kind: 'not-covered',
+    message: `${message}, unless a call on that file separated them`,
+    remedy: "To try every system call, set 'disk: { watchMappings: true }'",
+  };
 }

@@ -1,7 +1,10 @@
+import { endsAtKnownFinding } from '../../../runner/checks/findings.js';
 import type { RunResult } from '../../../runner/result.js';
 import { runSeedInterruptibly } from '../../../runner/run.js';
 import type { Interruptible } from '../../../runner/turns.js';
+import { severityOf } from '../../../runner/verdict/table.js';
 import type { Document } from '../../../scenario/index.js';
+import type { Microseconds } from '../../../sim/message.js';
 import type { Simulation } from '../../../sim/simulation.js';
 import type { World } from '../../../sim/world.js';
 import { Activity } from './activity.js';
@@ -13,16 +16,30 @@ export interface PointRun {
   readonly result: RunResult;
 }
 
+export interface ObservedRun extends PointRun {
+  readonly activity: Activity;
+}
+
 export function* observedRun(
   scenarios: PointScenarios,
   document: Document,
   strict: boolean,
-): Interruptible<PointRun & { readonly activity: Activity }> {
+  seed = scenarios.seed,
+): Interruptible<ObservedRun> {
   yield 'events';
   const scenario = scenarios.load(document);
   const activity = new Activity();
   const observer = (world: World) => activity.listener(world as Simulation, scenario.run.forUs);
-  const { result } = yield* runSeedInterruptibly(scenario, scenarios.seed, { strict, hashPayloads: strict, observer });
+  const { result } = yield* runSeedInterruptibly(scenario, seed, { strict, hashPayloads: strict, observer });
   const violations = result.violations.map((violation) => ({ ...violation, status: {} }));
   return { document, result: { ...result, violations }, activity };
+}
+
+/** Whether a run has passed without a warning, and has shown an update and then a read since its last restart. */
+export function isDecided({ result, activity }: ObservedRun, faultUs: Microseconds): boolean {
+  const { verdict, facts = [] } = result;
+  if (verdict !== 'pass' || facts.some(({ kind }) => severityOf(kind) !== 'note')) return false;
+  if (endsAtKnownFinding(result)) return true;
+  const [updatedUs] = activity.answersSince(Math.max(faultUs, activity.lastRestartUs));
+  return updatedUs !== undefined && activity.lastReadUs >= updatedUs;
 }

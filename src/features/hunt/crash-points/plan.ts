@@ -3,16 +3,25 @@ import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashPointKind } from '../generate/result.js';
 import { FileNames } from './file-names.js';
-import { entryFor, type LastRestart, POINT_FAULTS } from './point-faults.js';
+import { entryFor, type LastRestart, lastRestartAtRepeat, POINT_FAULTS, type PointFault } from './point-faults.js';
 import { type CrashPoint, DISCARDING } from './points.js';
+import type { Recording } from './survey-job.js';
+
+interface Source {
+  /** The scenario that showed a point. */
+  readonly origin: Document;
+  /** Whether the first fault comes before the programs are first ready. */
+  readonly isCreation: boolean;
+}
 
 /** One fault at one point. */
-export interface Attempt {
+export interface Attempt extends Source {
   readonly point: CrashPoint;
   /** The fault at the point. If the point is part of a recovery, the fault that led to the recovery comes first. */
   readonly faults: readonly Document[];
   /** The type of the fault at the point, or its error. */
   readonly name: string;
+  readonly leaves: ReturnType<PointFault['leaves']>;
   readonly lastRestart: LastRestart;
 }
 
@@ -26,6 +35,8 @@ export interface PlanSettings {
   /** The types of fault that may be injected. */
   readonly verbs: readonly string[];
   readonly shard: Shard | null;
+  /** Gives every point long runs, and a recovery all its kinds of point. */
+  readonly isExhaustive: boolean;
   roleOf(node: string): string | null;
 }
 
@@ -46,16 +57,17 @@ export class CrashPlan {
   /** The kinds that occur without a restart, once there is data. */
   private readonly usualKinds = new Set<string>();
   /** The next attempt is the last. */
-  private readonly waiting: Waiting[] = [];
+  private waiting: Waiting[] = [];
 
-  constructor(points: readonly CrashPoint[], settings: PlanSettings) {
+  constructor(main: Recording, creation: Recording | null, settings: PlanSettings) {
     this.settings = settings;
     const { index, of } = settings.shard ?? { index: 1, of: 1 };
-    const earlyLast = points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
-    for (const [position, point] of earlyLast.entries()) {
-      if (!point.isEarly) this.usualKinds.add(this.kindOf(point, false));
+    const earlyLast = main.points.toSorted((a, b) => Number(a.isEarly) - Number(b.isEarly));
+    for (const [position, point] of [...earlyLast, ...(creation?.points ?? [])].entries()) {
+      const isCreation = position >= earlyLast.length;
+      if (!point.isEarly && !isCreation) this.usualKinds.add(this.kindOf(point, false));
       // Each shard counts all points, so that a point gets the same faults however the hunt is divided.
-      const attempts = this.attemptsAt(point, []);
+      const attempts = this.attemptsAt(point, [], { origin: (isCreation ? creation! : main).document, isCreation });
       if (position % of === index - 1) this.add(point, this.kindOf(point, false), attempts);
     }
     this.sort();
@@ -65,23 +77,42 @@ export class CrashPlan {
     return this.waiting.pop()?.attempt ?? null;
   }
 
+  /** The attempts that have not been taken. The next one is the last. */
+  get remaining(): readonly Attempt[] {
+    return this.waiting.map(({ attempt }) => attempt);
+  }
+
   /** Records that an attempt has passed or failed, and plans the operations of its recovery that are worth trying. */
-  complete({ point, faults }: Attempt, recovery: readonly CrashPoint[]): void {
+  complete({ point, faults, isCreation }: Attempt, recovery: Recording | null): void {
     this.points.get(point)!.complete += 1;
+    if (recovery === null) return;
     const { size } = this;
-    for (const each of recovery) {
+    const source = { origin: recovery.document, isCreation };
+    for (const each of recovery.points) {
       const kind = this.kindOf(each, true);
-      if (this.isNewAfter(point, each, kind)) this.add(each, kind, this.attemptsAt(each, faults));
+      if (this.isNewAfter(point, each, kind)) this.add(each, kind, this.attemptsAt(each, faults, source));
     }
     if (this.size > size) this.sort();
+  }
+
+  /** Drops the attempts that would probably repeat a failure: those with its type of fault at its kind of point. */
+  dropRepeatsOf(failed: Attempt): void {
+    const kindOf = ({ point }: Attempt) => this.points.get(point)!.kind;
+    const { length } = this.waiting;
+    this.waiting = this.waiting.filter(
+      ({ attempt }) => attempt.name !== failed.name || kindOf(attempt) !== kindOf(failed),
+    );
+    this.size -= length - this.waiting.length;
   }
 
   /** A point counts as tried once all its attempts are complete. */
   get coverage(): Readonly<Record<string, CrashPointKind>> {
     const kinds = new Map<string, Record<keyof CrashPointKind, number>>();
     for (const { kind, attempts, complete } of this.points.values()) {
-      const totals = entryOf(kinds, kind, () => ({ points: 0, tried: 0, partlyTried: 0 }));
+      const totals = entryOf(kinds, kind, () => ({ points: 0, tried: 0, partlyTried: 0, attempts: 0, done: 0 }));
       totals.points += 1;
+      totals.attempts += attempts;
+      totals.done += complete;
       if (complete === attempts) totals.tried += 1;
       else if (complete > 0) totals.partlyTried += 1;
     }
@@ -89,8 +120,10 @@ export class CrashPlan {
   }
 
   private isNewAfter(interrupted: CrashPoint, point: CrashPoint, kind: string): boolean {
+    const isUsual = this.usualKinds.has(this.kindOf(point, false));
+    if (isUsual && point.isServing && !this.settings.isExhaustive) return false;
     // Whether a recovery may discard a file depends on what the first fault has left unfinished.
-    const isRepair = DISCARDING.includes(point.call) && !this.usualKinds.has(this.kindOf(point, false));
+    const isRepair = DISCARDING.includes(point.call) && !isUsual;
     const key = isRepair ? `${kind}, following ${this.kindOf(interrupted, false)}` : kind;
     const isFirst = this.count(key) === 0;
     const isFirstWithData = !interrupted.isEarly && this.count(`${key}, with data`) === 0;
@@ -104,17 +137,19 @@ export class CrashPlan {
     this.size += attempts.length;
   }
 
-  private attemptsAt(point: CrashPoint, earlier: readonly Document[]): readonly Waiting[] {
+  private attemptsAt(point: CrashPoint, earlier: readonly Document[], source: Source): readonly Waiting[] {
     const kind = this.kindOf(point, earlier.length > 0);
     return POINT_FAULTS.flatMap((fault, index) => {
       if (!this.settings.verbs.includes(fault.verb) || !fault.appliesTo(point)) return [];
-      const { name, lastRestart, rank } = fault;
+      const { name, rank } = fault;
       const repeats = this.count(`fault ${index} at ${kind}`);
-      if (lastRestart === 'late' && repeats > 0) return [];
+      const lastRestart = repeats === 0 ? fault.lastRestart : lastRestartAtRepeat(fault, this.settings.isExhaustive);
+      if (lastRestart === null) return [];
       // Among new kinds, prefer a new call or file to new neighbours.
       const similar = repeats === 0 ? this.count(`fault ${index} at ${this.operationOf(point)}`) : 0;
       const number = this.count('attempts') + 1;
-      const attempt = { point, faults: [...earlier, entryFor(fault, point, number)], name, lastRestart };
+      const faults = [...earlier, entryFor(fault, point, number)];
+      const attempt = { ...source, point, faults, name, leaves: fault.leaves(number), lastRestart };
       return { attempt, order: [repeats, similar + rank, CALLS.indexOf(point.call), number] };
     });
   }

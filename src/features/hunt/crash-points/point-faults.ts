@@ -1,10 +1,13 @@
 // The faults that are tried at a crash point.
+
 import { crash } from '../../../faults/verbs/crash.js';
 import { disk } from '../../../faults/verbs/disk.js';
 import { kill } from '../../../faults/verbs/terminate.js';
 import { asDuration } from '../../../jobs/shrink/times.js';
 import type { Document } from '../../../scenario/index.js';
+import type { CrashState } from '../../../sim/disk/disk-health.js';
 import type { CrashPoint } from './points.js';
+import type { StateQuestion } from './states-job.js';
 
 export const DOWNTIME_US = 20_000;
 
@@ -12,14 +15,16 @@ export const DOWNTIME_US = 20_000;
  * When the node restarts once more. Later writes can repair damage, as when they rewrite a page whose sync has failed.
  * They can also be needed to cause it, as when a compaction appends to a leftover file.
  */
-export type LastRestart = 'at-once' | 'soon' | 'late';
+export type LastRestart = 'at-once' | 'soon' | 'late' | 'none';
 
 export interface PointFault {
   readonly verb: string;
   readonly name: string;
   /** `number` differs between all runs of a hunt. */
   modifiers(number: number): Document;
-  /** Late restarts make long runs, so they are tried only at the first point of each kind. */
+  /** What remains of the files, or null for a disk error. */
+  leaves(number: number): StateQuestion['leaves'] | null;
+  /** At the first point of each kind. See `lastRestartAtRepeat` for the others. */
   readonly lastRestart: LastRestart;
   /** Faults with a lower rank are tried earlier. */
   readonly rank: number;
@@ -28,10 +33,16 @@ export interface PointFault {
 
 type Outcome = Omit<PointFault, 'rank' | 'lastRestart'>;
 
-const killed: Outcome = { verb: kill.verb, name: kill.verb, modifiers: () => ({}), appliesTo: () => true };
+const killed: Outcome = {
+  verb: kill.verb,
+  name: kill.verb,
+  modifiers: () => ({}),
+  leaves: () => 'killed',
+  appliesTo: () => true,
+};
 
-function powerFailure(unsynced: string, appliesTo: Outcome['appliesTo']): Outcome {
-  return { verb: crash.verb, name: crash.verb, modifiers: () => ({ unsynced }), appliesTo };
+function powerFailure(unsynced: CrashState, appliesTo: Outcome['appliesTo']): Outcome {
+  return { verb: crash.verb, name: crash.verb, modifiers: () => ({ unsynced }), leaves: () => unsynced, appliesTo };
 }
 
 function failedCall(error: 'EIO' | 'ENOSPC'): Outcome {
@@ -39,6 +50,7 @@ function failedCall(error: 'EIO' | 'ENOSPC'): Outcome {
     verb: disk.verb,
     name: error,
     modifiers: () => ({ error, once: true, 'may-exit': true }),
+    leaves: () => null,
     appliesTo: (point) => point.error === error,
   };
 }
@@ -47,7 +59,7 @@ const allLost = powerFailure('lost', () => true);
 const allKept = powerFailure('kept', ({ unsynced }) => unsynced > 0);
 const latestKept = powerFailure('latest', ({ unsynced, call }) => unsynced > 1 && call !== 'sync');
 const partlyWritten = powerFailure('partial', ({ canTear }) => canTear);
-const subsetKept: Outcome = { ...allKept, modifiers: (subset) => ({ subset }) };
+const subsetKept: Outcome = { ...allKept, modifiers: (subset) => ({ subset }), leaves: (subset) => subset };
 
 export const POINT_FAULTS: readonly PointFault[] = [
   { ...killed, lastRestart: 'soon', rank: 0 },
@@ -64,6 +76,13 @@ export const POINT_FAULTS: readonly PointFault[] = [
   { ...failedCall('EIO'), lastRestart: 'late', rank: 3 },
   { ...allKept, lastRestart: 'soon', rank: 4 },
 ];
+
+/** Returns the last restart at a point whose kind has had this fault before, or null if the fault is then left out. */
+export function lastRestartAtRepeat({ verb, lastRestart }: PointFault, isExhaustive: boolean): LastRestart | null {
+  if (lastRestart === 'late') return null;
+  // A disk error does not restart the node by itself.
+  return isExhaustive || verb === disk.verb ? lastRestart : 'none';
+}
 
 /** Returns the entry of `faults` that injects a fault at a point. */
 export function entryFor({ verb, modifiers }: PointFault, point: CrashPoint, number: number): Document {

@@ -4,7 +4,7 @@ import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Activity, FileOperation } from './activity.js';
-import { FileNames } from './file-names.js';
+import type { FileNames } from './file-names.js';
 
 type Call = FileOperation['record']['op'];
 
@@ -14,6 +14,8 @@ export const DISCARDING: readonly Call[] = ['rename', 'remove', 'truncate'];
 /** A file operation, with what a scenario needs to inject a fault there. */
 export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'unsynced' | 'restartedUs'> {
   readonly node: string;
+  /** The position among the node's operations. */
+  readonly index: number;
   readonly call: Call;
   /** A pattern for the file's path. */
   readonly file: string;
@@ -22,6 +24,8 @@ export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'un
   readonly canTear: boolean;
   /** Whether there may be nothing to lose yet: no update is acknowledged or, without updates, under half the work is done. */
   readonly isEarly: boolean;
+  /** Whether an update has succeeded since the node's last start, so that its recovery is over. */
+  readonly isServing: boolean;
   /** The timing of a fault that directly follows the operation. */
   readonly after: Document;
   /** The timing of a disk fault whose first failing call is this operation. */
@@ -31,9 +35,8 @@ export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'un
 }
 
 /** Lists the crash points of one node, in order. */
-export function pointsOf(node: string, activity: Activity): readonly CrashPoint[] {
+export function pointsOf(node: string, activity: Activity, names: FileNames): readonly CrashPoint[] {
   const operations = activity.operations.get(node) ?? [];
-  const names = new FileNames();
   const triggerOf = triggersFor(node, operations);
   const lastThatCanFail = new Map<FileOperation['error'], Document>();
   let answered = 0;
@@ -49,11 +52,13 @@ export function pointsOf(node: string, activity: Activity): readonly CrashPoint[
     return {
       ...operation,
       node,
+      index,
       call: record.op,
       file,
       neighbours: [callOf(operations[index - 1]), callOf(next)],
       canTear: written !== null && tearingPointOf(written) !== null,
       isEarly: activity.updates.length > 0 ? answered === 0 : index < operations.length / 2,
+      isServing: (activity.updates[answered - 1]?.invokedUs ?? 0) > (operation.restartedUs ?? 0),
       after,
       before,
       answeredUs: activity.updates[answered]?.answeredUs ?? next?.timeUs ?? timeUs,

@@ -19,16 +19,28 @@ export function verbsFor(scenario: Scenario): readonly string[] {
   return listed.includes(crash.verb) ? [...new Set([kill.verb, ...listed])] : listed;
 }
 
+export interface Variation {
+  readonly watchesMappings?: boolean;
+  /** Whether the faults come before the programs are first ready. */
+  readonly isCreation?: boolean;
+}
+
 /** Derives scenarios that behave like the first seed of the user's scenario until an added fault fires. */
 export class PointScenarios {
   readonly original: Scenario;
   readonly seed: number;
   private readonly base: BaseScenario;
 
-  constructor({ scenario, document, source, registry }: Subject) {
+  constructor({ scenario, document, source, registry }: Subject, { watchesMappings, isCreation }: Variation = {}) {
     // The faults of a nemesis depend on the length of the run, which varies.
     const { nemesis: _nemesis, ...rest } = document;
-    this.base = new BaseScenario(rest, source.file, registry);
+    const varied = {
+      ...rest,
+      ...(watchesMappings && { disk: { ...(rest.disk as Document), watchMappings: true } }),
+      // The times of the user's faults count from the end of the start-up.
+      ...(isCreation && { faults: [], run: { ...(rest.run as Document), includesStartUp: true } }),
+    };
+    this.base = new BaseScenario(varied, source.file, registry);
     this.original = scenario;
     this.seed = scenario.run.seeds[0]!.first;
   }
@@ -49,8 +61,33 @@ export class PointScenarios {
    * @param graceUs the time that a restart adds to the settle phase and to each liveness bound
    */
   with(faults: readonly Document[], untilUs: Microseconds, graceUs: Microseconds): Document {
+    const { run, clients } = this.original;
+    const lasting = (forUs: Microseconds) => this.documentOf(faults, forUs, run.settleUs + graceUs, graceUs);
+    // Only splitbrain's own clients can stop at any time.
+    const mayEndEarly = clients.count > 0 && clients.from === undefined && !this.hasSchedule;
+    // Other fields, such as the start times of nodes, may need the whole fault phase.
+    return lasting(mayEndEarly && this.isValid(lasting(untilUs)) ? untilUs : Math.max(untilUs, run.forUs));
+  }
+
+  /** Like `with`, but ends soon after the added faults. Returns null if the scenario needs its own length. */
+  briefly(
+    faults: readonly Document[],
+    untilUs: Microseconds,
+    settleUs: Microseconds,
+    graceUs: Microseconds,
+  ): Document | null {
+    const document = this.documentOf(faults, untilUs, settleUs, graceUs);
+    return !this.hasSchedule && this.isValid(document) ? document : null;
+  }
+
+  private documentOf(
+    faults: readonly Document[],
+    forUs: Microseconds,
+    settleUs: Microseconds,
+    graceUs: Microseconds,
+  ): Document {
     const { base, original, seed } = this;
-    const { run, expect, protocol } = original;
+    const { expect, protocol } = original;
     const eventually = expect.eventually
       .filter(
         ({ after, property, position }) =>
@@ -58,7 +95,7 @@ export class PointScenarios {
       )
       .map(({ property, withinUs }) => ({
         [property]: findLiveness(property, protocol)?.value ?? true,
-        within: asDuration(withinUs + graceUs),
+        within: asDuration(Number.isFinite(withinUs) ? Math.min(withinUs + graceUs, settleUs) : withinUs),
         after: 'settle',
       }));
     const document = {
@@ -66,17 +103,14 @@ export class PointScenarios {
       faults: [...base.fixedFaults, ...faults],
       run: {
         ...(base.fixed.run as Document),
-        for: asDuration(Math.max(untilUs, run.forUs)),
-        settle: asDuration(run.settleUs + graceUs),
+        for: asDuration(forUs),
+        settle: asDuration(settleUs),
         seeds: `${seed}..${seed}`,
       },
       // If all the listed bounds follow particular faults, the default properties apply.
       expect: { ...(base.fixed.expect as Document), ...(eventually.length > 0 && { eventually }) },
     };
-    const shorter = { ...document, run: { ...document.run, for: asDuration(untilUs) } };
-    // Other fields, such as the start times of nodes, may need the whole fault phase.
-    const chosen = this.mayEndEarly && this.isValid(shorter) ? shorter : document;
-    return withFinalReads(chosen, original, base) ?? chosen;
+    return withFinalReads(document, original, base) ?? document;
   }
 
   isValid(document: Document): boolean {
@@ -89,10 +123,8 @@ export class PointScenarios {
     return scenarios[0];
   }
 
-  /** Only splitbrain's own clients can stop at any time. */
-  private get mayEndEarly(): boolean {
-    const { base, original } = this;
-    const hasSchedule = this.ownFaults > 0 || ['from', 'until', 'phases'].some((field) => base.sets('clients', field));
-    return original.clients.count > 0 && !hasSchedule && !original.run.tests?.length;
+  private get hasSchedule(): boolean {
+    const hasPhases = ['until', 'phases'].some((field) => this.base.sets('clients', field));
+    return this.ownFaults > 0 || hasPhases || Boolean(this.original.run.tests?.length);
   }
 }

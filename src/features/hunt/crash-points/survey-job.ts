@@ -1,67 +1,118 @@
 import { nothingLost } from '../../../checkers/nothing-lost.js';
 import type { Job } from '../../../jobs/job.js';
+import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
 import { withCommas } from '../../../report/terminal/text.js';
 import type { Interruptible } from '../../../runner/turns.js';
+import type { Document } from '../../../scenario/index.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Activity } from './activity.js';
+import { FileNames, type RandomName, randomNamesIn } from './file-names.js';
 import { observedRun, type PointRun } from './observed-run.js';
-import { DOWNTIME_US } from './point-faults.js';
+import { measurePace, type Pace } from './pace.js';
 import { type CrashPoint, pointsOf } from './points.js';
 import { PointScenarios } from './scenarios.js';
 
 const MOST_POINTS = 20_000;
-/** The number of updates that should succeed between a fault and the last restart. */
-const FURTHER_UPDATES = 3;
+/** Finding the stores at a system call means reading all mapped data. */
+const MOST_WATCHED_BYTES = 2 ** 20;
 
-/** How long the programs take for their work. */
-export interface Pace {
-  /** The time for a few updates, or null if no client reports updates. */
-  readonly updatesUs: Microseconds | null;
-  /** The time from a fault until the node has restarted and served a few updates. */
-  readonly recoveryUs: Microseconds;
-  /** The time from a fault until the node has restarted and repeated the work of a whole run. */
-  readonly repeatUs: Microseconds;
+/** What every attempt needs to know about the scenario. */
+export interface Setup {
+  readonly pace: Pace;
+  readonly watchesMappings: boolean;
+  readonly randomNames: readonly RandomName[];
 }
 
-export interface Survey extends PointRun {
+/** Some points, and the scenario that showed them. */
+export interface Recording {
+  readonly document: Document;
   readonly points: readonly CrashPoint[];
-  readonly startUpOperations: number;
+}
+
+export interface Survey extends PointRun, Recording {
+  /** The points before the programs are first ready, or null if there are none. */
+  readonly creation: (PointRun & Recording) | null;
+  /** Patterns for the files that programs have mapped for writing. */
+  readonly mappedFiles: readonly string[];
   /** The tests and clients that have changed files, but get no faults. */
   readonly spared: readonly string[];
   /** Why the workload could not show a loss, if it could not. */
   readonly blindness: 'no-updates' | 'repeated-values' | null;
   /** Null if the run has not passed or has no points. */
-  readonly pace: Pace | null;
+  readonly setup: Setup | null;
 }
 
-/** Runs the scenario to list its crash points, and once more to measure a restart. */
+/** Runs the scenario to list its crash points, and a few more times to learn its file names and measure a restart. */
 export const surveyJob: Job<{ readonly strict: boolean }, never, Survey> = function* (subject, { strict }) {
-  const scenarios = new PointScenarios(subject);
-  const { activity, ...run } = yield* observedRun(scenarios, scenarios.with([], subject.scenario.run.forUs, 0), strict);
-  const writers = [...activity.operations.keys()];
-  const servers = writers.filter((node) => !isLoad(node, subject.scenario));
-  // If only a test or a client changes files, its store is embedded.
-  const nodes = servers.length > 0 ? servers : writers;
-  requireFewPoints(nodes.flatMap((node) => activity.operations.get(node)!).length);
-  const points = nodes.flatMap((node) => pointsOf(node, activity));
-  const canSearch = run.result.verdict === 'pass' && points.length > 0;
-  const restart = canSearch ? yield* measureRestart(scenarios, points, activity) : null;
+  const { scenario } = subject;
+  const { activity, watchesMappings, ...run } = yield* firstRun(subject, strict);
+  const scenarios = new PointScenarios(subject, { watchesMappings });
+  const writers = [...new Set([...activity.operations.keys(), ...activity.earlyWriters])];
+  const servers = writers.filter((node) => !isLoad(node, scenario));
+  // If only a test or a client changes files after the start-up, its store is embedded.
+  const nodes = servers.some((node) => activity.operations.has(node)) ? servers : writers;
+  requireFewPoints(nodes.flatMap((node) => activity.operations.get(node) ?? []).length);
+  const passes = run.result.verdict === 'pass';
+  const other = passes ? yield* observedRun(scenarios, run.document, false, otherSeed(scenarios)) : null;
+  const randomNames = randomNamesIn([...activity.paths], [...(other?.activity.paths ?? [])]);
+  const pointsIn = (each: Activity) => nodes.flatMap((node) => pointsOf(node, each, new FileNames(randomNames)));
+  const points = pointsIn(activity);
+  const fromStart = () => new PointScenarios(subject, { watchesMappings, isCreation: true });
+  const hasCreation = passes && activity.earlyWriters.size > 0;
+  const creation = hasCreation ? yield* surveyCreation(fromStart(), activity.startUpUs, pointsIn) : null;
+  const measured = points.length > 0 ? points : (creation?.points ?? []);
+  const restart = passes && measured.length > 0 ? yield* measurePace(scenarios, measured, activity) : null;
   const onlyReads = run.result.operations.ok > 0 && activity.updates.length === 0;
-  const values = restart?.updates.map(({ value }) => JSON.stringify(value)) ?? [];
-  const checksSet = subject.scenario.expect.always.some(({ property }) => property === nothingLost.name);
-  const repeatsValues =
-    checksSet && subject.scenario.clients.from !== undefined && new Set(values).size < values.length;
+  const names = new FileNames(randomNames);
   return {
     ...run,
     points,
-    startUpOperations: activity.startUp.operations,
+    creation,
+    mappedFiles: [...new Set(activity.mappedFiles.map(({ path }) => names.patternOf(path)))],
     spared: writers.filter((node) => !nodes.includes(node)),
-    blindness: onlyReads ? 'no-updates' : repeatsValues ? 'repeated-values' : null,
-    pace: restart?.pace ?? null,
+    blindness: onlyReads ? 'no-updates' : repeatsValues(scenario, restart?.updates ?? []) ? 'repeated-values' : null,
+    setup: restart && { pace: restart.pace, watchesMappings, randomNames },
   };
 };
+
+/** Runs the scenario without added faults. Unless the user has chosen, it watches mappings if that is affordable. */
+function* firstRun(subject: Subject, strict: boolean) {
+  const { scenario, document } = subject;
+  function* runWith(watchesMappings: boolean) {
+    const scenarios = new PointScenarios(subject, { watchesMappings });
+    return { ...(yield* observedRun(scenarios, scenarios.with([], scenario.run.forUs, 0), strict)), watchesMappings };
+  }
+  const plain = yield* runWith(scenario.disk.watchMappings === true);
+  const { mappedFiles } = plain.activity;
+  const bytes = mappedFiles.reduce((sum, { dataBytes }) => sum + dataBytes, 0);
+  const hasChosen = (document.disk as Document | undefined)?.watchMappings !== undefined;
+  if (hasChosen || mappedFiles.length === 0 || bytes > MOST_WATCHED_BYTES) return plain;
+  const watched = yield* runWith(true);
+  return [...watched.activity.operations.values()].flat().length > MOST_POINTS ? plain : watched;
+}
+
+function otherSeed({ seed }: PointScenarios): number {
+  return seed === 1 ? 2 : 1;
+}
+
+function* surveyCreation(
+  scenarios: PointScenarios,
+  startUpUs: Microseconds,
+  pointsIn: (activity: Activity) => readonly CrashPoint[],
+): Interruptible<Survey['creation']> {
+  const document = scenarios.with([], startUpUs + scenarios.original.run.forUs, 0);
+  const { activity, result } = yield* observedRun(scenarios, document, false);
+  const points = result.verdict === 'pass' ? pointsIn(activity).filter(({ timeUs }) => timeUs <= activity.readyUs) : [];
+  return { document, result, points };
+}
+
+function repeatsValues({ expect, clients }: Scenario, updates: Activity['updates']): boolean {
+  const checksSet = expect.always.some(({ property }) => property === nothingLost.name);
+  const values = new Set(updates.map(({ value }) => JSON.stringify(value)));
+  return checksSet && clients.from !== undefined && values.size < updates.length;
+}
 
 function isLoad(node: string, { nodes, run, clients }: Scenario): boolean {
   const role = nodes.find(({ name }) => name === node)?.role;
@@ -74,25 +125,4 @@ function requireFewPoints(count: number): void {
     `The scenario makes ${withCommas(count)} file operations, and --crash-points takes at most ${withCommas(MOST_POINTS)}.`,
     "Shorten 'run.for' or lower the load. Small logs and buffers let a short run include a compaction.",
   );
-}
-
-function* measureRestart(
-  scenarios: PointScenarios,
-  points: readonly CrashPoint[],
-  activity: Activity,
-): Interruptible<{ readonly pace: Pace; readonly updates: Activity['updates'] }> {
-  const busyUs = points.reduce((latest, { timeUs }) => Math.max(latest, timeUs), 0);
-  // A second downtime is the margin for a program that takes almost no time.
-  const restartUs = 2 * DOWNTIME_US + activity.startUp.durationUs;
-  const { updates } = activity;
-  if (updates.length === 0)
-    return { pace: { updatesUs: null, recoveryUs: restartUs + busyUs, repeatUs: restartUs + busyUs }, updates };
-  const updatesUs = (FURTHER_UPDATES * updates.at(-1)!.answeredUs) / updates.length;
-  const { node, timeUs } = points[Math.floor(points.length / 2)]!;
-  const allowedUs = restartUs + busyUs + scenarios.original.clients.timeoutUs;
-  const document = scenarios.with([scenarios.restart(node, timeUs)], timeUs + allowedUs, 0);
-  const restarted = yield* observedRun(scenarios, document, false);
-  const [servedUs = timeUs + allowedUs] = restarted.activity.answersSince(timeUs);
-  const recoveryUs = Math.max(restartUs, servedUs - timeUs) + updatesUs;
-  return { pace: { updatesUs, recoveryUs, repeatUs: recoveryUs + busyUs }, updates: restarted.activity.updates };
 }

@@ -74,6 +74,9 @@ export interface CrashPointKind {
   readonly tried: number;
   /** The number of points that have had only some of their faults. */
   readonly partlyTried: number;
+  /** The number of faults that are planned at these points, and of those that are done. Reports before 0.7.0 lack both. */
+  readonly attempts?: number | undefined;
+  readonly done?: number | undefined;
 }
 
 /** The findings and seed counts of a hunt. */

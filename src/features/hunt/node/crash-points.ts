@@ -1,3 +1,4 @@
+import { kill } from '../../../faults/verbs/terminate.js';
 import { atLeastOne } from '../../../jobs/seeds/seeds.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
@@ -7,12 +8,15 @@ import { shardOf } from '../../../platform/sweeps/shard.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
-import { commandVerdict, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
+import type { AttemptRun } from '../crash-points/attempt-job.js';
 import { limitsOfSurvey, omissionsOf } from '../crash-points/coverage.js';
+import { KnownStates } from '../crash-points/known-states.js';
 import type { PointRun } from '../crash-points/observed-run.js';
 import { type Attempt, CrashPlan } from '../crash-points/plan.js';
 import { verbsFor } from '../crash-points/scenarios.js';
-import type { Pace, Survey } from '../crash-points/survey-job.js';
+import type { Setup, Survey } from '../crash-points/survey-job.js';
+import { DEFAULT_GENERATOR } from '../generate/generators.js';
 import type { HuntResult } from '../generate/result.js';
 import { HuntTally } from '../generate/tally.js';
 import {
@@ -23,7 +27,7 @@ import {
   timeUntil,
   withReplay,
 } from './hunt-subject.js';
-import { type HuntOptions, maxFailuresOf } from './options.js';
+import { generatorVersionOf, type HuntOptions, maxFailuresOf } from './options.js';
 import { type PointFailure, pointFindingsOf, savePointRun } from './point-findings.js';
 
 /**
@@ -35,6 +39,7 @@ const LOOKAHEAD = { least: 8, most: 256, perFinishedRun: 0.25 } as const;
 /** Injects faults at each file operation of a scenario in turn, and saves the failures. */
 export async function huntCrashPoints(subject: Subject, plan: HuntPlan, options: HuntOptions): Promise<HuntOutcome> {
   requireFiles(subject);
+  warnOfUnusedFlags(options);
   const search = new PointSearch(subject, plan, options);
   await search.run();
   const { tally, failures, lost, undecided, coverage, stopped } = search;
@@ -73,11 +78,23 @@ function requireFiles({ scenario }: Subject): void {
       `--crash-points needs programs with simulated files, and ${protocol.name} has none.`,
       'Without the flag, hunt also crashes nodes at their disk writes.',
     );
-  if (verbsFor(scenario).length === 0)
+  if (!verbsFor(scenario).includes(kill.verb))
     throw new UsageError(
-      "--crash-points has no fault to inject, because 'survives' lists none of kill, crash and disk.",
-      "Set 'survives: [crash, disk]' in 'protocol'.",
+      "--crash-points restarts the programs to check their files, but 'survives' lists neither kill nor crash.",
+      "Add kill to 'protocol.survives', or crash to include power failures.",
     );
+}
+
+function warnOfUnusedFlags(options: HuntOptions): void {
+  const { name = '1', onWarning } = options;
+  if (name !== '1')
+    onWarning?.('warning: --name has no effect with --crash-points. To vary the search, use --set run.seed=2');
+  if (generatorVersionOf(options) !== DEFAULT_GENERATOR)
+    onWarning?.('warning: --generator has no effect with --crash-points, which generates no random scenarios');
+}
+
+function errorSiteOf({ name, point }: Attempt): string {
+  return `${name} ${point.file}`;
 }
 
 class PointSearch {
@@ -89,6 +106,10 @@ class PointSearch {
   lost = 0;
   coverage: NonNullable<HuntResult['crashPoints']> = {};
   stopped: HuntOutcome['stopped'] = null;
+  /** The number of attempts that have ended, including those that needed no run. */
+  private done = 0;
+  /** Whether the program exited after the latest disk error of each type on each file. */
+  private readonly exits = new Map<string, boolean>();
   private readonly facts: Fact[] = [];
   private readonly subject: Subject;
   private readonly plan: HuntPlan;
@@ -141,50 +162,71 @@ class PointSearch {
     this.count(survey, null);
     this.facts.push(...limitsOfSurvey(survey, scenario));
     // The search may still find a program that fails, so it goes ahead.
-    for (const { severity, message } of survey.pace === null ? [] : this.diagnostics)
+    for (const { severity, message } of survey.setup === null ? [] : this.diagnostics)
       if (severity === 'inconclusive') this.options.onWarning?.(`warning: ${message}`);
-    const points = new CrashPlan(survey.points, {
+    const points = new CrashPlan(survey, survey.creation, {
+      isExhaustive: this.options.isExhaustive === true,
       verbs: verbsFor(scenario),
       shard: shardOf(this.options.shard),
       roleOf: (node) => scenario.nodes.find(({ name }) => name === node)?.role ?? null,
     });
-    if (survey.pace !== null) await this.attemptAll(points, survey.pace);
+    if (survey.setup !== null) await this.attemptAll(points, survey.setup);
     this.coverage = points.coverage;
-    const isCutShort = survey.pace !== null && this.tally.seeds.run + this.lost <= points.size;
+    const isCutShort = survey.setup !== null && this.done < points.size;
     if (isCutShort && this.failures.length === 0) this.facts.push(...omissionsOf(this.coverage));
   }
 
   /** Counts the results in the order of the plan, whichever worker finishes first. */
-  private async attemptAll(points: CrashPlan, pace: Pace): Promise<void> {
-    const running: ReturnType<typeof this.start>[] = [];
-    for (let done = 1; done < this.mostRuns && this.failures.length + this.lost < this.mostFailures; done += 1) {
-      this.showProgress(Math.min(this.mostRuns, points.size + 1));
-      while (running.length < Math.min(LOOKAHEAD.most, LOOKAHEAD.least + done * LOOKAHEAD.perFinishedRun)) {
+  private async attemptAll(points: CrashPlan, measured: Setup): Promise<void> {
+    const { isExhaustive = false } = this.options;
+    const setup = isExhaustive ? { ...measured, pace: { ...measured.pace, settleUs: null } } : measured;
+    const states = new KnownStates(async (input) => {
+      const end = await this.plan.pool.run('crash-states', this.subject, input, { signal: this.stop.signal });
+      return end.kind === 'done' ? end.result : [];
+    });
+    const queue: { readonly attempt: Attempt; readonly ending: ReturnType<PointSearch['start']> | null }[] = [];
+    while (!this.isAtLimit) {
+      this.showProgress(points.size);
+      while (queue.length < Math.min(LOOKAHEAD.most, LOOKAHEAD.least + this.done * LOOKAHEAD.perFinishedRun)) {
         const attempt = points.take();
         if (attempt === null) break;
-        running.push(this.start(attempt, pace));
+        const isCovered = !isExhaustive && (await states.covers(attempt, () => points.remaining));
+        queue.push({ attempt, ending: isCovered ? null : this.start(attempt, setup) });
       }
-      if (running.length === 0) return;
-      const { attempt, ending } = running.shift()!;
+      if (queue.length === 0) return;
+      const { attempt, ending } = queue.shift()!;
       const end = await ending;
-      if (end.kind === 'stopped') return;
-      if (end.kind === 'lost') {
-        this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
-        continue;
-      }
-      const { result, isReached, recovery } = end.result;
-      this.count(end.result, attempt.name);
-      if (isReached && result.verdict !== 'inconclusive') points.complete(attempt, recovery);
-      else if (result.verdict !== 'fail') this.noteUnchecked(attempt, end.result);
+      if (end?.kind === 'stopped') return;
+      this.done += 1;
+      if (end === null) points.complete(attempt, null);
+      else if (end.kind === 'lost') this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
+      else this.finish(attempt, end.result, points);
     }
   }
 
-  private start(attempt: Attempt, pace: Pace) {
+  /** The default limit on failures counts causes, so that one frequent failure does not end the search. */
+  private get isAtLimit(): boolean {
+    const { failures, lost, options } = this;
+    const found = options.maxFailures === undefined ? new Set(failures.map(findingOf)).size : failures.length;
+    return this.tally.seeds.run + lost >= this.mostRuns || found + lost >= this.mostFailures;
+  }
+
+  private start(attempt: Attempt, setup: Setup) {
     const { pool, strict } = this.plan;
-    const ending = pool.run('attempt-point', this.subject, { attempt, pace, strict }, { signal: this.stop.signal });
+    const input = { ...setup, attempt, strict, expectsExit: this.exits.get(errorSiteOf(attempt)) ?? false };
+    const ending = pool.run('attempt-point', this.subject, input, { signal: this.stop.signal });
     // A rejection is thrown when the attempt's turn comes.
     ending.catch(() => {});
-    return { attempt, ending };
+    return ending;
+  }
+
+  private finish(attempt: Attempt, run: AttemptRun, points: CrashPlan): void {
+    const { verdict } = run.result;
+    this.count(run, attempt.name);
+    if (attempt.leaves === null && attempt.lastRestart === 'soon') this.exits.set(errorSiteOf(attempt), run.hasExited);
+    if (run.isReached && verdict !== 'inconclusive') points.complete(attempt, run.recovery);
+    else if (verdict !== 'fail') this.noteUnchecked(attempt, run);
+    if (verdict === 'fail' && !this.options.isExhaustive) points.dropRepeatsOf(attempt);
   }
 
   private count({ document, result }: PointRun, fault: string | null): void {
@@ -209,7 +251,8 @@ class PointSearch {
   }
 
   private showProgress(planned: number): void {
-    const { run: done, failed } = this.tally.seeds;
+    const { done } = this;
+    const { failed } = this.tally.seeds;
     const scenario = this.subject.scenario.name;
     this.options.onProgress?.({ phase: 'search', scenario, done, planned, failed, leftMs: timeUntil(this.untilMs) });
   }

@@ -29,6 +29,8 @@ export interface HuntOptions extends CommonOptions, OutputOptions, FilterOptions
    * time limit, and `seeds` limits the number of runs.
    */
   readonly crashPoints?: boolean | undefined;
+  /** @internal With `crashPoints`, gives every fault a long run of its own. Tests compare the usual search with this one. */
+  readonly isExhaustive?: boolean | undefined;
   /**
    * A directory that stores the findings and the position of the hunt. The scenarios already stored there run first.
    */
@@ -55,7 +57,7 @@ export interface HuntProgress {
   readonly phase: 'search' | 'shrink';
   readonly scenario: string;
   readonly done: number;
-  /** With `crashPoints`, the number of runs that are planned so far. */
+  /** With `crashPoints`, the number of attempts that are planned so far. */
   readonly planned?: number;
   /**
    * During the search, this is the number of failing seeds. After the search, it is the number of failures that are

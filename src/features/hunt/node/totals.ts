@@ -41,18 +41,12 @@ function totalEvidence(parts: readonly (HuntEvidence | undefined)[]): HuntEviden
 }
 
 function totalCoverage(parts: readonly HuntResult[]): HuntResult['crashPoints'] {
-  const totals = new Map<string, CrashPointKind>();
-  for (const [kind, { points, tried, partlyTried }] of parts.flatMap(({ crashPoints = {} }) =>
-    Object.entries(crashPoints),
-  )) {
-    const before = totals.get(kind) ?? { points: 0, tried: 0, partlyTried: 0 };
-    totals.set(kind, {
-      points: before.points + points,
-      tried: before.tried + tried,
-      partlyTried: before.partlyTried + partlyTried,
-    });
-  }
-  return Object.fromEntries(totals);
+  const kinds = new Set(parts.flatMap(({ crashPoints = {} }) => Object.keys(crashPoints)));
+  const totalOf = (kind: string): CrashPointKind => {
+    const counts = parts.map(({ crashPoints }) => ({ ...crashPoints?.[kind] }) as Record<string, number>);
+    return { points: 0, tried: 0, partlyTried: 0, ...sumByName(counts) };
+  };
+  return Object.fromEntries([...kinds].map((kind) => [kind, totalOf(kind)]));
 }
 
 function sumByName(counts: readonly Readonly<Record<string, number>>[]): Readonly<Record<string, number>> {

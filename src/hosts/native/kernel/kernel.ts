@@ -161,7 +161,7 @@ export class Kernel {
     if (stop === STOP.call) this.handleCall(thread);
     else if (stop === STOP.polls) this.handlePolling(thread);
     else scheduler.spin(thread);
-    storage.afterCall?.();
+    while (storage.afterCall.length > 0) storage.afterCall.shift()!();
   }
 
   private handlePolling(thread: Thread): void {
