@@ -1,5 +1,5 @@
 import type { DescribedRow } from '../../src/report/counterexample/counterexample.js';
-import { undoneIn, undoneInWords } from '../../src/report/counterexample/file-records.js';
+import { lossesIn } from '../../src/report/counterexample/file-records.js';
 import { timelineRows } from '../../src/report/counterexample/format-timeline.js';
 import { narrate, type Words } from '../../src/report/counterexample/narrate.js';
 import { diagnose } from '../../src/report/diagnosis/index.js';
@@ -30,7 +30,7 @@ export function timelineOf({ rows, words: { leaderRole, notation }, violations }
     if (row?.kind === 'send' || row?.kind === 'deliver') return { ...listed, topic: 'messages' };
     if (row?.kind !== 'crash' || !hasFiles) return listed;
     // The note of a crash names only its first few files.
-    const files = [...new Set(undoneIn(row).map(undoneInWords))];
+    const files = lossesIn(row);
     return {
       ...listed,
       topic: 'crashes',

@@ -21,6 +21,8 @@ const STANDARD_ERROR = 2;
 const MOST_CALLS = 1_000_000;
 const FRAMES_OF_PLACE = 4;
 const PYTHON = /^(lib)?python\d/;
+/** The files of runtimes, whose native frames do not show the program that they run. */
+const RUNTIME = /^((lib)?python\d|lib(jvm|java|jli|nio|node|uv)\.|(java|node|nodejs)$)/;
 const C_LIBRARY = /^(libc|libpthread|libstdc\+\+|libgcc_s|ld-linux-x86-64)[.-]/;
 
 /** @param threads the threads of one process */
@@ -51,7 +53,8 @@ export function callOf(thread: Thread): Wait {
     ),
   );
   const python = interpreted && [...inner.slice(0, FRAMES_OF_PLACE).map(frameInWords), ...interpreted];
-  const frames = python ?? callersInGo(goroutinesOf(thread)) ?? own.map(frameInWords);
+  const frames =
+    python ?? callersInGo(goroutinesOf(thread)) ?? own.filter((frame) => !isOfRuntime(frame)).map(frameInWords);
   return { what: `thread of ${name}`, reason, frames };
 }
 
@@ -62,13 +65,17 @@ export function framesAtFailure({ real }: Thread, isSignal: boolean): readonly s
   const frames = stack.slice(stack.findLastIndex((frame) => frame.isSignal) + 1);
   const own = frames.filter(isOwn);
   // The address at which a shell or an interpreter exits is of no use.
-  return own.filter(({ name }) => isSignal || name !== null).map(frameInWords);
+  return own.filter((frame) => isSignal || (frame.name !== null && !isOfRuntime(frame))).map(frameInWords);
 }
 
 /** Names the place of a thread by its innermost frames. The C library is left out, unless nothing else is known. */
 export function placeInWords(stack: readonly NativeFrame[]): string {
   const own = stack.filter((frame) => isOwn(frame) && !frame.isSignal).slice(0, FRAMES_OF_PLACE);
   return (own.length > 0 ? own : stack.slice(0, 1)).map(frameInWords).join(', called by ');
+}
+
+function isOfRuntime({ file }: NativeFrame): boolean {
+  return RUNTIME.test(file ?? '');
 }
 
 function isOwn({ name, file }: NativeFrame): boolean {

@@ -1,12 +1,16 @@
+import { FILES } from '../../os/fs/file-record.js';
+import type { Storage } from '../../os/fs/storage.js';
 import {
   type FileWindow,
   fileOperationOf,
   isFailedCall,
   operationInWords,
+  type Suspect,
 } from '../../report/counterexample/file-windows.js';
 import { Run } from '../../runner/run.js';
 import type { Interruptible } from '../../runner/turns.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import type { NodeDisk } from '../../sim/disk/node-disk.js';
 import type { Listener } from '../../sim/listening/listener.js';
 import type { NodeId } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
@@ -24,7 +28,7 @@ export interface WindowsInput {
 export const windowsJob: Job<WindowsInput, never, readonly FileWindow[]> = ({ scenario }, { seed, strict, windows }) =>
   inspectWindows(scenario, seed, strict, windows);
 
-/** Adds the program's stack and its next file operation to each window, by running the seed again. */
+/** Adds the program's stack, its next file operation and the decisive loss to each window, by running the seed again. */
 export function* inspectWindows(
   scenario: Scenario,
   seed: number,
@@ -32,8 +36,34 @@ export function* inspectWindows(
   windows: readonly FileWindow[],
 ): Interruptible<readonly FileWindow[]> {
   const inspected: FileWindow[] = [];
-  for (const window of windows) inspected.push(yield* inspectWindow(scenario, seed, strict, window));
+  for (const { suspects = [], ...window } of windows) {
+    const firstLost = yield* decisiveLoss(scenario, seed, window, suspects);
+    inspected.push(yield* inspectWindow(scenario, seed, strict, { ...window, firstLost }));
+  }
   return inspected;
+}
+
+/** Lets each suspected file in turn survive the window's power failure, until the run passes. */
+function* decisiveLoss(
+  scenario: Scenario,
+  seed: number,
+  window: FileWindow,
+  suspects: readonly Suspect[],
+): Interruptible<FileWindow['firstLost']> {
+  for (const { inode, ...change } of suspects) {
+    const listener: Listener = {
+      onAppend(node, name) {
+        const { simulation } = run;
+        if (name !== FILES || simulation.nameOf(node) !== window.node) return;
+        const storage = (simulation.diskOf(node) as NodeDisk).fileStore as Storage;
+        storage.sparedInode = () => (simulation.now() === window.timeUs ? inode : null);
+      },
+    };
+    const run: Run = new Run(scenario, seed, { withoutMetrics: true, observer: () => listener });
+    yield* run.execute();
+    if (run.result().verdict === 'pass') return change;
+  }
+  return undefined;
 }
 
 /** No fault starts after the window's operation, so the program shows what it was about to do. */

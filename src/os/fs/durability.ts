@@ -311,6 +311,7 @@ export class Unsynced {
     if (random !== null) this.commit(this.drawSurvivors(random));
     const lost = this.transactions.filter(({ isDurable }) => !isDurable);
     const undone: (readonly [number, UndoneChange])[] = [];
+    const nameless = [...this.data.keys()].filter(({ nameCount }) => nameCount === 0);
     for (const [file, changes] of this.data) {
       const isInvisible = file.nameCount === 0 && !this.touching.has(file) && lost.length === 0;
       const choices = { random, writesDataFirst: this.durability === 'ext4' };
@@ -318,7 +319,10 @@ export class Unsynced {
       for (const { sequence, at, length } of undoDataChanges(file, changes, choices)) {
         const { path, number: inode } = file;
         const what = length === null ? ({ op: 'truncate' } as const) : ({ op: 'write', at, length } as const);
-        undone.push([sequence, { ...what, path, inode, missingSync: path }]);
+        undone.push([
+          sequence,
+          { ...what, path, inode, missingSync: path, ...(file.isRangeFlushed && { isRangeFlushed: true }) },
+        ]);
       }
     }
     for (const { file, at, length } of this.failed.crash()) {
@@ -338,7 +342,10 @@ export class Unsynced {
     for (const transaction of lost) transaction.isDurable = true;
     [this.data, this.transactions, this.touching, this.lastMove] = [new Map(), [], new Map(), undefined];
     this.emptied = new WeakSet();
-    return undone.sort(([a], [b]) => a - b).map(([, change]) => change);
+    const deleted = new Set(nameless.filter(({ nameCount }) => nameCount === 0).map(({ number }) => number));
+    return undone
+      .sort(([a], [b]) => a - b)
+      .map(([, change]) => (deleted.has(change.inode) ? { ...change, isDeleted: true } : change));
   }
 
   /** The journal keeps a prefix of its transactions. Without a journal, each directory keeps a prefix of its own. */

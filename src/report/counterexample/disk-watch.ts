@@ -1,7 +1,7 @@
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
-import { fileRecordOf, undoneIn, undoneInWords } from './file-records.js';
+import { fileRecordOf, lossesIn, undoneIn } from './file-records.js';
 import type { Notation } from './notation.js';
 import { valueInWords } from './states.js';
 
@@ -89,7 +89,7 @@ export class DiskWatch {
       this.pendingOf(node).filter(({ name, entry }) => fileRecordOf(name, entry) === null),
     );
     const writes = this.crash(node, Number(row.lostWrites ?? 0) - undone.length);
-    const files = [...new Set(undone.map(undoneInWords))];
+    const files = lossesIn(row);
     const shown =
       files.length > MOST_FILES ? [...files.slice(0, MOST_FILES), `${files.length - MOST_FILES} more`] : files;
     return writes === null && shown.length === 0

@@ -48,6 +48,11 @@ export function undoneIn(row: TraceRow): readonly UndoneChange[] {
   return Array.isArray(row.undone) ? row.undone : [];
 }
 
+/** Describes each loss of a crash once. The changes to deleted files are no loss. */
+export function lossesIn(row: TraceRow): readonly string[] {
+  return [...new Set(undoneIn(row).flatMap((change) => (change.isDeleted ? [] : undoneInWords(change))))];
+}
+
 const UNDONE = {
   write: 'writes to',
   truncate: 'the truncation of',
@@ -57,8 +62,9 @@ const UNDONE = {
 } as const;
 
 /** Describes a lost change, as in `the creation of /home/journal (/home was not synced)`. */
-export function undoneInWords({ op, path, missingSync, hasFailed }: UndoneChange): string {
+export function undoneInWords({ op, path, missingSync, hasFailed, isRangeFlushed }: UndoneChange): string {
   if (hasFailed) return printable(`${UNDONE[op]} ${pathInWords(path)} (its sync failed)`);
   const unsynced = missingSync === path ? 'not synced' : `${pathInWords(missingSync)} was not synced`;
-  return printable(`${UNDONE[op]} ${pathInWords(path)} (${unsynced})`);
+  const remark = isRangeFlushed ? '; sync_file_range makes nothing durable' : '';
+  return printable(`${UNDONE[op]} ${pathInWords(path)} (${unsynced}${remark})`);
 }

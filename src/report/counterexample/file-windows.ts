@@ -1,21 +1,31 @@
 // A window is the place among a program's file operations at which a fault stopped the program or made a call fail.
+
 import { faultNamed } from '../../faults/traits.js';
 import type { FileRecord } from '../../os/fs/file-record.js';
 import type { FaultEpisode, RunViolation, TraceRow } from '../../runner/result.js';
+import type { UndoneChange } from '../../sim/disk/file-store.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { figure, moment } from '../quantities.js';
 import { plural, printable, wrap } from '../terminal/text.js';
-import { fileRecordOf, pathInWords, undoneIn, undoneInWords } from './file-records.js';
+import { fileRecordOf, lossesIn, pathInWords, undoneIn } from './file-records.js';
 
 /** Each window costs one more run of the seed. */
 const MOST_WINDOWS = 3;
+/** Each suspected file costs one more run. */
+const MOST_SUSPECTS = 4;
 const MOST_FRAMES = 6;
 const MOST_LOSSES = 4;
 /** A program that has not touched a file for this long is probably between two tasks. */
 const RECENT_US = 10_000;
 
 export type FileOperation = Exclude<FileRecord, { readonly op: 'start' }>;
+
+export interface Suspect {
+  readonly inode: number;
+  readonly index: number;
+  readonly text: string;
+}
 
 export interface FileWindow {
   readonly node: string;
@@ -25,7 +35,9 @@ export interface FileWindow {
   readonly operation: { readonly index: number; readonly timeUs: Microseconds; readonly text: string };
   /** The changes that a power failure has undone. */
   readonly lost: readonly string[];
-  /** The first operation that a power failure has undone, and where the program made it. */
+  /** @internal The first lost change of some files. `inspectWindows` tests them, and removes this field. */
+  readonly suspects?: readonly Suspect[] | undefined;
+  /** The first lost change of a file, if the run passes when that file alone keeps its changes. */
   readonly firstLost?: { readonly index: number; readonly text: string; readonly call?: Wait | undefined } | undefined;
   /** The operation that followed a failed call, or that would have followed if the process had not ended. */
   readonly next?: string | undefined;
@@ -89,26 +101,32 @@ function* allWindows(trace: readonly TraceRow[]): Generator<{ readonly fault: Tr
       yield { fault, window: { node, timeUs, event, operation: failed, lost: [] } };
     } else if (kind === 'crash' && row.exited !== true) {
       const fault = faultOn(node, (each) => each.timeUs === timeUs && isAbrupt(each));
-      const lost = [...new Set(undoneIn(row).map(undoneInWords))];
+      const lost = lossesIn(row);
       const event = row.killed === true ? 'killed' : 'lost-power';
-      const firstLost = firstLostIn(row, trace);
-      if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost, firstLost } };
+      const suspects = suspectsIn(row, trace);
+      if (fault !== undefined) yield { fault, window: { node, timeUs, event, operation, lost, suspects } };
     }
   }
 }
 
 /** A write whose sync has failed is left out, because the failed call has a window of its own. */
-function firstLostIn(crash: TraceRow, trace: readonly TraceRow[]): FileWindow['firstLost'] {
-  const change = undoneIn(crash).find(({ hasFailed }) => !hasFailed);
-  if (change === undefined) return undefined;
+function suspectsIn(crash: TraceRow, trace: readonly TraceRow[]): readonly Suspect[] {
+  const changes = undoneIn(crash).filter(({ hasFailed, isDeleted }) => !hasFailed && !isDeleted);
+  const latestFirst = [...new Set(changes.map(({ inode }) => inode).reverse())].slice(0, MOST_SUSPECTS);
+  const firstChanges = latestFirst.map((inode) => changes.find((change) => change.inode === inode)!);
+  return firstChanges.flatMap((change) => operationBehind(change, crash, trace) ?? []);
+}
+
+function operationBehind(change: UndoneChange, crash: TraceRow, trace: readonly TraceRow[]): Suspect | undefined {
   const { op, inode, at = 0, length = 0 } = change;
   for (let position = trace.indexOf(crash); position >= 0; position -= 1) {
     const { node, name, entry, index } = trace[position]!;
     const record = node === crash.node ? fileOperationOf(name, entry) : null;
-    if (record?.op !== op || record.inode !== inode) continue;
+    if (record === null || record.inode !== inode) continue;
+    if ((record.op === 'mkdir' || record.op === 'link' ? 'create' : record.op) !== op) continue;
     if (record.op === 'write' && record.at + record.data.length !== at + length) continue;
     const tear = record.op === 'write' && record.at < at ? `, which was cut off at offset ${at}` : '';
-    return { index: Number(index), text: operationInWords(record) + tear };
+    return { inode, index: Number(index), text: operationInWords(record) + tear };
   }
   return undefined;
 }
@@ -167,7 +185,12 @@ export function windowLines(windows: readonly FileWindow[] | undefined, columns:
     const showsCall = timeUs === operation.timeUs && firstLost?.index !== operation.index;
     return [
       ...block(windowInWords(window), showsCall ? call : undefined),
-      ...(firstLost === undefined ? [] : block(`The first loss came from ${firstLost.text}.`, firstLost.call)),
+      ...(firstLost === undefined
+        ? []
+        : block(
+            `The run passes if one file keeps its lost changes, which began with ${firstLost.text}.`,
+            firstLost.call,
+          )),
     ];
   });
 }

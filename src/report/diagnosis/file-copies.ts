@@ -98,7 +98,7 @@ export class FileCopies {
 
   /** Returns one event for each change that the crash has undone together with a copy, unless a copy remains. */
   private crash(row: TraceRow): readonly FileEvent[] {
-    const undone = undoneIn(row);
+    const undone = undoneIn(row).filter(({ isDeleted }) => !isDeleted);
     this.unsynced = [];
     if (row.killed === true || row.exited === true) return [];
     const fatal = undone.filter((change) => this.copies.some((copy) => loses(change, copy)));

@@ -1,5 +1,5 @@
 import { changeOf } from '../counterexample/disk-changes.js';
-import { undoneIn, undoneInWords } from '../counterexample/file-records.js';
+import { lossesIn } from '../counterexample/file-records.js';
 import { epochInWords, fateOf, timerInWords, type Words } from '../counterexample/narrate.js';
 import { isTransport, summaryOf } from '../counterexample/segments.js';
 import { valueInWords } from '../counterexample/states.js';
@@ -150,7 +150,7 @@ export class ServerHistory {
   private endingWithoutCopy(step: Step): string {
     const crash = triggerOf(step);
     if (this.files.writes === this.earlierWrites) return `${endingOf(crash)} without having stored it`;
-    const lost = [...new Set(undoneIn(crash).map(undoneInWords))];
+    const lost = lossesIn(crash);
     return lost.length === 0 ? endingOf(crash) : `${endingOf(crash)} and loses ${lost.join(', ')}`;
   }
 

@@ -12,6 +12,10 @@ export interface UndoneChange {
   readonly missingSync: string;
   /** Set if the program did sync the file, and the sync failed. */
   readonly hasFailed?: true;
+  /** Set if the program called `sync_file_range` instead of syncing the file. */
+  readonly isRangeFlushed?: true;
+  /** Set if the file has no name before or after the crash, so that `path` may now belong to another file. */
+  readonly isDeleted?: true;
   /** The range of a write. At least a part of it was lost. */
   readonly at?: number;
   readonly length?: number;

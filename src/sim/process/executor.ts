@@ -131,7 +131,7 @@ export class Executor {
     for (const [process, sequence] of interrupted) this.core.report(machine.id, { kind: 'info', process, sequence });
     const ended = { kind: 'crash', ...losses, ...(exited && { exited }) } as const;
     // Stored payload hashes do not include `killed`.
-    this.core.report(machine.id, isKilled ? { ...ended, killed: true } : ended, ended);
+    this.core.report(machine.id, isKilled ? { ...ended, killed: true } : ended, asHashed(ended));
     if (machine.refusesConnections) this.simulation.termination.closeConnections(machine);
     // Restart immediately if the fault ended while the handler was running.
     if (machine.downHolds === 0 && machine.pauseHolds === 0) this.boot(machine);
@@ -143,7 +143,8 @@ export class Executor {
     machine.system = null;
     machine.previousEnd = 'crash';
     const losses = this.takeWrites(machine);
-    if (losses.undone !== undefined) this.core.report(machine.id, { kind: 'crash', ...losses });
+    const ended = { kind: 'crash', ...losses } as const;
+    if (losses.undone !== undefined) this.core.report(machine.id, ended, asHashed(ended));
   }
 
   private exchangeDisk(machine: Machine, what: 'empty' | 'backup'): void {
@@ -263,4 +264,10 @@ function requireSynchronous(name: string, method: string, handler: Handler, resu
   }
   if (typeof (result as { then?: unknown } | null)?.then !== 'function') return;
   throw new Error(`${name}: ${method} is async, but handlers must be synchronous. Use setTimer to continue later.`);
+}
+
+/** Stored payload hashes do not include the remarks on undone changes. */
+function asHashed<Crash extends { readonly undone?: readonly UndoneChange[] }>(crash: Crash): Crash {
+  const undone = crash.undone?.map(({ isRangeFlushed: _isFlushed, isDeleted: _isDeleted, ...change }) => change);
+  return undone === undefined ? crash : { ...crash, undone };
 }

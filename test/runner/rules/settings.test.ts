@@ -17,6 +17,7 @@ const VALUES: Readonly<Record<keyof typeof SCENARIO_FIELDS, readonly unknown[]>>
   scenario: ['other'],
   about: ['Another text.'],
   extends: ['./base.yaml'],
+  directory: ['..'],
   tags: [['slow']],
   skip: [true],
   protocol: [

@@ -120,11 +120,19 @@ function fallocate(thread: Thread, fd: number, mode: number, offset: number, len
   return 0;
 }
 
-const CACHE_HINT = syscall(
-  { fd: int },
-  (thread, fd) => (thread.at(fd) instanceof FileDescription ? 0 : E.ESPIPE),
-  'Succeeds without effect, because it only concerns caching and promises no durability.',
-);
+function cacheHint(thread: Thread, fd: number): number {
+  return thread.at(fd) instanceof FileDescription ? 0 : E.ESPIPE;
+}
+
+/** Programs mistake this call for a sync, so the report of a lost write mentions it. */
+function syncFileRange(thread: Thread, fd: number): number {
+  const file = thread.at(fd);
+  if (file instanceof DiskFile && file.node.type === 'file') file.node.isRangeFlushed = true;
+  return cacheHint(thread, fd);
+}
+
+const ONLY_CACHING = 'Succeeds without effect, because it only concerns caching and promises no durability.';
+const CACHE_HINT = syscall({ fd: int }, cacheHint, ONLY_CACHING);
 const WHENCE = allValues('SEEK_SET', 'SEEK_CUR', 'SEEK_END', 'SEEK_DATA', 'SEEK_HOLE');
 const FALLOCATE_MODE = anyOf({
   implemented: ['FALLOC_FL_KEEP_SIZE', 'FALLOC_FL_PUNCH_HOLE', 'FALLOC_FL_ZERO_RANGE'],
@@ -156,5 +164,5 @@ export const FILE_CALLS: Declarations = {
   flock: FLOCK,
   fadvise64: CACHE_HINT,
   readahead: CACHE_HINT,
-  sync_file_range: CACHE_HINT,
+  sync_file_range: syscall({ fd: int }, syncFileRange, ONLY_CACHING),
 };
