@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FileNames } from '../../src/features/hunt/crash-points/file-names.js';
+import { FileNames, randomNamesIn } from '../../src/features/hunt/crash-points/file-names.js';
 import { CrashPlan } from '../../src/features/hunt/crash-points/plan.js';
 import type { CrashPoint } from '../../src/features/hunt/crash-points/points.js';
 import type { Shard } from '../../src/jobs/seeds/seeds.js';
@@ -20,6 +20,7 @@ function attemptsAt(calls: readonly CrashPoint['call'][], shard: Shard | null = 
       unsynced: 2,
       canTear: true,
       isEarly: false,
+      isStore: false,
       isServing: true,
       ...timing,
     } as const;
@@ -63,4 +64,11 @@ it('treats numbered files as one, and limits the number of other names', () => {
   expect(['/d/000012.wal', '/d/00af3c9e11.wal'].map((path) => names.patternOf(path))).toEqual(['/d/*.wal', '/d/*.wal']);
   const patterns = Array.from({ length: 100 }, (_, length) => names.patternOf(`/keys/k${'x'.repeat(length)}`));
   expect(patterns.at(-1)).toBe('/keys/*');
+});
+
+it('ignores the parts of names that depend on the seed, also in names that it has not seen', () => {
+  const fixed = ['/d/tmp_index.db', '/d/wal.1'];
+  const names = new FileNames(randomNamesIn([...fixed, '/d/tmpqxzrwk.db'], [...fixed, '/d/tmpmnvu_p.db', '/d/wal.2']));
+  const patterns = [...fixed, '/d/tmpzzyyxx.db'].map((path) => names.patternOf(path));
+  expect(patterns).toEqual(['/d/tmp_index.db', '/d/wal.*', '/d/tmp*.db']);
 });

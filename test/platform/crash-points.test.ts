@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
+import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
+import { sized } from '../size.js';
 import { library, written } from './built.js';
 
 const pool = new library.WorkerPool({ size: 1 });
@@ -9,7 +11,7 @@ afterAll(() => pool.close());
 /** A log with a record per line. It is rewritten at each start and after every third record. */
 const STORE = `import fs from 'node:fs';
 export default (node) => {
-  const is = (mistake) => node.options.mistake === mistake;
+  const is = (mistake) => node.options.mistake.split(' ').includes(mistake);
   const lineOf = (number) => JSON.stringify([number, 'x'.repeat(1500)]) + '\\n';
   const parse = (line) => { try { return [JSON.parse(line)[0]]; } catch (error) {
     if (is('strict-parser') && /x$/.test(line)) throw error;
@@ -80,6 +82,66 @@ it.each([
   expect(text).toMatch(fault);
   expect(text.match(/- \{ (at|when):/g)).toHaveLength(count);
   expect((await library.run({ file, text }, { pool })).verdict).toBe('fail');
+});
+
+const MISTAKES = [
+  'none',
+  'removes-first',
+  'renames-early',
+  'no-directory-sync',
+  'strict-parser',
+  'keeps-torn-tail',
+  'recovers-in-place',
+  'ignores-EIO',
+  'ignores-ENOSPC',
+];
+const generatedStores = fc.record({
+  mistakes: fc.subarray(MISTAKES, { minLength: 1, maxLength: 2 }),
+  bytes: fc.constantFrom(20, 700, 5000),
+  period: fc.integer({ min: 2, max: 4 }),
+  fileSystem: fc.constantFrom('posix', 'ext4'),
+  survives: fc.constantFrom(['kill'], ['crash'], ['crash'], ['crash', 'disk']),
+  seed: fc.integer({ min: 1, max: 1000 }),
+});
+
+it.each(fc.sample(generatedStores, { seed: 1, numRuns: sized(3, 24) }))(
+  'finds the same causes as an exhaustive search in %j',
+  async ({ mistakes, bytes, period, seed, ...model }) => {
+    const protocol = { main: './store.mjs', options: { mistake: mistakes.join(' ') }, ...model };
+    const program = STORE.replace('1500', String(bytes)).replace('% 3', `% ${period}`);
+    const file = store('', { protocol, run: { for: '100ms', settle: '200ms', seed } }, program);
+    const usual = await hunt(file);
+    const exhaustive = await hunt(file, { isExhaustive: true });
+    const causesOf = ({ failures, causes }: typeof usual) => Object.keys({ ...failures, ...causes }).sort();
+    expect([usual.verdict, causesOf(usual)]).toEqual([exhaustive.verdict, causesOf(exhaustive)]);
+    expect(usual.seeds.run).toBeLessThan(exhaustive.seeds.run);
+  },
+);
+
+it('goes on after a frequent failure, and passes if every cause is known', async () => {
+  const program = `import fs from 'node:fs';
+    if (fs.existsSync('rare')) throw new Error('rare');
+    if (fs.existsSync('lock')) throw new Error('frequent');
+    fs.mkdirSync('lock');
+    for (const name of 'ghijklmnopqr') { fs.mkdirSync(name); fs.renameSync(name, 'z'); fs.rmdirSync('z'); }
+    fs.mkdirSync('rare'); fs.rmdirSync('rare'); fs.rmdirSync('lock');`;
+  const protocol = { main: './store.mjs', survives: ['kill'] };
+  const knowing = (...known: string[]) =>
+    hunt(store('none', { protocol, clients: undefined, expect: { known } }, program));
+  const { causes, seeds, text } = await knowing();
+  expect(Object.keys(causes!)).toHaveLength(2);
+  expect(seeds.failed).toBeGreaterThan(20);
+  expect(text).toMatch(/\d+ of \d+ attempts/);
+  expect((await knowing('frequent', 'rare')).verdict).toBe('pass');
+});
+
+it('asks for kills, and warns of a flag without effect', async () => {
+  await expect(hunt(store('none', { protocol: { main: './store.mjs', survives: ['disk'] } }))).rejects.toThrow(
+    'Add kill',
+  );
+  const warnings: string[] = [];
+  await hunt(store(), { seeds: 1, name: 'other', onWarning: (text: string) => warnings.push(text) });
+  expect(warnings).toEqual([expect.stringContaining('--name has no effect')]);
 });
 
 it('is inconclusive if a budget leaves out a kind, and does not depend on the number of workers', async () => {

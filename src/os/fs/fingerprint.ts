@@ -5,10 +5,18 @@ import type { Directory, Inode, RegularFile } from './inodes.js';
 
 const ZERO_PAGE = new Uint8Array(PAGE_BYTES);
 
+/** The files that a program truncates before it reads them, such as SQLite's `-shm`, with the sizes that it keeps. */
+export type ScratchFiles = Readonly<Record<string, number>>;
+
 /** Tells the states of a node's files within one run apart by their names, modes and contents. Times are ignored. */
 export class Fingerprints {
   /** A page never changes once its file has shared it. */
   private readonly pages = new WeakMap<Uint8Array, string>();
+  private readonly scratch: ScratchFiles;
+
+  constructor(scratch: ScratchFiles = {}) {
+    this.scratch = scratch;
+  }
 
   /** @param hasMemory false to leave out the files that a power failure erases */
   of(root: Directory, hasMemory: boolean): string {
@@ -28,6 +36,8 @@ export class Fingerprints {
   private contentsOf(inode: Inode): string {
     if (inode.type === 'symlink') return `link to ${inode.target}`;
     if (inode.type !== 'file') return inode.type;
+    const keptBytes = this.scratch[inode.path];
+    if (keptBytes !== undefined) return textOf(inode.slice(0, keptBytes)).padEnd(keptBytes, '\0');
     // The files from before the run include large programs, which need not be read.
     return inode.isChanged || inode.size === 0 ? this.ofFile(inode) : `inode ${inode.number}`;
   }

@@ -16,6 +16,7 @@ import type { ByteRange } from './file-crash.js';
 import { FileErrors } from './file-errors.js';
 import { FILES, type FileRecord } from './file-record.js';
 import { type DirectoryImage, type FileImage, type Image, PAGE_BYTES } from './image.js';
+import { InheritedReads } from './inherited-reads.js';
 import { Directory, type Inode, imageOf, RegularFile, SpecialFile, SymbolicLink } from './inodes.js';
 import { leaveRandomState, leaveState } from './power-failure.js';
 
@@ -83,6 +84,7 @@ export class Storage implements FileStore {
   sinkWrites = 0;
   /** For an experiment: returns the inode that keeps all its changes if the power fails now. */
   sparedInode: () => number | null = () => null;
+  readonly inheritedReads = new InheritedReads();
   readonly errors: FileErrors;
   private readonly device: DiskDevice;
   private readonly options: StorageOptions;
@@ -106,6 +108,7 @@ export class Storage implements FileStore {
 
   read(file: RegularFile, at: number, into: Uint8Array): number {
     this.collect(file);
+    this.inheritedReads.noteRead(file);
     // Linux's default mount option, relatime.
     const nowUs = this.user.dateUs();
     if (file.atimeUs <= Math.max(file.mtimeUs, file.ctimeUs, nowUs - DAY_US)) file.atimeUs = nowUs;
@@ -143,6 +146,7 @@ export class Storage implements FileStore {
     const sizeBefore = file.size;
     const step = size === sizeBefore ? null : this.log.begin();
     const before = file.resize(size);
+    this.inheritedReads.noteResize(file);
     this.space.noteChange(file);
     this.touch(file, Math.min(size, sizeBefore), Math.max(size, sizeBefore));
     if (step === null || file.isVolatile) return;
@@ -374,6 +378,7 @@ export class Storage implements FileStore {
     for (const file of this.mapped) {
       this.collect(file);
       file.mappings.clear();
+      this.inheritedReads.noteProcessEnd(file);
     }
     this.mapped.clear();
     if (this.log.firstUnreal !== null) this.log.unsynced.revert(this.log.firstUnreal);

@@ -39,10 +39,35 @@ describe('the report of a fault among file operations', () => {
     expect(windows[0]!.call!.frames[0]).toContain('main.ts:7:');
   });
 
-  it('names the line of the first change that a power failure loses', async () => {
-    const body = STORE.replace("'a', { flush: true }", "'a'");
-    const { windows } = await failureWith([{ at: '500ms', crash: 'n1', unsynced: 'lost', for: '20ms' }], body);
-    expect(windows[0]!.firstLost!.call!.frames[0]).toContain('main.ts:5:');
+  const crash = { at: '500ms', crash: 'n1', unsynced: 'lost', for: '20ms' };
+
+  it('blames the lost file whose survival makes the run pass', async () => {
+    const body = `const fs = await import('node:fs');
+      if (fs.existsSync('started')) fs.readFileSync('data');
+      fs.mkdirSync('started', { recursive: true }); fs.fsyncSync(fs.openSync('.', 'r'));
+      fs.writeFileSync('earlier', 'a');
+      fs.writeFileSync('data', 'a');
+      fs.writeFileSync('later', 'a');
+      await sleep(600);`;
+    const { firstLost } = (await failureWith([crash], body)).windows[0]!;
+    expect(firstLost!.text).toMatch(/^creating \S+data$/);
+    expect(firstLost!.call!.frames[0]).toContain('main.ts:7:');
+  });
+
+  it('blames no loss for an unrelated failure', async () => {
+    const [window] = (await failureWith([crash])).windows;
+    expect([window!.lost.length > 0, window!.firstLost]).toEqual([true, undefined]);
+  });
+
+  it('does not list the writes to a replaced file as lost', async () => {
+    const body = `const fs = await import('node:fs');
+      if (fs.existsSync('data')) throw new Error('restarted');
+      fs.writeFileSync('data', 'a');
+      fs.writeFileSync('new', 'b', { flush: true });
+      fs.renameSync('new', 'data'); fs.fsyncSync(fs.openSync('.', 'r'));
+      fs.mkdirSync('other');
+      await sleep(600);`;
+    expect((await failureWith([crash], body)).windows[0]!.lost).toEqual([expect.stringContaining('other')]);
   });
 
   it('names a short write', async () => {

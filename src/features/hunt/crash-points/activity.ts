@@ -15,6 +15,8 @@ export interface FileOperation {
   /** A write has no data here. */
   readonly record: Exclude<FileRecord, { readonly op: 'start' }>;
   readonly written: ByteRange | null;
+  /** Whether the write is a store to a mapping. */
+  readonly isStore: boolean;
   /** The error with which the operation can fail. */
   readonly error: 'ENOSPC' | 'EIO' | null;
   /** How many changes a power failure could undo after the operation. */
@@ -101,6 +103,14 @@ export class Activity {
     return this.simulation.servers.flatMap((node) => [...(storageOf(this.simulation, node)?.storedFiles ?? [])]);
   }
 
+  /** Returns how many leading bytes of a file's earlier contents a restarted program can have read. */
+  inheritedBytesOf(path: string): number {
+    const { simulation } = this;
+    return Math.max(
+      ...simulation.servers.map((node) => storageOf(simulation, node)?.inheritedReads.bytesByPath.get(path) ?? 0),
+    );
+  }
+
   /** The times at which the updates that began after a moment were acknowledged. */
   answersSince(timeUs: Microseconds): readonly Microseconds[] {
     return this.updates.filter(({ invokedUs }) => invokedUs > timeUs).map(({ answeredUs }) => answeredUs);
@@ -122,6 +132,7 @@ export class Activity {
       timeUs: simulation.now(),
       record: isWrite ? { ...record, data: '' } : record,
       written: isWrite ? { at: record.at, length: record.data.length } : null,
+      isStore: storage.isStoring,
       error,
       unsynced: storage.unsyncedChanges,
       restartedUs: this.restartedUs.get(node) ?? null,

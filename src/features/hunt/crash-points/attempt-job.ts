@@ -24,6 +24,8 @@ export interface AttemptRun extends PointRun {
   /** False if the fault did not fire, because the run differed from the one that showed the point. */
   readonly isReached: boolean;
   readonly hasExited: boolean;
+  /** Whether a recovery has read a file that the search took for a scratch file. */
+  readonly readsScratch: boolean;
   /** The node's operations between its first and its last restart. Empty for a point that is itself in a recovery. */
   readonly recovery: Recording;
 }
@@ -47,7 +49,8 @@ export const attemptJob: Job<AttemptInput, never, AttemptRun> = function* (subje
   const { document, result, restartUs } = run;
   const entry = `faults[${scenarios.ownFaults + faults.length - 1}]`;
   const isReached = result.faults.some((each) => each.entry === entry && each.startUs <= restartUs);
-  return { document, result, isReached, hasExited: activity.hasExited, recovery };
+  const readsScratch = Object.entries(input.scratch).some(([path, bytes]) => activity.inheritedBytesOf(path) > bytes);
+  return { document, result, isReached, readsScratch, hasExited: activity.hasExited, recovery };
 };
 
 /** Delays the last restart until an update has succeeded before it. */

@@ -11,7 +11,7 @@ export class KnownStates {
   private readonly keys = new Map<Attempt, string | null>();
   /** Keys can be compared only within the run that showed their points. */
   private readonly tried = new Map<Document, Set<string>>();
-  private readonly keysOf: (input: StatesInput) => Promise<readonly (string | null)[]>;
+  private readonly keysOf: (input: Omit<StatesInput, 'scratch'>) => Promise<readonly (string | null)[]>;
 
   constructor(keysOf: KnownStates['keysOf']) {
     this.keysOf = keysOf;
@@ -20,7 +20,7 @@ export class KnownStates {
   /**
    * Returns true if the attempt needs no run. Otherwise, the caller must run it.
    *
-   * @param waiting the later attempts, of which the next is the last
+   * @param waiting returns the later attempts, of which the next is the last
    */
   async covers(attempt: Attempt, waiting: () => readonly Attempt[]): Promise<boolean> {
     const { leaves, lastRestart, origin } = attempt;

@@ -26,19 +26,19 @@ export interface Pace {
   readonly settleUs: Microseconds | null;
 }
 
-/** Restarts a node in the middle of its work. Also returns the updates of that run. */
+/** Restarts a node in the middle of its work. Also returns the activity of that run. */
 export function* measurePace(
   scenarios: PointScenarios,
   points: readonly CrashPoint[],
   activity: Activity,
-): Interruptible<{ readonly pace: Pace; readonly updates: Activity['updates'] }> {
+): Interruptible<{ readonly pace: Pace; readonly activity: Activity }> {
   const busyUs = points.reduce((latest, { timeUs }) => Math.max(latest, timeUs), 0);
   // A second downtime is the margin for a program that takes almost no time.
   const restartUs = 2 * DOWNTIME_US + activity.startUpUs;
   const { updates } = activity;
   if (updates.length === 0) {
     const repeatUs = restartUs + busyUs;
-    return { pace: { updatesUs: null, recoveryUs: repeatUs, repeatUs, settleUs: null }, updates };
+    return { pace: { updatesUs: null, recoveryUs: repeatUs, repeatUs, settleUs: null }, activity };
   }
   const updatesUs = (FURTHER_UPDATES * updates.at(-1)!.answeredUs) / updates.length;
   const { node, timeUs } = points[Math.floor(points.length / 2)]!;
@@ -50,7 +50,7 @@ export function* measurePace(
   const settleUs = yield* briefSettleUs(scenarios, restart, timeUs, Math.ceil(recoveryUs));
   return {
     pace: { updatesUs, recoveryUs, repeatUs: recoveryUs + busyUs, settleUs },
-    updates: restarted.activity.updates,
+    activity: restarted.activity,
   };
 }
 

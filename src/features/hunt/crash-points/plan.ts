@@ -3,7 +3,7 @@ import { entryOf } from '../../../runner/sweep/tally.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashPointKind } from '../generate/result.js';
 import { FileNames } from './file-names.js';
-import { entryFor, type LastRestart, lastRestartAtRepeat, POINT_FAULTS, type PointFault } from './point-faults.js';
+import { entryFor, type LastRestart, lastRestartOf, POINT_FAULTS, type PointFault } from './point-faults.js';
 import { type CrashPoint, DISCARDING } from './points.js';
 import type { Recording } from './survey-job.js';
 
@@ -143,7 +143,9 @@ export class CrashPlan {
       if (!this.settings.verbs.includes(fault.verb) || !fault.appliesTo(point)) return [];
       const { name, rank } = fault;
       const repeats = this.count(`fault ${index} at ${kind}`);
-      const lastRestart = repeats === 0 ? fault.lastRestart : lastRestartAtRepeat(fault, this.settings.isExhaustive);
+      const isNewOperation = this.count(`fault ${index} at ${this.operationOf(point)} after ${earlier.length}`) === 0;
+      const novelty = isNewOperation ? 'operation' : repeats === 0 ? 'kind' : 'none';
+      const lastRestart = lastRestartOf(fault, novelty, this.settings.isExhaustive);
       if (lastRestart === null) return [];
       // Among new kinds, prefer a new call or file to new neighbours.
       const similar = repeats === 0 ? this.count(`fault ${index} at ${this.operationOf(point)}`) : 0;
@@ -154,14 +156,14 @@ export class CrashPlan {
     });
   }
 
-  private operationOf({ node, call, file }: CrashPoint): string {
+  private operationOf({ node, call, file, isStore }: CrashPoint): string {
     const role = this.settings.roleOf(node);
-    return `${call} ${this.names.patternOf(file)}${role === null ? '' : ` on ${role}`}`;
+    return `${isStore ? 'store' : call} ${this.names.patternOf(file)}${role === null ? '' : ` on ${role}`}`;
   }
 
   private kindOf(point: CrashPoint, isRecovery: boolean): string {
     const [previous, next] = point.neighbours;
-    const between = `between ${previous ?? 'the start'} and ${next ?? 'the end'}`;
+    const between = point.isStore ? 'through a mapping' : `between ${previous ?? 'the start'} and ${next ?? 'the end'}`;
     return `${this.operationOf(point)}, ${between}${isRecovery ? ', after a restart' : ''}`;
   }
 

@@ -24,7 +24,7 @@ export interface PointFault {
   modifiers(number: number): Document;
   /** What remains of the files, or null for a disk error. */
   leaves(number: number): StateQuestion['leaves'] | null;
-  /** At the first point of each kind. See `lastRestartAtRepeat` for the others. */
+  /** At the first point of each call and file. See `lastRestartOf` for the others. */
   readonly lastRestart: LastRestart;
   /** Faults with a lower rank are tried earlier. */
   readonly rank: number;
@@ -77,11 +77,20 @@ export const POINT_FAULTS: readonly PointFault[] = [
   { ...allKept, lastRestart: 'soon', rank: 4 },
 ];
 
-/** Returns the last restart at a point whose kind has had this fault before, or null if the fault is then left out. */
-export function lastRestartAtRepeat({ verb, lastRestart }: PointFault, isExhaustive: boolean): LastRestart | null {
+/** What is new about a point for a fault: its call and file, only its neighbours, or nothing. */
+export type Novelty = 'operation' | 'kind' | 'none';
+
+/** Returns the last restart of an attempt, or null if the fault is left out at such a point. */
+export function lastRestartOf(
+  { verb, lastRestart }: PointFault,
+  novelty: Novelty,
+  isExhaustive: boolean,
+): LastRestart | null {
+  if (novelty === 'operation' || (novelty === 'kind' && isExhaustive)) return lastRestart;
   if (lastRestart === 'late') return null;
   // A disk error does not restart the node by itself.
-  return isExhaustive || verb === disk.verb ? lastRestart : 'none';
+  if (isExhaustive || verb === disk.verb) return lastRestart;
+  return novelty === 'kind' && verb === kill.verb ? lastRestart : 'none';
 }
 
 /** Returns the entry of `faults` that injects a fault at a point. */

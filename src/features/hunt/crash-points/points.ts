@@ -12,7 +12,7 @@ type Call = FileOperation['record']['op'];
 export const DISCARDING: readonly Call[] = ['rename', 'remove', 'truncate'];
 
 /** A file operation, with what a scenario needs to inject a fault there. */
-export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'error' | 'unsynced' | 'restartedUs'> {
+export interface CrashPoint extends Pick<FileOperation, 'timeUs' | 'isStore' | 'error' | 'unsynced' | 'restartedUs'> {
   readonly node: string;
   /** The position among the node's operations. */
   readonly index: number;
@@ -55,7 +55,7 @@ export function pointsOf(node: string, activity: Activity, names: FileNames): re
       index,
       call: record.op,
       file,
-      neighbours: [callOf(operations[index - 1]), callOf(next)],
+      neighbours: [callOf(callBeside(operations, index, -1)), callOf(callBeside(operations, index, 1))],
       canTear: written !== null && tearingPointOf(written) !== null,
       isEarly: activity.updates.length > 0 ? answered === 0 : index < operations.length / 2,
       isServing: (activity.updates[answered - 1]?.invokedUs ?? 0) > (operation.restartedUs ?? 0),
@@ -64,6 +64,13 @@ export function pointsOf(node: string, activity: Activity, names: FileNames): re
       answeredUs: activity.updates[answered]?.answeredUs ?? next?.timeUs ?? timeUs,
     };
   });
+}
+
+/** Stores do not count as neighbours, because they would multiply the kinds of all calls. */
+function callBeside(operations: readonly FileOperation[], index: number, step: 1 | -1): FileOperation | undefined {
+  let at = index + step;
+  while (operations[at]?.isStore) at += step;
+  return operations[at];
 }
 
 /** Returns a function that gives the trigger of an operation. It must be called for the operations in order. */

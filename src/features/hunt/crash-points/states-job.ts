@@ -1,6 +1,6 @@
 // Works out what many kills and power failures would leave behind, from one run in which none of them fires.
 import type { Job } from '../../../jobs/job.js';
-import { Fingerprints } from '../../../os/fs/fingerprint.js';
+import { Fingerprints, type ScratchFiles } from '../../../os/fs/fingerprint.js';
 import { Run } from '../../../runner/run.js';
 import type { Document } from '../../../scenario/index.js';
 import type { CrashState } from '../../../sim/disk/disk-health.js';
@@ -22,6 +22,7 @@ export interface StatesInput {
   /** The scenario that showed the points. */
   readonly document: Document;
   readonly questions: readonly StateQuestion[];
+  readonly scratch: ScratchFiles;
 }
 
 /** Returns a key for each question, or null if it is unknown. Equal keys mean equal files and equal acknowledgements. */
@@ -29,7 +30,7 @@ export const statesJob: Job<StatesInput, never, readonly (string | null)[]> = fu
   const { document, questions } = input;
   const scenarios = new PointScenarios(subject);
   const scenario = scenarios.load(document);
-  const watch = new StateWatch(questions);
+  const watch = new StateWatch(input);
   const observer = (world: World) => watch.listener(world as Simulation, scenario.run.forUs);
   const run = new Run(scenario, scenarios.seed, { withoutMetrics: true, observer });
   try {
@@ -43,13 +44,14 @@ export const statesJob: Job<StatesInput, never, readonly (string | null)[]> = fu
 class StateWatch {
   readonly keys = new Map<StateQuestion, string>();
   private readonly byOperation: ReadonlyMap<string, readonly StateQuestion[]>;
-  private readonly fingerprints = new Fingerprints();
+  private readonly fingerprints: Fingerprints;
   /** For each node, a count that grows whenever others may have learnt something from it. */
   private readonly outputs = new Map<NodeId, number>();
   /** The questions that were answered during the current event. */
   private recent = { event: -1, questions: [] as StateQuestion[] };
 
-  constructor(questions: readonly StateQuestion[]) {
+  constructor({ questions, scratch }: StatesInput) {
+    this.fingerprints = new Fingerprints(scratch);
     this.byOperation = groupBy(questions, ({ point }) => `${point.node} ${point.index}`);
   }
 

@@ -2,6 +2,7 @@ import { nothingLost } from '../../../checkers/nothing-lost.js';
 import type { Job } from '../../../jobs/job.js';
 import type { Subject } from '../../../jobs/subject.js';
 import { UsageError } from '../../../options/usage-error.js';
+import type { ScratchFiles } from '../../../os/fs/fingerprint.js';
 import { withCommas } from '../../../report/terminal/text.js';
 import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
@@ -18,11 +19,15 @@ const MOST_POINTS = 20_000;
 /** Finding the stores at a system call means reading all mapped data. */
 const MOST_WATCHED_BYTES = 2 ** 20;
 
+/** A program that keeps more of a file than this has not discarded it. */
+const MOST_KEPT_BYTES = 16;
+
 /** What every attempt needs to know about the scenario. */
 export interface Setup {
   readonly pace: Pace;
   readonly watchesMappings: boolean;
   readonly randomNames: readonly RandomName[];
+  readonly scratch: ScratchFiles;
 }
 
 /** Some points, and the scenario that showed them. */
@@ -72,8 +77,12 @@ export const surveyJob: Job<{ readonly strict: boolean }, never, Survey> = funct
     creation,
     mappedFiles: [...new Set(activity.mappedFiles.map(({ path }) => names.patternOf(path)))],
     spared: writers.filter((node) => !nodes.includes(node)),
-    blindness: onlyReads ? 'no-updates' : repeatsValues(scenario, restart?.updates ?? []) ? 'repeated-values' : null,
-    setup: restart && { pace: restart.pace, watchesMappings, randomNames },
+    blindness: onlyReads
+      ? 'no-updates'
+      : repeatsValues(scenario, restart?.activity.updates ?? [])
+        ? 'repeated-values'
+        : null,
+    setup: restart && { pace: restart.pace, watchesMappings, randomNames, scratch: scratchFilesIn(restart.activity) },
   };
 };
 
@@ -91,6 +100,13 @@ function* firstRun(subject: Subject, strict: boolean) {
   if (hasChosen || mappedFiles.length === 0 || bytes > MOST_WATCHED_BYTES) return plain;
   const watched = yield* runWith(true);
   return [...watched.activity.operations.values()].flat().length > MOST_POINTS ? plain : watched;
+}
+
+/** Guesses from one restart which mapped files only serve as shared memory. Every attempt checks the guess. */
+function scratchFilesIn(activity: Activity): ScratchFiles {
+  const files = activity.lastRestartUs === 0 ? [] : activity.mappedFiles;
+  const kept = files.map(({ path }) => [path, activity.inheritedBytesOf(path)] as const);
+  return Object.fromEntries(kept.filter(([, bytes]) => bytes <= MOST_KEPT_BYTES));
 }
 
 function otherSeed({ seed }: PointScenarios): number {

@@ -179,12 +179,9 @@ class PointSearch {
   /** Counts the results in the order of the plan, whichever worker finishes first. */
   private async attemptAll(points: CrashPlan, measured: Setup): Promise<void> {
     const { isExhaustive = false } = this.options;
-    const setup = isExhaustive ? { ...measured, pace: { ...measured.pace, settleUs: null } } : measured;
-    const states = new KnownStates(async (input) => {
-      const end = await this.plan.pool.run('crash-states', this.subject, input, { signal: this.stop.signal });
-      return end.kind === 'done' ? end.result : [];
-    });
-    const queue: { readonly attempt: Attempt; readonly ending: ReturnType<PointSearch['start']> | null }[] = [];
+    let setup = isExhaustive ? { ...measured, pace: { ...measured.pace, settleUs: null } } : measured;
+    let states = this.knownStatesFor(setup);
+    const queue: { readonly attempt: Attempt; ending: ReturnType<PointSearch['start']> | null }[] = [];
     while (!this.isAtLimit) {
       this.showProgress(points.size);
       while (queue.length < Math.min(LOOKAHEAD.most, LOOKAHEAD.least + this.done * LOOKAHEAD.perFinishedRun)) {
@@ -201,7 +198,25 @@ class PointSearch {
       if (end === null) points.complete(attempt, null);
       else if (end.kind === 'lost') this.noteLost(`with the faults ${JSON.stringify(attempt.faults)}`, end.reason);
       else this.finish(attempt, end.result, points);
+      if (end?.kind === 'done' && end.result.readsScratch && Object.keys(setup.scratch).length > 0) {
+        // The states that seemed equal may differ after all.
+        setup = { ...setup, scratch: {} };
+        states = this.knownStatesFor(setup);
+        for (const each of queue) each.ending ??= this.start(each.attempt, setup);
+      }
     }
+  }
+
+  private knownStatesFor({ scratch }: Setup): KnownStates {
+    return new KnownStates(async (input) => {
+      const end = await this.plan.pool.run(
+        'crash-states',
+        this.subject,
+        { ...input, scratch },
+        { signal: this.stop.signal },
+      );
+      return end.kind === 'done' ? end.result : [];
+    });
   }
 
   /** The default limit on failures counts causes, so that one frequent failure does not end the search. */

@@ -95,6 +95,7 @@ export class Mappings {
   /** Returns the handle of the real memory that stands for a file. */
   mirror(file: RegularFile, isWritable: boolean): number {
     const { kernel } = this;
+    kernel.parts.storage.inheritedReads.noteRead(file);
     let mirror = this.mirrors.get(file);
     if (mirror === undefined) {
       // Existing mappings keep their memory, and nothing else can observe a deleted file that nobody has open.

@@ -1,0 +1,88 @@
+import { readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { splitbrain, temporaryDirectory } from '../cli/binary.js';
+import { library, written } from './built.js';
+import { isSupported } from './native/scenarios.js';
+
+const pool = new library.WorkerPool({ size: 1 });
+afterAll(() => pool.close());
+
+function scenario(program: string, protocol = {}, fields = {}): string {
+  const document = {
+    scenario: 'store',
+    protocol: {
+      speaks: 'sockets',
+      run: '/usr/bin/python3 -SB store.py',
+      fileSystem: 'ext4',
+      survives: ['crash'],
+      ...protocol,
+    },
+    nodes: 1,
+    run: { for: '200ms', settle: '200ms', seed: 1 },
+    ...fields,
+  };
+  return written({ 'store.yaml': JSON.stringify(document), 'store.py': `import mmap, os, time\n${program}` });
+}
+
+const hunt = (file: string, options = {}) => library.hunt(file, { crashPoints: true, bail: true, pool, ...options });
+
+const MAPPED = `
+fd = os.open("counter", os.O_RDWR | os.O_CREAT)
+os.ftruncate(fd, 1)
+os.fsync(fd)
+memory = mmap.mmap(fd, 1)
+assert memory[0] != 255, "transient"
+memory[0] = 255
+os.getppid()
+memory[0] = 1
+time.sleep(0.15)`;
+
+const HEADER = `
+if not os.path.exists("header"):
+    os.write(os.open("header", os.O_WRONLY | os.O_CREAT), b"1")
+assert open("header").read() == "1", "unknown format"
+print("ready", flush=True)
+time.sleep(0.01)
+open("data", "w")`;
+
+describe.runIf(isSupported)('crash points of native programs', () => {
+  it('finds a window between two stores to a mapping, and names what remains uncovered', async () => {
+    const { findings, text } = await hunt(scenario(MAPPED));
+    expect(findings[0]!.cause).toContain('transient');
+    expect(text).toContain('two stores to the mapping of /home/counter');
+  });
+
+  it('lets an overwritten store survive a power failure, or says that it cannot', async () => {
+    const faults = [{ at: '100ms', crash: 'n1', torn: true, for: '20ms' }];
+    const watched = scenario(MAPPED, {}, { faults, disk: { watchMappings: true } });
+    expect((await library.run(watched, { pool, seeds: '1..40', bail: true })).verdict).toBe('fail');
+    expect(splitbrain(['run', scenario(MAPPED, {}, { faults })]).stdout).toContain('short-lived values');
+  });
+
+  it('searches the creation of a store, and saves a finding that runs from any directory', () => {
+    const home = dirname(scenario(HEADER, { ready: 'ready', survives: ['kill'] }));
+    const flags = ['--crash-points', '--bail', '--jobs=1', '--corpus=kept', '--output-dir=out/failures'];
+    expect(splitbrain(['hunt', 'store.yaml', ...flags], { directory: home }).code).toBe(1);
+    const directory = temporaryDirectory();
+    for (const folder of ['kept', 'out/failures']) {
+      const file = join(home, folder, readdirSync(join(home, folder))[0]!);
+      const { stdout, stderr } = splitbrain(['replay', file], { directory });
+      expect(stdout).toContain('AssertionError: unknown format');
+      expect(stdout + stderr).not.toMatch(/warning|the hash is/);
+    }
+  });
+
+  it('says that sync_file_range is no sync', () => {
+    const program = `import ctypes
+assert not os.path.exists("log") or os.path.getsize("log") > 0
+fd = os.open("log", os.O_WRONLY | os.O_CREAT)
+os.fsync(fd)
+os.write(fd, b"1")
+ctypes.CDLL(None).sync_file_range(fd, ctypes.c_long(0), ctypes.c_long(0), 7)
+time.sleep(0.15)`;
+    const faults = [{ at: '100ms', crash: 'n1', unsynced: 'lost', for: '20ms' }];
+    const { stdout } = splitbrain(['run', scenario(program, {}, { faults })]);
+    expect(stdout.replace(/\s+/g, ' ')).toContain('not synced; sync_file_range makes nothing durable');
+  });
+});
