@@ -109,6 +109,15 @@ describe('a corpus', () => {
     await expect(hunt('paxos', { corpus, pool })).rejects.toThrow('hunts.json is corrupted: hunts is 7');
   });
 
+  it('does not move past a finding that it could not save', async () => {
+    const corpus = temporaryDirectory();
+    // The name of the finding's file is too long for a file system.
+    const text = `scenario: ${'a'.repeat(250)}\nprotocol: paxos\nbug: accept-unchecked`;
+    const report = await hunt({ file: 'a.yaml', text }, { seeds: 40, bail: true, corpus, pool });
+    expect(report).toMatchObject({ verdict: 'fail', isSaved: false });
+    expect(readdirSync(corpus)).toEqual([]);
+  });
+
   it('stores a failure once, and fails every report until it is fixed', async () => {
     const directory = temporaryDirectory();
     const options = { seeds: 8, bail: true, corpus: join(directory, 'corpus'), pool };

@@ -227,13 +227,16 @@ export class ServerProcess {
   }
 
   private errorFor(error: GuestFailure): ProgramError {
-    const { name, log } = this.context;
+    const { name, log, host, options } = this.context;
+    // A program that ran until a fault ended it has managed without the paths that it does not find.
+    const hasRunBefore = options.restart === 'no' && (host.incarnation ?? 1) > 1;
+    const hidden = hasRunBefore ? [] : describeHiddenPaths(this.guest.gaps?.());
     const logged = log.excerpt(readableLine).map((line) => `  ${line}`);
     const frames = error instanceof GuestExit && !log.hasStack ? (this.guest.framesAtExit?.() ?? []) : [];
     const stack = frames.slice(0, FRAMES_SHOWN).map((frame) => `  at ${frame}`);
     const lines = [`${name} ${error.message}.`, ...stack, ...(logged.length === 0 ? [] : ['From its log:', ...logged])];
     return new ProgramError(
-      [...lines, ...(error.hint === null ? [] : [error.hint]), ...describeHiddenPaths(this.guest.gaps?.())].join('\n'),
+      [...lines, ...(error.hint === null ? [] : [error.hint]), ...hidden].join('\n'),
       log.causeOf(error, readableLine, frames[0]),
     );
   }

@@ -10,6 +10,9 @@ import { findingOf } from '../verdict/verdicts.js';
 
 type Failure = { readonly property: string; readonly cause?: string | undefined };
 
+/** Before 0.7.0, a cause could end with the frame in which a runtime exits, and scenarios have copied such causes. */
+const RUNTIME_EXIT = /(?<=^exited .*) at .+ \((lib)?(python|jvm|java|jli|node)[^():]*\)$/;
+
 export function isSameFinding(one: Failure, other: Failure): boolean {
   return one.property === other.property && one.cause === other.cause;
 }
@@ -18,7 +21,7 @@ export function isSameFinding(one: Failure, other: Failure): boolean {
 function matches(text: string, { property, cause }: Failure): boolean {
   if (cause === undefined) return text === property;
   if (property !== 'exception') return text === property || cause.includes(text);
-  return withoutNumbers(cause).includes(withoutNumbers(text));
+  return withoutNumbers(cause).includes(withoutNumbers(text.replace(RUNTIME_EXIT, '')));
 }
 
 export function isKnown(failure: Failure, { known = [] }: Expectations): boolean {

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
-import { sized } from '../size.js';
-import { library, written } from './built.js';
+import { sized } from '../../size.js';
+import { library, written } from '../built.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());

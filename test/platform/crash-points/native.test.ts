@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { splitbrain, temporaryDirectory } from '../cli/binary.js';
-import { library, written } from './built.js';
-import { isSupported } from './native/scenarios.js';
+import { splitbrain, temporaryDirectory } from '../../cli/binary.js';
+import { library, written } from '../built.js';
+import { isSupported } from '../native/scenarios.js';
 
 const pool = new library.WorkerPool({ size: 1 });
 afterAll(() => pool.close());
