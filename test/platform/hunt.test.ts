@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { huntReport } from '../../src/features/hunt/report.js';
@@ -111,11 +111,20 @@ describe('a corpus', () => {
 
   it('does not move past a finding that it could not save', async () => {
     const corpus = temporaryDirectory();
-    // The name of the finding's file is too long for a file system.
-    const text = `scenario: ${'a'.repeat(250)}\nprotocol: paxos\nbug: accept-unchecked`;
-    const report = await hunt({ file: 'a.yaml', text }, { seeds: 40, bail: true, corpus, pool });
+    symlinkSync(join(corpus, 'missing/file'), join(corpus, 'blocked'));
+    // The link takes the finding's name once the stored scenarios have run.
+    const onProgress = ({ phase }: { phase: string }) => {
+      if (phase === 'shrink') renameSync(join(corpus, 'blocked'), join(corpus, 'lock-one-holder.yaml'));
+    };
+    const report = await hunt(writeLock(temporaryDirectory(), 'alwaysGrants'), {
+      seeds: 8,
+      bail: true,
+      corpus,
+      pool,
+      onProgress,
+    });
     expect(report).toMatchObject({ verdict: 'fail', isSaved: false });
-    expect(readdirSync(corpus)).toEqual([]);
+    expect(readdirSync(corpus)).not.toContain('hunts.json');
   });
 
   it('stores a failure once, and fails every report until it is fixed', async () => {

@@ -23,6 +23,7 @@ const FRAMES_OF_PLACE = 4;
 const PYTHON = /^(lib)?python\d/;
 /** The files of runtimes, whose native frames do not show the program that they run. */
 const RUNTIME = /^((lib)?python\d|lib(jvm|java|jli|nio|node|uv)\.|(java|node|nodejs)$)/;
+const GO_EXIT = /^(runtime\.exit|(os|syscall)\.Exit|log\.Fatal)/;
 const C_LIBRARY = /^(libc|libpthread|libstdc\+\+|libgcc_s|ld-linux-x86-64)[.-]/;
 
 /** @param threads the threads of one process */
@@ -74,8 +75,8 @@ export function placeInWords(stack: readonly NativeFrame[]): string {
   return (own.length > 0 ? own : stack.slice(0, 1)).map(frameInWords).join(', called by ');
 }
 
-function isOfRuntime({ file }: NativeFrame): boolean {
-  return RUNTIME.test(file ?? '');
+function isOfRuntime({ file, name }: NativeFrame): boolean {
+  return RUNTIME.test(file ?? '') || GO_EXIT.test(name ?? '');
 }
 
 function isOwn({ name, file }: NativeFrame): boolean {

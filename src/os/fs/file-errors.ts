@@ -47,8 +47,9 @@ export class FileErrors {
 
   failForSpace(path: string, { number: inode }: Inode): never {
     this.log.begin();
-    this.log.record(() => ({ op: 'fail', code: 'ENOSPC', path, inode }));
+    // The record may trigger a kill, after which no fault applies to the process.
     this.noteError('ENOSPC', path);
+    this.log.record(() => ({ op: 'fail', code: 'ENOSPC', path, inode }));
     fail('ENOSPC');
   }
 

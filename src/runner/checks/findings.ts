@@ -11,7 +11,7 @@ import { findingOf } from '../verdict/verdicts.js';
 type Failure = { readonly property: string; readonly cause?: string | undefined };
 
 /** Before 0.7.0, a cause could end with the frame in which a runtime exits, and scenarios have copied such causes. */
-const RUNTIME_EXIT = /(?<=^exited .*) at .+ \((lib)?(python|jvm|java|jli|node)[^():]*\)$/;
+const RUNTIME_EXIT = /(?<=^exited .*) at (runtime\.exit.*|.+ \((lib)?(python|jvm|java|jli|node)[^():]*\))$/;
 
 export function isSameFinding(one: Failure, other: Failure): boolean {
   return one.property === other.property && one.cause === other.cause;

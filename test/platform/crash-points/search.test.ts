@@ -137,7 +137,7 @@ it('goes on after a frequent failure, and passes if every cause is known', async
 
 it('asks for kills, and warns of a flag without effect', async () => {
   await expect(hunt(store('none', { protocol: { main: './store.mjs', survives: ['disk'] } }))).rejects.toThrow(
-    'Add kill',
+    'neither kill nor crash',
   );
   const warnings: string[] = [];
   await hunt(store(), { seeds: 1, name: 'other', onWarning: (text: string) => warnings.push(text) });
