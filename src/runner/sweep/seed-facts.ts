@@ -25,8 +25,13 @@ export class SeedFacts {
   }
 
   get facts(): readonly Fact[] {
+    return this.factsIn(whichSeeds);
+  }
+
+  /** @internal */
+  factsIn(which: typeof whichSeeds): readonly Fact[] {
     return [...this.tallies.values()].map(({ kind, message, seeds, first }) => {
-      return { kind, message: `in ${whichSeeds({ seeds, lowest: first })}: ${message}` };
+      return { kind, message: `in ${which({ seeds, lowest: first })}: ${message}` };
     });
   }
 }

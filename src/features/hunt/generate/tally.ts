@@ -12,6 +12,7 @@ import { missingEvidence, needsHistory } from '../../../runner/sweep/missing-evi
 import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
 import { ServiceTally } from '../../../runner/sweep/service-tally.js';
 import { entryOf } from '../../../runner/sweep/tally.js';
+import { whichSeeds } from '../../../runner/sweep/wording.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
 import { EXCUSES, severityOf } from '../../../runner/verdict/table.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -62,6 +63,8 @@ export class HuntTally {
   private readonly examined: ExaminedTotals;
   private readonly service: ServiceTally;
   private readonly findings = new Findings();
+  /** Names the runs that have a fact. */
+  whichRuns = whichSeeds;
   private readonly seedFacts = new SeedFacts();
   private warnings: readonly string[] = [];
   private firstVacuous: RunResult | null = null;
@@ -163,7 +166,9 @@ export class HuntTally {
     const facts = [...this.withoutEvidence, ...this.findings.facts(this.scenario.expect, false)];
     // Most notes describe the faults and the length of single generated scenarios, which the user did not choose.
     const isExcuse = ({ kind }: Fact) => EXCUSES.includes(kind) || kind === 'not-covered';
-    facts.push(...this.seedFacts.facts.filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)));
+    facts.push(
+      ...this.seedFacts.factsIn(this.whichRuns).filter((fact) => severityOf(fact.kind) !== 'note' || isExcuse(fact)),
+    );
     // A failure ends the search early, so the remaining seeds might have fired the user's faults.
     if (this.counts.failed === 0) {
       const firings = { fired: this.fired, neverFired: silentEntries(this.scenario, this.fired) };

@@ -6,6 +6,7 @@ import { budgetMsOf } from '../../../platform/operations/options.js';
 import { Stop } from '../../../platform/pool/stop.js';
 import { shardOf } from '../../../platform/sweeps/shard.js';
 import { hostOf } from '../../../protocols/kit/host.js';
+import { plural } from '../../../report/terminal/text.js';
 import type { Diagnostic } from '../../../runner/result.js';
 import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
@@ -16,9 +17,9 @@ import type { PointRun } from '../crash-points/observed-run.js';
 import { type Attempt, CrashPlan } from '../crash-points/plan.js';
 import { verbsFor } from '../crash-points/scenarios.js';
 import type { Setup, Survey } from '../crash-points/survey-job.js';
-import { DEFAULT_GENERATOR } from '../generate/generators.js';
 import type { HuntResult } from '../generate/result.js';
 import { HuntTally } from '../generate/tally.js';
+import { DEFAULT_GENERATOR } from '../generators.js';
 import {
   failureCountsOf,
   type HuntOutcome,
@@ -127,6 +128,7 @@ class PointSearch {
     // The tally reports the expectations that a hunt does not apply, and this search applies those after `settle`.
     const eventually = scenario.expect.eventually.filter(({ after }) => after.kind !== 'settle');
     this.tally = new HuntTally({ ...scenario, nemesis: null, expect: { ...scenario.expect, eventually } }, document);
+    this.tally.whichRuns = (count) => plural(count.seeds, 'run');
     this.subject = subject;
     this.plan = plan;
     this.options = options;
