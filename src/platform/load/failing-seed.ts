@@ -71,6 +71,11 @@ async function runOfArtifact(file: string, options: SeedChoice, command: string)
   }
   const { changes, seed, strict } = artifact;
   const source = { ...artifact.source, file: scenarioPathOf(artifact, file) };
+  if (artifact.native !== undefined && !existsSync(dirname(source.file)))
+    throw new UsageError(
+      `The programs of ${file} belong in ${resolve(dirname(source.file))}, which does not exist.`,
+      `Run this command in the directory that has ${source.file}.`,
+    );
   const stored: Changes = {
     ...changes,
     isStored: true,

@@ -1,10 +1,10 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { type Changes, type Override, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
-import { asyncProgramsOf, customProtocolPath, loadScenarios } from '../../scenario/load.js';
+import { asyncProgramsOf, customProtocolPath, loadScenarios, programDirectoryOf } from '../../scenario/load.js';
 import { type CustomFile, mayRunPrograms } from '../../scenario/registry.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -42,6 +42,9 @@ export async function loadSource(
   const { file, text } = source;
   const colour = { bold: painter.bold, dim: painter.dim, red: painter.bad, yellow: painter.warn };
   const format = (problem: Problem) => formatProblem(problem, text, { colour });
+  const missing = problemWithDirectory(source, changes);
+  if (missing !== null)
+    return { subjects: [], scenarios: [], problems: [format(missing)], warnings: [], details: [missing] };
   const custom = await customProtocol(file, text, changes.overrides);
   if (custom !== null && 'severity' in custom)
     return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };
@@ -70,6 +73,15 @@ export async function loadSource(
     warnings: warnings.map(format),
     details: [...problems, ...warnings],
   };
+}
+
+function problemWithDirectory(source: ScenarioSource, changes: Changes): Problem | null {
+  const path = programDirectoryOf(source.text, changes.overrides);
+  const home = programHomeOf(source, changes);
+  if (path === '.' || (existsSync(home) && statSync(home).isDirectory())) return null;
+  const message = `${home} is not a directory. 'directory' must lead from this file to its programs`;
+  const problem = problemOf({ message, path, field: 'run' }, source.file, ownText(source.text), changes.overrides);
+  return { ...problem, flag: problem.flag && `--set directory=${path}` };
 }
 
 /** Completes the loading of a scenario with `speaks: sockets`. */

@@ -73,6 +73,12 @@ describe.runIf(isSupported)('crash points of native programs', () => {
     }
   });
 
+  it('refuses a directory that does not exist', async () => {
+    await expect(library.run(scenario('', {}, { directory: 'missing' }), { pool })).rejects.toThrow(
+      'missing is not a directory',
+    );
+  });
+
   it('says that sync_file_range is no sync', () => {
     const program = `import ctypes
 assert not os.path.exists("log") or os.path.getsize("log") > 0
