@@ -63,7 +63,7 @@ it.runIf(process.platform === 'linux' && process.arch === 'x64')('keeps them for
       "c094f815f6faeedb",
       "7323aa8a3cc70327",
       "c88d9975557144b6",
-      "d67a82fd7dcf1abb",
+      "57d75d3887dd6d37",
     ]
   `);
 });

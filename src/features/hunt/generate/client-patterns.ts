@@ -154,8 +154,8 @@ export const contendingClients: ClientPattern = (context) => {
   };
 };
 
-/** Impatient clients at every server, so that a leader keeps getting writes after it has lost its followers. */
-export const pinnedClients: ClientPattern = (context) => {
+/** Clients that ask every server, so that a leader keeps getting writes after it has lost its followers. */
+export const impatientClients: ClientPattern = (context) => {
   const { draws, time } = context;
   const workload = randomWorkload(context, preferringFirst(context));
   return {
@@ -163,7 +163,7 @@ export const pinnedClients: ClientPattern = (context) => {
     count: 6,
     rate: time.rate(4, 12),
     keys: keysOf(draws, workload, draws.pick([4, 8])),
-    ask: 'nearest',
+    ask: 'any',
   };
 };
 

@@ -2,7 +2,7 @@
 import { SNAPSHOT } from '../../../../hosts/shared/observations/kinds.js';
 import type { Document } from '../../../../scenario/index.js';
 import type { BaseScenario } from '../base-scenario.js';
-import { busyClients, type ClientPattern, pinnedClients, steadyClients } from '../client-patterns.js';
+import { busyClients, type ClientPattern, impatientClients, steadyClients } from '../client-patterns.js';
 import { laggingNode, leaderChurn, shortLeadership } from '../fault-patterns.js';
 import { bridges } from '../network-patterns.js';
 import { outage, type Pattern, type PatternContext, percent, quickRestart } from '../pattern.js';
@@ -10,7 +10,7 @@ import type { Profile } from '../profile.js';
 import type { Strategy } from '../strategies/index.js';
 
 /** Later writes would repair a replica that is stuck. */
-const thenIdle: ClientPattern = (context) => ({ ...pinnedClients(context), until: 'settle' });
+const thenIdle: ClientPattern = (context) => ({ ...impatientClients(context), until: 'settle' });
 
 /** Isolates one leader after another. The last one returns when the settle phase begins. */
 const isolatedLeaders: Pattern = ({ draws, time, leader, from, until }) => {
@@ -86,7 +86,7 @@ const repairedLogs: Strategy = {
     [finalRestart, 1],
   ],
   clients: [
-    [pinnedClients, 1],
+    [impatientClients, 1],
     [busyClients, 1],
   ],
   length: [10, 24],
