@@ -156,7 +156,7 @@ export class EffectWatch implements Listener, FaultWatcher {
   }
 
   /**
-   * Attributes an observed effect to every active fault that could have caused it, because the kernel does not report
+   * Attributes an observed effect to every active fault that could have caused it, because the engine does not report
    * which fault was responsible.
    */
   private note(effect: Effect): void {

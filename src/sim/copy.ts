@@ -4,7 +4,7 @@ export interface CopyWatcher {
   cannotCopy(what: string): void;
 }
 
-/** Marks the kernel's objects that a node can reach. Copying one of them would copy the whole simulation. */
+/** Marks the engine's objects that a node can reach. Copying one of them would copy the whole simulation. */
 export const OF_KERNEL = Symbol('of the kernel');
 
 type Fields = Record<string, unknown>;

@@ -54,7 +54,7 @@ export class Exploration {
   private pass: Pass;
   private readonly firstObservers: Observers;
   private part: PartCovered | null = null;
-  /** A violation that the kernel detected while replaying a sampled path. */
+  /** A violation that the engine detected while replaying a sampled path. */
   private sampledFinding: Finding | null = null;
   /**
    * A violation that was found on a sampled path at a depth that the search has not reached yet. This violation is

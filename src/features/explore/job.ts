@@ -20,7 +20,7 @@ export interface ExploreState {
 
 export interface ExploreEnd extends ExploreState {
   readonly found: FoundRun | null;
-  /** A property that was violated during the search, but not when the kernel replayed the same schedule. */
+  /** A property that was violated during the search, but not when the engine replayed the same schedule. */
   readonly unconfirmed: string | null;
   readonly stop: StopCause | null;
 }

@@ -46,7 +46,7 @@ export interface Coverage {
   readonly isUnanswered: boolean;
 }
 
-/** A run that the search found and the kernel reproduced. */
+/** A run that the search found and the engine reproduced. */
 export interface FoundRun {
   readonly finding: Finding;
   readonly schedule: Schedule;
@@ -60,7 +60,7 @@ export interface ExplorationResult {
   readonly plan: ExplorePlan;
   readonly coverage: Coverage;
   readonly found: FoundRun | null;
-  /** A property that was violated during the search, but not when the kernel replayed the run. */
+  /** A property that was violated during the search, but not when the engine replayed the run. */
   readonly unconfirmed: string | null;
   readonly verdict: Verdict;
 }

@@ -96,7 +96,7 @@ export function failureOf(scenario: Scenario, schedule: Schedule): PlayedRun | n
   }
 }
 
-/** Divides the steps between the kinds of walk, and returns the first violation that the kernel reproduces. */
+/** Divides the steps between the kinds of walk, and returns the first violation that the engine reproduces. */
 export function* findByWalks(scenario: Scenario, steps: number, tally: WalkTally): Interruptible<FoundRun | null> {
   const kinds = Object.keys(walks) as Sampling['walk'][];
   const fails = (schedule: Schedule) => failureOf(scenario, schedule) !== null;

@@ -23,7 +23,7 @@ export interface HostSettings {
   readonly project: Project | null;
 }
 
-/** The kernel node that hosts an async program. Each handler runs the program until the program has to wait. */
+/** The engine node that hosts an async program. Each handler runs the program until the program has to wait. */
 export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unknown>>> {
   /** Writes are stored in a log, because the log's `durableLength` shows which writes have been synced. */
   private readonly store = this.disk.log<Write>('store');
@@ -201,7 +201,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
     const options: Record<string, unknown> = {};
     const draws: Record<string, () => number> = {};
     for (const [name, value] of Object.entries(this.options)) {
-      // Hide the workload's model, which the kernel adds to the options.
+      // Hide the workload's model, which the engine adds to the options.
       if (name === 'model' && (typeof value === 'object' || value === undefined)) continue;
       if (name === PROCESS_OPTION) continue;
       const kind = value === null ? undefined : fields[name]?.kind;

@@ -4,13 +4,13 @@ import type { Microseconds } from '../../sim/message.js';
 import type { Program } from '../../sim/process/programs.js';
 import type { NodeFiles } from './node-files.js';
 
-// The boundary between the kernel and a program. The two sides run in different realms and exchange only plain data.
+// The boundary between the engine and a program. The two sides run in different realms and exchange only plain data.
 
-/** The kernel timers that a program uses: for the program's own timers, and for `node.call` timeouts. */
+/** The engine timers that a program uses: for the program's own timers, and for `node.call` timeouts. */
 export type TimerName = 'Timer' | 'Call';
 
 /**
- * A message in the form in which the kernel transmits it. Fields that start with `$` are internal, and timelines omit
+ * A message in the form in which the engine transmits it. Fields that start with `$` are internal, and timelines omit
  * them.
  */
 export interface Envelope {
@@ -41,7 +41,7 @@ export interface Project {
 /** Executes messages of the PostgreSQL protocol and returns the responses. Both have one character per byte. */
 export type Database = (input: string, nowMs: number, seed: number) => string;
 
-/** The kernel's services for one process. Every method copies its arguments. */
+/** The engine's services for one process. Every method copies its arguments. */
 export interface Port {
   readonly id: number;
   readonly incarnation: number;
@@ -62,7 +62,7 @@ export interface Port {
   readonly acceptsSerialTransactions: boolean;
   /** Null in a page, which has no access to the project. */
   readonly project: Project | null;
-  /** The program's sockets. What they deliver belongs to the kernel's realm, so the program copies it. */
+  /** The program's sockets. What they deliver belongs to the engine's realm, so the program copies it. */
   readonly net: Endpoint;
   /** The date on which the run started, in milliseconds since 1970. */
   readonly epochMs: number;
@@ -115,7 +115,7 @@ export type ProcessEvent =
 
 /** One incarnation of a program. */
 export interface GuestProcess {
-  /** Handles one kernel event, and then runs ticks and promise jobs until none is left. */
+  /** Handles one engine event, and then runs ticks and promise jobs until none is left. */
   run(event: ProcessEvent): Failure | null;
   status(): unknown;
   readonly program: Program;

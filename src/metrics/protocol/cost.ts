@@ -57,7 +57,7 @@ export class MessageCount implements Listener {
   private readonly isHeartbeat: ((message: Message, type: string) => boolean) | null;
 
   /**
-   * True for async and WebAssembly programs. Such programs wait for the disk themselves, so the kernel cannot tell which syncs delay a
+   * True for async and WebAssembly programs. Such programs wait for the disk themselves, so the engine cannot tell which syncs delay a
    * message.
    */
   private readonly countsEverySync: boolean;

@@ -9,7 +9,7 @@ const BUILT_IN = Symbol.for('splitbrain.builtIn');
 
 /**
  * Defines a protocol that comes with splitbrain. Its nodes must never modify a message or a stored value, because the
- * kernel does not copy messages or stored values for built-in nodes.
+ * engine does not copy messages or stored values for built-in nodes.
  */
 export function defineBuiltInProtocol<Received extends Message, TimerName extends string>(
   source: ProtocolSource<Received, TimerName>,

@@ -20,7 +20,7 @@ import type { World } from '../../sim/world.js';
 import type { WorkloadDefinition } from '../../workloads/workload.js';
 import type { PictureDefinition } from './picture.js';
 
-/** A node class. The kernel creates a new instance at every start and restart. */
+/** A node class. The engine creates a new instance at every start and restart. */
 export type NodeClass = new (host: Host) => Process;
 
 /** A well-known bug planted in a subclass, and the property that must detect it. */
@@ -293,7 +293,7 @@ export interface ProtocolDefinition {
     model: Model | null,
   ) => (message: Message) => object | undefined;
   /**
-   * True if nodes block until their disk syncs complete. Otherwise, the kernel holds back a node's messages until the
+   * True if nodes block until their disk syncs complete. Otherwise, the engine holds back a node's messages until the
    * sync completes.
    */
   readonly blocksInSyncs?: boolean;

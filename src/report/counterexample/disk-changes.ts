@@ -21,7 +21,7 @@ export function changeOf(row: TraceRow): DiskChange | null {
   return keyChangeOf(row) ?? { variable: `${name} entry ${index}`, value: entry };
 }
 
-/** The kernel stores the `node.disk` of an async program as a log of writes. Returns null for any other log entry. */
+/** The engine stores the `node.disk` of an async program as a log of writes. Returns null for any other log entry. */
 export function keyChangeOf({ kind, name, entry }: TraceRow): DiskChange | null {
   if (kind !== 'append' || name !== 'store' || typeof entry !== 'object' || entry === null) return null;
   const { key, value, ...others } = entry as Write;

@@ -3,7 +3,7 @@ import { callbackNames } from '../../sim/listening/listener-index.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 
-/** The callbacks that report kernel events, which are trustworthy even for a Byzantine node. */
+/** The callbacks that report engine events, which are trustworthy even for a Byzantine node. */
 const KERNEL_CALLBACKS: readonly string[] = [
   ...(['onDrop', 'onFaultEffect', 'onEnd'] satisfies readonly (keyof Feeds)[]),
   ...([

@@ -45,7 +45,7 @@ export interface LateResponse {
 }
 
 /**
- * The callbacks for events that the kernel reports in addition to observations. These callbacks are on hot paths, so
+ * The callbacks for events that the engine reports in addition to observations. These callbacks are on hot paths, so
  * arguments are passed individually rather than in an object.
  */
 export interface Feeds {

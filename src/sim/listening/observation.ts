@@ -3,7 +3,7 @@ import type { UndoneChange } from '../disk/file-store.js';
 import type { NodeId } from '../message.js';
 
 /**
- * The standard observations reported by nodes (through `this.observe`), clients and the kernel. Properties, metrics and
+ * The standard observations reported by nodes (through `this.observe`), clients and the engine. Properties, metrics and
  * reports rely on these observations instead of protocol internals.
  */
 export interface Observations {

@@ -21,7 +21,7 @@ export const PASS: Interception = { isDropped: false, isDuplicated: false, extra
  */
 export type Interceptor = (from: NodeId, to: NodeId, message: Message) => Interception;
 
-/** The kernel's data for a message type, which is looked up once when a message is sent. */
+/** The engine's data for a message type, which is looked up once when a message is sent. */
 export class MessageType {
   readonly name: string;
   /** A zero-based index among the run's message types, used for table lookups. */

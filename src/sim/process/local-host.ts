@@ -21,7 +21,7 @@ import type { OperationReporter } from './reported-operations.js';
 import { RESTART_DELAY_US } from './service-manager.js';
 
 /**
- * The interface between one incarnation of a node and the kernel. The host can be used only while one of the node's
+ * The interface between one incarnation of a node and the engine. The host can be used only while one of the node's
  * handlers is running.
  */
 export class LocalHost implements Host, CopyWatcher {
@@ -57,7 +57,7 @@ export class LocalHost implements Host, CopyWatcher {
   }
 
   /**
-   * Copies a value that enters or leaves the node, so that the node shares no object with other nodes or the kernel. If
+   * Copies a value that enters or leaves the node, so that the node shares no object with other nodes or the engine. If
    * `copies` is false, the value is returned unchanged.
    */
   isolated<T>(value: T): T {

@@ -30,7 +30,7 @@ export class HeldMessage implements Linked<HeldMessage> {
 }
 
 /**
- * The kernel's state for one node across all its incarnations, including both persistent state (disk, clock) and
+ * The engine's state for one node across all its incarnations, including both persistent state (disk, clock) and
  * volatile state.
  */
 export class Machine {

@@ -6,6 +6,6 @@ export type OperationObservation = Extract<StandardObservation, { kind: 'invoke'
 export interface OperationReporter {
   /** Returns a process number that no client has used in this run. Reports use the program's name for it. */
   newProcess(name?: string): number;
-  /** If the node's process ends while an operation is in flight, the kernel reports that its outcome is unknown. */
+  /** If the node's process ends while an operation is in flight, the engine reports that its outcome is unknown. */
   report(observation: OperationObservation): void;
 }

@@ -23,7 +23,7 @@ export interface ServicePlan {
 /** The latest failure after which a restart policy has started a program again. */
 export interface LastFailure {
   readonly message: string;
-  /** The kernel's time, which includes the start-up. */
+  /** The engine's time, which includes the start-up. */
   readonly atUs: Microseconds;
   /** How long the process had run. */
   readonly lifetimeUs: Microseconds;

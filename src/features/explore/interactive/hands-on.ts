@@ -336,7 +336,7 @@ export class HandsOnSession {
 
 type Delivery = Extract<ScheduledStep, { readonly deliver: string }>;
 
-/** Returns the command that executes a timer, a sync or another kernel event. */
+/** Returns the command that executes a timer, a sync or another engine event. */
 function commandOf(step: ScheduledStep): string {
   if ('timeout' in step) return ['fire', step.on, step.timeout, step.about ?? []].flat().join(' ');
   if ('handle' in step) return ['handle', step.on, step.handle, step.nth ?? []].flat().join(' ');

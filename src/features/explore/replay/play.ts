@@ -54,7 +54,7 @@ export interface PlayedRun extends SeedRun {
   readonly overtaken: { readonly timer: string; readonly node: string; readonly dueUs: Microseconds } | null;
 }
 
-/** Executes a schedule in the kernel. Only the order of events and the clocks differ from an ordinary run. */
+/** Executes a schedule in the engine. Only the order of events and the clocks differ from an ordinary run. */
 export function playSchedule(scenario: Scenario, schedule: Schedule): PlayedRun {
   const player = new SchedulePlayer(scenario, schedule, { steps: schedule.steps.length, record: true });
   player.start();

@@ -15,7 +15,7 @@ export class Divergence extends Error {}
 /** The externally visible effects of one step. */
 export type Effects = Pick<Transition, 'observations'> & { readonly sends: ArrayLike<number> };
 
-/** Executes a path on fresh nodes and fresh properties, using the same kernel as an ordinary simulation run. */
+/** Executes a path on fresh nodes and fresh properties, using the same engine as an ordinary simulation run. */
 export class Replay {
   readonly player: SchedulePlayer;
   private readonly runner: HandlerRunner;

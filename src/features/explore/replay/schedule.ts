@@ -21,7 +21,7 @@ export type ScheduledStep = (
   | { readonly crash: string }
   | { readonly start: string }
   | { readonly pause: string }
-  /** A kernel event other than a message, a timer or a sync, such as the end of a job. */
+  /** An engine event other than a message, a timer or a sync, such as the end of a job. */
   | { readonly handle: string; readonly on: string }
   /** Cuts the links between one node and each of the others, in both directions. */
   | { readonly cut: string; readonly others: readonly string[] }
@@ -46,13 +46,13 @@ export type ScheduledStep = (
 export interface Takeover {
   readonly seed: number;
   readonly strict: boolean;
-  /** The number of events that the kernel executes as in an ordinary run, before the schedule takes over. */
+  /** The number of events that the engine executes as in an ordinary run, before the schedule takes over. */
   readonly events: number;
   /** The virtual time of the takeover, which may lie between two events. */
   readonly atUs: Microseconds;
 }
 
-/** A run, represented as a list of events. A schedule is plain data that the kernel can execute. */
+/** A run, represented as a list of events. A schedule is plain data that the engine can execute. */
 export interface Schedule {
   /**
    * With `stepped`, a node's clock advances only when one of its timers fires, and then jumps far ahead. With `true`,

@@ -58,7 +58,7 @@ function settingsOf(random: RandomStream) {
 }
 
 /**
- * One long run in the kernel, in phases with different partitions. A phase ends just after a server makes progress, for
+ * One long run in the engine, in phases with different partitions. A phase ends just after a server makes progress, for
  * example by becoming leader or committing, so that the other servers have received only some of the resulting
  * messages. Meanwhile, messages of all earlier phases arrive, and servers crash between their writes.
  *

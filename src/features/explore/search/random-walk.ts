@@ -25,7 +25,7 @@ interface Rates {
 }
 
 /**
- * One run in the kernel, in a random order of events. An exhaustive search stops at a few deviations, but a walk makes
+ * One run in the engine, in a random order of events. An exhaustive search stops at a few deviations, but a walk makes
  * dozens. Unlike an ordinary run, a walk ignores latencies, so it tests protocols with short and long timeouts equally
  * well. Each walk draws its own rates, as in swarm testing (Groce et al. 2012). The walk uses three patterns that need
  * no knowledge of the protocol:

@@ -34,7 +34,7 @@ export interface SampledFinding {
  * If nodes have hidden state, the search wrongly merges different states, and the paths that it prunes as a result are
  * missing from the search tree. To cover those paths, each sample is extended with a random walk over the recorded
  * transitions, which passes through merged states and self-loops.
- * @returns a violation that the kernel detected, preferably one that the search should have found
+ * @returns a violation that the engine detected, preferably one that the search should have found
  * @throws Divergence
  */
 export function validate(validated: Validated, paths: number): SampledFinding | null {

@@ -35,7 +35,7 @@ import { Recorder } from './recorder.js';
 /** A node that sends itself more than this many messages in one step is assumed to be in an infinite loop. */
 const MAX_SELF_MESSAGES = 1000;
 
-/** Replaces the kernel's event queue and collects the messages that a handler sends. */
+/** Replaces the engine's event queue and collects the messages that a handler sends. */
 class SentMessages implements EventQueue {
   readonly size = 0;
   readonly isCrowded = false;
@@ -68,7 +68,7 @@ interface HandlerResult {
 }
 
 /**
- * Runs one handler at a time in the kernel, starting from a snapshot, and caches the resulting transitions. Only the
+ * Runs one handler at a time in the engine, starting from a snapshot, and caches the resulting transitions. Only the
  * event queue, the clocks and the random draws differ from an ordinary run.
  */
 export class HandlerRunner implements TransitionSystem {

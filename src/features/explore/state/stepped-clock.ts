@@ -30,7 +30,7 @@ export class SteppedClock extends NodeClock {
   }
 
   override virtualDelay(localDelay: Microseconds): Microseconds {
-    // The kernel reads the clock once for each timer that it sets. Subtract that read, because the node did not make
+    // The engine reads the clock once for each timer that it sets. Subtract that read, because the node did not make
     // it.
     this.reads -= 1;
     this.delays += `${localDelay},`;

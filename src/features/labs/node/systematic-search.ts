@@ -27,7 +27,7 @@ const NO_SNAPSHOTS = 'the state of a program cannot be saved and restored';
 
 /**
  * Searches orders of events for a fixed number of steps: the shortest deviations exhaustively, and then random walks. If
- * it finds a counterexample, sends the outcome and returns false. A counterexample costs points only if the kernel
+ * it finds a counterexample, sends the outcome and returns false. A counterexample costs points only if the engine
  * reproduces it on isolated nodes with accurate clocks.
  *
  * @param variants the number of trials that share the steps

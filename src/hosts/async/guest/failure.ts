@@ -73,7 +73,7 @@ function errorWith(head: string, frames: readonly Frame[]): Failure {
   return { kind: 'error', text: [head, ...frames.map(({ text }) => `    at ${text}`)].join('\n') };
 }
 
-/** Errors from the kernel belong to a different realm, so `instanceof` does not recognize them. */
+/** Errors from the engine belong to a different realm, so `instanceof` does not recognize them. */
 function describe(error: unknown): string {
   const { name, message } = Object(error) as Partial<Error>;
   return typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : inspect(error, 1);

@@ -9,7 +9,7 @@ import { delayOf, startTimer, stopTimer, timers } from './timers.js';
 const DEFAULT_TIMEOUT_MS = 1000;
 const OUTCOMES = ['ok', 'fail', 'unknown', 'redirect'];
 
-/** The program's `node` argument, and the kernel events that it handles. */
+/** The program's `node` argument, and the engine events that it handles. */
 export interface NodeEndpoint {
   readonly node: AsyncNode;
   onMessage(from: number, message: Envelope): void;
@@ -21,7 +21,7 @@ export interface NodeEndpoint {
 
 interface Handler {
   readonly handle: (body: unknown, from: string) => unknown;
-  /** Computed once, because the kernel would have to hash a new string for every response. */
+  /** Computed once, because the engine would have to hash a new string for every response. */
   readonly replyType: string;
 }
 
@@ -136,7 +136,7 @@ function createDisk(port: Port): { readonly disk: AsyncNode['disk']; onDurable()
     if (typeof key !== 'string') throw new TypeError(`A disk key must be a string, not ${inspect(key, 1)}.`);
     apply({ key, value: copyToKernel(value) });
     const index = port.write({ key, value });
-    // If the disk has no sync latency, the kernel never calls `onDurable`, so the callback is scheduled here.
+    // If the disk has no sync latency, the engine never calls `onDurable`, so the callback is scheduled here.
     if (port.durableWrites() >= index) timers.setImmediate(onDurable);
     return new Promise((resolve) => syncing.push({ index, resolve }));
   }

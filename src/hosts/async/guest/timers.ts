@@ -8,7 +8,7 @@ import { countStep, current, executors } from './state.js';
  */
 const IMMEDIATE_US = 10;
 
-/** Starts a kernel timer and returns its ID. */
+/** Starts an engine timer and returns its ID. */
 export function startTimer(name: TimerName, delayUs: number, callback: () => void, id = ++current.lastTimer): number {
   current.timers.set(id, callback);
   current.port.setTimer(name, id, delayUs);

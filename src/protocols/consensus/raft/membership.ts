@@ -60,7 +60,7 @@ export class MembershipChanges extends Feature {
     if (snapshot === null) this.readLogAfter({ index: 0, members: initial });
     else
       this.readLogAfter({ index: snapshot.lastIndex, members: snapshot.members, ...withLearners(snapshot.learners) });
-    // The kernel treats a server that joined later as idle until the server reports a different role.
+    // The engine treats a server that joined later as idle until the server reports a different role.
     if (initial.length === 0 && raft.isMember) this.host.becomes('follower', raft.currentTerm.value);
   }
 
