@@ -1,6 +1,7 @@
 import { progress } from '../checkers/liveness/progress.js';
 import type { LivenessProperty } from '../checkers/liveness/property.js';
 import { livenessProperties } from '../checkers/liveness/registry.js';
+import { oneVotePerTerm } from '../checkers/one-vote-per-term.js';
 import { genericProperties } from '../checkers/registry.js';
 import type { Modifiers } from '../faults/definition.js';
 import { faults } from '../faults/registry.js';
@@ -182,7 +183,10 @@ function describeProtocol(protocol: ProtocolDefinition): Entry {
  */
 function propertyEntries(protocols: Protocols): readonly Entry[] {
   const owners = new Map(
-    [...genericProperties, assertions].map((property) => [property.about, { property, names: new Set<string>() }]),
+    [...genericProperties, assertions, oneVotePerTerm].map((property) => [
+      property.about,
+      { property, names: new Set<string>() },
+    ]),
   );
   for (const protocol of protocols) {
     for (const property of protocol.properties) {

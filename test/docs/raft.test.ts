@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { find, isSupported } from '../platform/native/scenarios.js';
 
@@ -15,16 +15,23 @@ it('the guide to Raft libraries shows the files of its example', () => {
 });
 
 describe.runIf(isSupported && find('python3'))('the example', () => {
-  let directory: string;
-
-  beforeAll(() => {
-    directory = temporaryDirectory();
+  function installed(): string {
+    const directory = temporaryDirectory();
     cpSync(EXAMPLE, directory, { recursive: true });
     execFileSync('python3', /^ {4}python3 (.*)/m.exec(guide)![1]!.split(' '), { cwd: directory, stdio: 'pipe' });
+    return directory;
+  }
+
+  it('gives a counterexample that shows both applied commands', () => {
+    const { stdout, code } = splitbrain(['run', 'deposed-leader.yaml', '--bail', '--jobs', '1'], {
+      directory: installed(),
+    });
+    expect(stdout).toMatch(/state-machine-safety +at index (\d+),.*applies \1\b.*applies \1\b/s);
+    expect(code).toBe(1);
   });
 
   it('gives the three recovery times', () => {
-    const { stdout } = splitbrain(['run', 'failover.yaml', '--seeds', '1'], { directory });
+    const { stdout } = splitbrain(['run', 'failover.yaml', '--seeds', '1'], { directory: installed() });
     expect(stdout).toMatch(/failure noticed +\d.*new leader elected +\d.*service up and stable +\d/s);
   });
 });

@@ -42,6 +42,9 @@ export function valueHistoryOf(
   }
   // If no server appears to have seen the value, the program's encoding may hide it, so no history is reported.
   if (!servers.some(({ isAware }) => isAware)) return null;
+  // The same holds if the server that applied it appears not to have seen it.
+  const applier = violation.logIndex === undefined ? undefined : violation.nodes[0];
+  if (servers.some(({ name, isAware }) => name === applier && !isAware)) return null;
   const decisions = new Decisions(servers, value, senders).rows(words.leaderRole);
   return {
     summary: printable(value.summary),

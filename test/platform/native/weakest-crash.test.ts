@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { library } from '../built.js';
-import { isSupported, scenario, shell } from './scenarios.js';
+import { compiled, find, isSupported, scenario, shell } from './scenarios.js';
 
 /** A server that runs `first` at its first start, and must pass `check` at its second. */
 async function reportOf(first: string, check: string) {
@@ -22,4 +22,14 @@ it.runIf(isSupported)('blames no crash for a failure that needs none', async () 
   const text = await reportOf('sleep 1.5; exit 1', 'false');
   expect(text).toContain('FAIL');
   expect(text).not.toContain('survives');
+});
+
+it.runIf(isSupported && find('gcc'))('shrinks a costly run to its one crash in a few runs', async () => {
+  const source = 'int main() { if (mkdir("started", 0700) != 0) return 1; sync(); for (;;) usleep(300); }';
+  const pauses = Array.from({ length: 20 }, (_, index) => ({ at: `${100 * (index + 1)}ms`, pause: 'n1', for: '1ms' }));
+  const faults = [...pauses, { at: '3s', crash: 'n1', for: '10ms' }];
+  const file = compiled(source, { faults, run: { for: '4s', settle: '1s', tests: [] } });
+  const { shrunk } = await library.shrink(file, { seed: 1, maxRuns: 15 });
+  expect(shrunk!.end).toBe('minimal');
+  expect(shrunk!.text).not.toContain('pause:');
 });

@@ -1,0 +1,6 @@
+# The leader accepts writes while it is cut off, and receives a snapshot when it returns.
+extends: ./store.yaml
+scenario: pysyncobj-deposed-leader
+clients: { count: 3, rate: 10/s, timeout: 300ms, ask: any, until: settle }
+faults: [{ at: 2s, isolate: leader }]
+run: { for: 7s, settle: 6s, seeds: 1..20 }
