@@ -8,6 +8,7 @@ import { shardOf } from '../../../platform/sweeps/shard.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { plural } from '../../../report/terminal/text.js';
 import type { Diagnostic } from '../../../runner/result.js';
+import type { RunFact } from '../../../runner/run-result.js';
 import { diagnosticOf, type Fact } from '../../../runner/verdict/facts.js';
 import { commandVerdict, findingOf, scenarioVerdict } from '../../../runner/verdict/verdicts.js';
 import type { AttemptRun } from '../crash-points/attempt-job.js';
@@ -92,6 +93,13 @@ function warnOfUnusedFlags(options: HuntOptions): void {
     onWarning?.('warning: --name has no effect with --crash-points. To vary the search, use --set run.seed=2');
   if (generatorVersionOf(options) !== DEFAULT_GENERATOR)
     onWarning?.('warning: --generator has no effect with --crash-points, which generates no random scenarios');
+}
+
+/** A store may exit after most disk errors, so the report gives only the cause of each exit, without its log. */
+function inOneLine(fact: RunFact): RunFact {
+  return fact.kind === 'excused-exit'
+    ? { ...fact, message: `an exit after a disk error was excused: ${fact.property}` }
+    : fact;
 }
 
 function errorSiteOf({ name, point }: Attempt): string {
@@ -248,7 +256,7 @@ class PointSearch {
 
   private count({ document, result }: PointRun, fault: string | null): void {
     const { tally, failures } = this;
-    tally.add(result);
+    tally.add({ ...result, facts: (result.facts ?? []).map(inOneLine) });
     if (tally.failures.length > failures.length) failures.push({ ...tally.failures.at(-1)!, document, result, fault });
     if (result.verdict === 'inconclusive') this.undecided ??= { document, result };
   }
