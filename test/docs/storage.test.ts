@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { withoutNumbers } from '../../src/hosts/shared/causes.js';
 import { root, splitbrain, temporaryDirectory } from '../cli/binary.js';
 import { library } from '../platform/built.js';
 import { find, isSupported } from '../platform/native/scenarios.js';
@@ -36,6 +37,9 @@ describe.runIf(isSupported)('the guide to testing a storage engine', () => {
     const quoted = guide.match(/^ +(n1 was killed|at compact|- \{ when).*$/gm)!;
     expect(quoted).toHaveLength(3);
     for (const line of quoted) expect(flat(stdout)).toContain(flat(line));
+    // The counts depend on the installed Python.
+    expect(withoutNumbers(guide)).toContain(withoutNumbers(stdout.split('\n')[0]!));
+    expect(stdout).not.toContain('did not require');
     expect(code).toBe(1);
   });
 

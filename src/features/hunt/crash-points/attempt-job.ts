@@ -75,7 +75,7 @@ function* restartingAt(restartUs: Microseconds, scenarios: PointScenarios, { att
   const brief = isBrief ? scenarios.briefly(added, untilUs, pace.settleUs, inWholeMs(pace.recoveryUs)) : null;
   let run = brief && (yield* observedRun(scenarios, brief, strict));
   // Only a run with the user's own settle phase can fail.
-  if (run === null || !isDecided(run, point.timeUs)) run = yield* runWith(pace.recoveryUs);
+  if (run === null || !isDecided(run, point.timeUs, pace.partialChecks)) run = yield* runWith(pace.recoveryUs);
   if (mayNeedTime(run.result)) run = yield* runWith(SLOWER_RECOVERY * pace.recoveryUs);
   const updatedUs = run.activity.answersSince(point.timeUs).find((timeUs) => timeUs < restartUs);
   return { ...run, restartUs, updatedUs };

@@ -1,3 +1,4 @@
+import { NOT_SIMULATED } from '../../../hosts/shared/errors.js';
 import { endsAtKnownFinding } from '../../../runner/checks/findings.js';
 import type { RunResult } from '../../../runner/result.js';
 import { runSeedInterruptibly } from '../../../runner/run.js';
@@ -35,11 +36,25 @@ export function* observedRun(
   return { document, result: { ...result, violations }, activity };
 }
 
-/** Whether a run has passed without a warning, and has shown an update and then a read since its last restart. */
-export function isDecided({ result, activity }: ObservedRun, faultUs: Microseconds): boolean {
+/** Names the checks that have left something out. */
+export function partialChecksOf({ facts = [] }: RunResult): readonly string[] {
+  return facts.flatMap(({ kind, property }) => (kind === 'not-covered' && property !== NOT_SIMULATED ? property : []));
+}
+
+/**
+ * Whether a run has passed without a warning, and has shown an update and then a read since its last restart.
+ *
+ * @param partialChecks the checks that leave something out even with the whole settle phase
+ */
+export function isDecided(
+  { result, activity }: ObservedRun,
+  faultUs: Microseconds,
+  partialChecks: readonly string[],
+): boolean {
   const { verdict, facts = [] } = result;
   if (verdict !== 'pass' || facts.some(({ kind }) => severityOf(kind) !== 'note')) return false;
   if (endsAtKnownFinding(result)) return true;
+  if (partialChecksOf(result).some((name) => !partialChecks.includes(name))) return false;
   const [updatedUs] = activity.answersSince(Math.max(faultUs, activity.lastRestartUs));
   return updatedUs !== undefined && activity.lastReadUs >= updatedUs;
 }

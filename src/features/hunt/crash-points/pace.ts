@@ -2,7 +2,7 @@ import type { Interruptible } from '../../../runner/turns.js';
 import type { Document } from '../../../scenario/index.js';
 import type { Microseconds } from '../../../sim/message.js';
 import type { Activity } from './activity.js';
-import { isDecided, observedRun } from './observed-run.js';
+import { isDecided, observedRun, partialChecksOf } from './observed-run.js';
 import { DOWNTIME_US } from './point-faults.js';
 import type { CrashPoint } from './points.js';
 import type { PointScenarios } from './scenarios.js';
@@ -24,6 +24,8 @@ export interface Pace {
   readonly repeatUs: Microseconds;
   /** A shorter settle phase that decides the checks after a restart, or null if there is none. */
   readonly settleUs: Microseconds | null;
+  /** See `isDecided`. */
+  readonly partialChecks: readonly string[];
 }
 
 /** Restarts a node in the middle of its work. Also returns the activity of that run. */
@@ -38,7 +40,7 @@ export function* measurePace(
   const { updates } = activity;
   if (updates.length === 0) {
     const repeatUs = restartUs + busyUs;
-    return { pace: { updatesUs: null, recoveryUs: repeatUs, repeatUs, settleUs: null }, activity };
+    return { pace: { updatesUs: null, recoveryUs: repeatUs, repeatUs, settleUs: null, partialChecks: [] }, activity };
   }
   const updatesUs = (FURTHER_UPDATES * updates.at(-1)!.answeredUs) / updates.length;
   const { node, timeUs } = points[Math.floor(points.length / 2)]!;
@@ -47,9 +49,13 @@ export function* measurePace(
   const restarted = yield* observedRun(scenarios, scenarios.with([restart], timeUs + allowedUs, 0), false);
   const [servedUs = timeUs + allowedUs] = restarted.activity.answersSince(timeUs);
   const recoveryUs = Math.max(restartUs, servedUs - timeUs) + updatesUs;
-  const settleUs = yield* briefSettleUs(scenarios, restart, timeUs, Math.ceil(recoveryUs));
+  const partialChecks = partialChecksOf(restarted.result);
+  const settleUs = yield* briefSettleUs(scenarios, restart, timeUs, {
+    recoveryUs: Math.ceil(recoveryUs),
+    partialChecks,
+  });
   return {
-    pace: { updatesUs, recoveryUs, repeatUs: recoveryUs + busyUs, settleUs },
+    pace: { updatesUs, recoveryUs, repeatUs: recoveryUs + busyUs, settleUs, partialChecks },
     activity: restarted.activity,
   };
 }
@@ -58,12 +64,12 @@ function* briefSettleUs(
   scenarios: PointScenarios,
   restart: Document,
   timeUs: Microseconds,
-  recoveryUs: Microseconds,
+  { recoveryUs, partialChecks }: Pick<Pace, 'recoveryUs' | 'partialChecks'>,
 ): Interruptible<Microseconds | null> {
   for (const fraction of SETTLE_FRACTIONS) {
     const settleUs = recoveryUs + Math.ceil(fraction * scenarios.original.run.settleUs);
     const document = scenarios.briefly([restart], timeUs + DOWNTIME_US, settleUs, recoveryUs);
-    if (document !== null && isDecided(yield* observedRun(scenarios, document, false), timeUs))
+    if (document !== null && isDecided(yield* observedRun(scenarios, document, false), timeUs, partialChecks))
       return Math.ceil(SETTLE_MARGIN * settleUs);
   }
   return null;
