@@ -52,7 +52,7 @@ function mayStopSchema(): JsonSchema {
   const names = oneOrMore({ anyOf: [{ type: 'string' }, { type: 'number' }] });
   const lists = {
     type: 'object',
-    properties: { keys: names, clients: names, servers: names },
+    properties: { classes: names, operations: names, keys: names, clients: names, servers: names },
     additionalProperties: false,
   };
   return oneOrMore({ anyOf: [{ enum: ['all', 'reads', 'updates'] }, { type: 'string' }, lists] });

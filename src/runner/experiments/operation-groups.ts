@@ -34,7 +34,7 @@ const MOST_UNTRIED = 32;
 export function extentOf({ key, client, excuse }: OperationGroup): Extent {
   if (key !== undefined) return 'key';
   if (client !== undefined) return 'client';
-  return excuse.operations?.includes('all') ? 'everything' : 'type';
+  return excuse.classes?.includes('all') ? 'everything' : 'type';
 }
 
 export function includes(run: Continuation, group: Selection, operation: ClientOperation): boolean {
@@ -144,5 +144,5 @@ function asOneGroup(
 ): readonly OperationGroup[] {
   return recent
     .slice(0, 1)
-    .map((latest) => ({ name, types: typesOf(recent), needs, latest, excuse: { operations: [word] } }));
+    .map((latest) => ({ name, types: typesOf(recent), needs, latest, excuse: { classes: [word] } }));
 }

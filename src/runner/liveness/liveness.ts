@@ -11,6 +11,7 @@ import type { FaultWatcher } from '../../faults/injector.js';
 import type { EventuallyExpectation, Scenario } from '../../scenario/scenario.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
 import type { Listener } from '../../sim/listening/listener.js';
+import { withoutCallback } from '../../sim/listening/listener-index.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { LinkOptions } from '../../sim/network/link.js';
 import { ReplicatedLogs } from '../../sim/replicated-logs.js';
@@ -86,7 +87,11 @@ export class LivenessWatch implements FaultWatcher {
     };
     this.properties = this.expectations.map((expectation) => propertyOf(expectation, scenario));
     this.monitors = this.properties.map((property) => validMonitor(property.name, property.create(context), judge));
-    this.listeners = [...logs, ...this.monitors, { onEnd: () => this.checkOpenWindows() }];
+    // A user's monitor may have any method, so an `onLate` in it need not be meant as that callback.
+    const listening = this.monitors.map((monitor, index) =>
+      isBuiltIn(this.properties[index]!) ? monitor : withoutCallback(monitor, 'onLate'),
+    );
+    this.listeners = [...logs, ...listening, { onEnd: () => this.checkOpenWindows() }];
     this.outcomes = this.expectations.map(() => []);
   }
 

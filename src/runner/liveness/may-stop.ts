@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
 
-const NOTHING: MayStop = { operations: [], keys: [], clients: [], servers: [] };
+const NOTHING: MayStop = { classes: [], operations: [], keys: [], clients: [], servers: [] };
 
 /** What a scenario's `expect.mayStop` excuses. */
 export class Excuses {
@@ -19,14 +19,14 @@ export class Excuses {
   }
 
   get coversAll(): boolean {
-    return this.declared.operations.includes('all');
+    return this.declared.classes.includes('all');
   }
 
   coversOperation({ client, f, key }: Pick<ClientOperation, 'client' | 'f' | 'key'>): boolean {
     if (this.declared === NOTHING) return false;
-    const { operations, keys } = this.declared;
+    const { classes, operations, keys } = this.declared;
     const isRead = this.scenario.clients.workload?.model.operations[f]?.readOnly === true;
-    const coversType = operations.includes(f) || operations.includes(isRead ? 'reads' : 'updates');
+    const coversType = operations.includes(f) || classes.includes(isRead ? 'reads' : 'updates');
     return coversType || keys.includes(key) || this.coversNode('clients', client);
   }
 
@@ -38,6 +38,7 @@ export class Excuses {
 
   /** Tells the user how to excuse these too. */
   remedyFor(further: readonly Partial<MayStop>[]): string {
-    return `If that is intended, write this under 'expect': ${mayStopLine([this.declared, ...further])}`;
+    const own = Object.keys(this.scenario.clients.workload?.model.operations ?? {});
+    return `If that is intended, write this under 'expect': ${mayStopLine([this.declared, ...further], own)}`;
   }
 }

@@ -5,7 +5,7 @@ import { described, isNothing, type Tree, valueAt } from '../text/tree.js';
 import type { Cast } from './cast.js';
 
 const CLASSES = ['all', 'reads', 'updates'];
-const LISTS = ['keys', 'clients', 'servers'] as const;
+const LISTS = ['classes', 'operations', 'keys', 'clients', 'servers'] as const;
 const ENTRY = 'all, reads, updates, an operation, { keys: [x1] }, { clients: [c2] } or { servers: [n3] }';
 
 /** Reads `expect.mayStop`. Returns null if it lists nothing. */
@@ -16,17 +16,26 @@ export function readMayStop(tree: Tree | null, cast: Cast | null, problems: Prob
   for (const map of maps) checkKeys(map, LISTS, 'mayStop', problems);
   const under = (field: (typeof LISTS)[number]) => maps.flatMap((map) => itemsOf(valueAt(map, field), problems));
   const words = items.filter((item) => item.kind !== 'map');
+  const own = Object.keys(cast?.workload?.model.operations ?? {});
   // Programs that report operations without a workload may give them any name.
-  const operations = cast?.workload ? [...CLASSES, ...Object.keys(cast.workload.model.operations)] : null;
+  const operations = cast?.workload ? own : null;
+  const names = readNames(words, 'operation', operations && [...CLASSES, ...operations], problems);
+  const alone = (field: keyof MayStop) => names.filter((name) => fieldOf(name, own) === field);
   const servers = cast && [...new Set(cast.servers.flatMap(({ name, role }) => [name, role ?? name]))];
   // With `clients.from`, the clients are servers.
   const clients = cast?.clients.length ? cast.clients : servers;
   return {
-    operations: readNames(words, 'operation', operations, problems),
+    classes: [...alone('classes'), ...readNames(under('classes'), 'class', CLASSES, problems)],
+    operations: [...alone('operations'), ...readNames(under('operations'), 'operation', operations, problems)],
     keys: readNames(under('keys'), 'key', null, problems),
     clients: readNames(under('clients'), 'client', clients, problems),
     servers: readNames(under('servers'), 'server', servers, problems),
   };
+}
+
+/** Says what a word means outside a list. A workload's own operation takes precedence over a class. */
+function fieldOf(word: string, operations: readonly string[]): keyof MayStop {
+  return CLASSES.includes(word) && !operations.includes(word) ? 'classes' : 'operations';
 }
 
 /** A single item needs no brackets. */
@@ -51,10 +60,14 @@ function readNames(
 }
 
 /** Writes several declarations as one line of a scenario file. */
-export function mayStopLine(parts: readonly Partial<MayStop>[]): string {
-  const namesIn = (field: keyof MayStop) => [...new Set(parts.flatMap((part) => part[field] ?? []))].map(quoted).sort();
-  const lists = LISTS.filter((field) => namesIn(field).length > 0);
-  const entries = [...namesIn('operations'), ...lists.map((field) => `{ ${field}: [${namesIn(field).join(', ')}] }`)];
+export function mayStopLine(parts: readonly Partial<MayStop>[], operations: readonly string[] = []): string {
+  const entries = LISTS.flatMap((field) => {
+    const names = [...new Set(parts.flatMap((part) => part[field] ?? []))];
+    const written = names.map(quoted).sort();
+    return names.every((name) => fieldOf(name, operations) === field)
+      ? written
+      : `{ ${field}: [${written.join(', ')}] }`;
+  });
   return `mayStop: [${entries.join(', ')}]`;
 }
 

@@ -32,6 +32,7 @@ import {
 import { type Configured, configure } from './configure.js';
 import type { Data, DataMap, Guarantee } from './definition.js';
 import { NodeSettings } from './node-settings.js';
+import { isDeclaredBy } from './own-names.js';
 import { type InstalledSystem, type SystemInUse, type SystemSupport, softwareOf } from './support.js';
 import { Templates } from './templates.js';
 
@@ -63,7 +64,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
   const unchanged = { root, refine: (choice: ProtocolChoice) => choice };
   if (protocol?.kind !== 'map' || ['use', 'preset', 'main'].some((key) => valueAt(protocol, key) !== null))
     return unchanged;
-  const isAlone = namesSystem(protocol);
+  const isAlone: boolean = namesSystem(protocol);
   const run = valueAt(protocol, 'run');
   const entries = isAlone
     ? [{ ...entryOf(protocol, 'system')!, key: '', value: protocol }]
@@ -105,7 +106,7 @@ export function expandSystems(root: MapTree, { problems, registry }: Reading): E
     ({ key }, index) => roles.findIndex((other) => other.key === key) < index,
   ))
     problems.error(keySpan, `two roles are called '${key}'`, { suggestion: 'Rename one.' });
-  const kept = protocol.entries.filter(({ key }) => !isAlone || SERVER_KEYS.includes(key));
+  const kept = isAlone ? undeclaredIn(used[0]!).filter(({ key }) => SERVER_KEYS.includes(key)) : protocol.entries;
   let fields = withEntry({ ...protocol, entries: kept }, { key: 'run', keySpan: span, value: mapOf(roles, span) });
   if (valueAt(fields, 'speaks') === null) fields = withEntry(fields, entryFrom('speaks', 'sockets', span));
   const own = withEntry(root, { ...entryOf(root, 'protocol')!, value: fields });
@@ -205,8 +206,7 @@ function useOf(role: string, map: MapTree, support: SystemSupport, problems: Pro
     });
     return null;
   }
-  const directory = valueAt(map, 'bin');
-  const bin = directory === null ? undefined : (textOf(directory) ?? described(directory));
+  const bin = directoryOfPrograms(given, map, support);
   const system = support.load(given, bin);
   if ('message' in system) {
     if (isProtocolFile(given) || support.names().includes(given)) problems.error(span, system.message, system);
@@ -218,6 +218,19 @@ function useOf(role: string, map: MapTree, support: SystemSupport, problems: Pro
     Object.keys(system.definition.roles).map((own, index) => [own, roleName(own, index)]),
   );
   return { map, span, given, bin, system, roles };
+}
+
+function directoryOfPrograms(name: string, map: MapTree, support: SystemSupport): string | undefined {
+  const entry = entryOf(map, 'bin');
+  if (entry === null) return undefined;
+  const own = isProtocolFile(name) ? support.load(name) : null;
+  const isSetting = own !== null && 'definition' in own && isDeclaredBy(own.definition, entry);
+  return isSetting ? undefined : (textOf(entry.value) ?? described(entry.value));
+}
+
+/** Returns the entries beside `system` that may be fields of splitbrain. */
+function undeclaredIn({ map, system }: Use): readonly MapEntry[] {
+  return map.entries.filter((entry) => !isDeclaredBy(system.definition, entry));
 }
 
 function countsOf(use: Use | null): readonly (readonly [string, number])[] | null {
@@ -253,12 +266,13 @@ interface Surroundings {
 function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, support, problems }: Surroundings) {
   const { map, span, system } = use;
   const { inputs } = system.definition;
+  const undeclared = undeclaredIn(use);
   const fields = isAlone ? SERVER_KEYS : ROLE_KEYS;
   for (const { key, keySpan } of map.entries.filter(({ key }) => SUPPLIED.includes(key)))
     problems.error(keySpan, `the system ${system.name} supplies '${key}'`, {
       suggestion: 'Remove it, or copy the folder of the system and change its system.yaml.',
     });
-  for (const { key, keySpan } of map.entries.filter(
+  for (const { key, keySpan } of undeclared.filter(
     ({ key }) => !fields.includes(key) && ['nodes', ...SERVER_KEYS].includes(key),
   ))
     problems.error(keySpan, `'${key}' is not a setting of ${system.name}`, {
@@ -267,8 +281,10 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
           ? `Write 'nodes: { ${Object.values(use.roles)[0]}: 3 }' at the top level.`
           : "Move it to 'protocol'.",
     });
-  const isSetting = ({ key }: MapEntry) =>
-    ![...Object.keys(SYSTEM_FIELDS), 'nodes', ...SERVER_KEYS, ...ROLE_KEYS, ...Object.keys(inputs)].includes(key);
+  const ours = undeclared.filter(({ key }) =>
+    [...Object.keys(SYSTEM_FIELDS), 'nodes', ...SERVER_KEYS, ...ROLE_KEYS].includes(key),
+  );
+  const isSetting = (entry: MapEntry) => !ours.includes(entry) && !Object.hasOwn(inputs, entry.key);
   const settings = flattened({ ...map, entries: map.entries.filter(isSetting) });
   const configured = configure({ system, config: valueAt(map, 'config'), settings, templates, support, problems });
   const roles = Object.entries(use.roles).map(([own, role]): MapEntry => {
@@ -284,7 +300,7 @@ function build(use: Use, templates: Templates, { isAlone, isOnly, protocol, supp
     });
     tree = withAdded(tree, { key: 'files', keySpan: span, value: mapOf(supplied, span) });
     // The user's fields win. Beside a system that is alone, they are the common fields, which a role would override.
-    const overriding = map.entries.filter(
+    const overriding = undeclared.filter(
       ({ key }) => ROLE_KEYS.includes(key) && !(isAlone && ['logs', 'exitCodes'].includes(key)),
     );
     const fileSystem = entryOf(protocol, 'fileSystem');

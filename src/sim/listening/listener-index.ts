@@ -54,6 +54,14 @@ export function untilEnd(listener: Listener): Listener {
   return { ...Object.fromEntries(forwarding), onEnd };
 }
 
+/** Returns a listener that passes on every event, except to one callback. */
+export function withoutCallback(listener: Listener, omitted: keyof Listener): Listener {
+  if (!(omitted in listener)) return listener;
+  const callbacks = listener as Readonly<Record<string, (...values: unknown[]) => void>>;
+  const names = callbackNames(listener).filter((name) => name !== omitted);
+  return Object.fromEntries(names.map((name) => [name, callbacks[name]!.bind(listener)]));
+}
+
 const knownMethods = new WeakMap<object, readonly string[]>();
 
 /** Returns the `on…` methods of a listener class, including inherited ones. The result is cached across runs. */

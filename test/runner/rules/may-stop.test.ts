@@ -199,3 +199,10 @@ it('keeps the severities of the facts in stored reports', () => {
   for (const kind of ['never-worked', 'not-retried', 'silent-server'] as const)
     expect(severityOf(kind)).toBe('warning');
 });
+
+it("tells a user's operation from the class with the same name", () => {
+  const read = (wanted: string) => load({ wanted }).scenarios[0]!.expect.mayStop;
+  expect(read(mayStopLine([{ classes: ['all'] }], ['all']))).toMatchObject({ classes: ['all'], operations: [] });
+  expect(mayStopLine([{ classes: ['all'], operations: ['all'] }], ['all'])).toBe('mayStop: [{ classes: [all] }, all]');
+  expect(mayStopLine([{ operations: ['reads'] }])).toBe('mayStop: [{ operations: [reads] }]');
+});

@@ -2,6 +2,7 @@
 import { SETTING_PREFIX, VARIABLE_PREFIX } from '../../../hosts/servers/overrides.js';
 import { ROLE_FIELDS, SERVER_FIELDS, SYSTEM_FIELDS } from '../../fields/programs.js';
 import { NodeSettings } from '../../systems/node-settings.js';
+import { isDeclaredBy } from '../../systems/own-names.js';
 import { flattened } from '../../text/config-files.js';
 import { unknownField } from '../../text/section.js';
 import { described, type MapTree, type Tree, textOf, valueAt } from '../../text/tree.js';
@@ -22,7 +23,10 @@ export function readServerOptions(
   const { problems, registry } = reading;
   const roles = servers.map(({ role }) => optionsOfRole(cast, role));
   const systems = [...new Set(roles.map(({ system }) => system))].filter((each) => each instanceof NodeSettings);
-  const changeable = systems.length === 0 ? ['run', 'env'] : ['run', 'env', 'bin'];
+  const declared = map.entries
+    .filter((entry) => systems.some(({ system }) => isDeclaredBy(system.definition, entry)))
+    .map(({ key }) => key);
+  const changeable = systems.length === 0 || declared.includes('bin') ? ['run', 'env'] : ['run', 'env', 'bin'];
   const options: Record<string, unknown> = {};
 
   const variables = readVariables(valueAt(map, 'env'), problems);
@@ -33,13 +37,15 @@ export function readServerOptions(
     options['run'] = readProgram(run, map, loaderFor(registry.programs!.servers!, { ...roles[0], env }), problems);
   }
   const bin = valueAt(map, 'bin');
-  if (bin !== null && systems.length > 0) {
+  if (bin !== null && changeable.includes('bin')) {
     loadVersion(bin, systems, reading);
     options['bin'] = textOf(bin);
   }
 
   const others = map.entries.filter(({ key }) => !changeable.includes(key));
-  const settings = others.filter(({ key }) => systems.length > 0 && !Object.hasOwn(FIELDS, key));
+  const settings = others.filter(
+    ({ key }) => declared.includes(key) || (systems.length > 0 && !Object.hasOwn(FIELDS, key)),
+  );
   for (const { key, keySpan } of others.filter((entry) => !settings.includes(entry)))
     unknownField(key, keySpan, changeable, 'the options of single nodes', problems);
   for (const entry of flattened({ ...map, entries: settings })) {

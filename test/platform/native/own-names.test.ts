@@ -1,0 +1,32 @@
+import { describe, expect, it } from 'vitest';
+import { problemWithPlatform } from '../../../src/platform/hosts/native/native-programs.js';
+import { directoryWith, splitbrain } from '../../cli/binary.js';
+
+const NAMES = ['after', 'bin', 'events', 'restart', 'restartDelay', 'find', 'mayStop', 'observe', 'repeatEvery'];
+const each = (value: string) => NAMES.map((name) => `${name}: ${value}`).join(', ');
+const system = `about: Prints its settings.
+programs: { env: { version: --version, install: Install coreutils. } }
+config: [{ path: /home/a.conf, format: words, settings: { ${each('{ default: other, about: A setting. }')} } }]
+roles:
+  queue:
+    nodes: 1
+    run: [env, sh, -c, 'echo up with $(grep -c always a.conf); exec sleep 999']
+    ready: up with
+    logs: [{ match: up with ${NAMES.length}, mark: configured }]
+workloads: []
+recovery: 1s
+guarantees: [{ checks: [], about: Nothing., source: None }]
+`;
+
+describe.runIf(problemWithPlatform() === null)("a system's setting with the name of a later field", () => {
+  it.each([
+    ['beside the system', `protocol: { system: ./queue, ${each('always')} }`],
+    ['in a role', `protocol: { run: { queue: { system: ./queue, ${each('always')} } } }`],
+    ['for one node', `protocol: { system: ./queue }\noptions: { queue: { ${each('always')} } }`],
+  ])('reaches the product %s', (_, fields) => {
+    const scenario = `scenario: a\n${fields}\nrun: { for: 1s, settle: 1s, seed: 1 }\nexpect: { sometimes: [configured] }`;
+    const directory = directoryWith({ 'queue/system.yaml': system, 'a.yaml': scenario });
+    const { code, stdout, stderr } = splitbrain(['run', 'a.yaml'], { directory });
+    expect(code, stdout + stderr).toBe(0);
+  });
+});
