@@ -1,6 +1,10 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the shell's variables.
+import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { expand } from '../../src/hosts/servers/options.js';
 import { parseCommandLine } from '../../src/scenario/text/command-line.js';
+import type { NodeId } from '../../src/sim/message.js';
 
 const parse = (text: string) => parseCommandLine(text, ['PORT']);
 
@@ -11,7 +15,7 @@ it.each([
   "python3 -c print('a')",
   'server\n  --port 1\n--verbose\n',
 ])('splits %j only at its spaces', (text) => {
-  expect(parse(text)).toEqual({ words: text.trim().split(/\s+/), shell: null });
+  expect(parse(text)).toMatchObject({ words: text.trim().split(/\s+/), shell: null });
 });
 
 it.each([
@@ -26,6 +30,12 @@ it.each([
   ['server \\\n --verbose', '-c', 'exec server \\\n --verbose'],
   ['server >log 2>&1', '-c', 'exec server >log 2>&1'],
   ['server --id $(hostname)', '-c', 'exec server --id $(hostname)'],
+  ['a && b\n c', '-c', 'a && b  c'],
+  ['a\nb\n --c', '-ec', 'a\nb  --c'],
+  ["a $PORT # it's\n --c", '-c', 'exec a $PORT    --c'],
+  ['for a in 1; do\n b\n c; done', '-c', 'for a in 1; do\n b\n c; done'],
+  ['cat <<E\n- a\nE', '-ec', 'cat <<E\n- a\nE'],
+  ['A=~/a server', '-c', 'A=~/a exec server'],
   ['DEBUG=1 server', '-c', 'exec env DEBUG=1 server'],
 ])('runs %j in a shell', (text, flags, script) => {
   expect(parse(text).shell?.command).toEqual(['sh', flags, script]);
@@ -33,7 +43,7 @@ it.each([
 
 it('removes quotes without starting a shell', () => {
   const words = ['a', '', 'b; c', '--d=e "f"', 'g h', '$PORT'];
-  expect(parse(String.raw`a "" 'b; c' --d="e \"f\"" g\ h '$PORT'`)).toEqual({ words, shell: null });
+  expect(parse(String.raw`a "" 'b; c' --d="e \"f\"" g\ h '$PORT'`)).toEqual({ words, shell: null, ambiguities: [] });
 });
 
 it('restores any arguments that are quoted as POSIX specifies', () => {
@@ -41,8 +51,69 @@ it('restores any arguments that are quoted as POSIX specifies', () => {
   fc.assert(
     fc.property(fc.array(word, { minLength: 1 }), (words) => {
       const text = words.map((each) => `'${each.replaceAll("'", String.raw`'\''`)}'`).join(' ');
-      expect(parse(text)).toEqual({ words, shell: null });
+      expect(parse(text)).toEqual({ words, shell: null, ambiguities: [] });
     }),
     { seed: 1, numRuns: 300 },
   );
 });
+
+it.each([
+  ['true;false', 'word'],
+  ['ls -l|wc', 'word'],
+  ['echo $UNDEFINED', 'word'],
+  ['a\nb\n  c', 'line'],
+  ['server --hosts a;b', 'data'],
+  ['java -cp lib/* Main', 'data'],
+])('reports the two readings of %j', (text, kind) => {
+  expect(parse(text).ambiguities).toMatchObject([{ kind }]);
+});
+
+it('tells placeholders from variables', () => {
+  expect(expand('{name} ${name} {ip} ${ip}', { id: 0 as NodeId, nodeName: () => 'n1' })).toBe(
+    'n1 ${name} 10.0.0.1 ${ip}',
+  );
+});
+
+it.skipIf(process.platform === 'win32')(
+  'gives the arguments and variables that sh gives, or refuses the command',
+  () => {
+    const env = { PATH: process.env.PATH, HOME: '/no/home', PORT: '1  2' };
+    const run = ([file, ...args]: readonly string[]) => {
+      const { stdout, status } = spawnSync(file!, args, { env, encoding: 'utf8' });
+      return { stdout, status };
+    };
+    const show = `sh -c 'printf "<%s>" "$A" "$B" "$@"' show`;
+    const piece = fc.constantFrom(
+      ...['a', 'b=', '/', ':', '~', 'a#', "'c'", "'d; e'", '"f\'"', '""', '\\ ', '\\"', '\\$', '\\\\', "'$PORT'"],
+      ...[
+        '$PORT',
+        '"$PORT"',
+        '${PORT}',
+        '$A',
+        '${NONE:-g h}',
+        '$(echo i j)',
+        '"$(echo "k l")"',
+        '`echo m`',
+        '$((1+2))',
+      ],
+    );
+    const word = fc.string({ unit: piece, minLength: 1, maxLength: 3 });
+    const assignment = fc.tuple(fc.constantFrom('A=', 'B='), word, fc.constant(' '));
+    const argument = fc.tuple(fc.constantFrom(' ', ' ', '\t', ' \\\n', '\n  '), word);
+    const command = fc.tuple(
+      fc.constantFrom('', '', '', '', '! ', ': && ', '(true); ', 'cd /; ', '2>&1 '),
+      fc.array(assignment, { maxLength: 2 }),
+      fc.constant(show),
+      fc.array(argument, { maxLength: 3 }),
+      fc.constantFrom('', '', '', ' | cat', '|cat', ';false', ' 2>&1', " # it's", ' #a', ' || echo n'),
+    );
+    let refused = 0;
+    for (const parts of fc.sample(command, { seed: 1, numRuns: 1000 })) {
+      const text = parts.flat(2).join('');
+      const { words, shell, ambiguities } = parse(text);
+      if (ambiguities.some(({ kind }) => kind !== 'data')) refused += 1;
+      else expect(run(shell?.command ?? words), text).toEqual(run(['sh', '-c', text.replaceAll('\n  ', ' ')]));
+    }
+    expect(refused).toBeLessThan(100);
+  },
+);

@@ -59,9 +59,11 @@ export function commandFor(commands: ServerOptions['run'] | undefined, role: str
   return Array.isArray(commands) ? commands : (commands as Readonly<Record<string, Command>> | undefined)?.[role];
 }
 
-/** Replaces `{name}` and `{ip}` in an argument, a variable or a file. */
+/** Replaces `{name}` and `{ip}` in an argument, a variable or a file. After a `$`, they are the user's own variables. */
 export function expand(text: string, host: Pick<Host, 'id' | 'nodeName'>): string {
-  return text.replaceAll('{name}', host.nodeName!(host.id)).replaceAll('{ip}', addressOf(host.id));
+  return text.replace(/(?<!\$)\{(name|ip)\}/g, (_, word) =>
+    word === 'ip' ? addressOf(host.id) : host.nodeName!(host.id),
+  );
 }
 
 /** Whether the first word of a command names an async program instead of a server. */

@@ -1,7 +1,7 @@
 /** The fields that all scenarios with external programs share. */
 import { EVENTS_VARIABLES } from '../../hosts/servers/events/events-file.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
-import { parseCommandLine } from '../text/command-line.js';
+import { type Ambiguity, parseCommandLine } from '../text/command-line.js';
 import type { Problems } from '../text/problem.js';
 import { asList, asMap, unknownName } from '../text/section.js';
 import { described, type Tree, textOf } from '../text/tree.js';
@@ -58,12 +58,36 @@ export function readCommand(tree: Tree | null, parent: Tree, problems: Problems,
   }
   if (tree.kind === 'list') return words;
   const line = parseCommandLine(words[0], [...USUAL_VARIABLES, ...shell.variables]);
+  if (shell.canStart(line.words[0] ?? '')) {
+    for (const ambiguity of line.ambiguities) reportAmbiguity(ambiguity, tree, problems);
+    return line.shell?.command ?? line.words;
+  }
   if (line.shell === null) return line.words;
-  if (shell.canStart(line.words[0]!)) return line.shell.command;
+  if (!line.shell.isCertain && line.words.length > 0) {
+    problems.warning(
+      tree.span,
+      `${line.words[0]} does not run in a shell, so it receives ${line.shell.syntax} as text`,
+      {
+        suggestion: 'If that is intended, write the command as a list.',
+        isNote: true,
+      },
+    );
+    return line.words;
+  }
   problems.error(tree.span, `${line.shell.syntax} is shell syntax, but ${line.words[0]} does not run in a shell`, {
     expected: "a list of literal arguments, or [sh, -c, '…'] with executables only",
   });
   return [];
+}
+
+function reportAmbiguity({ kind, text }: Ambiguity, { span }: Tree, problems: Problems): void {
+  const suggestion = "Put literal text in single quotes, or write [sh, -c, '…'] to let the shell interpret it.";
+  if (kind === 'line')
+    problems.error(span, `the indented line that starts with ${text} could continue a command or start a new one`, {
+      suggestion: 'End the previous line with a backslash, or remove the indentation.',
+    });
+  else if (kind === 'word') problems.error(span, `${text} could be literal text or shell syntax`, { suggestion });
+  else problems.warning(span, `${text} is passed literally, although sh could change it`, { suggestion, isNote: true });
 }
 
 /** Returns a program's display name, which is the name of its script or executable rather than the interpreter. */

@@ -1,61 +1,157 @@
 /**
- * Interprets a command that is written as one text. Characters that are common in ordinary arguments stay literal, as
- * in `--data={"a":1}`, `lib/*` or `http://a/?b&c`, unless something else in the command needs a shell.
+ * Interprets a command that is written as one text. A command with shell syntax runs in `sh`. Any other command starts
+ * directly, and each word that `sh` would read differently is reported.
  */
+import { expandable, splitWords, unquoted, type Word } from './shell-words.js';
 
 export interface CommandLine {
   /** The arguments, without their quotes. */
   readonly words: readonly string[];
-  /** The first syntax that only a shell can run, and the command that runs the text in one. */
-  readonly shell: { readonly syntax: string; readonly command: readonly string[] } | null;
+  readonly shell: ShellUse | null;
+  readonly ambiguities: readonly Ambiguity[];
 }
 
-const QUOTED = /'[^']*'|"(?:\\.|[^"\\])*"/gs;
-const WORD = new RegExp(String.raw`(?:${QUOTED.source}|\\.|\S)+`, 'gs');
-/** A word uses quoting if it contains a space, or if a quote opens the word or the value of an option. */
-const USES_QUOTING = /\s|^([\w.-]+=)?['"]/;
-const QUOTED_OR_ESCAPED = new RegExp(String.raw`${QUOTED.source}|\\.`, 'gs');
+interface ShellUse {
+  /** The first syntax that only a shell can run. */
+  readonly syntax: string;
+  /** False if that syntax could also be an argument, like the `>` in `--when lag > 3`. */
+  readonly isCertain: boolean;
+  readonly command: readonly string[];
+}
 
-/** A line that is indented or starts with an option continues the previous line. */
-const NEXT_COMMAND = /\n(?=[^\s-])/;
+/**
+ * Text that has two readings: an indented `line` of a script, or a `word` with special characters. Such a word is `data`
+ * if released scenarios rely on its literal reading.
+ */
+export interface Ambiguity {
+  readonly kind: 'line' | 'word' | 'data';
+  readonly text: string;
+}
+
 const OPERATOR = /&&|\|\||(?<=\s)[|;&]|[|;&](?=\s|$)/;
+const ANY_OPERATOR = /[|;()]|(?<![<>])&/;
 const ASSIGNMENT = /^[A-Za-z_]\w*=/;
 const REDIRECTION = /(?<=\s)\d?[<>]+|(?<=\w)>+(?=[\s/])/;
-const COMMENT = /(?<=^|\s)#(?=\s)/;
-const EXEC = /^exec(?=\s)/;
 const SUBSTITUTION = /\$[({]|`|\\\n/;
 const VARIABLE = /\$(\w+)/g;
+/** The first words that name no executable. */
+const SHELL_WORD =
+  /^(?:\(|\d?[<>]|(?:[!:.{]|if|for|while|until|case|cd|command|eval|exec|exit|export|read|set|trap|type|ulimit|umask|unset|wait)$)/;
+const BLOCK_START = /(?<=(?:^|[\n;&|(){!]|\b(?:then|else|do))\s*)(?:if|for|while|until|case|\{)(?=\s|$)/g;
+const BLOCK_END = /(?<=[\n;&]\s*)(?:fi|done|esac|\})(?![\w./-])/g;
 
-/** @param variables the names that the environment defines. Any other `$name` is taken to be literal text. */
+/** A word has a space, or a quote opens the word or the value of an option. */
+const CLEARLY_QUOTED = /\s|^([\w.-]+=)?['"]/;
+/** JSON or code, whose quotes belong to the argument. */
+const BRACKETS = /[[(]|\{(?!(name|ip)\})/;
+const SPECIAL = /[|;&<>]|^[~#]/;
+const PARAMETER = /\$[\w$?!#*@-]/;
+const PATTERN = /[*?]|\[.+\]/;
+
+/** @param variables the names that the environment defines */
 export function parseCommandLine(given: string, variables: readonly string[]): CommandLine {
-  const text = given.trim();
-  const words = (text.match(WORD) ?? []).map((word) => (USES_QUOTING.test(word) ? unquoted(word) : word));
-  const bare = text.replace(QUOTED_OR_ESCAPED, '""');
-  const expanded = text.replace(QUOTED_OR_ESCAPED, (part) => (part.startsWith("'") ? '' : part));
-  const inShell = (syntax: string, script: string, flags = '-c') => ({
-    words,
-    shell: { syntax, command: ['sh', flags, script] },
-  });
-
-  // As in a CI step, a script of several lines ends at the first command that fails.
-  if (NEXT_COMMAND.test(bare)) return inShell('a second line', text, '-ec');
-  const operator = OPERATOR.exec(bare) ?? EXEC.exec(bare);
-  if (operator !== null) return inShell(`'${operator[0]}'`, text);
-  // A single program replaces the shell, so that it receives the node's signals.
-  const program = text.replace(new RegExp(`${QUOTED_OR_ESCAPED.source}|\n`, 'gs'), (part) =>
-    part === '\n' ? ' ' : part,
-  );
-  const assignment = ASSIGNMENT.exec(bare);
-  if (assignment !== null) return inShell(`'${assignment[0]}'`, `exec env ${program}`);
-  const variable = [...expanded.matchAll(VARIABLE)].find(([, name]) => variables.includes(name!));
-  const syntax = REDIRECTION.exec(bare) ?? COMMENT.exec(bare) ?? SUBSTITUTION.exec(expanded) ?? variable;
-  return syntax === undefined ? { words, shell: null } : inShell(`'${syntax[0].trim()}'`, `exec ${program}`);
+  const split = splitWords(given.trimStart());
+  const words = withContinuations(split.words);
+  const shell = shellFor(words, split.rest.trimEnd(), variables);
+  return {
+    words: words.map(argumentOf),
+    shell,
+    ambiguities: shell === null ? ambiguousWords(words) : ambiguousLines(words),
+  };
 }
 
-function unquoted(word: string): string {
-  return word.replace(QUOTED_OR_ESCAPED, (part) => {
-    if (part.startsWith('\\')) return part.slice(1);
-    const inner = part.slice(1, -1);
-    return part.startsWith('"') ? inner.replace(/\\(["\\$`])/g, '$1') : inner;
+function argumentOf(word: Word): string {
+  const isLiteral = BRACKETS.test(word.bare) || word.parts.some((part) => /^\\[^'"]/.test(part));
+  return isLiteral && !CLEARLY_QUOTED.test(word.text) ? word.text : unquoted(word);
+}
+
+const startsLine = ({ before }: Word) => /(?<!\\)\n/.test(before);
+const isIndented = ({ before }: Word) => !before.endsWith('\n');
+const isOption = ({ text }: Word) => text.startsWith('-');
+const startsCommand = (word: Word) => startsLine(word) && !isIndented(word) && !isOption(word);
+const textOf = (words: readonly Word[]) => words.map(({ before, text }) => before + text).join('');
+const bareOf = (words: readonly Word[]) => words.map((word) => (startsLine(word) ? '\n' : ' ') + word.bare).join('');
+const hasHereDocument = (words: readonly Word[]) => bareOf(words).includes('<<');
+
+/** Whether a word is inside `if`, a loop, braces or a subshell, where commands are usually indented. */
+function isInBlock(words: readonly Word[], index: number): boolean {
+  const earlier = bareOf(words.slice(0, index));
+  const count = (pattern: RegExp) => earlier.match(pattern)?.length ?? 0;
+  return count(BLOCK_START) > count(BLOCK_END) || count(/\(/g) > count(/\)/g);
+}
+
+/** A line that starts with an option continues the previous line. So does an indented line, except in a script. */
+function withContinuations(words: readonly Word[]): readonly Word[] {
+  if (hasHereDocument(words)) return words;
+  const isScript = words.some(startsCommand);
+  return words.map((word, index) => {
+    const continues = startsLine(word) && (isOption(word) || !(isScript || isInBlock(words, index)));
+    return continues ? { ...word, before: word.before.replace(/#.*|\\?\n/g, ' ') } : word;
+  });
+}
+
+function shellFor(words: readonly Word[], comment: string, variables: readonly string[]): ShellUse | null {
+  const text = textOf(words) + comment;
+  // As in a CI step, a script of several lines ends at the first command that fails.
+  if (words.some(startsCommand)) return { syntax: 'a second line', isCertain: true, command: ['sh', '-ec', text] };
+  const bare = bareOf(words);
+  const first = words[0]?.bare ?? '';
+  const expanded = words.map((word) => word.before + expandable(word)).join('');
+  const certain = /&&/.exec(bare) ?? ASSIGNMENT.exec(first) ?? SHELL_WORD.exec(first);
+  const syntax =
+    certain ??
+    OPERATOR.exec(bare) ??
+    REDIRECTION.exec(bare) ??
+    /#/.exec(comment) ??
+    SUBSTITUTION.exec(expanded) ??
+    [...expanded.matchAll(VARIABLE)].find(([, name]) => variables.includes(name!));
+  if (syntax === undefined) return null;
+  const script = withExec(words) + comment;
+  return { syntax: `'${syntax[0].trim()}'`, isCertain: certain !== null, command: ['sh', '-c', script] };
+}
+
+/** A single program replaces the shell, so that it receives the node's signals. */
+function withExec(words: readonly Word[]): string {
+  const start = words.findIndex(({ bare }) => !ASSIGNMENT.test(bare));
+  const substitutions = words.flatMap(({ parts }) => parts.filter((part) => /^[$`]/.test(part)));
+  const hasSeveral = ANY_OPERATOR.test(bareOf(words)) || substitutions.some((part) => OPERATOR.test(part));
+  if (start < 0 || hasSeveral || SHELL_WORD.test(words[start]!.bare)) return textOf(words);
+  if (start === 0) return `exec ${textOf(words)}`;
+  const assignments = words.slice(0, start);
+  const program = textOf(words.slice(start));
+  // Stored seeds depend on the extra step through `env`, so it stays wherever it gives the same variables.
+  if (!assignments.every(canBeArgument)) return `${textOf(assignments)} exec${program}`;
+  return `exec env ${assignments.map(asArgument).join(' ')}${program}`;
+}
+
+function canBeArgument(word: Word, index: number, all: readonly Word[]): boolean {
+  const names = all.slice(0, index).map(({ text }) => text.split('=')[0]);
+  const usesEarlier = names.some((name) => new RegExp(`\\$\\{?${name}\\b`).test(word.text));
+  const hasUnquotedExpansion = word.parts.some((part) => /^[$`]/.test(part));
+  const isHardToQuote = hasUnquotedExpansion && /['"\\`<>]/.test(word.text);
+  return !usesEarlier && !isHardToQuote && !word.bare.includes('~');
+}
+
+/** A shell splits the expansions in an argument at spaces, but not those in an assignment. */
+function asArgument({ text, parts }: Word): string {
+  return parts.some((part) => part.startsWith('$')) ? `"${text}"` : text;
+}
+
+function ambiguousLines(words: readonly Word[]): readonly Ambiguity[] {
+  if (hasHereDocument(words)) return [];
+  return words
+    .filter((word, index) => startsLine(word) && isIndented(word) && /[^|&;]$/.test(words[index - 1]?.bare ?? ''))
+    .filter((word) => !isInBlock(words, words.indexOf(word)))
+    .map(({ text }) => ({ kind: 'line', text }));
+}
+
+function ambiguousWords(words: readonly Word[]): readonly Ambiguity[] {
+  return words.flatMap((word, index): Ambiguity | [] => {
+    const { text, bare } = word;
+    const differs = SPECIAL.test(bare) || PARAMETER.test(expandable(word)) || argumentOf(word) !== unquoted(word);
+    if (!differs && !PATTERN.test(bare)) return [];
+    const isOptionValue = isOption(word) ? text.includes('=') : /^-[^=]+$/.test(words[index - 1]?.text ?? '');
+    const isData = !differs || isOptionValue || BRACKETS.test(bare) || text.includes('://');
+    return { kind: isData ? 'data' : 'word', text };
   });
 }
