@@ -1,3 +1,4 @@
+import { valueText } from '../models/exact-json.js';
 import type { PropertyContext } from './property.js';
 
 const LONGEST_VALUE = 200;
@@ -23,6 +24,6 @@ export function reportMalformedResponse(context: PropertyContext, response: numb
 }
 
 function inJson(value: unknown): string {
-  const text = JSON.stringify(value ?? null);
+  const text = valueText(value ?? null);
   return text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text;
 }

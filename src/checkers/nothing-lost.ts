@@ -1,4 +1,5 @@
 import type { Reply } from '../models/client.js';
+import { valueText } from '../models/exact-json.js';
 import { canonicalText, isArray } from '../models/json.js';
 import type { Json } from '../models/model.js';
 import type { LateResponse, Listener } from '../sim/listening/listener.js';
@@ -149,7 +150,7 @@ class NothingLost implements Listener {
     if (isSum && typeof read.value === 'number') this.checkSum(read, read.value, dueUs);
     // Treat null as an empty list, as Maelstrom does, because Go encodes an empty list as null.
     else if (!isSum && (read.value === null || isArray(read.value))) this.checkMembers(read, read.value ?? [], dueUs);
-    else this.report(read, `returned ${JSON.stringify(read.value)}, which is not a ${isSum ? 'number' : 'list'}`, []);
+    else this.report(read, `returned ${valueText(read.value)}, which is not a ${isSum ? 'number' : 'list'}`, []);
   }
 
   private checkMembers(read: Read, members: readonly Json[], dueUs: number): void {
@@ -158,7 +159,7 @@ class NothingLost implements Listener {
     if (lost.length > 0 && lost.every(({ answeredUs }) => answeredUs! > read.atUs)) {
       this.tooEarly(read);
     } else if (lost.length > 0) {
-      const named = lost.slice(0, MOST_NAMED).map(({ value }) => JSON.stringify(value));
+      const named = lost.slice(0, MOST_NAMED).map(({ value }) => valueText(value));
       const more = lost.length > named.length ? ` and ${lost.length - named.length} more` : '';
       const done = this.writes.filter(({ answeredUs }) => answeredUs !== null).length;
       const { client, answeredUs } = lost[0]!;
@@ -172,7 +173,7 @@ class NothingLost implements Listener {
     }
     const known = new Set(this.writes.map(({ value }) => canonicalText(value)));
     const stranger = members.find((member) => !known.has(canonicalText(member)));
-    if (stranger !== undefined) this.report(read, `contains ${JSON.stringify(stranger)}, which was never written`, []);
+    if (stranger !== undefined) this.report(read, `contains ${valueText(stranger)}, which was never written`, []);
   }
 
   /** A write with an unknown outcome may or may not be included in the sum. */

@@ -1,3 +1,4 @@
+import { valueText } from '../models/exact-json.js';
 import { equalJson } from '../models/json.js';
 import type { Json, Model } from '../models/model.js';
 import type { Listener } from '../sim/listening/listener.js';
@@ -115,8 +116,8 @@ class OrderedSequentialConsistency implements Listener {
     const client = clients[process % clients.length]!;
     const [calledUs, answeredUs] = [call, end].map((event) => history.at(event)!.timeUs) as [number, number];
     const object = key === '' ? '' : ` of ${key}`;
-    const given = asked === null ? '' : ` ${JSON.stringify(asked)}`;
-    const result = returned === undefined ? '' : ` → ${JSON.stringify(returned)}`;
+    const given = asked === null ? '' : ` ${valueText(asked)}`;
+    const result = returned === undefined ? '' : ` → ${valueText(returned)}`;
     reportViolation(
       this.context,
       [client],

@@ -23,12 +23,28 @@ export function parseExact(text: string): unknown {
 
 /** Like `JSON.stringify`, but restores the integers that `parseExact` wrapped. */
 export function stringifyExact(value: unknown): string {
-  return (JSON.stringify(value) ?? 'null').replace(WRAPPED, '$1');
+  return withPlainIntegers(JSON.stringify(value) ?? 'null');
+}
+
+/** Formats a client's value for a message. */
+export function valueText(value: unknown): string {
+  return value === undefined ? 'nothing' : stringifyExact(value);
+}
+
+/** Replaces each wrapped integer in a JSON text with its digits. */
+export function withPlainIntegers(json: string): string {
+  return json.replace(WRAPPED, '$1');
 }
 
 /** Parses valid JSON, and returns each number that may have too many digits for a double as a string. */
 export function withLongNumbersAsText(text: string): unknown {
   return JSON.parse(text.replace(STRING_OR_NUMBER, (token) => (/^[\d.]{16,}$/.test(token) ? `"${token}"` : token)));
+}
+
+/** Parses valid JSON, and returns each integer beyond 2^53 as a string. */
+export function withLongIntegersAsText(text: string): unknown {
+  const isLong = (token: string) => LONG_INTEGER.test(token) && !Number.isSafeInteger(Number(token));
+  return JSON.parse(text.replace(STRING_OR_NUMBER, (token) => (isLong(token) ? `"${token}"` : token)));
 }
 
 /** Returns true if a value from `parseExact` contains an integer beyond 2^53. */

@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import type { Model } from '../../models/model.js';
 import type { History } from '../../workloads/history.js';
 import { type Condition, type ConditionOptions, type ConditionResult, fails, passes, undecided } from './condition.js';
@@ -65,6 +66,6 @@ export function isKnownRead(operation: ClientOperation): operation is KnownRead 
 
 /** Formats a value for a message, shortening it if necessary. */
 export function say(value: unknown): string {
-  const text = JSON.stringify(value) ?? 'nothing';
+  const text = valueText(value);
   return text.length <= 60 ? text : `${text.slice(0, 20)}…${text.slice(-40)}`;
 }

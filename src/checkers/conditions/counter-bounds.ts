@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import { whoIs } from '../../text/process-names.js';
 import { type History, type HistoryEvent, momentOf } from '../../workloads/history.js';
 import { type Condition, type ConditionResult, fails, passes, undecided } from './condition.js';
@@ -80,6 +81,6 @@ function momentsOf(operations: readonly ClientOperation[]): Moment[] {
 
 function outside(history: History, read: ClientOperation, low: number, high: number): ConditionResult {
   const { value } = history.at(read.end) as HistoryEvent;
-  const wrong = `${whoIs(history, read.process)}'s read${ofKey(read.key)} returned ${JSON.stringify(value)} ${momentOf(history, read.end)}`;
+  const wrong = `${whoIs(history, read.process)}'s read${ofKey(read.key)} returned ${valueText(value)} ${momentOf(history, read.end)}`;
   return fails(`${wrong}, but the counter must have been between ${low} and ${high}`, [read.call, read.end]);
 }

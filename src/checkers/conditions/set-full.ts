@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
@@ -146,7 +147,7 @@ function conflictAt(
 ): Conflict {
   const added = addition === null ? [] : [addition.call, ...(addition.end < history.length ? [addition.end] : [])];
   const who = `${whoIs(history, read.process)}'s read${ofKey(read.key)} ${momentOf(history, read.end)}`;
-  return { kind, detail: `${JSON.stringify(value)}: ${who} ${what}`, events: [...added, read.call, read.end] };
+  return { kind, detail: `${valueText(value)}: ${who} ${what}`, events: [...added, read.call, read.end] };
 }
 
 function describe(conflicts: readonly Conflict[], summary: string): ConditionResult {

@@ -2,7 +2,7 @@ import { isRecord } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import { FieldNames, type Fields } from './fields.js';
-import { eventTypes, type Instant, type ParsedCall, type ParsedEvent } from './parsed-event.js';
+import { eventTypes, type Instant, isNemesis, type ParsedCall, type ParsedEvent } from './parsed-event.js';
 
 const example = '{"process":0,"type":"invoke","f":"write","key":"x","value":1}';
 
@@ -150,7 +150,7 @@ export class EventParser {
    * `info` events without having invoked an operation.
    */
   private isClient(name: string, type: string): boolean {
-    if (/^:?nemesis/.test(name)) return false;
+    if (isNemesis(name)) return false;
     if (type === 'invoke') this.calling.add(name);
     return type === 'invoke' || this.calling.delete(name);
   }

@@ -32,3 +32,8 @@ export interface ParsedCall {
 }
 
 export const eventTypes: readonly string[] = ['invoke', 'ok', 'fail', 'info'];
+
+/** Whether a process is the one under which Jepsen records its faults. */
+export function isNemesis(process: string): boolean {
+  return /^:?nemesis/.test(process);
+}

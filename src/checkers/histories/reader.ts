@@ -1,4 +1,4 @@
-import { withLongNumbersAsText } from '../../models/exact-json.js';
+import { hasLongInteger, withLongIntegersAsText, withLongNumbersAsText } from '../../models/exact-json.js';
 import { isRecord } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import { CallOrder } from './call-order.js';
@@ -178,7 +178,13 @@ function parseJson(text: string, names: FieldNames): Fields {
   if (!/[\d.]{16}/.test(text)) return fields;
   const times = Object.keys(fields).filter((name) => ['start', 'end'].includes(names.canonicalName(name) ?? ''));
   const exact = times.length === 0 ? fields : withLongNumbersAsText(text);
-  return { ...fields, ...Object.fromEntries(times.map((name) => [name, (exact as Fields)[name]!])) };
+  // As in EDN, a 64-bit integer in a value is kept as its digits.
+  const { value } = hasLongInteger(fields.value) ? (withLongIntegersAsText(text) as Fields) : fields;
+  return {
+    ...fields,
+    ...(value !== undefined && { value }),
+    ...Object.fromEntries(times.map((name) => [name, (exact as Fields)[name]!])),
+  };
 }
 
 /**

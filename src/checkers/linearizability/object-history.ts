@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import type { Json, Model } from '../../models/model.js';
 import type { History, HistoryEvent } from '../../workloads/history.js';
 import { Kinds } from './kinds.js';
@@ -139,7 +140,7 @@ export function refuseUnknown(model: Model, { f, key, value }: HistoryEvent, ind
     throw new MalformedHistory(index, `a ${model.name} has no operation '${f}'; its operations are ${known}`);
   }
   const problem = model.problemWith?.({ f, key, value }) ?? null;
-  if (problem !== null) throw new MalformedHistory(index, `${problem}, not ${JSON.stringify(value)}`);
+  if (problem !== null) throw new MalformedHistory(index, `${problem}, not ${valueText(value)}`);
 }
 
 function distribute(pairing: Pairing, classified: Classified, sizes: readonly ObjectSize[]): ObjectHistory[] {

@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import { equalJson } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import type { LateResponse } from '../../sim/listening/listener.js';
@@ -177,7 +178,7 @@ class ReadsConverge implements LivenessMonitor {
   }
 
   private describe({ server, value, endedUs }: Read): string {
-    const text = JSON.stringify(value);
+    const text = valueText(value);
     const shown = text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}…` : text;
     return `${this.world.nameOf(server)} returned ${shown} at ${seconds(endedUs)}`;
   }

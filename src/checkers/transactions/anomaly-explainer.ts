@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import { whoIs } from '../../text/process-names.js';
 import { seconds } from '../wording.js';
 import type { CycleEdge } from './cycles.js';
@@ -216,7 +217,7 @@ export class AnomalyExplainer {
   }
 
   private textOf(code: number): string {
-    return JSON.stringify(this.log.values.valueOf(code));
+    return valueText(this.log.values.valueOf(code));
   }
 
   private callOf(transaction: number): string {

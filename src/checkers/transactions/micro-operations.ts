@@ -1,3 +1,4 @@
+import { valueText } from '../../models/exact-json.js';
 import { canonicalText, isArray } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 
@@ -53,5 +54,5 @@ function exampleOf(model: TransactionModel): string {
 }
 
 function shown(value: Json | undefined): string {
-  return JSON.stringify(value) ?? 'nothing';
+  return valueText(value);
 }

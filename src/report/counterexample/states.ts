@@ -86,6 +86,7 @@ export function inFull(value: unknown): string {
   if (value instanceof Set) return inFull([...value]);
   if (value instanceof Map) return inFull(Object.fromEntries(value));
   if (typeof value !== 'object') return printable(String(value));
+  if ('$integer' in value) return printable(String(value.$integer));
   return `{${Object.entries(value)
     .map(([name, field]) => `${printable(name)} ${inFull(field)}`)
     .join(' ')}}`;
@@ -98,6 +99,7 @@ function shortened(value: unknown, whole: string): string {
   if (Array.isArray(value)) return shortenedList(value);
   if (typeof value !== 'object' || value === null) return bothEnds(whole);
   const fields = Object.entries(value);
+  if ('$integer' in value) return printable(String(value.$integer));
   if (fields.length > fieldsAtMost) return `{${plural(fields.length, 'entry', 'entries')}}`;
   return `{${fields.map(([name, field]) => `${printable(name)} ${shortened(field, inFull(field))}`).join(' ')}}`;
 }

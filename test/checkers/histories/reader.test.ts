@@ -240,7 +240,7 @@ describe('malformed records', () => {
       '{"process":0,"type":"ok","f":"read","timeUs":-1}',
       /expected "timeUs" to be a non-negative number of microseconds, found -1/,
     ],
-    ['{"process":0,"type":"ok","f":"read","value":9007199254740993}', /beyond 2\^53/],
+    ['{"process":0,"type":"ok","f":"read","key":9007199254740993}', /beyond 2\^53/],
     ['{"process":0,"type":"ok","f":"read","value":[1e400]}', /beyond 2\^53/],
     ['{:process 0, :type :invoke', /expected '}', but the line ends/],
     ['{:process 0, :type :invoke\n{:process 0, :type :ok, :f :read}', /expected '}', but the line ends/],

@@ -1,3 +1,4 @@
+import { valueText } from '../../../models/exact-json.js';
 import { isArray } from '../../../models/json.js';
 import type { Json, Model } from '../../../models/model.js';
 import type { Kind } from '../kinds.js';
@@ -90,6 +91,6 @@ function conflictInQueue(
 }
 
 function shown(value: unknown): string {
-  const text = JSON.stringify(value);
+  const text = valueText(value);
   return text.length <= 40 ? text : `${text.slice(0, 39)}…`;
 }

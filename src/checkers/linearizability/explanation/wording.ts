@@ -1,3 +1,4 @@
+import { valueText } from '../../../models/exact-json.js';
 import type { Json } from '../../../models/model.js';
 import { shortenedApart } from '../../../text/shorten.js';
 import type { HistoryEvent } from '../../../workloads/history.js';
@@ -49,5 +50,5 @@ export function describeStates(states: readonly Json[], mayBeMore: boolean, say:
 }
 
 function textOf(value: unknown): string {
-  return JSON.stringify(value) ?? 'nothing';
+  return valueText(value);
 }

@@ -15,7 +15,6 @@ import { MalformedLine } from './lines.js';
 
 export const SETUP_COMPLETE = 'setup_complete';
 const ASSERTION_TYPES: readonly unknown[] = ['always', 'sometimes', 'reachability'];
-const HISTORY_FIELDS = ['process', 'type', 'f', 'key', 'value'];
 const LONGEST_DETAILS = 1000;
 
 /** The fields of the observation `program:assertion`. */
@@ -29,7 +28,7 @@ interface Assertion {
 /** An SDK wraps each record, including a user's own event, in an object with a single key. */
 export function isSdkRecord(record: Fields): boolean {
   const keys = Object.keys(record);
-  return keys.length === 1 && !HISTORY_FIELDS.includes(keys[0]!) && isRecord(record[keys[0]!] ?? {});
+  return keys.length === 1 && isRecord(record[keys[0]!] ?? {});
 }
 
 /** Versions, guidance and a user's own events are ignored. */

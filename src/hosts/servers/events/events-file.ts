@@ -107,8 +107,9 @@ export class EventsReader {
     return `${this.placeOf(line.number)} was not read, because it has no newline. End each record with a newline, and flush it.\n  ${excerptOf(line.text)}`;
   }
 
-  private read({ text, isTooLong, write }: Line): void {
+  private read({ text, isTooLong, isUtf8, write }: Line): void {
     if (isTooLong) throw new MalformedLine(`it is longer than ${LONGEST_LINE_BYTES / 2 ** 20} MB`);
+    if (!isUtf8) throw new MalformedLine('it is not UTF-8. Write text as UTF-8, and binary data as hex or Base64');
     if (text === '') return;
     const record = recordIn(text);
     this.hasSdkRecord ||= isSdkRecord(record);
@@ -145,5 +146,7 @@ function recordIn(text: string): Fields {
   } catch {
     // The parser's own message differs between versions of Node.
   }
+  if (/^(#\S+\s*)?\{\s*:/.test(text))
+    throw new MalformedLine("it is EDN, which only 'splitbrain check' reads; expected JSON");
   throw new MalformedLine('expected one JSON object per line');
 }

@@ -5,6 +5,7 @@ const NEWLINE = 10;
 const NO_LINES: readonly Line[] = [];
 
 const decoder = new TextDecoder();
+const strictDecoder = new TextDecoder('utf-8', { fatal: true });
 
 /** The message says what is wrong with a line. The reader adds the node and the line. */
 export class MalformedLine extends Error {}
@@ -16,6 +17,8 @@ export interface Line {
   readonly write: number;
   /** If true, `text` is only the start of the line. */
   readonly isTooLong: boolean;
+  /** If false, `text` has replacement characters, so that different values may look equal. */
+  readonly isUtf8: boolean;
 }
 
 /** Cuts a program's writes into lines. A line that exceeds the limit is yielded at once, without waiting for its end. */
@@ -46,7 +49,14 @@ export class LineSplitter {
     const { content, length } = this.unfinished;
     this.lines += 1;
     const text = decoder.decode(content).trim();
-    this.finished.push({ number: this.lines, text, write: this.writes, isTooLong: length > LONGEST_LINE_BYTES });
+    const isUtf8 = !text.includes('\uFFFD') || isWellFormed(content);
+    this.finished.push({
+      number: this.lines,
+      text,
+      write: this.writes,
+      isTooLong: length > LONGEST_LINE_BYTES,
+      isUtf8,
+    });
     this.unfinished.drop(length);
   }
 
@@ -55,5 +65,14 @@ export class LineSplitter {
     if (finished.length === 0) return NO_LINES;
     this.finished = [];
     return finished;
+  }
+}
+
+function isWellFormed(bytes: Uint8Array): boolean {
+  try {
+    strictDecoder.decode(bytes);
+    return true;
+  } catch {
+    return false;
   }
 }

@@ -1,6 +1,6 @@
 import type { Fields } from '../../../checkers/histories/fields.js';
-import { namesOf } from '../../../checkers/histories/operation-events.js';
-import { eventTypes } from '../../../checkers/histories/parsed-event.js';
+import { isPair, namesOf } from '../../../checkers/histories/operation-events.js';
+import { eventTypes, isNemesis } from '../../../checkers/histories/parsed-event.js';
 import { stringifyExact } from '../../../models/exact-json.js';
 import type { Json, Model } from '../../../models/model.js';
 import type { OperationReporter } from '../../../sim/process/reported-operations.js';
@@ -34,14 +34,16 @@ export class Operations {
    * @throws MalformedLine
    */
   add(record: Fields, write: number): void {
-    const { process, type } = record;
-    if (typeof type !== 'string' || !eventTypes.includes(type))
+    const { process } = record;
+    const type = typeof record.type === 'string' ? record.type.toLowerCase() : null;
+    if (type === null || !eventTypes.includes(type))
       throw new MalformedLine(`expected 'type' to be invoke, ok, fail or info, as in ${EXAMPLE}`);
     if (process == null) throw new MalformedLine(`'process' is missing; expected a record such as ${EXAMPLE}`);
+    if (type === 'info' && isNemesis(textOf(process)) && !this.sessions.has(textOf(process))) return;
     if (this.reporter === null)
       throw new MalformedLine("it reports an operation, but this node is not a client. Add its role to 'clients.from'");
     if (type === 'invoke') this.invoke(textOf(process), record, write);
-    else this.complete(textOf(process), record, write);
+    else this.complete(textOf(process), { ...record, type }, write);
   }
 
   private invoke(name: string, record: Fields, write: number): void {
@@ -55,9 +57,13 @@ export class Operations {
       throw new MalformedLine(
         `process ${name} still has a '${session.inFlight.f}' in flight. Complete it with ok, fail or info, and give each thread its own process`,
       );
-    const f = this.operationName(record.f);
+    const f = this.operationName(record.f ?? (this.names?.has('txn') ? 'txn' : undefined));
     const key = textOf(record.key ?? '');
     const value = record.value ?? (model?.valuesNameClients ? session.process : null);
+    if (record.key == null && model?.operations[f]?.readOnly && isPair(value) && value[1] === null)
+      throw new MalformedLine(
+        "its 'value' is a [key, value] pair, as in Jepsen's independent tests. In every record, put the key in 'key' and only the value in 'value'",
+      );
     const problem = model?.problemWith?.({ f, key, value }) ?? null;
     if (problem !== null) throw new MalformedLine(problem);
     if (record.value === undefined && model?.operations[f]?.overwrites)

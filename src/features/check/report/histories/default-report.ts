@@ -1,5 +1,6 @@
 import type { ConditionVerdict } from '../../../../checkers/check-history.js';
 import type { LinearizabilityViolation, Witness } from '../../../../checkers/linearizability/index.js';
+import { valueText } from '../../../../models/exact-json.js';
 import type { Painter } from '../../../../report/painter.js';
 import { hang, left, plural, printable, stack, widest, wrap } from '../../../../report/terminal/text.js';
 import { historyVerdict } from '../../../../runner/verdict/verdicts.js';
@@ -122,7 +123,7 @@ function stateLines(
   columns: number,
 ): readonly string[] {
   const texts = shortenedApart(
-    states.slice(0, MOST_STATES).map((state) => JSON.stringify(state)),
+    states.slice(0, MOST_STATES).map((state) => valueText(state)),
     columns - TITLE,
   ).map(printable);
   const title = `  ${painter.dim('possible states')}  `;

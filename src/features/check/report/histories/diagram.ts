@@ -1,3 +1,4 @@
+import { valueText } from '../../../../models/exact-json.js';
 import type { Painter } from '../../../../report/painter.js';
 import { cut, left, printable, widest } from '../../../../report/terminal/text.js';
 import { shortenedApart } from '../../../../text/shorten.js';
@@ -69,14 +70,13 @@ function labelsOf(rows: readonly DrawnOperation[]): readonly string[] {
 
 /** Formats a label, such as `write 5`, `cas [1,2], refused`, `read → 5` or `write 7, no response`. */
 export function labelOf({ asked, answered }: Pick<DrawnOperation, 'asked' | 'answered'>): string {
-  const question =
-    asked.value === null || asked.value === undefined ? asked.f : `${asked.f} ${JSON.stringify(asked.value)}`;
+  const question = asked.value === null || asked.value === undefined ? asked.f : `${asked.f} ${valueText(asked.value)}`;
   if (answered === null || answered.type === 'info') return `${question}, no response`;
   if (answered.type === 'fail') return `${question}, refused`;
   const says =
     answered.value !== undefined && (asked.value === null || asked.value === undefined || answered.value !== null);
-  const echo = JSON.stringify(answered.value) === JSON.stringify(asked.value) && asked.value !== null;
-  return says && !echo && !isSilent(asked, answered) ? `${question} → ${JSON.stringify(answered.value)}` : question;
+  const echo = valueText(answered.value) === valueText(asked.value) && asked.value !== null;
+  return says && !echo && !isSilent(asked, answered) ? `${question} → ${valueText(answered.value)}` : question;
 }
 
 /** Returns true if a null result carries no information, which is the case unless the operation is a read. */
