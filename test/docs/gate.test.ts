@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
-import { binary, passing, root, temporaryDirectory } from '../cli/binary.js';
+import { parse, stringify } from 'yaml';
+import { isInPath } from '../../src/platform/hosts/programs/programs.js';
+import { binary, directoryWith, passing, root, temporaryDirectory } from '../cli/binary.js';
 import { calmScenario, store } from '../cli/gate/store.js';
 
 const text = readFileSync(join(root, 'docs', 'ci/gate.md'), 'utf8');
@@ -43,6 +44,20 @@ function shell(directory: string, script: string, environment: Readonly<Record<s
   });
   return { code: status, stdout, stderr };
 }
+
+it.runIf(process.env.CI || isInPath('actionlint'))(
+  'actionlint accepts every workflow, and its inputs for the action',
+  () => {
+    const own = readFileSync(join(root, '.github/workflows/ci.yml'), 'utf8');
+    const documented = blocks
+      .filter((block) => 'on' in block)
+      .map((block) => stringify(block).replaceAll('your-org/splitbrain@main', './'));
+    const files = [own, workflowText, ...documented].map((each, index) => [`.github/workflows/${index}.yml`, each]);
+    const directory = directoryWith({ ...Object.fromEntries(files), 'action.yml': stringify(action), '.git/HEAD': '' });
+    expect(documented).not.toEqual([]);
+    expect(shell(directory, 'actionlint')).toEqual({ code: 0, stdout: '', stderr: '' });
+  },
+);
 
 describe('the actions of the workflows', () => {
   /** The first major versions that run on Node 24: GitHub removes Node 20 from its runners. */
@@ -194,6 +209,29 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(readFileSync(join(directory, 'summary.md'), 'utf8')).toContain('## splitbrain hunt: ✔ pass');
     expect(step(directory, 'Run scenarios', { 'inputs.hunt': 'yes' }).code).toBe(2);
   });
+
+  it.each(['--keep splitbrain-regressions', '--deny-warnings --tolerance 20% --quiet --jobs=1 --set nodes=3'])(
+    'takes the options %s in every job of the guide',
+    (options) => {
+      const directory = project(passing.replace('1..3', '1..10'));
+      step(directory, 'Run scenarios', { 'inputs.options': options.replace('--tolerance 20%', '') });
+      renameSync(join(directory, 'splitbrain-report', 'report.json'), join(directory, 'baseline.json'));
+      const jobs = [
+        {},
+        { hunt: 'true' },
+        { hunt: '30m' },
+        { shard: '1/2' },
+        { shard: '2/2' },
+        { shard: 'merge', hunt: 'true' },
+      ];
+      for (const job of jobs) {
+        const inputs = Object.entries({ ...job, baseline: 'baseline.json', options: `${options} --seeds 10` });
+        const answers = Object.fromEntries(inputs.map(([name, value]) => [`inputs.${name}`, value]));
+        const { code, stdout, stderr } = step(directory, 'Run scenarios', answers);
+        expect.soft(code, JSON.stringify(job) + stdout + stderr).toBe(0);
+      }
+    },
+  );
 
   it('leaves the verdict of shards to the job that merges them', () => {
     const directory = project(inconclusive);

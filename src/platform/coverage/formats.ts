@@ -33,7 +33,7 @@ function missedRanges(lines: ReturnType<typeof lineCounts>): readonly string[] {
 
 /** Formats one record of an lcov tracefile. */
 export function lcovRecord(coverage: FileCoverage): string {
-  const lines = lineCounts(coverage);
+  const lines = linesWithFunctions(coverage);
   // lcov identifies a function by its name, and two classes may have methods with the same name.
   const functions = coverage.functions.map(({ name = 'anonymous', line, column, count }) => {
     return { id: `${name}:${line}:${column + 1}`, line, count };
@@ -49,6 +49,12 @@ export function lcovRecord(coverage: FileCoverage): string {
     `LH:${lines.filter(([, count]) => count > 0).length}`,
     'end_of_record\n',
   ].join('\n');
+}
+
+/** genhtml rejects a function whose first line has no count. */
+function linesWithFunctions(coverage: FileCoverage): ReturnType<typeof lineCounts> {
+  const declarations = lineCounts({ ...coverage, statements: coverage.functions });
+  return [...new Map([...declarations, ...lineCounts(coverage)])].sort(([a], [b]) => a - b);
 }
 
 function pathOf({ file }: FileCoverage): string {

@@ -1,4 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
+import { isInPath } from '../../../src/platform/hosts/programs/programs.js';
 import { project } from './project.js';
 import { calmScenario, store } from './store.js';
 
@@ -20,7 +22,14 @@ it.each([
     'tests/a.yaml': calmScenario(`../${file}`),
   });
   expect(cli('run --coverage').stdout).toMatch(/functions not called {2}recover:\d+\n/);
-  expect(missedIn(file, read)).toEqual(['this.recover();', 'this.hasRecovered = true;']);
+  expect(missedIn(file, read)).toEqual(['this.recover();', 'recover() {', 'this.hasRecovered = true;']);
+});
+
+it.runIf(process.env.CI || isInPath('genhtml'))('writes a file that genhtml accepts', () => {
+  const { cli, directory } = project();
+  cli('run --coverage');
+  const { status, stderr } = spawnSync('genhtml', ['-o', 'html', LCOV], { cwd: directory, encoding: 'utf8' });
+  expect(status, stderr).toBe(0);
 });
 
 it('adds up the workers, and changes no result', () => {
