@@ -77,4 +77,5 @@ export type { Status, World } from '../sim/world.js';
 export { version } from '../version.js';
 export type { History, HistoryEvent } from '../workloads/history.js';
 export type { DrawSource, WorkloadDefinition } from '../workloads/workload.js';
+export { exactMath } from './exact-math.js';
 export * from './functions.js';

@@ -7,6 +7,8 @@ import type { SystemSupport } from './systems/support.js';
 
 /** Information about the file from which a protocol was loaded. */
 export interface CustomFile {
+  /** @internal The operations in its source whose results depend on the machine, with their places. */
+  readonly inexactMath?: readonly string[];
   /** @deprecated No longer read. */
   readonly text?: string;
   /**

@@ -49,7 +49,7 @@ export async function loadSource(
   if (custom !== null && 'severity' in custom)
     return { subjects: [], scenarios: [], problems: [format(custom)], warnings: [], details: [custom] };
   const customPath = customProtocolPath(text, changes.overrides);
-  const customFile = customPath === null ? undefined : aroundProtocol(file, customPath);
+  const customFile = customPath === null ? undefined : await aroundProtocol(file, customPath);
   const programs = namesExecutables(text, changes.overrides)
     ? (await import('../hosts/programs/programs.js')).programsOf(programHomeOf(source, changes), changes.searchPath)
     : undefined;
@@ -188,12 +188,13 @@ async function customProtocol(
  * Describes a protocol file by listing the scenarios in its own directory and in the directory of the scenario that
  * uses it.
  */
-function aroundProtocol(scenario: string, path: string): CustomFile {
+async function aroundProtocol(scenario: string, path: string): Promise<CustomFile> {
   const protocol = resolve(dirname(scenario), path);
   const directories = new Set([dirname(protocol), resolve(dirname(scenario))]);
   const names = [...directories].flatMap(namesIn);
   const scenarios = names.flatMap((name) => /^(.+)\.ya?ml$/i.exec(name)?.[1] ?? []);
-  return { scenarios };
+  const { inexactMathIn } = await import('./inexact-math.js');
+  return { scenarios, inexactMath: await inexactMathIn(protocol) };
 }
 
 /** An unreadable directory counts as empty, since the names are used only for suggestions. */
