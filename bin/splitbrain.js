@@ -3,10 +3,15 @@
 // version message. It is CommonJS because Node starts that faster.
 const [major, minor] = process.versions.node.split('.').map(Number);
 // Node 21 and early releases of Node 22 lack process.getBuiltinModule.
-if (!((major === 20 && minor >= 19) || (major === 22 && minor >= 3) || major > 22)) {
+const isRecent = (major === 20 && minor >= 19) || (major === 22 && minor >= 3) || major > 22;
+if (process.versions.deno) {
+  console.error('splitbrain does not support Deno. Install Node, and run: npx splitbrain');
+  process.exitCode = 2;
+} else if (!isRecent) {
   console.error(`splitbrain needs Node 20.19 or newer (except 21.0 to 22.2); this is Node ${process.versions.node}.`);
   process.exitCode = 2;
 } else {
+  if (process.versions.bun) console.error('warning: splitbrain does not support Bun. If this command fails, use Node.');
   load().then(
     (cli) => cli.main(process.argv.slice(2)),
     (error) => {

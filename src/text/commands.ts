@@ -26,8 +26,8 @@ export function replayCommand(
   }
   const parts = ['npx', 'splitbrain', command, quoted(file), '--seed', String(seed), ...extra];
   if (isStrict) parts.push('--strict');
-  if (variant !== null) parts.push('--variant', quoted(variant));
-  if (bug !== null) parts.push('--bug', quoted(bug));
+  if (variant !== null) parts.push('--variant', quotedText(variant));
+  if (bug !== null) parts.push('--bug', quotedText(bug));
   for (const [path, value] of Object.entries(flags)) parts.push('--set', quoted(`${path}=${value}`));
   return parts.join(' ');
 }
@@ -37,16 +37,37 @@ export function replayFileCommand(file: string): string {
   return `npx splitbrain replay ${quoted(file)}`;
 }
 
+const system = (globalThis as { process?: { platform?: string; env?: Readonly<Record<string, unknown>> } }).process;
+
+/** Whether commands are pasted into cmd or PowerShell. Git Bash sets MSYSTEM. */
+export function hasWindowsShell(): boolean {
+  return system?.platform === 'win32' && system.env?.['MSYSTEM'] === undefined;
+}
+
+/** Quotes a path or a `name=value` for the shell. A Windows path gets forward slashes, which every shell leaves alone. */
+export function quoted(word: string): string {
+  const isWindowsPath = system?.platform === 'win32' && !word.includes('=');
+  return quotedText(isWindowsPath ? word.replaceAll('\\', '/') : word);
+}
+
 /**
  * Quotes one word for the shell. Double quotes are preferred, because POSIX shells, PowerShell and cmd treat them
  * alike. Single quotes are used if a POSIX shell would expand the contents. Control characters are written as
  * `$'\U0000001b'`, which bash, zsh and recent POSIX shells understand.
  */
-export function quoted(word: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+export function quotedText(word: string): string {
+  if (hasWindowsShell() && visible(word) === word) return quotedForWindows(word);
+  if (/^(?!=)[\w@%+=:,./-]+$/.test(word)) return word;
   if (visible(word) !== word) return `$'${[...word].map(escapedCharacter).join('')}'`;
   if (!/["$`\\!]/.test(word)) return `"${word}"`;
   return `'${word.replaceAll("'", `'\\''`)}'`;
+}
+
+/** No quoting protects `$` and the backtick in both cmd and PowerShell, so those are quoted for PowerShell. */
+function quotedForWindows(word: string): string {
+  if (/^[\w%+=:./-]+$/.test(word)) return word;
+  if (/[$`]/.test(word)) return `'${word.replaceAll("'", "''")}'`;
+  return `"${word.replace(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`;
 }
 
 function escapedCharacter(character: string): string {

@@ -6,12 +6,15 @@ import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
 import { packageRoot } from '../../platform/files/package-root.js';
 import { writeNewFile } from '../../platform/files/sink.js';
+import { problemWithPlatform as problemWithNativePrograms } from '../../platform/hosts/native/native-programs.js';
 import { type Language, languages } from '../../platform/hosts/programs/languages.js';
+import { problemWithPlatform as problemWithExternalPrograms } from '../../platform/hosts/programs/programs.js';
 import { bundledFolder, bundledSystems, readSystemFolder } from '../../platform/hosts/systems/folders.js';
 import { loadProtocol } from '../../platform/load/load-protocol.js';
 import { quoted } from '../../report/index.js';
 import { starterForSystem, starterScenario } from '../../scenario/starter.js';
 import type { SystemDefinition } from '../../scenario/systems/definition.js';
+import { hasWindowsShell } from '../../text/commands.js';
 import { editorSchema } from '../editor-schema.js';
 import { type ExitCode, exitCode } from '../exit-code.js';
 import { checkWritable } from '../outputs.js';
@@ -38,6 +41,7 @@ export async function newCommand(name: string, options: NewOptions): Promise<Exi
     system === undefined
       ? starterScenario(name, await loadProtocol(protocol, file === '-' ? 'scenario.yaml' : file), protocol, schema)
       : starterForSystem(name, system, systemNamed(system), schema);
+  if (system !== undefined) warnOfPlatform(problemWithNativePrograms());
   if (file === '-') {
     printFile(text.trimEnd());
     return exitCode.pass;
@@ -45,6 +49,11 @@ export async function newCommand(name: string, options: NewOptions): Promise<Exi
   write(file, text);
   warn(`Wrote ${file}. Run it: npx splitbrain run ${quoted(file)}`);
   return exitCode.pass;
+}
+
+/** The files are still written, because they may be meant for another machine. */
+function warnOfPlatform(problem: string | null): void {
+  if (problem !== null) warn(`warning: this scenario cannot run on this machine, because ${problem}.`);
 }
 
 function systemNamed(name: string): SystemDefinition {
@@ -93,13 +102,16 @@ function newProgram(name: string, language: string, directory: string): ExitCode
         )
       : starterScenario(name, programs(startsNone), chosen.run, editorSchema(scenario));
   writeNewFile(scenario, starter);
+  if (chosen !== TYPESCRIPT) warnOfPlatform(problemWithExternalPrograms());
   const steps = [
     directory === '.' ? null : `cd ${quoted(directory)}`,
     chosen.compile,
     `npx splitbrain run ${name}.yaml`,
   ].filter((step) => step !== null);
+  // Windows PowerShell has no `&&`.
+  const commands = steps.join(hasWindowsShell() ? '\n' : ' && ');
   warn(
-    `Created ${chosen.files.join(', ')} and ${name}.yaml${directory === '.' ? '' : ` in ${directory}`}. Run it: ${steps.join(' && ')}`,
+    `Created ${chosen.files.join(', ')} and ${name}.yaml${directory === '.' ? '' : ` in ${directory}`}. Run it: ${commands}`,
   );
   return exitCode.pass;
 }

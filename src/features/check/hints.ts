@@ -3,6 +3,7 @@ import { type ColumnHistory, mayReturn } from '../../checkers/histories/index.js
 import { canonicalText } from '../../models/json.js';
 import type { Json, Model } from '../../models/model.js';
 import { modelNamed } from '../../models/registry.js';
+import { quotedText } from '../../text/commands.js';
 import type { HistoryEvent } from '../../workloads/history.js';
 import type { CheckOptions } from './options.js';
 
@@ -67,7 +68,7 @@ function initialHint({ history, model, options }: Checked): string | null {
   const initial = beforeWrites.size === 1 ? first : [...candidates].find(explains);
   if (initial === undefined || initial === canonicalText(model.initial) || written.has(initial)) return null;
   const when = beforeWrites.size === 1 ? 'before the first write' : 'that no write explains';
-  return `A read returned ${initial} ${when}. If that was the initial value of the ${model.name}, use --initial ${quoted(initial)}.`;
+  return `A read returned ${initial} ${when}. If that was the initial value of the ${model.name}, use --initial ${quotedText(initial)}.`;
 }
 
 function writtenValues(history: ColumnHistory, model: Model): ReadonlySet<string> {
@@ -96,10 +97,6 @@ function eventualHint({ history, model, options }: Checked): string | null {
     `The history passes --condition ${condition}. ` +
     `Use that condition if the ${model.name} is only eventually consistent.`
   );
-}
-
-function quoted(text: string): string {
-  return /^[\w.-]+$/.test(text) ? text : `'${text}'`;
 }
 
 function pairsHint({ history, options, model }: Checked): string | null {

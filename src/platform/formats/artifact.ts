@@ -44,16 +44,19 @@ export function artifactPath(directory: string, name: string): string {
  * name, all but the first get a numeric suffix.
  */
 export function artifactNames(scenarios: readonly Scenario[]): ReadonlyMap<Scenario, string> {
-  const names = new Map<string, Scenario>();
+  const names = new Map<Scenario, string>();
+  // The file systems of Windows and macOS ignore case.
+  const taken = new Set<string>();
   for (const scenario of scenarios) {
     const { name, variant } = scenario;
     const part = variant === null ? '' : `-${variant.replace(/[^A-Za-z0-9.]+/g, '-').replace(/^-|-$/g, '')}`;
     const first = `${name}${part}`;
     let path = first;
-    for (let number = 2; names.has(path); number += 1) path = `${first}-${number}`;
-    names.set(path, scenario);
+    for (let number = 2; taken.has(path.toLowerCase()); number += 1) path = `${first}-${number}`;
+    taken.add(path.toLowerCase());
+    names.set(scenario, path);
   }
-  return new Map([...names].map(([path, scenario]) => [scenario, path]));
+  return names;
 }
 
 /** @throws OutputError if it cannot be written */

@@ -6,6 +6,7 @@ import { UsageError } from '../../options/usage-error.js';
 import { hasUserClasses } from '../../protocols/kit/built-in.js';
 import { customProtocolPath } from '../../scenario/load.js';
 import { entryModule } from '../files/package-root.js';
+import { checkInstallation } from '../hosts/async/tools.js';
 import { watchModuleState } from './module-state.js';
 
 const known = new WeakMap<Subject, Promise<Isolation | null>>();
@@ -19,6 +20,7 @@ export function isolationOf(subject: Subject): Promise<Isolation | null> {
 async function isolate({ scenario, source, changes }: Subject): Promise<Isolation | null> {
   const path = customProtocolPath(source.text, changes.overrides);
   if (path === null || !hasUserClasses(scenario.protocol)) return null;
+  checkInstallation();
   try {
     const library = await import(entryModule('index.js').href);
     const compiled = await compileSubmission(resolve(dirname(source.file), path), new Set(), library);

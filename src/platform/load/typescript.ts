@@ -4,6 +4,7 @@ import module from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
+import { checkInstallation } from '../hosts/async/tools.js';
 import { HOOKS_NEED_THREAD, type Next, registerHooks } from './module-hooks.js';
 
 // TypeScript is compiled with esbuild on every version of Node, because Node's own type stripping rejects enums and
@@ -37,6 +38,7 @@ export async function enableTypeScript(directory: string): Promise<void> {
     return;
   }
   if (isEnabled) return;
+  checkInstallation();
   isEnabled = true;
   // Stack traces must give the lines of the user's file.
   process.setSourceMapsEnabled(true);

@@ -4,6 +4,7 @@ import { type ProjectFlags, projectOf } from '../../../cli/project.js';
 import type { ReporterChoice } from '../../../cli/reporters.js';
 import type { ReportingPlan } from '../../../cli/reporting.js';
 import { UsageError } from '../../../options/usage-error.js';
+import { forwardSlashes } from '../../../platform/files/files.js';
 import type { SweepOptions } from '../../../platform/operations/sweep.js';
 import { quoted } from '../../../report/reproduce.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -71,6 +72,6 @@ export async function baselineOf(
     denyWarnings: flags.denyWarnings,
   });
   const { comparisonReport } = await import('../report/report.js');
-  const accept = `npx splitbrain ${[...command, '--reporter', `json=${baseline}`].map(quoted).join(' ')}`;
+  const accept = `npx splitbrain ${[...command, '--reporter', `json=${forwardSlashes(baseline)}`].map(quoted).join(' ')}`;
   return async (document) => comparisonReport(withAccept(await compare(document), accept));
 }

@@ -85,5 +85,5 @@ function withLocationInText(text: string, values: Record<string, string>): strin
 
 /** Inserts code at the start of a file without changing its line numbers. */
 function prefixed(text: string, code: string): string {
-  return text.replace(/^(#!.*\n)?/, (hashbang) => hashbang + code);
+  return text.replace(/^(#!.*\r?\n)?/, (hashbang) => hashbang + code);
 }

@@ -9,7 +9,7 @@ import { STDERR_BYTES_PER_EVENT, stderrLines } from '../../../hosts/shared/stder
 import type { Guard } from './guard.js';
 import { InputQueue } from './input-queue.js';
 import type { Pipes } from './pipes.js';
-import { endingOf } from './process-status.js';
+import { endingOf, HAS_PROC, recordedEnding, recordingStatus } from './process-status.js';
 import type { Watchdog } from './watchdog.js';
 
 /** The maximum size of one response, in bytes. */
@@ -75,6 +75,8 @@ export class ProgramProcess implements Child {
   private readonly queue: InputQueue;
   private readonly output: number;
   private readonly log: number;
+  /** The file that receives the exit status on a system without /proc. */
+  private readonly status: number | null;
   /** A multibyte character may be split across two reads. */
   private readonly decoder = new StringDecoder('utf8');
   private rest = '';
@@ -88,15 +90,19 @@ export class ProgramProcess implements Child {
 
   /** @throws ProgramError if the program cannot be started */
   constructor(name: string, command: readonly string[], place: Place, group: ProgramGroup) {
-    const [file = '', ...args] = command;
+    const [file = '', ...args] = HAS_PROC ? command : recordingStatus(command);
     const { cwd, time, blocks = time === 'virtual' } = place;
     const input = group.pipes.open(true, blocks);
     const output = group.pipes.open(blocks);
-    const log = join(group.directory, `log-${input.write}`);
-    this.log = openSync(log, 'w+');
-    unlinkSync(log);
+    this.log = openUnlinked(join(group.directory, `log-${input.write}`));
+    this.status = HAS_PROC ? null : openUnlinked(join(group.directory, `status-${input.write}`));
     const env = { ...process.env, SPLITBRAIN: time, PYTHONHASHSEED: '0', PYTHONUNBUFFERED: '1' };
-    const child = spawn(file, args, { stdio: [input.read, output.write, this.log], cwd, env, detached: true });
+    const child = spawn(file, args, {
+      stdio: [input.read, output.write, this.log, this.status ?? 'ignore'],
+      cwd,
+      env,
+      detached: true,
+    });
     child.on('error', () => {});
     child.unref();
     closeSync(input.read);
@@ -218,8 +224,9 @@ export class ProgramProcess implements Child {
 
   /** The exit status, which becomes available shortly after the process has closed its output. */
   private get ending(): string {
-    for (let waitedMs = 0; waitedMs < EXIT_MS && endingOf(this.pid) === null; waitedMs += 1) sleep(1);
-    return endingOf(this.pid) ?? '';
+    const read = () => (this.status === null ? endingOf(this.pid) : recordedEnding(this.status));
+    for (let waitedMs = 0; waitedMs < EXIT_MS && read() === null; waitedMs += 1) sleep(1);
+    return read() ?? '';
   }
 
   private write(text: string): void {
@@ -315,13 +322,19 @@ export class ProgramProcess implements Child {
   private close(): void {
     this.isGone = true;
     this.closeInput();
-    for (const end of [this.output, this.log]) closeSync(end);
+    for (const end of [this.output, this.log, this.status]) if (end !== null) closeSync(end);
   }
 
   private closeInput(): void {
     if (this.input !== null) closeSync(this.input);
     this.input = null;
   }
+}
+
+function openUnlinked(path: string): number {
+  const file = openSync(path, 'w+');
+  unlinkSync(path);
+  return file;
 }
 
 const sleeper = new Int32Array(new SharedArrayBuffer(4));

@@ -68,7 +68,7 @@ export function isInPath(program: string, { PATH = '', PATHEXT = '' } = process.
   return PATH.split(delimiter).some((each) => names.some((name) => existsSync(join(each, name))));
 }
 
-function problemWithPlatform(): string | null {
+export function problemWithPlatform(): string | null {
   if (process.platform !== 'win32') return null;
   return 'external programs need POSIX named pipes, which Windows lacks: run splitbrain in WSL (https://learn.microsoft.com/windows/wsl)';
 }

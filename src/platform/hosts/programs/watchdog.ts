@@ -1,5 +1,6 @@
 import { fstatSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
+import { HAS_PROC } from './process-status.js';
 
 /**
  * The response timeout for a program, in milliseconds. Virtual time is frozen while the simulator waits, so the timeout
@@ -13,7 +14,7 @@ const PATIENCE_MS = 10_000;
 const PATIENCE_LEFT_MS = 2000;
 /** The limit on standard error output per response. Without it, a program that logs in a loop would fill the disk. */
 const MOST_LOGGED = 64 * 2 ** 20;
-/** The limit on the resident memory of a program that has not responded for a second. It is enforced only on Linux. */
+/** The limit on the resident memory of a program that has not responded for a second. */
 const MOST_MEMORY = 2 * 2 ** 30;
 
 /** Indexes into the memory that both threads share. */
@@ -83,7 +84,13 @@ const watch = `
 const { fstatSync, readFileSync } = require('node:fs');
 const { workerData: { shared, originMs, memoryLimit } } = require('node:worker_threads');
 const floods = () => { try { return fstatSync(shared[${LOG}]).size > ${MOST_LOGGED}; } catch { return false; } };
-const resident = (pid) => /VmRSS:\\s*(\\d+)/.exec(readFileSync('/proc/' + pid + '/status', 'latin1'))[1] * 1024;
+const fromProc = (pid) => /VmRSS:\\s*(\\d+)/.exec(readFileSync('/proc/' + pid + '/status', 'latin1'))[1] * 1024;
+const fromPs = (group) => {
+  const table = require('node:child_process').execFileSync('ps', ['-A', '-o', 'pgid=', '-o', 'rss='], { encoding: 'latin1' });
+  const rows = table.split('\\n').map((row) => row.trim().split(/\\s+/).map(Number));
+  return Math.max(...rows.filter(([id]) => id === group).map(([, kilobytes]) => kilobytes * 1024));
+};
+const resident = ${HAS_PROC ? 'fromProc' : 'fromPs'};
 const exceedsMemory = (pid) => { try { return resident(pid) > memoryLimit; } catch { return false; } };
 for (;;) {
   Atomics.wait(shared, ${KILLED}, shared[${KILLED}], 100);
