@@ -83,6 +83,7 @@ export default async function main(): Promise<void> {
   expect(cli('run --coverage').stdout).toContain('functions not called  giveUp:4\n');
   expect(read(LCOV).match(/^SF:.*/gm)).toEqual(['SF:helper.cjs', 'SF:main.ts']);
   expect(missedIn('main.ts', read)).toEqual([
+    'async function giveUp(): Promise<void> {',
     'await sleep(2);',
     'if (helper.half(attempt) > 5) await giveUp();',
     "console.log('failed');",
