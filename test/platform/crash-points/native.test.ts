@@ -53,6 +53,28 @@ describe.runIf(isSupported)('crash points of native programs', () => {
     expect(text).toContain('two stores to the mapping of /home/counter');
   });
 
+  it('tells the states of a mapped file apart if only some recoveries read it', async () => {
+    const program = `
+fd = os.open("shared", os.O_RDWR | os.O_CREAT)
+assert not os.path.exists("busy") or os.read(fd, 1) != b"3", "rare value"
+os.ftruncate(fd, 0)
+os.ftruncate(fd, 1)
+memory = mmap.mmap(fd, 1)
+open("busy", "w")
+for value in b"1234":
+    memory[0] = value
+    os.getppid()
+os.remove("busy")
+events = open(os.environ["SPLITBRAIN_EVENTS"], "a", 1)
+for number in range(12):
+    events.write('{"process":0,"type":"invoke","f":"add","value":1}\\n')
+    os.fsync(fd)
+    events.write('{"process":0,"type":"ok","f":"add"}\\n')`;
+    const fields = { clients: { from: 'node', workload: 'g-set' }, expect: { always: [], eventually: [] } };
+    const { findings } = await hunt(scenario(program, { survives: ['kill'] }, fields));
+    expect(findings[0]!.cause).toContain('rare value');
+  });
+
   it('lets an overwritten store survive a power failure, or says that it cannot', async () => {
     const faults = [{ at: '100ms', crash: 'n1', torn: true, for: '20ms' }];
     const watched = scenario(MAPPED, {}, { faults, disk: { watchMappings: true } });
