@@ -27,8 +27,8 @@ it.runIf(isSupported)('blames no crash for a failure that needs none', async () 
 it.runIf(isSupported && find('gcc'))('shrinks a costly run to its one crash in a few runs', async () => {
   const source = 'int main() { if (mkdir("started", 0700) != 0) return 1; sync(); for (;;) usleep(300); }';
   const pauses = Array.from({ length: 20 }, (_, index) => ({ at: `${100 * (index + 1)}ms`, pause: 'n1', for: '1ms' }));
-  const faults = [...pauses, { at: '3s', crash: 'n1', for: '10ms' }];
-  const file = compiled(source, { faults, run: { for: '4s', settle: '1s', tests: [] } });
+  const faults = [...pauses, { at: '12s', crash: 'n1', for: '10ms' }];
+  const file = compiled(source, { faults, run: { for: '13s', settle: '1s', tests: [] } });
   const { shrunk } = await library.shrink(file, { seed: 1, maxRuns: 15 });
   expect(shrunk!.end).toBe('minimal');
   expect(shrunk!.text).not.toContain('pause:');
