@@ -126,8 +126,8 @@ class NothingLost implements Listener {
   }
 
   /**
-   * Judges clients that never stop writing. Their reads may be stale, so a read in the second half of the settle phase
-   * must contain only what was acknowledged before that phase. Returns false if this rule does not apply.
+   * Judges clients that never stop writing. Their reads may be stale, so the latest one must contain only the writes that
+   * are older than it by half the settle phase. Returns false if this rule does not apply.
    */
   private checkLatestRead(): boolean {
     const { latest } = this;
@@ -135,11 +135,12 @@ class NothingLost implements Listener {
     if (latest === null || settleAtUs === undefined) return false;
     const middleUs = (settleAtUs + world.now()) / 2;
     const hasFinalRead = this.last.size > 0 && this.lastWriteUs < middleUs;
-    const hasOldWrite = this.writes.some((write) => isAcknowledgedBy(settleAtUs, write));
+    const dueUs = latest.invokedUs - (middleUs - settleAtUs);
+    const hasOldWrite = this.writes.some((write) => isAcknowledgedBy(dueUs, write));
     if (hasFinalRead || latest.invokedUs < middleUs || !hasOldWrite) return false;
-    this.checkRead(latest, settleAtUs);
+    this.checkRead(latest, dueUs);
     this.context.leavesOut?.(
-      `${nothingLost.name} did not require the writes of the settle phase, because the clients kept writing`,
+      `${nothingLost.name} did not require the writes after ${seconds(dueUs)}, because the clients kept writing`,
     );
     return true;
   }
