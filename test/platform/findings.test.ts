@@ -41,7 +41,7 @@ describe('exceptions with different causes', () => {
     ]);
     writeFileSync(join(dirname(file), 'a.json'), (await run(file, '--shard', '1/1', '--reporter', 'json')).stdout);
     const { stdout } = await splitbrain(['merge', 'a.json'], { directory: dirname(file) });
-    expect(stdout).toContain('2 distinct exceptions');
+    expect(stdout).toContain('2 distinct causes');
   });
 
   it('are separate findings of a hunt, and shrinking keeps each cause', async () => {

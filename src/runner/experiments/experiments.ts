@@ -1,6 +1,7 @@
 import { progress } from '../../checkers/liveness/progress.js';
 import { readsConverge } from '../../checkers/liveness/reads-converge.js';
 import { hasDeadline } from '../../scenario/sections/eventually.js';
+import type { Microseconds } from '../../sim/message.js';
 import { isExpected } from '../checks/findings.js';
 import type { ProgramEnd } from '../run-result.js';
 import type { Interruptible } from '../turns.js';
@@ -9,12 +10,13 @@ import type { Continuation } from './continuation.js';
 import { awaitFinalReads, awaitRepairs, OF_FINAL_READS } from './convergence.js';
 import { awaitDeployments } from './deployments.js';
 import { budgetOf } from './goal.js';
-import { openGroups } from './operation-groups.js';
+import { judgeMissedDeadline, setAsideMissedDeadline } from './missed-deadline.js';
+import { type OperationGroup, openGroups } from './operation-groups.js';
 import { type Question, questionAbout } from './question.js';
 import { Recovery } from './recovery.js';
 import { awaitRestarts } from './restarts.js';
 import { checkSilentServers } from './silent-servers.js';
-import { awaitTests } from './unfinished-tests.js';
+import { awaitTests, awaitTimers } from './unfinished-tests.js';
 
 /**
  * Answers the questions that a run has left open, and reports the facts to its `PropertyChecker`. Retries come last,
@@ -31,7 +33,9 @@ export function* runExperiments(
   const { violations } = run.observers.judge;
   const isOpen = () => run.canContinue && violations.every((each) => isExpected(each, expect));
   if (awaitsRepairs && !isOpen()) yield* awaitRepairs(run);
+  const missed = setAsideMissedDeadline(run);
   if (isOpen()) yield* awaitTests(run, programs);
+  if (isOpen()) yield* awaitTimers(run);
   if (isOpen()) yield* awaitDeployments(run);
   if (isOpen()) yield* awaitRestarts(run);
   if (isOpen()) yield* awaitFinalReads(run);
@@ -41,18 +45,25 @@ export function* runExperiments(
   }
 
   const question = questionAbout(progress.name, run.scenario) ?? questionAbout(readsConverge.name, run.scenario);
-  if (question === null || !isOpen() || violations.some(({ property }) => property === question.property)) return;
-  if (run.observers.remaining.clients.length > 0) yield* retryOperations(run, question);
+  const isAsked = question !== null && violations.every(({ property }) => property !== question.property);
+  const hasClients = run.observers.remaining.clients.length > 0;
+  const stopped = isAsked && hasClients && isOpen() ? yield* retryOperations(run, question) : [];
+  if (missed !== null) judgeMissedDeadline(run, missed, question!, stopped);
 }
 
-/** Checks that the operations work again, and that their results are correct. */
-function* retryOperations(run: Continuation, question: Question): Interruptible<void> {
-  const { simulation, observers, scenario } = run;
-  const fromUs = simulation.now();
+/** Checks that the operations work again, and that their results are correct. Returns those that have stopped. */
+function* retryOperations(run: Continuation, question: Question): Interruptible<readonly OperationGroup[]> {
+  const fromUs = run.simulation.now();
+  const recovery = new Recovery(run, question);
   const isOnlyReads = question.property === readsConverge.name;
-  const works = yield* new Recovery(run, question).check(openGroups(run, isOnlyReads));
+  const works = yield* recovery.check(openGroups(run, isOnlyReads));
   if (works && !isOnlyReads) yield* checkSilentServers(run, question);
-  if (simulation.now() === fromUs || !run.canContinue) return;
+  if (run.simulation.now() > fromUs && run.canContinue) checkResults(run, fromUs);
+  return recovery.unexcused;
+}
+
+function checkResults(run: Continuation, fromUs: Microseconds): void {
+  const { simulation, observers, scenario } = run;
   run.checkAgain(OF_FINAL_READS);
   if (simulation.now() - fromUs < budgetOf(scenario).deadlineUs) return;
   for (const { name, user, listener } of observers.judge.properties) {

@@ -14,6 +14,8 @@ import { describeStopped, namesOf, type StoppedGroup } from './stop-wording.js';
 
 /** Finds out whether the operations that had not succeeded at the end of a run ever do. */
 export class Recovery {
+  /** The groups that have stopped for good without an excuse. */
+  readonly unexcused: OperationGroup[] = [];
   private readonly run: Continuation;
   private readonly question: Question;
   private readonly budget: Budget;
@@ -161,8 +163,8 @@ export class Recovery {
   private report(stops: readonly StoppedGroup[]): void {
     const { run, question } = this;
     if (!run.canContinue) return;
-    const unexcused = stops.filter(({ stop }) => !isExcused(stop));
-    const excuses = unexcused.map(({ group }) => group.excuse);
+    this.unexcused.push(...stops.filter(({ stop }) => !isExcused(stop)).map(({ group }) => group));
+    const excuses = this.unexcused.map(({ excuse }) => excuse);
     for (const [kind, same] of groupBy(stops, ({ stop }) => kindOfStop(stop)))
       run.observers.judge.report({ kind, property: question.property, ...describeStopped(run, same, excuses) });
   }

@@ -18,7 +18,7 @@ export class Retries {
     this.run = run;
     this.open = groups;
     this.untried = groups;
-    this.seenUntilUs = run.endUs;
+    this.seenUntilUs = run.endUs + 1;
     this.update();
   }
 
@@ -53,8 +53,8 @@ export class Retries {
 
   private update(): void {
     const { run } = this;
-    const ended = run.observers.history.endedSince(this.seenUntilUs + 1);
-    this.seenUntilUs = run.simulation.now();
+    const ended = run.observers.history.endedSince(this.seenUntilUs);
+    this.seenUntilUs = Math.max(this.seenUntilUs, run.simulation.now());
     this.open = this.open.filter((group) => !ended.some((each) => isSuccess(run, group, each)));
     this.untried = this.untried.filter((group) => !ended.some((each) => includes(run, group, each)));
   }
@@ -81,11 +81,11 @@ export class Retries {
 export function retry(run: Continuation, client: NodeId, command: ClientCommand): void {
   const { simulation, scenario, observers, excuses } = run;
   const { deadlineUs } = budgetOf(scenario);
-  // An operation of the run itself is an open question. Any other must not keep its client from trying the rest.
+  // An operation of the run itself must complete, unless it may rightly have stopped. No other may hold up its client.
   const isInTheWay = (operation: ClientOperation) =>
     operation.client === client &&
     operation.invokedUs + deadlineUs < simulation.now() &&
-    (operation.invokedUs > run.endUs || excuses.coversOperation(operation));
+    (operation.invokedUs > run.endUs || excuses.coversOperation(operation) || run.tolerance === 'unknown');
   const interrupts = !scenario.clients.isOpen && observers.history.inFlight.some(isInTheWay);
   run.tell(client, interrupts ? 'onCommand' : 'onRetry', command);
 }

@@ -58,6 +58,19 @@ export function* awaitTests(run: Continuation, programs: readonly ProgramEnd[]):
   run.checkAgain();
 }
 
+/** Waits for the timers that a listed test has left behind, because their callbacks may have assertions. */
+export function* awaitTimers(run: Continuation): Interruptible<void> {
+  const { scenario, simulation, observers } = run;
+  const tests = simulation.servers.filter((node) => scenario.run.tests?.includes(scenario.nodes[node]!.role ?? 'node'));
+  const hasTimers = (node: NodeId) =>
+    simulation.isUp(node) && hasFinished(simulation, node) && simulation.programsOf(node)[0]?.progress().hasTimers;
+  const goal = { isReached: () => !tests.some(hasTimers) };
+  if ((yield* pursue(run, goal, budgetOf(scenario).retriesUs)) || !run.canContinue) return;
+  const name = simulation.nameOf(tests.find(hasTimers)!);
+  const message = `${name} still had a timer at ${seconds(simulation.now())}, so a later assertion in it never ran`;
+  observers.judge.report({ kind: 'not-covered', property: TESTS, message });
+}
+
 function finishing({ simulation }: Continuation, tests: readonly NodeId[]): Goal {
   return { isReached: () => tests.every((node) => hasFinished(simulation, node)) };
 }

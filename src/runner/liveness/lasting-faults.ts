@@ -11,7 +11,7 @@ import { cutBy } from './permanent-failures.js';
 export type Tolerance = 'tolerated' | 'exceeded' | 'unknown';
 
 /** Whether the effect of a fault outlasts the run. */
-export function isLasting({ entry, endUs }: Episode): boolean {
+function isLasting({ entry, endUs }: Episode): boolean {
   return faultOf(entry).isLasting?.(entry.modifiers) ?? endUs === null;
 }
 

@@ -1,6 +1,5 @@
 import { AllTheSame } from '../../checkers/liveness/converged.js';
 import type { LivenessMonitor, Window, WindowOutcome } from '../../checkers/liveness/monitor.js';
-import { progress } from '../../checkers/liveness/progress.js';
 import type { LivenessContext, LivenessProperty } from '../../checkers/liveness/property.js';
 import { findLiveness } from '../../checkers/liveness/registry.js';
 import { ConvergesOnError } from '../../checkers/liveness/same-state.js';
@@ -19,7 +18,6 @@ import type { World } from '../../sim/world.js';
 import type { PropertyChecker } from '../checks/violations.js';
 import { replicasOf } from '../replicas.js';
 import { stackWithinRun } from '../stack.js';
-import { isLasting } from './lasting-faults.js';
 import { Excuses } from './may-stop.js';
 
 interface OpenWindow extends Window {
@@ -54,7 +52,6 @@ export class LivenessWatch implements FaultWatcher {
   /** The windows in the settle phase whose conditions were satisfied and must continue to hold. */
   private readonly met: { readonly window: OpenWindow; readonly outcome: number }[] = [];
   private count = 0;
-  private readonly episodes: Episode[] = [];
 
   /**
    * @param remaining a view of the cluster that excludes permanently failed nodes, because liveness properties do not
@@ -108,7 +105,6 @@ export class LivenessWatch implements FaultWatcher {
   }
 
   faultStarted(episode: Episode): void {
-    this.episodes.push(episode);
     // The liveness window that a fault opened is discarded if another fault starts before the window ends.
     this.keepOpen((window) => window.episode === null || window.episode === episode);
     this.openWindows((after) => isEdge(after, episode, 'start'), episode);
@@ -239,13 +235,11 @@ export class LivenessWatch implements FaultWatcher {
     const { name, awaitsNoMessage } = this.properties[window.expectation]!;
     const event = after.kind !== 'fault' ? after.kind : `the ${after.edge} of ${after.verb}`;
     const since = after.kind === 'anytime' ? seconds(window.fromUs) : `${event} (${seconds(window.fromUs)})`;
-    const mayBeIntended = name === progress.name && after.kind === 'settle' && this.episodes.some(isLasting);
-    const remedy = mayBeIntended ? " If the lasting faults may stop operations, list those in 'expect.mayStop'." : '';
     this.judge.record({
       property: name,
       kind: 'liveness',
       nodes: outcome.nodes,
-      message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}${remedy}`,
+      message: `not within ${seconds(withinUs)} after ${since}: ${outcome.message}`,
       atUs,
       topics: isBuiltIn(this.properties[window.expectation]!) ? (outcome.topics ?? {}) : undefined,
       evidence: () => outcome.evidence ?? [],

@@ -39,6 +39,8 @@ export class Excuses {
   /** Tells the user how to excuse these too. */
   remedyFor(further: readonly Partial<MayStop>[]): string {
     const own = Object.keys(this.scenario.clients.workload?.model.operations ?? {});
-    return `If that is intended, write this under 'expect': ${mayStopLine([this.declared, ...further], own)}`;
+    const all = further.filter(({ classes }) => classes?.includes('all'));
+    const parts = all.length > 0 ? all : [this.declared, ...further];
+    return `If that is intended, write this under 'expect': ${mayStopLine(parts, own)}`;
   }
 }

@@ -41,7 +41,7 @@ const safety = {
     severity: 'note',
     code: 'known-finding',
   },
-  restarted: { when: 'A program fails, and its `restart` policy starts it again.', severity: 'note' },
+  restarted: { when: 'A program exits, and its `restart` policy starts it again.', severity: 'note' },
   'excused-exit': { when: 'A program exits after a disk error with `may-exit`.', severity: 'note' },
   'gap-near-failure': {
     when: 'A seed fails, but the failing node, or one that is connected to it, used something that is not simulated.',

@@ -159,6 +159,10 @@ export class LocalHost implements Host, CopyWatcher {
     simulation.termination.quit(machine);
     simulation.serviceManager.restartAfterEnd(machine, backoff * delayUs, failure?.message);
     if (failure !== null) this.reportExcuse('restarted', 'its restart policy', failure);
+    else {
+      const message = `${machine.name} exited without an error, and its restart policy started it again`;
+      this.reportFact({ kind: 'restarted', property: `exit of ${machine.name}`, message });
+    }
   }
 
   restartsAfterDiskError(failure: ProgramFailure): boolean {

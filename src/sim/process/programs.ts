@@ -39,6 +39,8 @@ export interface Progress {
   readonly isLoaded: boolean;
   /** True if no timer or connection is left that could make a finished program do more. */
   readonly isDrained?: boolean;
+  /** True if a finished program has a timer for which Node would wait. */
+  readonly hasTimers?: boolean;
 }
 
 /** The view that a host gives of a user's program. These methods never change the run. */

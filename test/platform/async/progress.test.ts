@@ -35,6 +35,12 @@ const AMBIGUOUS = {
 };
 
 describe('a test', () => {
+  it('fails in a timer that expires after the run', async () => {
+    const client = "await ask(); setTimeout(() => { throw new Error('audit failed'); }, 5000)";
+    expect((await sweep(client, 0, { tests: ['client'] })).verdict).toBe('fail');
+    expect((await sweep(`${client}.unref()`, 0, { tests: ['client'] })).verdict).toBe('pass');
+  });
+
   it.each(Object.entries({ ...STRAIGHT, ...AMBIGUOUS }))(
     'with %s passes only in the seeds where it finishes',
     async (_, client) => {

@@ -74,9 +74,15 @@ describe('a lost shard', () => {
     expect(text).toMatch(/^'write' operations on x4 .* mayStop: \[reads, \{ keys: \[x1, x4\] \}\]/);
   });
 
-  it('misses no deadline if clients keep waiting for declared keys', () => {
+  it('misses only a listed deadline if clients keep waiting for it', () => {
     const clients = 'keys: 6, retry: { attempts: 1000 }';
-    expect(run({ clients }).text).toMatch(/not within 2.000 s.*'expect.mayStop'/);
+    expect(run({ clients })).toMatchObject({ verdict: 'pass', progress: 'not-judged', found: ['undeclared-stop'] });
+    expect(run({ clients, wanted: 'eventually: [progress]' }).text).toMatch(
+      /^not within 2.000 s.*mayStop: \[\{ keys: \[x1, x4\]/,
+    );
+    expect(run({ clients, faults: '{ at: 1s, crash: all, for: forever }' }).text).toMatch(
+      /^not within.*mayStop: \[all\]/,
+    );
     expect(run({ clients, wanted: 'mayStop: { keys: [x1, x4] }' })).toMatchObject({
       verdict: 'pass',
       found: expect.arrayContaining(['may-stop']),

@@ -28,6 +28,7 @@ export function progressOf(state: ProcessState, program: ProgramInfo, loop: Loop
       isFinished,
       isLoaded,
       isDrained: loop.isDrained,
+      hasTimers: [...state.timers.values()].some((timer) => !state.unreferenced.has(timer)),
     };
   }
   // Any call may be the one that the program waits for, because `Promise.all` hides which calls it combines.
