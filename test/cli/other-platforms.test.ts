@@ -14,7 +14,7 @@ function run(command: string, files: Readonly<Record<string, string>>, disguise 
 
 const withProcess = (field: string, value: string) =>
   `Object.defineProperty(process, '${field}', { value: '${value}' })`;
-const WINDOWS = withProcess('platform', 'win32');
+const WINDOWS = `${withProcess('platform', 'win32')}; delete process.env.MSYSTEM`;
 const OTHER_PROCESSOR = withProcess('arch', 'riscv64');
 const NO_PROC = `const fs = require('node:fs');
 for (const name of ['existsSync', 'readFileSync']) {
