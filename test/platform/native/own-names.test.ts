@@ -30,3 +30,14 @@ describe.runIf(problemWithPlatform() === null)("a system's setting with the name
     expect(code, stdout + stderr).toBe(0);
   });
 });
+
+it.runIf(problemWithPlatform() === null)("leaves a program's own observations to the program", () => {
+  const program = `export default (node) => {
+    for (const kind of ['paxos:vote', 'paxos:learn', 'transaction:decided']) node.observe({ kind, mine: node.name });
+    node.observe({ kind: 'paxos:vote', ballot: 1, value: node.name });
+  }`;
+  const scenario =
+    'scenario: a\nprotocol: { speaks: sockets, run: { a: ./a.js, b: sleep 0 } }\nnodes: 3\nrun: { for: 1s, seed: 1 }';
+  const directory = directoryWith({ 'a.js': program, 'a.yaml': scenario });
+  expect(splitbrain(['run', 'a.yaml'], { directory })).toMatchObject({ code: 0 });
+});

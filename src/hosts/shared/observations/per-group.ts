@@ -3,7 +3,7 @@ import { areMet } from '../../../checkers/property.js';
 import { type Listener, listenerMethod } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
-import { GROUP_ROLE, howToReport, isKind, type Kind, type Needs } from './kinds.js';
+import { GROUP_ROLE, howToReport, isKind, type Kind, type Needs, problemWithFields } from './kinds.js';
 
 type Callbacks = Readonly<Record<string, ((node: NodeId, observation: Observation) => void) | undefined>>;
 
@@ -29,6 +29,15 @@ export function whenReported(property: PropertyDefinition, needs: Needs, create 
   };
 }
 
+/** With `node.observe`, a program may use a kind such as `paxos:vote` for fields of its own. */
+function isUsersOwn(kind: Kind, observation: Observation): boolean {
+  if (!kind.includes(':')) return false;
+  const { ballot, value = '' } = observation as { ballot?: { round?: unknown } | null; value?: unknown };
+  const isConverted = typeof value === 'string' && (ballot === undefined || ballot?.round !== undefined);
+  const fields = Object.keys(observation).filter((name) => name !== 'kind');
+  return !isConverted || problemWithFields(kind, fields) !== null;
+}
+
 class PerGroup implements Listener {
   private readonly context: PropertyContext;
   private readonly needs: Needs;
@@ -51,7 +60,7 @@ class PerGroup implements Listener {
 
   onObservation(node: NodeId, observation: Observation): void {
     const kind = observation.kind === GROUP_ROLE ? 'role' : observation.kind;
-    if (!isKind(kind)) return;
+    if (!isKind(kind) || isUsersOwn(kind, observation)) return;
     const { group, role, lacksEpoch } = observation as { group?: string; role?: string; lacksEpoch?: true };
     if (kind === 'role' && (lacksEpoch || role !== this.context.leaderRole)) return;
     if (this.needs.flat().includes(kind)) this.count += 1;
