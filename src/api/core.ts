@@ -58,7 +58,15 @@ export type { Liar, Lie } from '../sim/byzantine.js';
 export type { DiskDamage } from '../sim/disk/disk-health.js';
 export type { Cell, Disk, DiskMap, Log } from '../sim/disk/disk-types.js';
 export type { UndoneChange } from '../sim/disk/file-store.js';
-export type { CustomFeed, DropReason, FaultEffect, Feeds, Hears, Listener } from '../sim/listening/listener.js';
+export type {
+  CustomFeed,
+  DropReason,
+  FaultEffect,
+  Feeds,
+  Hears,
+  LateResponse,
+  Listener,
+} from '../sim/listening/listener.js';
 export type {
   CustomObservation,
   Observation,
