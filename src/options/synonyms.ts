@@ -252,6 +252,23 @@ const INEXACT: Readonly<Record<string, string>> = {
   heartbeat: 'heartbeat-timeout failure-detector',
   reconfigure: 'join leave add remove add-node remove-node grow shrink scale',
   deploy: 'rolling-restart',
+  settle: 'recovery recovery-time',
+  think: 'stagger interval',
+  every: 'period cron schedule',
+  nth: 'count index',
+  jump: 'strobe',
+  clock: 'strobe-clock',
+  crash: 'fail-stop crash-stop',
+  kill: 'reset-peer',
+  heal: 'recover repair resume fix start',
+  all: 'rest others other remaining',
+  follower: 'followers',
+  forever: 'never',
+  'majority-minority': 'minority-third',
+  'election-safety': 'no-split-brain',
+  'strict-serializable': 'serializable serializability',
+  'ac5-termination': 'non-blocking',
+  'mistake-rate': 'false-positives false-suspicions false-alarms',
 };
 
 /** Returns true if replacing the word by its synonym may change what the user meant. */

@@ -59,7 +59,8 @@ function readMetric(
   for (const { key, keySpan } of map.entries) {
     if (key === 'atMost' || key === 'atLeast') continue;
     const bound = alikeBound(key);
-    const fixes = bound === null ? [] : [{ edits: [renaming(keySpan, key, bound)], words: `'${bound}'` }];
+    const fixes =
+      bound === null ? [] : [{ edits: [renaming(keySpan, key, bound)], words: `'${bound}'`, ...guessIfStrict(key) }];
     problems.error(keySpan, `unknown bound '${shortened(key)}'`, { expected: 'atMost or atLeast', fixes });
   }
   const [most, least] = [valueAt(map, 'atMost'), valueAt(map, 'atLeast')];
@@ -84,10 +85,17 @@ function asReported(tree: Tree | null): readonly Fix[] {
 
 /** A plain value, such as `2s` or `"< 2s"`, is a bound on the side on which the metric is worse. */
 function asBound(tree: Tree, metric: Metric | undefined): readonly Fix[] {
-  const [, sign, value] = (tree.kind === 'scalar' && /^([<>]?)=?\s*(\d.*)$/.exec(tree.text)) || [];
+  const [, sign = '', value] = (tree.kind === 'scalar' && /^([<>]?=?)\s*(\d.*)$/.exec(tree.text)) || [];
   if (value === undefined) return [];
-  const text = `{ ${sign === '>' || (sign === '' && metric?.moreIsBetter) ? 'atLeast' : 'atMost'}: ${value} }`;
-  return [{ edits: [replacing(tree.span, text)], words: `'${text}'` }];
+  const isLower = /[<>]/.test(sign) ? sign.startsWith('>') : metric?.moreIsBetter;
+  const text = `{ ${isLower ? 'atLeast' : 'atMost'}: ${value} }`;
+  return [{ edits: [replacing(tree.span, text)], words: `'${text}'`, ...guessIfStrict(sign) }];
+}
+
+/** A bound includes its limit, so `lost-writes: { below: 1 }` would come to allow a lost write. */
+function guessIfStrict(comparison: string): Pick<Fix, 'isGuess' | 'isPartial'> {
+  const isStrict = /^(below|under|above|over|\w+Than|lt|gt|[<>=])$/i.test(comparison);
+  return isStrict ? { isGuess: true, isPartial: true } : {};
 }
 
 function alikeBound(key: string): string | null {

@@ -1,5 +1,5 @@
 import { faultNamed } from '../../../faults/traits.js';
-import { suggestName, synonymOf } from '../../../options/synonyms.js';
+import { isInexact, suggestName, synonymOf } from '../../../options/synonyms.js';
 import { onOneLine } from '../../fixes/apply.js';
 import { type Fix, removing, renaming, rewriting } from '../../fixes/fix.js';
 import type { Problems } from '../../text/problem.js';
@@ -85,7 +85,7 @@ export function exampleFor(
       message: `there is no field '${typed.key}': write the fault's name as the key and its target as the value`,
       fixes: formOf(word)
         ? inForm(typed, word, null)
-        : [fix(typed, [field], 0, verb === null || subject !== target || target === null)],
+        : [fix(typed, [field], 0, verb === null || isInexact(word, verb) || subject !== target || target === null)],
     };
   }
   // In `netem: n1, delay: 1s`, the correction should apply to the name of the fault.
