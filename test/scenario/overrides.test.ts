@@ -197,6 +197,7 @@ matrix: { nodes: [3, 5], network.duplicate: [0%, 1%] }
   test('one can be selected by its name', () => {
     expect(load(text, { variant: 'lossy' }).scenarios).toHaveLength(4);
     expect(load(text, { variant: 'lossy,nodes=3,duplicate=1%' }).scenarios).toHaveLength(1);
+    expect(load(text, { variant: 'lossy,network.duplicate=1%' }).scenarios).toHaveLength(2);
     expect(headings(load(text, { variant: 'losy' }))[0]).toContain("--variant losy  unknown variant 'losy'");
     expect(headings(load(MINIMAL, { variant: 'x' }))).toEqual([
       expect.stringMatching(/^--variant x {2}\S+\.yaml has no variants$/),

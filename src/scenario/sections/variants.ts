@@ -140,18 +140,18 @@ function shortName(path: string, paths: readonly string[]): string {
 /**
  * Selects variants by name. An exact label selects one variant. Any other name selects every label that contains the
  * parts of that name in order. For example, a variant's name selects all its matrix rows, and `nodes=3` selects that
- * row in all variants.
+ * row in all variants. A matrix path may be written in full, as the table of results shows it.
  */
 export function selectVariants(variants: readonly Variant[], name: string): readonly Variant[] {
   const exact = variants.filter(({ label }) => label === name);
-  return exact.length > 0 ? exact : variants.filter(({ steps }) => isPartOf(name, steps));
+  return exact.length > 0 ? exact : variants.filter((variant) => isPartOf(name, variant));
 }
 
-function isPartOf(name: string, steps: readonly string[]): boolean {
-  const rest = steps.reduce(
-    (left, step) => (`${left},`.startsWith(`${step},`) ? left.slice(step.length + 1) : left),
-    name,
-  );
+function isPartOf(name: string, { steps, axes }: Variant): boolean {
+  const rest = axes.reduce((left, { path, value }, index) => {
+    const step = [steps[index]!, `${path}=${value}`].find((each) => `${left},`.startsWith(`${each},`));
+    return step === undefined ? left : left.slice(step.length + 1);
+  }, name);
   return rest === '';
 }
 
