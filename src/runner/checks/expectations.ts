@@ -25,7 +25,11 @@ interface Case {
 }
 
 /** What the runs show about one expectation: that it holds, or the fact that keeps it from passing. */
-type Outcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & { readonly seed?: number | null };
+type Outcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & {
+  readonly seed?: number | null;
+  readonly isAboutOneSeed?: boolean;
+  readonly isCensored?: boolean;
+};
 
 /** Checks every expectation of a scenario against its runs, in file order. */
 export function checkExpectations(all: Case): readonly ExpectationResult[] {
@@ -66,20 +70,33 @@ function isUnreported(
   return (kind === 'always' || kind === 'eventually') && isOptional(name, scenario.protocol);
 }
 
-function resultOf(outcome: Outcome, scope: Scope): Pick<ExpectationResult, 'verdict' | 'detail' | 'firstSeed'> {
-  const firstSeed = outcome.seed ?? null;
-  if (outcome.kind === 'holds') return { verdict: 'pass', detail: outcome.message, firstSeed };
+function resultOf(outcome: Outcome, scope: Scope): Omit<ExpectationResult, 'kind' | 'name' | 'line'> {
+  const { seed, isAboutOneSeed, isCensored } = outcome;
+  const facts = {
+    firstSeed: seed ?? null,
+    ...(isAboutOneSeed && { isAboutOneSeed }),
+    ...(isCensored && { isCensored }),
+  };
+  if (outcome.kind === 'holds') return { verdict: 'pass', detail: outcome.message, ...facts };
   const verdict = unmetVerdict(outcome.kind, scope);
-  return { verdict, detail: verdict === 'inconclusive' ? whyInconclusive(outcome, scope) : outcome.message, firstSeed };
+  return {
+    verdict,
+    detail: outcome.message,
+    ...facts,
+    ...(verdict === 'inconclusive' && whyInconclusive(outcome, scope)),
+  };
 }
 
-function whyInconclusive(fact: Fact, scope: Scope): string {
+function whyInconclusive(fact: Fact, scope: Scope): Pick<ExpectationResult, 'detail' | 'isAboutOneSeed'> {
   const needsMoreSeeds = unmetVerdict(fact.kind, 'part') === 'not-judged';
   if (needsMoreSeeds && scope === 'out-of-time')
-    return `undecided when the time budget ran out: ${fact.message}. Increase --time-budget`;
+    return { detail: `undecided when the time budget ran out: ${fact.message}. Increase --time-budget` };
   if (fact.kind === 'statistic-out-of-bounds')
-    return `${fact.message} in this seed; this bound can be checked only over a whole sweep. Run all seeds`;
-  return fact.kind === 'idle-check' ? `nothing to check: ${textOf(fact)}` : textOf(fact);
+    return {
+      detail: `${fact.message} in this seed; this bound can be checked only over a whole sweep. Run all seeds`,
+      isAboutOneSeed: true,
+    };
+  return { detail: fact.kind === 'idle-check' ? `nothing to check: ${textOf(fact)}` : textOf(fact) };
 }
 
 const KNOWN: Outcome = { kind: 'known-finding', message: 'known to fail' };
@@ -102,7 +119,7 @@ function checkAlways(
   const broken = evidence.violated.get(name);
   if (broken !== undefined) {
     if (evidence.findings.isOnlyKnown(name)) return KNOWN;
-    return { kind: 'violated', message: `violated in ${seedCount(broken.seeds)}`, seed: broken.first };
+    return { kind: 'violated', message: `violated in ${seedCount(broken.seeds)}`, ...firstOf(broken) };
   }
   if (evidence.undecided.has(name)) return undecidedIn(evidence, name);
   const why = evidence.examined.whyIdle(name);
@@ -115,9 +132,18 @@ function checkAlways(
   return { kind: 'holds', message: '' };
 }
 
+function firstOf({ seeds, first }: { readonly seeds: number; readonly first: number | null }) {
+  return { seed: first, isAboutOneSeed: seeds === 1 };
+}
+
 function undecidedIn(evidence: Evidence, name: string): Outcome {
   const { seeds, why, first } = evidence.undecided.get(name)!;
-  return { kind: 'undecided', message: `not decided in ${seedCount(seeds)}: ${why}`, remedy: IN_REASON, seed: first };
+  return {
+    kind: 'undecided',
+    message: `not decided in ${seedCount(seeds)}: ${why}`,
+    remedy: IN_REASON,
+    ...firstOf({ seeds, first }),
+  };
 }
 
 /** The remedy for a check that the scenario lists, and that examined nothing. */
@@ -132,7 +158,7 @@ function checkEventually({ scenario, evidence }: Case, expectation: EventuallyEx
   const windows = evidence.windows[index];
   if (windows !== undefined && windows.late.seeds > 0) {
     if (evidence.findings.known.has(property)) return KNOWN;
-    return { kind: 'late', message: `not in ${seedCount(windows.late.seeds)}`, seed: windows.late.first };
+    return { kind: 'late', message: `not in ${seedCount(windows.late.seeds)}`, ...firstOf(windows.late) };
   }
   if (evidence.undecided.has(NOT_SIMULATED)) return ENDED_EARLY;
   if (evidence.undecided.has(property)) return undecidedIn(evidence, property);
@@ -177,7 +203,12 @@ function checkNever(all: Case, name: string): Outcome {
   const { marks, runs } = all.evidence;
   const reached = marks.get(name);
   if (reached === undefined) return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'holds', message: inNoneOf(runs) };
-  return { kind: 'violated', message: `in ${reached.seeds} of ${seedCount(runs)}`, seed: reached.first };
+  return {
+    kind: 'violated',
+    message: `in ${reached.seeds} of ${seedCount(runs)}`,
+    seed: reached.first,
+    isAboutOneSeed: runs === 1,
+  };
 }
 
 function checkViolated(all: Case, name: string): Outcome {
@@ -210,12 +241,16 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
     const remedy = howToGetSamples(metric, scenario);
     return { kind: isOnlyShown(expectation) ? 'remark' : 'idle-check', message: 'no samples', remedy };
   }
-  if (isOnlyShown(expectation))
-    return { kind: 'remark', message: figureOf(statistics, stat && statisticOf(stat, samples, statistics)) };
+  if (isOnlyShown(expectation)) {
+    const shown = stat && statisticOf(stat, samples, statistics);
+    const isCensored = (shown ?? statistics.min) === Number.POSITIVE_INFINITY;
+    return { kind: 'remark', message: figureOf(statistics, shown), isCensored };
+  }
   if (hasEndedEarly(all)) return ENDED_EARLY;
   const { isMet, tooHigh, tooLow, value } = judged(expectation, samples, statistics.unit);
   const message = measured(value, statistics);
-  if (isMet) return { kind: 'holds', message };
+  const isCensored = value === Number.POSITIVE_INFINITY;
+  if (isMet) return { kind: 'holds', message, isCensored };
   const seed = evidence.firstOutside(index);
   // If the bound applies to the worst sample, running more seeds cannot reverse the result.
   const isOnWorst = (tooHigh && (stat ?? 'max') === 'max') || (tooLow && (stat ?? 'min') === 'min');
@@ -226,10 +261,12 @@ function checkMetric(all: Case, expectation: MetricExpectation, index: number): 
       message: `${message}, as in seed ${seed}, but the observed part meets the bound`,
       remedy: howToObserveLonger(scenario),
       seed,
+      isAboutOneSeed: true,
+      isCensored,
     };
   }
   const isFinal = isOnWorst && evidence.samples.hasSettledOn(metric);
-  return { kind: isFinal ? 'sample-out-of-bounds' : 'statistic-out-of-bounds', message, seed };
+  return { kind: isFinal ? 'sample-out-of-bounds' : 'statistic-out-of-bounds', message, seed, isCensored };
 }
 
 /** Clients that stop, or only read, in the settle phase cannot observe a recovery in it. */
