@@ -50,6 +50,7 @@ const GROUPS: readonly (readonly [Laws, readonly string[]])[] = [
       'redundancy-time',
       'decision-time',
       'in-doubt-time',
+      'in-doubt-time.longest',
       'lock-hold-time',
     ],
   ],

@@ -1,12 +1,14 @@
 import type { ScenarioResult, Verdict } from '../runner/result.js';
 import type { Threshold } from '../runner/threshold/threshold.js';
 import type { Painter } from './painter.js';
-import { figure } from './quantities.js';
+import { figure, never } from './quantities.js';
 import { tableLines } from './terminal/table.js';
 import { printable, wrap } from './terminal/text.js';
 import { glyphOf } from './terminal/verdict.js';
 
 const BAR_WIDTH = 16;
+/** Beside an infinite figure, which has a full bar, the largest finite one has a bar of this length. */
+const BESIDE_INFINITE = 0.5;
 
 /** The result of `find`, as the terminal and the HTML report show it. */
 export interface ThresholdPlot {
@@ -26,17 +28,19 @@ export interface ThresholdPlot {
 export function thresholdPlot(threshold: Threshold): ThresholdPlot {
   const { goal, path, firstPassing, plotted, tried } = threshold;
   const most = Math.max(...tried.map((each) => each.figure ?? 0));
+  const longest = tried.some(({ isCensored }) => isCensored) ? BESIDE_INFINITE : 1;
+  const lengthOf = (measured: number) => (measured > 0 ? (longest * measured) / most : 0);
   return {
     answer: `${goal} ${path} that passes: ${firstPassing ?? 'none found'}`,
     reason: reasonFor(threshold),
     headings: [path, plotted.name],
-    rows: tried.map(({ value, verdict, cause, figure: measured }) => {
+    rows: tried.map(({ value, verdict, cause, figure: measured, isCensored }) => {
       const otherCause = cause === plotted.name ? '' : (cause ?? '');
       return {
         value,
         verdict,
-        figure: figure(measured, plotted.unit),
-        length: most > 0 ? Math.max(0, measured ?? 0) / most : 0,
+        figure: isCensored ? never : figure(measured, plotted.unit),
+        length: isCensored ? 1 : lengthOf(measured ?? 0),
         remark: value === firstPassing ? '← answer' : otherCause,
       };
     }),

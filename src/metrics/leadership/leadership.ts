@@ -17,6 +17,8 @@ import { type Entry, type LeadershipLog, leadershipLogOf } from './leadership-lo
 import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';
 import { downtimesOf, wasWrittenWithout } from './unlogged-failovers.js';
 
+export const UNDETECTED = 'not suspected while the fault lasted';
+
 /** Each transaction has a fixed coordinator, which no other coordinator replaces. */
 const hasFailovers = ({ leaderRole, transactions }: MeasuredProtocol) =>
   leaderRole !== null && transactions === undefined;
@@ -35,7 +37,7 @@ export const leaderRole = defineMetrics(
         (protocol.leaderRole !== null && hostOf(protocol).isDeclared) ||
         mayBeDetector(protocol) ||
         protocol.observes?.includes('role') === true,
-      afterFault: { about: () => 'failure noticed' },
+      afterFault: { about: () => 'failure noticed', ifCensored: UNDETECTED },
     },
     'failover-time': {
       unit: 'ms',

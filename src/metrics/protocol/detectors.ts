@@ -47,8 +47,9 @@ export const detectors = defineMetrics(
     },
     'message-rate': {
       unit: '1/s',
-      per: 'node',
-      about: 'The average number of messages that each node sends per second in a run.',
+      per: 'node, up or down',
+      about:
+        'The average number of messages that each node sends per second in a run. A node that is down counts too, and sends none.',
       appliesTo,
     },
   },

@@ -1,21 +1,41 @@
 import type { Listener } from '../../sim/listening/listener.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
-import { defineMetrics, type MeasuredRun, type Meter, mayReportAnything, observedFor } from '../metric.js';
+import type { MeasuredEpisode } from '../measured-episode.js';
+import {
+  defineMetrics,
+  type MeasuredProtocol,
+  type MeasuredRun,
+  type Meter,
+  mayReportAnything,
+  observedFor,
+  type Sample,
+} from '../metric.js';
 
 export const IN_DOUBT_TIME = 'in-doubt-time';
+/** A fault blocks so few of a run's transactions that no percentile over all votes shows them. */
+const LONGEST_DOUBT = 'in-doubt-time.longest';
 
 /** A wait at the end of a run is an ordinary commit in progress, unless it is this many times the longest other wait. */
 const UNUSUAL_FACTOR = 2;
+
+const appliesTo = (protocol: MeasuredProtocol) => protocol.transactions !== undefined || mayReportAnything(protocol);
 
 export const inDoubt = defineMetrics(
   {
     [IN_DOUBT_TIME]: {
       unit: 'ms',
+      per: 'vote',
       mainFigure: { rank: 8, statistic: 'max' },
       about: 'Per participant and transaction: time from its yes vote until it learns the decision.',
       words: ['doubt', 'uncertain', 'blocked', 'blocking'],
-      appliesTo: (protocol) => protocol.transactions !== undefined || mayReportAnything(protocol),
+      appliesTo,
+    },
+    [LONGEST_DOUBT]: {
+      unit: 'ms',
+      about: 'Per disruptive fault: the longest in-doubt-time that overlaps the fault.',
+      afterFault: { about: () => 'from vote to decision' },
+      appliesTo,
     },
   },
   ({ world }) => new Doubts(world),
@@ -32,12 +52,18 @@ interface Doubt {
   state: 'reported' | 'logged' | 'lost' | 'asked';
 }
 
+interface Wait {
+  readonly sinceUs: Microseconds;
+  readonly lengthUs: Microseconds;
+  readonly isFinished: boolean;
+}
+
 class Doubts implements Listener, Meter {
   private readonly world: World;
   private readonly open = new Map<string, Doubt>();
   /** A program may repeat its vote after the decision, as when it replays its log. */
   private readonly decided = new Set<string>();
-  private readonly lengths: Microseconds[] = [];
+  private readonly finished: Wait[] = [];
 
   constructor(world: World) {
     this.world = world;
@@ -65,7 +91,8 @@ class Doubts implements Listener, Meter {
   onTransactionDecided(node: NodeId, { transaction }: OfTransaction): void {
     const key = keyOf(node, transaction);
     const doubt = this.open.get(key);
-    if (doubt !== undefined) this.lengths.push(this.world.now() - doubt.sinceUs);
+    if (doubt !== undefined)
+      this.finished.push({ sinceUs: doubt.sinceUs, lengthUs: this.world.now() - doubt.sinceUs, isFinished: true });
     this.open.delete(key);
     this.decided.add(key);
   }
@@ -75,15 +102,34 @@ class Doubts implements Listener, Meter {
     if (!this.open.has(key) && !this.decided.has(key)) this.open.set(key, { node, sinceUs: this.world.now(), state });
   }
 
-  samples({ endUs, service }: MeasuredRun) {
-    const longestUs = this.lengths.reduce((most, each) => Math.max(most, each), 0);
+  samples({ endUs, episodes, service }: MeasuredRun) {
+    const longestUs = longestOf(this.finished);
     const usualUs = Math.min(UNUSUAL_FACTOR * longestUs, service.rule.deadlineUs);
     const unfinished = [...this.open.values()]
       .filter(({ node, state }) => state !== 'lost' && !this.world.isDown(node))
       .filter(({ state, sinceUs }) => state === 'asked' || endUs - sinceUs > usualUs)
-      .map(({ sinceUs }) => observedFor({ value: null, fault: null }, endUs - sinceUs));
-    return { [IN_DOUBT_TIME]: [...this.lengths, ...unfinished] };
+      .map(({ sinceUs }) => ({ sinceUs, lengthUs: endUs - sinceUs, isFinished: false }));
+    const waits = [...this.finished, ...unfinished];
+    return {
+      [IN_DOUBT_TIME]: waits.map(({ lengthUs, isFinished }) => sampleOf(lengthUs, isFinished, null)),
+      [LONGEST_DOUBT]: episodes.filter(({ disrupts }) => disrupts).flatMap((episode) => longestDuring(episode, waits)),
+    };
   }
+}
+
+function longestDuring({ id, startUs, endUs }: MeasuredEpisode, waits: readonly Wait[]): readonly Sample[] {
+  const untilUs = endUs ?? Number.POSITIVE_INFINITY;
+  const overlapping = waits.filter(({ sinceUs, lengthUs }) => sinceUs <= untilUs && sinceUs + lengthUs >= startUs);
+  const areFinished = overlapping.every(({ isFinished }) => isFinished);
+  return overlapping.length === 0 ? [] : [sampleOf(longestOf(overlapping), areFinished, id)];
+}
+
+function longestOf(waits: readonly Wait[]): Microseconds {
+  return waits.reduce((most, { lengthUs }) => Math.max(most, lengthUs), 0);
+}
+
+function sampleOf(lengthUs: Microseconds, isFinished: boolean, fault: number | null): Sample {
+  return observedFor({ value: isFinished ? lengthUs : null, fault }, lengthUs);
 }
 
 function keyOf(node: NodeId, transaction: string): string {

@@ -2,7 +2,7 @@ import type { Listener } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
-import { backAt, detectionBefore } from '../leadership/leadership.js';
+import { backAt, detectionBefore, UNDETECTED } from '../leadership/leadership.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import { defineMetrics, type MeasuredRun, type Meter } from '../metric.js';
 import { type Detectors, detectorsOf, mayBeDetector } from './is-detector.js';
@@ -16,7 +16,7 @@ export const lastDetection = defineMetrics(
       unit: 'ms',
       about: 'Per server that a fault disables: time until every observer has suspected it.',
       appliesTo: mayBeDetector,
-      afterFault: { about: () => 'last observer suspects' },
+      afterFault: { about: () => 'last observer suspects', ifCensored: UNDETECTED },
     },
   },
   (context) => new LastDetection(context.world, detectorsOf(context)),

@@ -198,7 +198,15 @@ const threshold = v.object({
   isMonotonic: v.boolean(),
   confirmedBy: v.nullable(v.object({ first: count, last: count })),
   plotted: v.object({ name: text, unit: v.picklist(['ms', 'share', 'count', '1/s']) }),
-  tried: v.array(v.object({ value: text, verdict, cause: v.nullable(text), figure: v.nullable(finite) })),
+  tried: v.array(
+    v.object({
+      value: text,
+      verdict,
+      cause: v.nullable(text),
+      figure: v.nullable(finite),
+      isCensored: v.optional(v.boolean()),
+    }),
+  ),
 });
 
 const scenario = object(

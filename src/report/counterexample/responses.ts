@@ -111,7 +111,8 @@ function faultMarker(text: string, fired: FiredEntry, cellUs: number, runs: numb
   const { firstUs: first, lastUs: last, episodes, seeds } = fired;
   const once = episodes === seeds;
   const seconds = (us: number) => Math.round(us / 100_000) / 10;
-  const when = first === last ? duration(first) : `${seconds(first)}..${seconds(last)} s`;
+  const range = seconds(first) === seconds(last) ? `about ${seconds(first)}` : `${seconds(first)}..${seconds(last)}`;
+  const when = first === last ? duration(first) : `${range} s`;
   const often = once ? '' : `, ${number(episodes / seeds)} times per seed`;
   const where = seeds < runs ? ` in ${seeds} of ${runs} seeds` : '';
   const steady = once && last - first <= 2 * cellUs;

@@ -23,5 +23,6 @@ export type Threshold = {
     readonly verdict: Verdict;
     readonly cause: string | null;
     readonly figure: number | null;
+    readonly isCensored?: boolean | undefined;
   }[];
 };

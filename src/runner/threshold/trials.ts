@@ -73,7 +73,9 @@ export function thresholdOf(find: Find, trials: readonly Trial[], confirmedBy: T
       .map((trial) => {
         const figure = trial.figures.get(name)?.value;
         const { verdict, cause } = trial;
-        return { value: textOf(trial)!, verdict, cause, figure: Number.isFinite(figure) ? figure! : null };
+        const shown = { value: textOf(trial)!, verdict, cause };
+        if (figure === Number.POSITIVE_INFINITY) return { ...shown, figure: null, isCensored: true };
+        return { ...shown, figure: Number.isFinite(figure) ? figure! : null };
       }),
   };
 }

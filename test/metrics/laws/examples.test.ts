@@ -39,6 +39,23 @@ describe('metrics', () => {
     expect(warningsOf(fast)).toBe('');
   });
 
+  it('show the doubt that a fault causes, which the percentiles of all votes hide', () => {
+    const result = inDoubt('2500ms');
+    expect(result.metrics['in-doubt-time']!.p90).toBeLessThan(20);
+    expect(textOf(result)).toMatch(/in-doubt-time\.longest\D+2\.5\d /);
+  });
+
+  it('say when a recovery is only the wait for a request', () => {
+    const reportOn = (crash: string) => textOf(swept({ ...raft, faults: [{ at: '1s', crash, for: '1s' }] }));
+    expect(reportOn('follower')).toContain('no unusual stall');
+    expect(reportOn('leader')).not.toContain('no unusual stall');
+  });
+
+  it('do not blame the end of the run for a fault that is too short to detect', () => {
+    const result = swept({ protocol: 'heartbeat', faults: [{ at: '1s', pause: 'n1', for: '20ms' }] });
+    expect(textOf(result)).toContain('∞ not suspected while the fault lasted');
+  });
+
   it('split the redundancy time into the fault and the catch-up, and print one sample once', () => {
     const result = swept({ ...raft, faults: [{ at: '1s', crash: 'follower', for: '3s' }] }, 1);
     expect(result.metrics['redundancy-time']!.max! - result.metrics['catch-up-time']!.max!).toBeCloseTo(3000);
@@ -120,6 +137,19 @@ describe('a comparison', () => {
     const recovery = scenarios[0]!.metrics.find(({ name }) => name === 'recovery-time')!;
     expect(recovery.change.estimate).toBeLessThan(0.1);
     expect(recovery.outcome).toBe('regression');
+  });
+
+  it('finds a longer doubt after a fault among many healthy transactions', async () => {
+    const reportWith = (decisionTimeout: string) => {
+      const scenario = {
+        ...raft,
+        protocol: { use: 'two-phase-commit', decisionTimeout },
+        faults: [{ when: { sent: 'Vote', nth: 10 }, isolate: 'sender', for: '3s' }],
+      };
+      return scenariosIn(reportDocument([swept(scenario, 10)], { version: '1' }) as never, 'report.json');
+    };
+    const { scenarios } = compareScenarios(await reportWith('100ms'), await reportWith('1100ms'), () => 0.1);
+    expect(scenarios[0]!.metrics.find(({ name }) => name === 'in-doubt-time.longest')!.outcome).toBe('regression');
   });
 
   it('multiplies a p-value by the number of tests', () => {

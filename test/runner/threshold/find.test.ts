@@ -66,6 +66,16 @@ it('answers each cell of a matrix', async () => {
   expect(text).toMatch(/119ms .* 120ms .*\n299ms .* 300ms /);
 });
 
+it('plots a figure that is never reached as the largest', async () => {
+  const { text } = await found({
+    protocol: { use: 'paxos', proposers: 1 },
+    expect: { metrics: { 'ballots-to-decide': { atMost: 1 } } },
+    find: { largest: 'network.latency', in: '1..200ms' },
+  });
+  expect(text).toMatch(/ 1ms +1 +█{8}\n/);
+  expect(text).toMatch(/ 200ms +∞ +█{16}/);
+});
+
 it('fails if no value passes', async () => {
   const { verdict, threshold } = await found({ find: { ...heartbeat.find, in: '50..60ms' } });
   expect(verdict).toBe('fail');
