@@ -2,7 +2,7 @@
 
 export type { LivenessMonitor, Window, WindowOutcome } from '../checkers/liveness/monitor.js';
 export type { LivenessContext, LivenessProperty, LivenessSubject } from '../checkers/liveness/property.js';
-export type { Moment, PropertyContext, PropertyDefinition, Violation } from '../checkers/property.js';
+export type { Moment, PropertyContext, PropertyDefinition, Violation, ViolationTopics } from '../checkers/property.js';
 export { TransactionLog } from '../checkers/transactions/index.js';
 export { type AsyncSource, defineAsync } from '../hosts/async/define.js';
 export type { AsyncNode, AsyncResult, CallOptions } from '../hosts/async/guest/api.js';
