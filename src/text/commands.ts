@@ -44,6 +44,14 @@ export function hasWindowsShell(): boolean {
   return system?.platform === 'win32' && system.env?.['MSYSTEM'] === undefined;
 }
 
+/** Returns the shell command that copies a file. The `copy` of cmd takes a forward slash for an option. */
+export function copyCommand(from: string, to: string): string {
+  if (!hasWindowsShell()) return `cp ${quoted(from)} ${quoted(to)}`;
+  const paths = [from, to].map((path) => quotedText(path.replaceAll('/', '\\')));
+  // Outside quotes, `copy` also splits a name at `+` and `=`.
+  return `copy ${paths.map((path) => (/^[^"']*[+=]/.test(path) ? `"${path}"` : path)).join(' ')}`;
+}
+
 /** Quotes a path or a `name=value` for the shell. A Windows path gets forward slashes, which every shell leaves alone. */
 export function quoted(word: string): string {
   const isWindowsPath = system?.platform === 'win32' && !word.includes('=');

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { directoryWith, splitbrain } from './binary.js';
@@ -46,6 +46,16 @@ it.each([stored('a.js'), stored('a.ts'), { 'a.js': '', 'a.yaml': scenario('{ mai
     });
   },
 );
+
+it('prints a command that cmd has to accept a baseline', () => {
+  const files = { 'a.yaml': 'scenario: a\nprotocol: raft\nnodes: 3\nclients: 1\nrun: { for: 1s, seeds: 1..10 }' };
+  const report = (latency: string) => {
+    const { directory } = run(`run a.yaml --jobs 1 --set network.latency=${latency} --reporter json=a.json`, files);
+    return readFileSync(join(directory, 'a.json'), 'utf8');
+  };
+  const reports = { 'ci/old.json': report('1ms'), 'a+b.json': report('9ms') };
+  expect(run('compare ci/old.json a+b.json', reports, WINDOWS).text).toContain('copy "a+b.json" "ci\\old.json"');
+});
 
 it('names the place of inexact maths', () => {
   expect(run('run a.yaml --deny-warnings', stored('a.js', 'Math.sin(1);\n'))).toMatchObject({

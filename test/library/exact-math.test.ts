@@ -17,6 +17,8 @@ it.each(['log', 'exp', 'sin', 'cos', 'pow'] as const)('%s agrees with Math', (na
 it.each([
   ['const a: number = Math.sin(b)', 'Math.sin'],
   ['const { floor, exp } = Math', 'Math.exp'],
+  ["Math['cos'](a)", 'Math.cos'],
+  ['Math?.tan(a)', 'Math.tan'],
   ['10 ** -4', "'**'"],
   ['Math.pow(1.5, tries)', 'Math.pow'],
   ['2 ** tries + Math.pow(2, tries) + a ** 2 + 10 ** 6 + 3n ** b + Math.sqrt(a)', undefined],

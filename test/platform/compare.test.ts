@@ -264,7 +264,7 @@ it('run --baseline and compare agree in every report', () => {
   const checked = cli('compare', 'base.json', 'run.json', ...reporters('compare'));
   expect([ran.code, checked.code]).toEqual([1, 1]);
   expect(checked.stdout).toMatch(/recovery-time .* REGRESSION\s+also regressed:[\s\S]*operation-latency/);
-  expect(checked.stdout).toContain('cp run.json base.json');
+  expect(checked.stdout).toMatch(/(cp|copy) run\.json base\.json/);
   expect(ran.stdout).toContain(checked.stdout.split('\n\n')[0]);
   expect(ran.stdout).toContain('✖ FAIL  small  recovery-time regressed');
   expect(ran.stdout + read('run.markdown')).not.toContain('✔');

@@ -36,6 +36,9 @@ it.each([
   ['for a in 1; do\n b\n c; done', '-c', 'for a in 1; do\n b\n c; done'],
   ['cat <<E\n- a\nE', '-ec', 'cat <<E\n- a\nE'],
   ['A=~/a server', '-c', 'A=~/a exec server'],
+  ['a\r\nb\r\n', '-ec', 'a\nb'],
+  ['a \\\r\n b', '-c', 'exec a \\\n b'],
+  ['printf "a\r\n" | b', '-c', 'printf "a\r\n" | b'],
   ['DEBUG=1 server', '-c', 'exec env DEBUG=1 server'],
 ])('runs %j in a shell', (text, flags, script) => {
   expect(parse(text).shell?.command).toEqual(['sh', flags, script]);
@@ -64,6 +67,9 @@ it.each([
   ['a\nb\n  c', 'line'],
   ['server --hosts a;b', 'data'],
   ['java -cp lib/* Main', 'data'],
+  ['match \\d+', 'data'],
+  ['match a\\.b|wc', 'word'],
+  ["echo it's", 'data'],
 ])('reports the two readings of %j', (text, kind) => {
   expect(parse(text).ambiguities).toMatchObject([{ kind }]);
 });
@@ -72,6 +78,14 @@ it('tells placeholders from variables', () => {
   expect(expand('{name} ${name} {ip} ${ip}', { id: 0 as NodeId, nodeName: () => 'n1' })).toBe(
     'n1 ${name} 10.0.0.1 ${ip}',
   );
+});
+
+it.each([
+  ['a ${name}_PORT ${name}', 'a $n1_PORT ${name}'],
+  ['n0=4 n1=5; a ${name}', 'n0=4 n1=5; a $n1'],
+  ['a --peers n1=b ${name}', 'a --peers n1=b ${name}'],
+])('lets a placeholder select only a defined variable in %j', (text, expected) => {
+  expect(expand(text, { id: 0 as NodeId, nodeName: () => 'n1' }, { n1_PORT: '1' })).toBe(expected);
 });
 
 it.skipIf(process.platform === 'win32')(

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { checkLinearizability } from '../../src/checkers/linearizability/index.js';
 import type { Reply, Request, Result } from '../../src/models/client.js';
 import { defineProtocol } from '../../src/protocols/kit/define.js';
@@ -13,7 +13,7 @@ const OK: Result = { outcome: 'ok', value: null };
 const DELAY_US = 300_000;
 
 /** Runs a register that responds late to every write. */
-function run({ stores = true, result = OK as Result, clients = '', attempts = 1 }) {
+function run({ stores = true, result = OK as Result, clients = '', attempts = 1, monitor = {} }) {
   class Register extends Node<Reply> {
     private value: unknown = null;
     private readonly held: { readonly client: NodeId; readonly reply: Reply }[] = [];
@@ -41,10 +41,18 @@ function run({ stores = true, result = OK as Result, clients = '', attempts = 1 
     timers: { Respond: true },
     workloads: ['register'],
     properties: ['linearizable'],
+    liveness: [
+      {
+        name: 'own',
+        about: 'Always holds.',
+        source: 'None',
+        create: () => ({ begin() {}, end: () => ({ kind: 'met', tookUs: 0 }), ...monitor }),
+      },
+    ],
   });
   const text = `clients: { count: 1, keys: 1, rate: 10/s, mix: { read: 3, write: 1 }, timeout: 30ms, retry: { attempts: ${attempts} }, ${clients} }
 run: { for: 3s, settle: 1s }
-expect: { eventually: [] }`;
+expect: { eventually: [own] }`;
   const scenario = scenarioOf(text, protocol);
   const { result: outcome, record } = runSeed(scenario, 1, { record: true });
   const written = checkLinearizability(record!.history, scenario.clients.workload!.model, { refusals: 'observed' });
@@ -60,6 +68,13 @@ it.each(['', 'arrivals: open'])('a late acknowledgement must be true (%s)', (cli
 it('a late response changes neither the hash nor the metrics', () => {
   const { hash, metrics, operations } = run({ result: { outcome: 'unknown' } });
   expect(run({})).toMatchObject({ hash, metrics, operations });
+});
+
+it("a user's liveness monitor keeps a method called onLate to itself", () => {
+  const monitor = { onLate: vi.fn(), onOk: vi.fn() };
+  run({ monitor });
+  expect(monitor.onOk).toHaveBeenCalled();
+  expect(monitor.onLate).not.toHaveBeenCalled();
 });
 
 it('a late refusal counts only if the request was sent once', () => {

@@ -10,6 +10,7 @@ import type { Status } from '../../sim/world.js';
 import { causeOfException } from '../shared/causes.js';
 import { NotSimulatedError } from '../shared/errors.js';
 import { MachineNode } from '../shared/machine-node.js';
+import { withNodeName } from '../shared/node-name.js';
 import { ObservationReporter } from '../shared/observations/reporter.js';
 import { PROCESS_OPTION, type ProcessOptions } from '../shared/process-options.js';
 import { NodeFiles, projectImage } from './node-files.js';
@@ -126,9 +127,7 @@ export abstract class AsyncHost extends MachineNode<Readonly<Record<string, unkn
       ...this.programOptions(),
       stored: store.slice(1, store.length),
       hasLostDisk: this.#beside != null && (host.incarnation ?? 1) > 1,
-      env: Object.fromEntries(
-        variables.map(([name, value]) => [name, value.replaceAll('{name}', host.nodeName!(this.id))]),
-      ),
+      env: Object.fromEntries(variables.map(([name, value]) => [name, withNodeName(value, host.nodeName!(this.id))])),
       acceptsSerialTransactions: transactions === 'serial',
       project,
       net: (this.#beside ?? this.machine).net.attach({

@@ -10,10 +10,15 @@ const encoder = new TextEncoder();
 const bytesOf = (text: string): string => textOf(encoder.encode(text));
 
 /** Returns the contents of a file on a node, with one character per byte. They are empty for a directory. */
-export function installedBytes(content: FileContent, host: Host, resources: Resources): string {
-  if (typeof content === 'string') return expand(bytesOf(content), host);
+export function installedBytes(
+  content: FileContent,
+  host: Host,
+  resources: Resources,
+  env: ServerOptions['env'],
+): string {
+  if (typeof content === 'string') return expand(bytesOf(content), host, env);
   const bytes = resources.file(content.from) ?? '';
-  return content.isInput ? withoutByteOrderMark(bytes) : expand(bytes, host);
+  return content.isInput ? withoutByteOrderMark(bytes) : expand(bytes, host, env);
 }
 
 /** Converts text with a byte order mark to plain UTF-8. Other files are unchanged, because they may be binary. */
@@ -47,7 +52,7 @@ export function rootImage(
   const names = host.nodes.map((node) => host.nodeName!(node));
   const imageOf = (content: FileContent) =>
     (typeof content === 'string' ? null : resources.directory(content.from)) ??
-    fileImage(installedBytes(content, host, resources));
+    fileImage(installedBytes(content, host, resources, options.env));
   const files: Record<string, Image> = {
     ...(program.image && { '/': program.image }),
     '/etc/hosts': fileImage(hostsFile(names) + roleLines(host, options, program)),

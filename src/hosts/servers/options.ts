@@ -3,6 +3,7 @@ import type { Durability } from '../../os/fs/durability.js';
 import { addressOf } from '../../os/net/names.js';
 import type { Host } from '../../sim/node.js';
 import { READY } from '../../sim/process/service-manager.js';
+import { withNodeName } from '../shared/node-name.js';
 import type { LogPattern } from './log-patterns.js';
 import type { SystemEditor } from './overrides.js';
 
@@ -60,10 +61,8 @@ export function commandFor(commands: ServerOptions['run'] | undefined, role: str
 }
 
 /** Replaces `{name}` and `{ip}` in an argument, a variable or a file. After a `$`, they are the user's own variables. */
-export function expand(text: string, host: Pick<Host, 'id' | 'nodeName'>): string {
-  return text.replace(/(?<!\$)\{(name|ip)\}/g, (_, word) =>
-    word === 'ip' ? addressOf(host.id) : host.nodeName!(host.id),
-  );
+export function expand(text: string, host: Pick<Host, 'id' | 'nodeName'>, env?: ServerOptions['env']): string {
+  return withNodeName(text, host.nodeName!(host.id), env).replace(/(?<!\$)\{ip\}/g, addressOf(host.id));
 }
 
 /** Whether the first word of a command names an async program instead of a server. */

@@ -78,8 +78,8 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
     });
     return {
       program,
-      args: [path!, ...args.map((word) => expand(word, host))],
-      variables: variables.map(([key, value]) => `${key}=${expand(value, host)}`),
+      args: [path!, ...args.map((word) => expand(word, host, options.env))],
+      variables: variables.map(([key, value]) => `${key}=${expand(value, host, options.env)}`),
     };
   }
 
@@ -95,7 +95,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
       options.cpus,
       options.fileSystem,
       options.files,
-      contents.map((content) => installedBytes(content, host, resources)),
+      contents.map((content) => installedBytes(content, host, resources, options.env)),
       host.nodes.map((node) => host.nodeName!(node)),
     ]);
     const sources = contents.flatMap((each) => (typeof each === 'string' ? [] : each.from));
@@ -145,7 +145,7 @@ export abstract class ServerNode extends MachineNode<ServerOptions> {
   }
 
   queueCommand(command: OperatorCommand): boolean {
-    const words = [command].flat().map((word) => expand(word, this.host));
+    const words = [command].flat().map((word) => expand(word, this.host, this.ownOptions.env));
     return this.#process?.queueCommand(typeof command === 'string' ? words[0]! : words) ?? false;
   }
 

@@ -8,7 +8,7 @@ import { localModules } from './imports.js';
 const FUNCTION = '(?:a?(?:sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log1p|log2|log10|pow)';
 const INEXACT = new RegExp(`^${FUNCTION}$`);
 /** Spares most files the time to load the parser. */
-const CANDIDATE = new RegExp(String.raw`Math\s*\.${FUNCTION}\b|=\s*Math\b(?!\.)|(?<![/*])\*\*(?![/*])`);
+const CANDIDATE = new RegExp(String.raw`Math\W+${FUNCTION}\b|=\s*Math\b(?!\.)|(?<![/*])\*\*(?![/*])`);
 
 /** Describes the first use in each local module of a protocol, such as `Math.sin (jitter.js:7)`. */
 export async function inexactMathIn(entry: string): Promise<readonly string[]> {
@@ -45,7 +45,7 @@ function operationAt(tokens: readonly string[], index: number): string | null {
   if (at(0) !== 'Math') return null;
   if (at(2) === 'pow' && at(5) === ',' && isExactPower(at(4), at(7) === ')' ? at(6) : '')) return null;
   const isDestructured = at(-2) === '}' && at(-1) === '=' && at(1) !== '.';
-  const names = isDestructured ? tokens.slice(tokens.lastIndexOf('{', index), index) : [at(2)];
+  const names = isDestructured ? tokens.slice(tokens.lastIndexOf('{', index), index) : [at(2).replace(/['"]/g, '')];
   const name = names.find((each) => INEXACT.test(each));
   return name === undefined ? null : `Math.${name}`;
 }

@@ -2,7 +2,7 @@
  * Interprets a command that is written as one text. A command with shell syntax runs in `sh`. Any other command starts
  * directly, and each word that `sh` would read differently is reported.
  */
-import { expandable, splitWords, unquoted, type Word } from './shell-words.js';
+import { expandable, splitWords, unquoted, type Word, withUnixLineEnds } from './shell-words.js';
 
 export interface CommandLine {
   /** The arguments, without their quotes. */
@@ -46,11 +46,15 @@ const CLEARLY_QUOTED = /\s|^([\w.-]+=)?['"]/;
 const BRACKETS = /[[(]|\{(?!(name|ip)\})/;
 const SPECIAL = /[|;&<>]|^[~#]/;
 const PARAMETER = /\$[\w$?!#*@-]/;
+/** An escape that `sh` does not need, as in `\d+` or `a\.b`, belongs to a regular expression. */
+const REGEX_ESCAPE = /^\\[\w.]/;
+/** A quote that is never closed, which `sh` rejects. */
+const LONE_QUOTE = /^['"]$/;
 const PATTERN = /[*?]|\[.+\]/;
 
 /** @param variables the names that the environment defines */
 export function parseCommandLine(given: string, variables: readonly string[]): CommandLine {
-  const split = splitWords(given.trimStart());
+  const split = splitWords(withUnixLineEnds(given.trimStart()));
   const words = withContinuations(split.words);
   const shell = shellFor(words, split.rest.trimEnd(), variables);
   return {
@@ -149,9 +153,11 @@ function ambiguousWords(words: readonly Word[]): readonly Ambiguity[] {
   return words.flatMap((word, index): Ambiguity | [] => {
     const { text, bare } = word;
     const differs = SPECIAL.test(bare) || PARAMETER.test(expandable(word)) || argumentOf(word) !== unquoted(word);
-    if (!differs && !PATTERN.test(bare)) return [];
+    const deservesNote = PATTERN.test(bare) || word.parts.some((part) => LONE_QUOTE.test(part));
+    if (!differs && !deservesNote) return [];
+    const isRegex = word.parts.some((part) => REGEX_ESCAPE.test(part)) && !SPECIAL.test(bare);
     const isOptionValue = isOption(word) ? text.includes('=') : /^-[^=]+$/.test(words[index - 1]?.text ?? '');
-    const isData = !differs || isOptionValue || BRACKETS.test(bare) || text.includes('://');
+    const isData = !differs || isRegex || isOptionValue || BRACKETS.test(bare) || text.includes('://');
     return { kind: isData ? 'data' : 'word', text };
   });
 }

@@ -34,6 +34,14 @@ export function splitWords(text: string): { readonly words: readonly Word[]; rea
   }
 }
 
+/** Converts a text with CRLF between its words. If only a quotation has CRLF, that is data, as in an HTTP request. */
+export function withUnixLineEnds(text: string): string {
+  const { words, rest } = splitWords(text);
+  const hasCrlf = words.some(({ before, parts }) => before.includes('\r\n') || parts.includes('\\\r'));
+  const hasPlainLine = /(?<!\r)\n/.test(text);
+  return (hasCrlf || rest.includes('\r\n')) && !hasPlainLine ? text.replaceAll('\r\n', '\n') : text;
+}
+
 /** Returns null if the part is never closed. */
 function endOfPart(text: string, start: number, openers: RegExp | undefined): number | null {
   if (text[start] === '\\') return start + 2;

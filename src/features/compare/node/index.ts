@@ -3,8 +3,8 @@ import { readSweep, scenariosIn } from '../../../platform/formats/read-report.js
 import type { Stored } from '../../../platform/formats/stored-format.js';
 import type { CommonOptions } from '../../../platform/operations/options.js';
 import { plainPainter } from '../../../report/painter.js';
-import { quoted } from '../../../report/reproduce.js';
 import type { Scenario } from '../../../scenario/scenario.js';
+import { copyCommand } from '../../../text/commands.js';
 import { compareScenarios } from '../compare.js';
 import { comparisonText } from '../report/text.js';
 import type { Comparison } from '../result.js';
@@ -45,7 +45,7 @@ export async function compare(
   const names = [...before, ...after].flatMap(({ units }) => Object.keys(units));
   const compared = compareScenarios(before, after, toleranceOf(options, names), options.denyWarnings);
   const areFiles = typeof baseline === 'string' && typeof current === 'string';
-  const comparison = areFiles ? withAccept(compared, `cp ${quoted(current)} ${quoted(baseline)}`) : compared;
+  const comparison = areFiles ? withAccept(compared, copyCommand(current, baseline)) : compared;
   return { ...comparison, text: comparisonText(comparison, { painter: options.painter ?? plainPainter, columns: 80 }) };
 }
 
