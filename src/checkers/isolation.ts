@@ -25,7 +25,10 @@ class Isolation implements Listener {
   onEnd(): void {
     const { model, world } = this.context;
     const kind = transactionModels.find((name) => name === model?.name);
-    if (kind === undefined) return;
+    if (kind === undefined) {
+      this.context.leavesOut?.('isolation was not checked, because the workload has no transactions');
+      return;
+    }
     const events = this.context.events ?? this.context.history;
     const log = new TransactionLog(kind);
     for (let index = 0; index < events.length; index += 1) {

@@ -67,6 +67,8 @@ export class CommandClient
       this.mayAsk();
       return;
     }
+    // The operation may still take effect, so it stays open, as if the reply had been lost.
+    if (result.outcome === 'unknown') return;
     if (this.options.answers > 1 && this.answers.hear(from, result) < this.options.answers) return;
     this.seen = seen;
     for (const server of servers) {

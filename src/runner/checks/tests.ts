@@ -18,7 +18,7 @@ const MOST_FRAMES = 4;
 /** Returns how each program ended the run. Servers that have not finished are left out. */
 export function programEnds({ nodes, run, expect }: Scenario, simulation: Simulation): readonly ProgramEnd[] {
   const { programs, servers } = simulation;
-  const ends = servers.flatMap((id: NodeId): readonly ProgramEnd[] => {
+  return servers.flatMap((id: NodeId): readonly ProgramEnd[] => {
     const names = { node: nodes[id]!.name, role: nodes[id]!.role ?? 'node' };
     const declared = run.tests && (run.tests.includes(names.role) ? 'test' : 'server');
     const [program] = simulation.programsOf(id);
@@ -37,9 +37,11 @@ export function programEnds({ nodes, run, expect }: Scenario, simulation: Simula
     if (isFinished) return [{ ...names, kind, isFinished }];
     return kind === 'server' ? [] : [{ ...names, kind, isFinished, isLoaded, where: placeOf(program) }];
   });
-  // A scenario may kill one of several equal workers, to see whether the others finish.
-  const hasFinished = (role: string) => ends.some((end) => end.role === role && end.isFinished);
-  return ends.filter(({ role, endedBy }) => endedBy !== 'fault' || !hasFinished(role));
+}
+
+/** A scenario may kill one of several equal workers, to see whether the others finish. */
+export function isReplacedByPeer({ role, endedBy }: ProgramEnd, all: readonly ProgramEnd[]): boolean {
+  return endedBy === 'fault' && all.some((other) => other.role === role && other.isFinished);
 }
 
 /** Without `run.tests`, a program may be a test until it accepts requests. */
