@@ -8,6 +8,7 @@ it.each([
 ])('records the outcome %s as %j', (outcome, expected) => {
   const kinds: string[] = [];
   const client = new CommandClient({
+    nodes: [],
     options: { plan: { commands: [[{ f: 'write', key: 'x', value: 1 }]] }, index: 0, servers: [], answers: 1 },
     observe: ({ kind }: { kind: string }) => kinds.push(kind),
   } as unknown as Host);
