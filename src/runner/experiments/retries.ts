@@ -1,3 +1,4 @@
+import { progress } from '../../checkers/liveness/progress.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { ClientCommand } from '../../workloads/client.js';
 import type { ClientOperation } from '../../workloads/history-recorder.js';
@@ -5,6 +6,7 @@ import type { Interruptible } from '../turns.js';
 import type { Continuation } from './continuation.js';
 import { budgetOf, pursue } from './goal.js';
 import { includes, isSuccess, type OperationGroup, widestOf } from './operation-groups.js';
+import { questionAbout } from './question.js';
 
 /** Makes the clients try some groups of operations, and tracks which of them have succeeded. */
 export class Retries {
@@ -72,8 +74,15 @@ export class Retries {
       if (others.length === 0) continue;
       const group = pending.find(suits) ?? run.draws.pick(others);
       unassigned.delete(group);
-      retry(run, client, { f: run.draws.pick(group.types), key: group.key, server: undefined });
+      retry(run, client, { f: run.draws.pick(group.types), key: group.key, server: this.firstServer() });
     }
+  }
+
+  /** A client that always asks its nearest server would never find a new leader, which says nothing about the servers. */
+  private firstServer(): NodeId | undefined {
+    const { scenario, contacts, draws } = this.run;
+    const isTied = scenario.clients.ask === 'nearest' && questionAbout(progress.name, scenario)?.hasDeadline === false;
+    return isTied ? draws.pick([...contacts.servers]) : undefined;
   }
 }
 

@@ -69,19 +69,6 @@ describe.runIf(isSupported)('a hunt of servers that report observations', () => 
     expect(kinds).toEqual(['deposed-writer', 'repaired-logs', 'contested-votes', 'snapshots', 'reported-steps']);
   });
 
-  it('expects no response for a client that is tied to a follower', async () => {
-    const protocol = { speaks: 'sockets', run: 'sleep 1000', driver: './driver.mjs' };
-    const directory = project({ 'driver.mjs': 'export default () => {};' });
-    const { subjects } = await load(directory, { protocol, nodes: 3, clients: { workload: 'kv' }, run: undefined });
-    const programs = { writers: [], files: [], links: [], eventsPerSecond: 1, observed: ['role'] };
-    const profile = { ...DEFAULT_PROFILE, hasLeader: true, programs };
-    const generator = new ScenarioGenerator(BaseScenario.of(subjects[0]!, 4), { name: 'test', profile });
-    const scenarios = Array.from({ length: 250 }, (_, index) => generator.of(index + 1).scenario);
-    const tied = scenarios.filter(({ clients }) => clients.ask === 'nearest');
-    expect(tied.length).toBeGreaterThan(0);
-    expect(tied.flatMap(({ expect }) => expect.eventually.map(({ property }) => property))).not.toContain('progress');
-  });
-
   it('finds a replica that is stuck', async () => {
     const { failures } = await hunted(`[ $HOSTNAME = n1 ] && ${report('"apply","index":1,"command":1')}`, 1);
     expect(failures).toEqual({ converged: 1 });

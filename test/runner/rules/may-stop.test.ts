@@ -141,6 +141,10 @@ expect: { always: [], ${wanted} }`);
       'clients give up before the replies arrive',
       `protocol: raft\nclients: { timeout: 10ms, retry: { attempts: 1 } }\nnetwork: { latency: 20ms }\nexpect: { ${wanted} }`,
     ],
+    [
+      'clients ask only a server that has gone',
+      `protocol: raft\nclients: { ask: nearest, retry: { attempts: 1 } }\nfaults: [{ at: 500ms, crash: n1, for: forever }]\nexpect: { ${wanted} }`,
+    ],
     ['a check of the history is repeated', `protocol: zab\nclients: { rate: 10/s }\nexpect: { ${wanted} }`],
     [
       'a lock stays with a lost client',

@@ -6,7 +6,6 @@ import { findLiveness, reportedLivenessOf } from '../../../checkers/liveness/reg
 import { faultOf } from '../../../faults/traits.js';
 import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
-import { hostOf } from '../../../protocols/kit/host.js';
 import type { Document } from '../../../scenario/index.js';
 import { recoveryAllowanceUs } from '../../../scenario/recovery-allowance.js';
 import type { Scenario } from '../../../scenario/scenario.js';
@@ -82,17 +81,13 @@ export function untimedProperties(scenario: Scenario, base: BaseScenario): reado
   const { protocol, options, clients, expect } = scenario;
   if (base.sets('expect', 'eventually')) return [];
   const promised = [...(protocol.promisesEventually?.(options) ?? protocol.liveness), ...base.listedLiveness];
-  // A client that the hunt has tied to one server is never served again if that server only redirects it to a new leader.
-  const isTied = clients.ask === 'nearest' && !hostOf(protocol).isDeclared && !base.sets('clients', 'ask');
-  const expectsResponses = (clients.count > 0 && !isTied) || clients.from !== undefined;
+  const hasHistory = clients.count > 0 || clients.from !== undefined;
   return [...new Set(promised)].filter((name) => {
     const { needsNoDeadline, needsClients, needs } = findLiveness(name, protocol)!;
     // No control excuses these, so only scenarios with reliable hardware check them.
     if (needs !== undefined) return false;
     return (
-      needsNoDeadline &&
-      (expectsResponses || !needsClients) &&
-      expect.eventually.every(({ property }) => property !== name)
+      needsNoDeadline && (hasHistory || !needsClients) && expect.eventually.every(({ property }) => property !== name)
     );
   });
 }
