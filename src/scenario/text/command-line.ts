@@ -101,7 +101,9 @@ function shellFor(words: readonly Word[], comment: string, variables: readonly s
   const bare = bareOf(words);
   const first = words[0]?.bare ?? '';
   const expanded = words.map((word) => word.before + expandable(word)).join('');
-  const certain = /&&/.exec(bare) ?? ASSIGNMENT.exec(first) ?? SHELL_WORD.exec(first);
+  // Unless something else needs a shell, `.` is the Go package in the scenario's directory.
+  const shellWord = first === '.' ? null : SHELL_WORD.exec(first);
+  const certain = /&&/.exec(bare) ?? ASSIGNMENT.exec(first) ?? shellWord;
   const syntax =
     certain ??
     OPERATOR.exec(bare) ??
