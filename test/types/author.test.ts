@@ -95,7 +95,7 @@ const mistakes: readonly Mistake[] = [
   {
     what: 'a property that violates without saying where',
     change: ['violate([node], ', 'violate('],
-    says: 'Expected 2-5 arguments',
+    says: 'Expected 2-6 arguments',
   },
   {
     what: 'receives that forgets a message',
