@@ -343,6 +343,8 @@ export class Replica
   isServed(digest: Digest): void {
     this.numbered.delete(digest);
     if (!this.waiting.delete(digest) || this.isPrimary || digest !== this.awaited) return;
+    // A replica that catches up during a view change must not start its timer without a quorum; see `track`.
+    if (!this.view.value.isEntered && this.waitingSince === null) return;
     if (this.waitingSince !== null && this.now() - this.waitingSince < this.patience() / 4) {
       this.doublings = Math.max(0, this.doublings - 1);
     }

@@ -11,6 +11,12 @@ class DistinctReplicas implements Listener {
     this.context = context;
   }
 
+  /** A crash may have undone the latest layouts. */
+  onRestart(node: NodeId): void {
+    const { world } = this.context;
+    if (world.plays(node, 'coordinator')) this.before = world.diskOf(node).cell('layout', NO_LAYOUT).value;
+  }
+
   onCell(node: NodeId, name: string, value: unknown): void {
     const { world, options } = this.context;
     if (name !== 'layout' || !world.plays(node, 'coordinator')) return;
