@@ -54,6 +54,7 @@ const faults: readonly string[] = [
   'at: 500ms, restore: any, for: 200ms',
   'at: 500ms, restore: n1, empty: true, for: 200ms',
   'at: 500ms, deploy: all, set: { heartbeat: 20ms }, every: 100ms, down: 50ms, for: 400ms',
+  'at: 500ms, deploy: all, graceful: true, every: 100ms, for: 400ms',
   'at: 500ms, deploy: n3, bug: no-deduplication, name: n2, addresses: { n1: n2 }, for: 400ms',
   'at: 700ms, heal: all',
 ];

@@ -193,7 +193,11 @@ function trigger(nodes: number): Text {
   return fc.constantFrom(...events).chain((event) => {
     const subjects = fc.constantFrom(...subjectsOf(event, { protocol: raft }).names);
     const beside = fc.subarray([...TRIGGER_EVENTS[event].beside] as string[]);
-    const fixed: Record<string, Text> = { unsynced: fc.constant('true'), where: fc.constant('{ term: 1 }') };
+    const fixed: Record<string, Text> = {
+      uptime: fc.constant('100ms'),
+      unsynced: fc.constant('true'),
+      where: fc.constant('{ term: 1 }'),
+    };
     const filter = (name: string) => (fixed[name] ?? who).map((it) => `, ${name}: ${it}`);
     const parties = beside.chain((list) => fc.tuple(...list.map(filter)));
     const nth = fc.oneof(
