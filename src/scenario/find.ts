@@ -1,4 +1,4 @@
-import { type Distribution } from '../sim/random/distribution.js';
+import type { Distribution } from '../sim/random/distribution.js';
 import { parseSearchRange, type SearchRange, settingText } from './fields/search-range.js';
 import { FIND_FIELDS } from './fields/table.js';
 import type { Setting } from './sections/variants.js';
