@@ -4,3 +4,5 @@ scenario: pysyncobj-deposed-leader
 clients: { count: 3, rate: 10/s, timeout: 300ms, ask: any, until: settle }
 faults: [{ at: 2s, isolate: leader }]
 run: { for: 7s, settle: 6s, seeds: 1..20 }
+# A client that stops may abandon its last operation, which would miss the deadline of progress.
+expect: { always: [state-machine-safety], eventually: [] }

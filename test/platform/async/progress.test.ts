@@ -103,7 +103,7 @@ describe('a program that a fault keeps down', () => {
     ['is a stopped test', { stop: 'slow1' }, {}, /^inconclusive.*slow1 was down when the run ended/s],
     ['finishes after its restart', { kill: 'slow1', for: '10ms' }, {}, /^pass$/],
     ['had finished', { kill: 'slow1', at: '900ms' }, {}, /^pass/],
-    ['has a peer that finishes', { kill: 'slow1' }, { nodes: { quick: 1, slow: 2 } }, /^pass$/],
+    ['has a peer that finishes', { kill: 'slow1' }, { nodes: { quick: 1, slow: 2 } }, /^pass .*slow1 did not finish/],
     [
       'is not listed as a test',
       { kill: 'slow1' },
