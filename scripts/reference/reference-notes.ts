@@ -1,7 +1,7 @@
 /** The introduction of the reference page. */
 export const OPENING_NOTES: readonly string[] = [
   '# The scenario file',
-  'A scenario is a YAML file that defines the cluster, the faults to inject and the properties to check. Only `scenario` and ' +
+  'Only `scenario` and ' +
     "`protocol` are required. [Scenarios and faults](../scenarios/faults.md) has examples, and each [protocol's page](../README.md#protocols) " +
     'lists its options and names.',
   'Nodes are named `n1`, `n2`, …, or after their role if the protocol has fixed roles: `coordinator1`, `participant1`, `view1`. ' +

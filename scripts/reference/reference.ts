@@ -75,8 +75,9 @@ export function scenarioReference(registry: Registry): string {
       .map(({ usually }) => (usually === undefined ? '' : `  - ${usually}\n`))
       .join('')}\`\`\``,
     '`hostile` adds faults that target the leader, special nodes such as a view service, and every disk write. It also sets `swarm: true`, ' +
-      `and makes nodes lie if the protocol defines how. These are its added faults for ${registry.protocols[0]!.name}:`,
-    `\`\`\`yaml\nnemesis:\n${worst(registry.protocols[0]!, registry.faults)
+      `and makes nodes lie if the protocol defines how. These are its added faults for ${registry.protocols[0]!.name}, ` +
+      'whose other persistent state gets the same two entries as `log`:',
+    `\`\`\`yaml\nnemesis:\n${worst({ ...registry.protocols[0]!, disk: ['log'] }, registry.faults)
       .map((entry) => `  - ${entry}\n`)
       .join('')}\`\`\``,
     ...NAMED_NEMESIS_NOTES,
@@ -90,11 +91,11 @@ export function scenarioReference(registry: Registry): string {
     '## Workloads',
     table(
       ['Workload', 'Meaning', 'Operations'],
-      registry.workloads.map(({ name, about, model }) => [
-        `\`${name}\``,
-        about,
-        Object.keys(model.operations).join(', '),
-      ]),
+      registry.workloads.map(({ name, about, model }) => {
+        const first = registry.workloads.find((other) => other.about === about)!;
+        const meaning = first.name === name ? about : `As ${code([first.name])}.`;
+        return [code([name]), meaning, Object.keys(model.operations).join(', ')];
+      }),
     ),
     ...VARIANT_NOTES,
   ]

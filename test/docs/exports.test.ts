@@ -78,9 +78,7 @@ function referencePage(): string {
     const rows = all
       .filter(({ kind }) => kind !== 'type')
       .map((each) => `|${each.name}|${each.summary.replaceAll('|', '\\|')}|`);
-    const types = all.filter(({ kind }) => kind === 'type').map((each) => each.name);
-    const typeList = types.length === 0 ? [] : ['', `Types: ${types.join(', ')}.`];
-    return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows, ...typeList].join('\n');
+    return [`## ${name}`, '', '|Name|Summary|', '|---|---|', ...rows].join('\n');
   });
   const intro =
     'Generated from the doc comments by `npx vitest run test/docs/exports.test.ts -u`. The type declarations have the full\n' +

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { livenessProperties } from '../../src/checkers/liveness/registry.js';
 import { genericProperties } from '../../src/checkers/registry.js';
 import { KINDS } from '../../src/hosts/shared/observations/kinds.js';
@@ -100,14 +101,7 @@ export function metricBlocks(protocols: readonly ProtocolDefinition[]): Blocks {
 export function protocolBlocks(protocol: ProtocolDefinition): Blocks {
   return {
     faults: `Tolerated faults: ${list(protocol.survives)}.`,
-    options: table(
-      ['Option', 'Default', 'Description'],
-      Object.entries(protocol.options).map(([name, field]) => [
-        code(name),
-        field.default === null ? 'unset' : code(String(field.default)),
-        describeOption(field),
-      ]),
-    ),
+    options: optionsOf(protocol),
     properties: propertiesOf(protocol),
     bugs: bugsOf(protocol),
     names: namesOf(protocol),
@@ -122,8 +116,24 @@ function describeOption(field: Field): string {
   return [sentence(field.about), ...values, ...conditions].join(' ');
 }
 
-/** The protocols that extend another one, whose page states the properties that they share. */
+/** The protocols that extend another one, whose page states the options and properties that they share. */
 const BASES: Readonly<Record<string, string>> = { 'multi-paxos': 'paxos', 'three-phase-commit': 'two-phase-commit' };
+
+function optionsOf({ name: protocol, options }: ProtocolDefinition): string {
+  const base = builtIn.find(({ name }) => name === BASES[protocol]);
+  const shared = Object.keys(options).filter((name) => isDeepStrictEqual(options[name], base?.options[name]));
+  const rows = Object.entries(options)
+    .filter(([name]) => !shared.includes(name))
+    .map(([name, field]) => [
+      code(name),
+      field.default === null ? 'unset' : code(String(field.default)),
+      describeOption(field),
+    ]);
+  return [
+    ...(rows.length === 0 ? [] : [table(['Option', 'Default', 'Description'], rows)]),
+    ...(base === undefined ? [] : [`As in [${code(base.name)}](${base.name}.md#options): ${list(shared)}.`]),
+  ].join('\n\n');
+}
 
 /** Generic and shared properties are only named here, because another page defines them. */
 function propertiesOf({ name: protocol, properties, monitors = {}, liveness }: ProtocolDefinition): string {
