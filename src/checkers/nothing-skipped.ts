@@ -1,3 +1,4 @@
+import { entryOf } from '../collections/maps.js';
 import { hasLongInteger } from '../models/exact-json.js';
 import { canonicalText, isArray, isRecord } from '../models/json.js';
 import type { Json } from '../models/model.js';
@@ -125,8 +126,7 @@ class NothingSkipped implements Listener {
   }
 
   private learn(key: string, offset: number, found: Known): void {
-    const log = this.logs.get(key) ?? new Map<number, Known>();
-    this.logs.set(key, log);
+    const log = entryOf(this.logs, key, () => new Map<number, Known>());
     const known = log.get(offset);
     if (known === undefined || (found.isPromised && !known.isPromised)) log.set(offset, found);
     if (known === undefined || canonicalText(known.message) === canonicalText(found.message)) return;

@@ -1,3 +1,4 @@
+import { appendTo } from '../collections/maps.js';
 import { editDistance, nearest } from './nearest.js';
 
 /**
@@ -224,9 +225,9 @@ function folded(word: string): string {
 
 /** The names that each word can mean, in order of preference. */
 const MEANINGS: ReadonlyMap<string, readonly string[]> = Object.entries(SYNONYMS).reduce((meanings, [name, words]) => {
-  for (const word of words.split(' ').map(folded)) meanings.set(word, [...(meanings.get(word) ?? []), name]);
+  for (const word of words.split(' ').map(folded)) appendTo(meanings, word, name);
   return meanings;
-}, new Map<string, readonly string[]>());
+}, new Map<string, string[]>());
 
 /** The name among `names` that is a synonym of the word, if any. */
 export function synonymOf(word: string, names: readonly string[]): string | null {

@@ -1,3 +1,4 @@
+import { entryOf } from '../collections/maps.js';
 import { isEqual } from '../sim/plain-data.js';
 import type { Track } from './tracks.js';
 
@@ -25,11 +26,6 @@ export class Dictionary<T> {
   private readonly numbers = new Map<string, number>();
 
   numberOf(key: string, value: T): number {
-    let number = this.numbers.get(key);
-    if (number === undefined) {
-      number = this.values.push(value) - 1;
-      this.numbers.set(key, number);
-    }
-    return number;
+    return entryOf(this.numbers, key, () => this.values.push(value) - 1);
   }
 }

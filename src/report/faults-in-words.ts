@@ -1,3 +1,4 @@
+import { appendTo } from '../collections/maps.js';
 import { type DescribedEntry, describeFault, faultNoun, onNodes } from '../faults/describe-fault.js';
 import { faultNamed } from '../faults/traits.js';
 import type { Decisive } from '../jobs/shrink/decisive.js';
@@ -96,14 +97,12 @@ export function markSentence(seed: number, name: string, { node, timeUs }: Pick<
 export function sidesOf(cut: readonly (readonly string[])[]): readonly (readonly string[])[] | null {
   const unreachable = new Map<string, string[]>();
   for (const [from = '', to = ''] of cut) {
-    const others = unreachable.get(from);
-    if (others === undefined) unreachable.set(from, [to]);
-    else others.push(to);
+    appendTo(unreachable, from, to);
   }
   const sides = new Map<string, string[]>();
   for (const [node, others] of unreachable) {
     const key = others.toSorted().join(' ');
-    sides.set(key, [...(sides.get(key) ?? []), node]);
+    appendTo(sides, key, node);
   }
   const sorted = [...sides.values()].map((side) => side.toSorted(byName));
   const isComplete = sorted.every((side) => new Set(unreachable.get(side[0]!)).size === unreachable.size - side.length);

@@ -26,8 +26,9 @@ const everyDirectory = [
   'report',
 ];
 
-/** The allowed dependencies between directories. A directory may always import from itself. */
+/** The allowed dependencies between directories. A directory may always import from itself and from `collections`. */
 export const table: Readonly<Record<string, Permissions>> = {
+  collections: { directories: [], types: [], packages: [] },
   text: { directories: [], types: [], packages: [] },
   options: { directories: [], types: ['sim'], packages: [] },
   sim: { directories: ['options'], types: [], packages: ['seedrandom'] },
@@ -175,7 +176,7 @@ function adviseDirectory(
   typeOnly: boolean,
   permissions: Permissions,
 ): string | null {
-  if (target === directory || permissions.directories.includes(target)) return null;
+  if (target === directory || target === 'collections' || permissions.directories.includes(target)) return null;
   if (permissions.types.includes(target)) {
     return typeOnly ? null : `import only types from ${target}/ (\`import type\`): ${directory}/ must not run it`;
   }

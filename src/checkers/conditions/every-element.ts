@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import { canonicalText } from '../../models/json.js';
 import type { Json } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
@@ -63,11 +64,7 @@ function valuesOf(operations: readonly ClientOperation[], puts: string): Readonl
     const value = isPut ? operation.asked : operation.returned;
     if (value === undefined || value === null) continue;
     const text = canonicalText(value);
-    let known = values.get(text);
-    if (known === undefined) {
-      known = { value, put: [], taken: [] };
-      values.set(text, known);
-    }
+    const known = entryOf(values, text, () => ({ value, put: [], taken: [] }));
     (isPut ? known.put : known.taken).push(operation);
   }
   return values;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { Model } from '../../models/model.js';
 import { whoIs } from '../../text/process-names.js';
 import { type History, momentOf } from '../../workloads/history.js';
@@ -40,8 +41,11 @@ function checkVersions(history: History, operations: readonly ClientOperation[],
   for (const read of operations.filter(isKnownRead)) {
     const version = versions.of(read.returned);
     if (version === null) continue;
-    const session = sessions.get(read.process) ?? { last: null, latest: new Map(), seen: new Set() };
-    sessions.set(read.process, session);
+    const session = entryOf(sessions, read.process, () => ({
+      last: null,
+      latest: new Map(),
+      seen: new Set<Version>(),
+    }));
     const { last, latest, seen } = session;
     if (last !== null) checked++;
     const { writer } = version;

@@ -1,3 +1,4 @@
+import { groupBy } from '../../collections/maps.js';
 import type { Json, Model } from '../../models/model.js';
 import type { History } from '../../workloads/history.js';
 import { readingOf, refuseUnknown } from '../linearizability/object-history.js';
@@ -73,13 +74,7 @@ export function operationsByKey(
   model: Model,
   options: ConditionOptions,
 ): ReadonlyMap<string, readonly ClientOperation[]> {
-  const byKey = new Map<string, ClientOperation[]>();
-  for (const operation of operationsOf(history, model, options)) {
-    const known = byKey.get(operation.key);
-    if (known === undefined) byKey.set(operation.key, [operation]);
-    else known.push(operation);
-  }
-  return byKey;
+  return groupBy(operationsOf(history, model, options), ({ key }) => key);
 }
 
 /** Returns ` of x` for key x, or an empty string if there is only one object. */

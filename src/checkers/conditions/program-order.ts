@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import type { Json, Model } from '../../models/model.js';
 import { scramble } from '../linearizability/hash-json.js';
 import { Kinds } from '../linearizability/kinds.js';
@@ -69,9 +70,7 @@ export class ProgramOrderSearch {
       this.object[number] = objects.get(key)!;
       if (ok || refused) this.left++;
       else this.optional[number] = OPTIONAL;
-      const program = programs.get(process);
-      if (program === undefined) programs.set(process, [number]);
-      else program.push(number);
+      appendTo(programs, process, number);
     });
     this.programs = [...programs.values()];
     this.transitions = new Transitions(model, kinds.list);

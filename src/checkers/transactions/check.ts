@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import { AnomalyExplainer } from './anomaly-explainer.js';
 import { type NamedCycle, nameCycles } from './cycle-anomalies.js';
 import type { CycleEdge } from './cycles.js';
@@ -74,9 +75,7 @@ function refutedBy(name: AnomalyName, cycle: readonly CycleEdge[]): readonly Lev
 function summarize(log: TransactionLog, found: readonly (ReadAnomaly | CycleFinding)[]): readonly Anomaly[] {
   const byName = new Map<AnomalyName, (ReadAnomaly | CycleFinding)[]>();
   for (const each of found) {
-    const same = byName.get(each.name);
-    if (same === undefined) byName.set(each.name, [each]);
-    else same.push(each);
+    appendTo(byName, each.name, each);
   }
   const anomalies = [...byName.values()].map((same) => {
     const example = same.reduce((best, each) =>

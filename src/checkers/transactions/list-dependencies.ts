@@ -1,3 +1,4 @@
+import { appendTo, entryOf } from '../../collections/maps.js';
 import type { DependencyGraph, Link } from './dependency-graph.js';
 import { RW, WR, WW, WW_UNSURE } from './digraph.js';
 import { DIVERGENT, UNKNOWN } from './list-orders.js';
@@ -79,9 +80,7 @@ export class ListDependencies {
       return;
     }
     if (!this.unread.has(key)) return;
-    const readers = this.latestReaders.get(key) ?? [];
-    this.latestReaders.set(key, readers);
-    readers.push({ transaction, reason: step });
+    appendTo(this.latestReaders, key, { transaction, reason: step });
   }
 
   private findUnread(): void {
@@ -89,8 +88,7 @@ export class ListDependencies {
       const version = this.log.version.at(step);
       const key = this.log.key.at(step);
       if (this.log.versions.placeOf(version) !== NONE || this.torn.has(key)) return;
-      const appends = this.unread.get(key) ?? [];
-      this.unread.set(key, appends);
+      const appends = entryOf(this.unread, key, () => []);
       if (appends.at(-1)?.transaction !== transaction) appends.push({ transaction, reason: version });
     });
   }

@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import type { DependencyGraph, Link } from './dependency-graph.js';
 import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.js';
 import { INITIAL, UNKNOWN } from './list-orders.js';
@@ -46,7 +47,7 @@ export class RegisterDependencies {
   private addSessionOrder({ earlier, later, step }: SessionOrder): void {
     const { versions, role } = this.log;
     const transaction = versions.writerOf(later);
-    append(this.inSession, earlier, { transaction, reason: later });
+    appendTo(this.inSession, earlier, { transaction, reason: later });
     // If the process wrote the later version, process order already leads to its writer.
     if (role.at(step) === READ) this.graph.addEdge(versions.writerOf(earlier), transaction, WW_IN_SESSION, step);
   }
@@ -55,10 +56,10 @@ export class RegisterDependencies {
     const version = this.log.version.at(step);
     if (this.log.versions.isIntermediate(version)) return;
     const key = this.log.key.at(step);
-    append(this.successors, -1 - key, { transaction, reason: version });
+    appendTo(this.successors, -1 - key, { transaction, reason: version });
     const read = firstReadOf(this.log, transaction, key);
     if (read !== NONE && this.log.version.at(read) >= 0) {
-      append(this.successors, this.log.version.at(read), { transaction, reason: version });
+      appendTo(this.successors, this.log.version.at(read), { transaction, reason: version });
     }
   }
 
@@ -66,14 +67,14 @@ export class RegisterDependencies {
     const version = this.log.version.at(step);
     if (version === UNKNOWN) return;
     if (version === INITIAL) {
-      append(this.readers, -1 - this.log.key.at(step), { transaction, reason: step });
+      appendTo(this.readers, -1 - this.log.key.at(step), { transaction, reason: step });
       return;
     }
     const writer = this.log.versions.writerOf(version);
     if (writer === NONE || this.committed[writer] === 0) return;
     if (writer !== transaction) this.graph.addEdge(writer, transaction, WR, step);
     if (this.successors.has(version) || this.inSession.has(version))
-      append(this.readers, version, { transaction, reason: step });
+      appendTo(this.readers, version, { transaction, reason: step });
     for (const later of this.nextInTime(writer, this.log.key.at(step))) {
       if (later !== transaction) this.graph.addEdge(transaction, later, RW_IN_TIME, step);
     }
@@ -114,10 +115,4 @@ function firstReadOf(log: TransactionLog, transaction: number, key: number): num
     if (log.key.at(step) === key) return log.role.at(step) === READ ? step : NONE;
   }
   return NONE;
-}
-
-function append(lists: Map<number, Link[]>, place: number, link: Link): void {
-  const list = lists.get(place);
-  if (list === undefined) lists.set(place, [link]);
-  else list.push(link);
 }

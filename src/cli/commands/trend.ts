@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { appendTo } from '../../collections/maps.js';
 import { metricsOf } from '../../metrics/registry.js';
 import { nearest } from '../../options/nearest.js';
 import { UsageError } from '../../options/usage-error.js';
@@ -28,7 +29,7 @@ export function trendCommand(files: readonly string[], metric: string): ExitCode
         revision,
         statistics: statistics ? withInfinity(statistics) : null,
       };
-      trends.set(label, [...(trends.get(label) ?? []), point]);
+      appendTo(trends, label, point);
     }
   }
   if (!metrics.has(metric)) {

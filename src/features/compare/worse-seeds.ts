@@ -1,4 +1,6 @@
 // Finds single seeds that became much worse. A comparison of means overlooks a rare stall.
+
+import { appendTo } from '../../collections/maps.js';
 import type { MetricComparison } from './result.js';
 import type { ReportedRun, ReportedScenario } from './series.js';
 
@@ -33,8 +35,7 @@ export function worseSeeds(
       const value = worstOf([run], metric);
       if (value === null) continue;
       const ratio = badness(value, metric) / badness(worstBefore, metric);
-      if (ratio > FACTOR)
-        bySeed.set(run.seed, [...(bySeed.get(run.seed) ?? []), { name, unit, value, worstBefore, ratio }]);
+      if (ratio > FACTOR) appendTo(bySeed, run.seed, { name, unit, value, worstBefore, ratio });
     }
   }
   const byRatio = (a: WorseSample, b: WorseSample) => Number(b.ratio > a.ratio) - Number(b.ratio < a.ratio);

@@ -2,6 +2,8 @@
  * Describes where the threads of a process wait. The native stack of an interpreter or of Go's scheduler says little, so
  * those runtimes print their own stacks. They do so in a fork of the process, whose system calls have no effect.
  */
+
+import { appendTo } from '../../collections/maps.js';
 import { LimitExceeded } from '../../os/errno.js';
 import type { Wait } from '../../sim/process/programs.js';
 import { callersInGo, goroutinesIn, pythonFrameOf } from '../shared/printed-stacks.js';
@@ -109,7 +111,7 @@ function pythonStacksOf(thread: Thread): ReadonlyMap<number, readonly string[]> 
   for (const line of lines) {
     id = Number(/^(?:Current t|T)hread (0x\w+)/.exec(line)?.[1] ?? id);
     const frame = pythonFrameOf(line);
-    if (frame !== null) stacks.set(id, [...(stacks.get(id) ?? []), frame]);
+    if (frame !== null) appendTo(stacks, id, frame);
   }
   return stacks;
 }

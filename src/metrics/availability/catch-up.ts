@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
@@ -64,8 +65,7 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
   }
 
   private reportsOf(node: NodeId, group: string | undefined): Reports {
-    const replicas = this.reports.get(group) ?? new Map<NodeId, Reports>();
-    this.reports.set(group, replicas);
+    const replicas = entryOf(this.reports, group, () => new Map<NodeId, Reports>());
     if (!replicas.has(node)) replicas.set(node, { times: [], indexes: [] });
     return replicas.get(node)!;
   }

@@ -1,5 +1,5 @@
+import { groupBy } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
-import { groupBy } from '../../workloads/history-recorder.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import type { Service } from './service.js';
 import { lengthOf, longestOf, type Period } from './stalls.js';

@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 
 /**
@@ -12,7 +13,7 @@ export class FalseSuspicionTime {
   private readonly since = new Map<NodeId, Map<NodeId, Microseconds>>();
 
   suspects(observer: NodeId, subject: NodeId, isUp: boolean, now: Microseconds): void {
-    at(this.suspected, observer, () => new Set()).add(subject);
+    entryOf(this.suspected, observer, () => new Set()).add(subject);
     if (isUp) this.begin(observer, subject, now);
   }
 
@@ -42,7 +43,7 @@ export class FalseSuspicionTime {
   }
 
   private begin(observer: NodeId, subject: NodeId, now: Microseconds): void {
-    const since = at(this.since, observer, () => new Map<NodeId, Microseconds>());
+    const since = entryOf(this.since, observer, () => new Map<NodeId, Microseconds>());
     if (!since.has(subject)) since.set(subject, now);
   }
 
@@ -52,12 +53,4 @@ export class FalseSuspicionTime {
     this.totalUs += now - since;
     this.since.get(observer)!.delete(subject);
   }
-}
-
-function at<Value>(map: Map<NodeId, Value>, key: NodeId, make: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  map.set(key, made);
-  return made;
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { PicturedEvent } from './picture.js';
 
 const WRITES: ReadonlySet<string> = new Set(['cell', 'map', 'append', 'truncate', 'compact']);
@@ -16,8 +17,7 @@ export class DurableWrites {
   onEvent(event: PicturedEvent): Readonly<Record<'durable' | 'lost', readonly PicturedEvent[]>> {
     const { kind, node } = event;
     if (kind !== 'durable' && kind !== 'crash' && !WRITES.has(kind)) return NONE;
-    const pending = this.pending.get(node) ?? [];
-    this.pending.set(node, pending);
+    const pending = entryOf(this.pending, node, () => []);
     if (kind === 'durable') return { durable: pending.splice(0, Number(event.writes)), lost: [] };
     if (kind === 'crash') {
       // A torn crash keeps a prefix of the unsynced writes.

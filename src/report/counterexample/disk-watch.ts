@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { DISK_WRITES, keyChangeOf } from './disk-changes.js';
@@ -131,7 +132,7 @@ function describe(rows: readonly TraceRow[], format: (value: unknown) => string)
     const key = keyChangeOf(row)?.variable;
     if (key !== undefined) cells.set(key, format(key));
     else if (row.kind === 'cell') cells.set(name, `${name} = ${format(row.value)}`);
-    else if (row.kind === 'append') appended.set(name, [...(appended.get(name) ?? []), Number(row.index)]);
+    else if (row.kind === 'append') appendTo(appended, name, Number(row.index));
     else others++;
   }
   const logs = [...appended].map(([name, indexes]) => `${name} ${rangeInWords(indexes[0]!, indexes.at(-1)!)}`);

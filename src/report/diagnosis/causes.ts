@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { changeOf } from '../counterexample/disk-changes.js';
 import { clientTypeOf } from '../counterexample/message-fields.js';
@@ -51,22 +52,22 @@ export class Causes {
     for (const step of steps) {
       for (const { row } of step.rows) this.note(step, row);
       const { kind, id } = triggerOf(step);
-      if (kind === 'deliver' && id !== undefined) this.handled.set(id, [...(this.handled.get(id) ?? []), step]);
+      if (kind === 'deliver' && id !== undefined) appendTo(this.handled, id, step);
     }
   }
 
   private note(step: Step, row: TraceRow): void {
     const { kind, node } = row;
     if (node === null) return;
-    if (kind === 'role' && row.role === this.leaderRole) keep(this.entries, node, { step, row });
-    else if (kind === 'vote') keep(this.votes, row.epoch, { step, row });
-    else if (kind === 'truncate') keep(this.cuts, node, { step, row });
-    else if (kind === 'commit' || kind === 'apply') keep(this.commits, node, { step, row });
+    if (kind === 'role' && row.role === this.leaderRole) appendTo(this.entries, node, { step, row });
+    else if (kind === 'vote') appendTo(this.votes, row.epoch, { step, row });
+    else if (kind === 'truncate') appendTo(this.cuts, node, { step, row });
+    else if (kind === 'commit' || kind === 'apply') appendTo(this.commits, node, { step, row });
     else {
       const variable = variableOf(row);
       if (variable === null) return;
       this.nodes.add(node);
-      keep(this.written, `${node} ${variable}`, { step, row });
+      appendTo(this.written, `${node} ${variable}`, { step, row });
     }
   }
 
@@ -185,12 +186,6 @@ function answersClient({ rows }: Step): boolean {
 
 function because(cause: Step | Noted, distance = DIRECT): Cause {
   return 'row' in cause ? { ...cause, distance } : { step: cause, row: null, distance };
-}
-
-function keep<Key>(lists: Map<Key, Noted[]>, key: Key, noted: Noted): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [noted]);
-  else list.push(noted);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { appendTo, entryOf } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import type { DescribedRow } from '../counterexample/counterexample.js';
 import { contentOf, leavesOf } from '../counterexample/message-fields.js';
@@ -27,7 +28,7 @@ export function lossesAmong(
   for (const drop of neverResent(steps, senders, clients, inCycle)) {
     const row = triggerOf(drop);
     const key = `${row.from} ${row.reason} ${messageTypeOf(row)} ${textOf(row)}`;
-    broadcasts.set(key, [...(broadcasts.get(key) ?? []), drop]);
+    appendTo(broadcasts, key, drop);
   }
   const all = [...broadcasts.values()];
   const byReceivers = (a: readonly Step[], b: readonly Step[]) => b.length - a.length;
@@ -79,8 +80,7 @@ function neverResent(
       if (!['send', 'deliver', 'drop'].includes(kind) || !isBetweenServers(row)) continue;
       const link = `${from} ${to}`;
       const key = `${link} ${messageTypeOf(row)}`;
-      const later = traffic.get(key) ?? new LaterMessages();
-      traffic.set(key, later);
+      const later = entryOf(traffic, key, () => new LaterMessages());
       if (kind === 'deliver') workingLinks.add(link);
       if (kind !== 'drop') later.add(row, periodic.has(row.id));
       // Skip a drop if its cause still drops every message on the link, because the report's cycle already shows that

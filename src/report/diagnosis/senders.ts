@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { DISK_WRITES } from '../counterexample/disk-changes.js';
 import { messageTypeOf, type Step, triggerOf } from './step.js';
@@ -71,9 +72,7 @@ export class Senders {
     const wrote = changes > 0;
     this.written.set(node, written);
     this.sendsOf(step, candidates);
-    const passed = this.passed.get(node);
-    if (passed === undefined) this.passed.set(node, [{ step, written, wrote }]);
-    else passed.push({ step, written, wrote });
+    appendTo(this.passed, node, { step, written, wrote });
   }
 
   private sendsOf(step: Step, candidates: readonly Passed[]): void {

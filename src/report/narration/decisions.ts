@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import { faultNamed } from '../../faults/traits.js';
 import type { TraceRow } from '../../runner/result.js';
 import { narrate } from '../counterexample/narrate.js';
@@ -17,8 +18,7 @@ export const logs: Topic = ({ protocol: { replicatedLog }, words, context }) => 
       for (const name of row.nodes as readonly string[]) liars.add(name);
     }
     if (kind !== 'append' && kind !== 'truncate' && kind !== 'commit' && kind !== 'restore') return;
-    const log = nodes.get(node) ?? { held: [], truncated: [] };
-    nodes.set(node, log);
+    const log = entryOf(nodes, node, () => ({ held: [], truncated: [] }));
     const index = Number(row.index);
     if (kind === 'restore') log.held.fill(undefined as never, 0, index + 1);
     if (kind === 'commit' && !liars.has(node)) {

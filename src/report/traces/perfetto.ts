@@ -1,3 +1,4 @@
+import { appendTo } from '../../collections/maps.js';
 import type { TraceRow } from '../../runner/result.js';
 import { jsonText } from '../../text/display.js';
 import { wordsOf } from '../counterexample/counterexample.js';
@@ -123,9 +124,7 @@ function* actionsOf(
     for (; next < trace.length && trace[next]!.timeUs === ts; next += 1) {
       const row = trace[next]!;
       if (row.node === null) continue;
-      const known = actions.get(row.node);
-      if (known === undefined) actions.set(row.node, [row]);
-      else known.push(row);
+      appendTo(actions, row.node, row);
     }
     for (const [node, rows] of actions) {
       const tid = threads.get(node)!;

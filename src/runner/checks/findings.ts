@@ -1,9 +1,10 @@
 // Failures with the same property and the same cause are one finding. A scenario can list findings as known.
 
+import { entryOf } from '../../collections/maps.js';
 import { withoutNumbers } from '../../hosts/shared/causes.js';
 import type { Expectations } from '../../scenario/scenario.js';
 import type { Diagnostic, RunResult, RunViolation } from '../result.js';
-import { entryOf, SeedTally } from '../sweep/tally.js';
+import { SeedTally } from '../sweep/tally.js';
 import { whichSeeds } from '../sweep/wording.js';
 import { diagnosticOf, type Fact } from '../verdict/facts.js';
 import { findingOf } from '../verdict/verdicts.js';

@@ -1,7 +1,8 @@
 import { linearizable } from '../../checkers/linearizable.js';
+import { groupBy } from '../../collections/maps.js';
 import type { MayStop } from '../../scenario/scenario.js';
 import type { NodeId } from '../../sim/message.js';
-import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Extent } from '../run-result.js';
 import type { Continuation } from './continuation.js';
 

@@ -1,7 +1,8 @@
 // After the faults end, every operation must work again, unless the scenario or the protocol says that it may stop.
 import { seconds } from '../../checkers/wording.js';
+import { groupBy } from '../../collections/maps.js';
 import type { Microseconds } from '../../sim/message.js';
-import { type ClientOperation, groupBy } from '../../workloads/history-recorder.js';
+import type { ClientOperation } from '../../workloads/history-recorder.js';
 import type { Interruptible } from '../turns.js';
 import { isExcused, kindOfStop } from '../verdict/stops.js';
 import { type FactKind, severityOf } from '../verdict/table.js';

@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 
@@ -30,12 +31,7 @@ export class NodeNames {
   within(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value;
     if (!Object.isFrozen(value)) return this.copyOf(value);
-    let named = this.known.get(value);
-    if (named === undefined) {
-      named = this.copyOf(value);
-      this.known.set(value, named);
-    }
-    return named;
+    return entryOf(this.known, value, () => this.copyOf(value));
   }
 
   private nameOf(value: unknown): unknown {

@@ -1,4 +1,6 @@
 // Reports a metric that leaves out bad cases: events that its definition omits, and other phases of a periodic timer.
+
+import { entryOf } from '../../collections/maps.js';
 import { type Metric, metricNamed, type Sample } from '../../metrics/metric.js';
 import { type Omission, omissionsFor } from '../../metrics/omissions.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
@@ -10,7 +12,6 @@ import type { RunResult, ShiftedRun } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
 import type { FactKind } from '../verdict/table.js';
 import type { Evidence } from './evidence.js';
-import { entryOf } from './tally.js';
 import { seedCount } from './wording.js';
 
 /** Samples that are not part of a metric's statistics, with the seeds of the highest and the lowest. */

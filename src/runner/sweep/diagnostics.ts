@@ -1,8 +1,8 @@
+import { groupBy } from '../../collections/maps.js';
 import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { misleadingMetrics } from '../../metrics/misleading.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { zeroField } from '../../scenario/warnings/faults.js';
-import { groupBy } from '../../workloads/history-recorder.js';
 import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { START_UP } from '../start-up.js';

@@ -1,3 +1,4 @@
+import { entryOf } from '../../collections/maps.js';
 import { type Metric, metricNamed } from '../../metrics/metric.js';
 import { metricsOf } from '../../metrics/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -10,7 +11,7 @@ import { FaultFreeResponses } from './calm.js';
 import { ExaminedTotals } from './examined-totals.js';
 import { Samples } from './samples.js';
 import { SeedFacts } from './seed-facts.js';
-import { entryOf, SeedTally } from './tally.js';
+import { SeedTally } from './tally.js';
 
 /** How often and when a fault entry fired. */
 export interface FiredEntry {

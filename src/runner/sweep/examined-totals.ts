@@ -1,6 +1,7 @@
+import { entryOf } from '../../collections/maps.js';
 import type { Model } from '../../models/model.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
-import { entryOf, SeedTally } from './tally.js';
+import { SeedTally } from './tally.js';
 import { TestTotals } from './test-totals.js';
 
 /** If a type of operation fails this many times and never succeeds, chance is an unlikely explanation. */

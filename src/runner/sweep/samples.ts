@@ -1,9 +1,9 @@
+import { entryOf } from '../../collections/maps.js';
 import { LATENCY } from '../../metrics/availability/operation-latency.js';
 import { RECOVERY_TIME } from '../../metrics/availability/outage-metrics.js';
 import type { Metric } from '../../metrics/metric.js';
 import { SampleCounts, together } from '../../metrics/statistics/sample-counts.js';
 import type { RunResult } from '../run-result.js';
-import { entryOf } from './tally.js';
 
 /** The placeholder fault name for samples that apply to the whole run rather than to a fault. */
 const RUN = '';

@@ -1,7 +1,8 @@
+import { entryOf } from '../../collections/maps.js';
 import type { RunFact, RunResult } from '../run-result.js';
 import type { Fact } from '../verdict/facts.js';
 import { currentKind } from '../verdict/table.js';
-import { entryOf, SeedTally } from './tally.js';
+import { SeedTally } from './tally.js';
 import { whichSeeds } from './wording.js';
 
 const QUALIFYING = ['violated-when-shifted', 'always-rejected', 'undeclared-stop', 'may-stop'] as const;

@@ -1,3 +1,5 @@
+export { entryOf } from '../../collections/maps.js';
+
 /** Counts the seeds in which a given event occurred. */
 export class SeedTally {
   seeds = 0;
@@ -11,13 +13,4 @@ export class SeedTally {
     this.first ??= seed;
     this.lowest = this.lowest === null ? seed : Math.min(this.lowest, seed);
   }
-}
-
-/** Returns the value for a key, creating it if necessary. */
-export function entryOf<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  map.set(key, made);
-  return made;
 }

@@ -1,9 +1,10 @@
+import { entryOf } from '../../collections/maps.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { TESTS, whyUnfinished } from '../checks/tests.js';
 import type { Diagnostic } from '../result.js';
 import type { ProgramEnd, RunResult } from '../run-result.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../verdict/facts.js';
-import { entryOf, SeedTally } from './tally.js';
+import { SeedTally } from './tally.js';
 import { whichSeeds } from './wording.js';
 
 /** Passing seeds in which the same nodes were still waiting, with the programs of the first such seed. */

@@ -1,10 +1,10 @@
 // Reports bounds whose verdict would change with a better metric, or without the samples of other faults.
 
+import { groupBy } from '../../collections/maps.js';
 import { describeFault } from '../../faults/describe-fault.js';
 import { metricNamed } from '../../metrics/metric.js';
 import type { MetricExpectation } from '../../scenario/scenario.js';
 import { displayLabel } from '../../text/names.js';
-import { groupBy } from '../../workloads/history-recorder.js';
 import { inUnit, judged } from '../checks/expectations.js';
 import type { ScenarioResult } from '../result.js';
 import type { Fact } from '../verdict/facts.js';

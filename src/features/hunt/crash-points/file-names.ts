@@ -1,5 +1,4 @@
-import { entryOf } from '../../../runner/sweep/tally.js';
-import { groupBy } from '../../../workloads/history-recorder.js';
+import { entryOf, groupBy } from '../../../collections/maps.js';
 
 /** A directory with more names than this has random names, or a file for each key. */
 const MOST_NAMES = 24;

@@ -1,5 +1,6 @@
 import { progress } from '../../../checkers/liveness/progress.js';
 import { readsConverge } from '../../../checkers/liveness/reads-converge.js';
+import { entryOf } from '../../../collections/maps.js';
 import { hostOf } from '../../../protocols/kit/host.js';
 import { isOptional } from '../../../runner/checks/examined.js';
 import { EXERCISE_IT } from '../../../runner/checks/expectations.js';
@@ -11,7 +12,6 @@ import { idleFaults, silentEntries } from '../../../runner/sweep/idle-faults.js'
 import { missingEvidence, needsHistory } from '../../../runner/sweep/missing-evidence.js';
 import { SeedFacts } from '../../../runner/sweep/seed-facts.js';
 import { ServiceTally } from '../../../runner/sweep/service-tally.js';
-import { entryOf } from '../../../runner/sweep/tally.js';
 import { whichSeeds } from '../../../runner/sweep/wording.js';
 import { diagnosticOf, type Fact, IN_REASON } from '../../../runner/verdict/facts.js';
 import { EXCUSES, severityOf } from '../../../runner/verdict/table.js';

@@ -1,3 +1,4 @@
+import { appendTo } from '../../../collections/maps.js';
 import { assert } from '../../../os/assert.js';
 import * as C from '../abi/constants.js';
 import { RobustListHead } from '../abi/structs.js';
@@ -98,9 +99,7 @@ export class Futexes {
   }
 
   private enqueue(waiter: Waiter): void {
-    const queue = this.queues.get(waiter.key);
-    if (queue === undefined) this.queues.set(waiter.key, [waiter]);
-    else queue.push(waiter);
+    appendTo(this.queues, waiter.key, waiter);
   }
 
   private dequeue(waiter: Waiter): void {

@@ -1,8 +1,7 @@
+import { entryOf } from '../../../collections/maps.js';
 import { Tally } from '../../../sim/tally.js';
 
 /** Returns the vote tally for a sequence number, and creates the tally on first use. */
 export function tallyOf<Vote>(tallies: Map<number, Tally<Vote>>, number: number): Tally<Vote> {
-  const known = tallies.get(number) ?? new Tally<Vote>();
-  tallies.set(number, known);
-  return known;
+  return entryOf(tallies, number, () => new Tally<Vote>());
 }

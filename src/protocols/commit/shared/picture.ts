@@ -1,3 +1,4 @@
+import { entryOf } from '../../../collections/maps.js';
 import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
   ClusterPainter,
@@ -96,8 +97,7 @@ class TransactionPainter implements ClusterPainter<State> {
       this.byName.set(name, transaction);
       this.all.push(transaction);
     }
-    const progress = transaction.sites.get(site) ?? { accounts: new Set() };
-    transaction.sites.set(site, progress);
+    const progress = entryOf(transaction.sites, site, (): Progress => ({ accounts: new Set() }));
     return { transaction, progress };
   }
 
@@ -183,8 +183,7 @@ function isInconsistent({ sites }: Transaction): boolean {
 }
 
 function include<T>(sets: Map<string, Set<T>>, site: string, item: T, isIncluded: boolean): void {
-  const set = sets.get(site) ?? new Set();
-  sets.set(site, set);
+  const set = entryOf(sets, site, () => new Set());
   if (isIncluded) set.add(item);
   else set.delete(item);
 }

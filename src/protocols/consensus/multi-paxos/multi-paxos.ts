@@ -1,3 +1,4 @@
+import { appendTo } from '../../../collections/maps.js';
 import type { Request } from '../../../models/client.js';
 import { eachOf } from '../../../sim/each-of.js';
 import type { Handlers, Microseconds, NodeId, Timeouts } from '../../../sim/message.js';
@@ -128,9 +129,7 @@ export class MultiPaxos
     const bySlot = new Map<number, SlotVote[]>();
     for (const { votes } of this.promises.values()) {
       for (const vote of votes) {
-        const known = bySlot.get(vote.slot);
-        if (known === undefined) bySlot.set(vote.slot, [vote]);
-        else known.push(vote);
+        appendTo(bySlot, vote.slot, vote);
       }
     }
     return new Map([...bySlot].map(([slot, votes]) => [slot, this.valueToPropose(votes)]));

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../collections/maps.js';
 import type { Request } from '../../../models/client.js';
 import { DurableWrites } from '../../kit/durable-writes.js';
 import type {
@@ -84,8 +85,7 @@ export class VoteCount {
   }
 
   proposalOf(slot: number, ballot: NamedBallot, value: Value): Proposal {
-    const proposals = this.slots.get(slot) ?? [];
-    this.slots.set(slot, proposals);
+    const proposals = entryOf(this.slots, slot, () => []);
     const known = proposals.find(
       (each) => formatBallot(each.ballot) === formatBallot(ballot) && nameOfValue(each.value) === nameOfValue(value),
     );

@@ -1,3 +1,4 @@
+import { appendTo } from '../../../collections/maps.js';
 import type { Losses } from '../../../metrics/measured-protocol.js';
 import { canonicalText, isArray } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
@@ -31,9 +32,7 @@ export class LostUpdates extends UpdateLog implements Losses {
     const done = new Set(commands.map(({ process, sequence }) => `${process} ${sequence}`));
     const byKey = new Map<string, LoggedUpdate[]>();
     for (const update of this.updates.flat()) {
-      const ofKey = byKey.get(update.key) ?? [];
-      byKey.set(update.key, ofKey);
-      ofKey.push(update);
+      appendTo(byKey, update.key, update);
     }
     let lost = 0;
     for (const [key, updates] of byKey) {

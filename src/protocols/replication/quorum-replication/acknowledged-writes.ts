@@ -1,3 +1,4 @@
+import { entryOf } from '../../../collections/maps.js';
 import { Column } from '../../../models/column.js';
 import { equalJson } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
@@ -51,8 +52,7 @@ export class AcknowledgedWrites implements Listener {
     const key = this.writing.get(process) ?? null;
     const version = key === null ? null : versionOf(this.world, process, sequence);
     if (key === null || version === null) return;
-    const known = this.versions.get(key) ?? new Versions();
-    this.versions.set(key, known);
+    const known = entryOf(this.versions, key, () => new Versions());
     known.add(version);
   }
 

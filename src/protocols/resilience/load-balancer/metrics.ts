@@ -1,3 +1,4 @@
+import { entryOf } from '../../../collections/maps.js';
 import type { MeasuredRun, MetricsContext, MetricsDefinition } from '../../../metrics/metric.js';
 import type { Reply } from '../../../models/client.js';
 import { EXTRA_LOAD_SESSIONS } from '../../../models/extra-load.js';
@@ -49,11 +50,11 @@ class Load implements Listener {
   /** Returns a server's load, updated to the current time. */
   private at(server: NodeId): ServerLoad {
     const now = this.world.now();
-    let load = this.servers.get(server);
-    if (load === undefined) {
-      load = new ServerLoad((this.world.statusOf(server) as LoadBalancerOptions | null)?.workers ?? 1, 0);
-      this.servers.set(server, load);
-    }
+    const load = entryOf(
+      this.servers,
+      server,
+      () => new ServerLoad((this.world.statusOf(server) as LoadBalancerOptions | null)?.workers ?? 1, 0),
+    );
     load.pass(now);
     return load;
   }

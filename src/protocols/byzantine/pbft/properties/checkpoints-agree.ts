@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { StableCheckpoint } from '../messages.js';
@@ -14,8 +15,7 @@ class CheckpointsAgree implements Listener {
   onCell(node: NodeId, name: string, value: unknown): void {
     if (name !== 'checkpoint') return;
     const { number, digest } = value as StableCheckpoint;
-    const first = this.first.get(number) ?? { node, digest };
-    this.first.set(number, first);
+    const first = entryOf(this.first, number, () => ({ node, digest }));
     if (first.digest === digest) return;
     const { world } = this.context;
     this.context.violate(

@@ -1,5 +1,6 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { reportViolation } from '../../../../checkers/property.js';
+import { appendTo } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -18,9 +19,7 @@ class ElectedByMajority implements Listener {
   }
 
   onVote(voter: NodeId, { epoch, candidate }: Observations['vote']): void {
-    const votes = this.votes.get(epoch);
-    if (votes === undefined) this.votes.set(epoch, [[voter, candidate]]);
-    else votes.push([voter, candidate]);
+    appendTo(this.votes, epoch, [voter, candidate]);
   }
 
   onRole(node: NodeId, { role, epoch }: Observations['role']): void {

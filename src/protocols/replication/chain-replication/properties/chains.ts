@@ -1,4 +1,5 @@
 import type { PropertyContext } from '../../../../checkers/property.js';
+import { entryOf } from '../../../../collections/maps.js';
 import type { Log } from '../../../../sim/disk/disk-types.js';
 import type { Hears, Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -35,12 +36,7 @@ export abstract class Chains implements Pick<Listener, 'onCrash'>, Hears<'chain:
   }
 
   protected historyOf(server: NodeId): Log<Entry> {
-    let history = this.histories.get(server);
-    if (history === undefined) {
-      history = this.context.world.diskOf(server).log<Entry>('history');
-      this.histories.set(server, history);
-    }
-    return history;
+    return entryOf(this.histories, server, () => this.context.world.diskOf(server).log<Entry>('history'));
   }
 
   protected namesOf(nodes: readonly NodeId[]): string {

@@ -1,4 +1,5 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { entryOf } from '../../../../collections/maps.js';
 import { canonicalText } from '../../../../models/json.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
@@ -44,8 +45,7 @@ class Converges implements Listener {
   onMap(node: NodeId, name: string, key: string | number, object: unknown): void {
     if (name !== 'objects' || this.type === null) return;
     const { vector, content } = object as Held;
-    const known = this.values.get(String(key)) ?? new Map<string, Seen>();
-    this.values.set(String(key), known);
+    const known = entryOf(this.values, String(key), () => new Map<string, Seen>());
     const { world } = this.context;
     const now = { node, atUs: world.now(), content, own: vector[node]! };
     const first = known.get(vector.join());

@@ -1,5 +1,6 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
 import { commandName } from '../../../../checkers/state-machine-safety.js';
+import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import { majorityOf } from '../../../kit/quorum.js';
@@ -74,11 +75,8 @@ class OneVersionPerWrite implements Listener {
   }
 
   private writesOf(key: string | number, session: number): Writes {
-    const sessions = this.writes.get(key) ?? new Map<number, Writes>();
-    this.writes.set(key, sessions);
-    const writes = sessions.get(session) ?? { sequences: new Map(), numbers: new Map() };
-    sessions.set(session, writes);
-    return writes;
+    const sessions = entryOf(this.writes, key, () => new Map<number, Writes>());
+    return entryOf(sessions, session, () => ({ sequences: new Map(), numbers: new Map() }));
   }
 
   private report(node: NodeId, message: string): void {

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Observations } from '../../../../sim/listening/observation.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
@@ -49,9 +50,7 @@ class PolicyConformance implements Listener {
   }
 
   private of(balancer: NodeId): Passed {
-    const passed = this.byBalancer.get(balancer) ?? new Passed();
-    this.byBalancer.set(balancer, passed);
-    return passed;
+    return entryOf(this.byBalancer, balancer, () => new Passed());
   }
 
   onSend(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -1,4 +1,5 @@
 import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { entryOf } from '../../../../collections/maps.js';
 import type { Reply, Request } from '../../../../models/client.js';
 import { equalJson } from '../../../../models/json.js';
 import type { Json } from '../../../../models/model.js';
@@ -37,9 +38,7 @@ class ResponseForwarding implements Listener {
   }
 
   private stateOf(balancer: NodeId): BalancerState {
-    const known = this.states.get(balancer) ?? new BalancerState();
-    this.states.set(balancer, known);
-    return known;
+    return entryOf(this.states, balancer, () => new BalancerState());
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message, type = message.type): void {

@@ -1,4 +1,5 @@
 import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
+import { entryOf } from '../../../../collections/maps.js';
 import type { Listener } from '../../../../sim/listening/listener.js';
 import type { Message, NodeId } from '../../../../sim/message.js';
 import type { Done, Work } from '../messages.js';
@@ -71,9 +72,7 @@ class ServedOnce implements Listener {
   }
 
   private givenTo(server: NodeId): Set<string> {
-    const known = this.given.get(server) ?? new Set();
-    this.given.set(server, known);
-    return known;
+    return entryOf(this.given, server, () => new Set());
   }
 
   private reportTwice(server: NodeId, balancer: NodeId): void {
