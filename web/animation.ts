@@ -6,6 +6,7 @@ import type { Caption } from '../src/report/narration/caption.js';
 import type { Problem } from '../src/scenario/text/problem.js';
 import type { Steered } from './hands-on/steered.js';
 
+export { countUpTo } from '../src/collections/sorted.js';
 export * from '../src/picture/tracks.js';
 
 /**

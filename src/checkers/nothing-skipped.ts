@@ -1,4 +1,5 @@
 import { entryOf } from '../collections/maps.js';
+import { countBelow } from '../collections/sorted.js';
 import { hasLongInteger } from '../models/exact-json.js';
 import { canonicalText, isArray, isRecord } from '../models/json.js';
 import type { Json } from '../models/model.js';
@@ -151,10 +152,10 @@ class NothingSkipped implements Listener {
       if (poll.beganUs > (last.get(poll.node)?.beganUs ?? this.lastSendUs)) last.set(poll.node, poll);
       for (const [key, log] of Object.entries(poll.logs)) {
         const known = offsets.get(key) ?? [];
-        let next = firstFrom(known, poll.from[key] ?? 0);
+        let next = countBelow(known, poll.from[key] ?? 0);
         for (const [offset] of log) {
           if (known[next]! < offset) yield { poll, key, offset: known[next]!, given: `received offset ${offset}` };
-          next = firstFrom(known, offset + 1);
+          next = countBelow(known, offset + 1);
         }
       }
     }
@@ -192,16 +193,6 @@ class NothingSkipped implements Listener {
 
 function asking({ from }: Poll, key: string): string {
   return `polled ${key} from offset ${from[key] ?? 0}`;
-}
-
-function firstFrom(offsets: readonly number[], from: number): number {
-  let [low, high] = [0, offsets.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (offsets[middle]! < from) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 function isOffset(value: Json): value is number {

@@ -1,3 +1,4 @@
+import { firstIndex } from '../collections/sorted.js';
 import type { Operation } from './client.js';
 import { compareJson, isArray } from './json.js';
 import type { Effect, Json, Model } from './model.js';
@@ -37,14 +38,7 @@ function apply(state: readonly Json[], { f, value }: Operation): Effect<readonly
 }
 
 function firstNotBelow(members: readonly Json[], value: Json): number {
-  let low = 0;
-  let high = members.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (compareJson(members[middle]!, value) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(members.length, (index) => compareJson(members[index]!, value) >= 0);
 }
 
 function sortedMembers(values: readonly Json[]): readonly Json[] {

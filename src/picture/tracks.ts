@@ -1,3 +1,4 @@
+import { countUpTo } from '../collections/sorted.js';
 import type { EntryLabel, MessageLabel, NodeLabel, PictureDefinition } from '../protocols/kit/picture.js';
 
 /** The results of a protocol's `picture`, as plain data. */
@@ -57,18 +58,6 @@ export interface LogTrack {
   readonly cells: readonly (Track<number> | null)[];
   /** The entries that the numbers in `cells` refer to. */
   readonly entries: readonly EntryLabel[];
-}
-
-/** Counts the numbers in a sorted array that are at most `limit`. */
-export function countUpTo(sorted: ArrayLike<number>, limit: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle]! <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** Returns the value of a track after the first `row` trace rows. */

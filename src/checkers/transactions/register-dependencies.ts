@@ -1,4 +1,5 @@
 import { appendTo } from '../../collections/maps.js';
+import { firstIndex } from '../../collections/sorted.js';
 import type { DependencyGraph, Link } from './dependency-graph.js';
 import { RW, RW_IN_SESSION, RW_IN_TIME, WR, WW_IN_SESSION } from './digraph.js';
 import { INITIAL, UNKNOWN } from './list-orders.js';
@@ -98,14 +99,7 @@ export class RegisterDependencies {
   }
 
   private firstCalledAfter(writers: readonly Link[], line: number): number {
-    let low = 0;
-    let high = writers.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.log.calledLine.at(writers[middle]!.transaction) > line) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    return firstIndex(writers.length, (index) => this.log.calledLine.at(writers[index]!.transaction) > line);
   }
 }
 

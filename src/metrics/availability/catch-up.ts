@@ -1,10 +1,10 @@
 import { entryOf } from '../../collections/maps.js';
+import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import { AppliedIndexes } from '../../workloads/reported/applied-indexes.js';
 import type { MeasuredEpisode } from '../measured-episode.js';
 import { defineMetrics, type MeasuredRun, type Meter, mayReportAnything, observedFor, type Sample } from '../metric.js';
 import { timeWithQuorum } from '../quorum-time.js';
-import { countBefore } from './fault-rates.js';
 
 export const CATCH_UP_TIME = 'catch-up-time';
 
@@ -85,7 +85,7 @@ class ReportedCatchUp extends AppliedIndexes implements Meter {
   private arrivalsAfter(fromUs: Microseconds, group: string | undefined): readonly Arrival[] {
     const replicas = this.replicasOf(group).map((node) => {
       const { times, indexes } = this.reportsOf(node, group);
-      return { node, times, indexes, latest: countBefore(times, fromUs) - 1 };
+      return { node, times, indexes, latest: countBelow(times, fromUs) - 1 };
     });
     const goal = Math.max(...replicas.map(({ indexes, latest }) => indexes[latest] ?? -1));
     if (goal < 0) return [];

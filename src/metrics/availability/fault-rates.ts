@@ -1,3 +1,4 @@
+import { countBelow } from '../../collections/sorted.js';
 import type { Microseconds } from '../../sim/message.js';
 import type { MeasuredRun, MetricDefinition, Sample } from '../metric.js';
 import type { Period } from './stalls.js';
@@ -77,16 +78,5 @@ function sampleOf([count, total]: readonly [number, number], fault: number | nul
 
 /** Counts the times in a sorted list that lie from `fromUs` up to, but excluding, `untilUs`. */
 export function countBetween(times: readonly Microseconds[], fromUs: Microseconds, untilUs: Microseconds): number {
-  return countBefore(times, untilUs) - countBefore(times, fromUs);
-}
-
-/** Counts the times in a sorted list that are earlier than `timeUs`. */
-export function countBefore(times: readonly Microseconds[], timeUs: Microseconds): number {
-  let [low, high] = [0, times.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (times[middle]! < timeUs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBelow(times, untilUs) - countBelow(times, fromUs);
 }

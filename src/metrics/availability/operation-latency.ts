@@ -1,5 +1,6 @@
+import { countBelow } from '../../collections/sorted.js';
 import { defineMetrics, type MetricDefinition, type Sample } from '../metric.js';
-import { countBefore, faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.js';
+import { faultRateMetrics, faultRateSamples, type RateBetween } from './fault-rates.js';
 import type { Service } from './service.js';
 
 /**
@@ -34,10 +35,7 @@ export function latencyBetween({ answered, answers }: Pick<Service, 'answered' |
   const longestUs = answered.reduce((most, { invokedUs, endedUs }) => Math.max(most, endedUs! - invokedUs), 0);
   return (fromUs, untilUs, isFault) => {
     if (fromUs === untilUs) return [0, 0];
-    const ended = answered.slice(
-      countBefore(answers, fromUs),
-      countBefore(answers, untilUs + (isFault ? longestUs : 0)),
-    );
+    const ended = answered.slice(countBelow(answers, fromUs), countBelow(answers, untilUs + (isFault ? longestUs : 0)));
     const own = ended.filter(
       ({ outcome, invokedUs }) => outcome === 'ok' && (isFault ? invokedUs < untilUs : invokedUs >= fromUs),
     );

@@ -1,3 +1,5 @@
+import { countBelow } from '../../collections/sorted.js';
+
 /** A metric's unit. If the unit is `ms`, samples are integer microseconds but statistics are in milliseconds. */
 export type Unit = 'ms' | 'share' | 'count' | '1/s';
 
@@ -98,14 +100,7 @@ export function percentileOf(counted: CountedValues, percent: number, unit: Unit
 }
 
 function firstInfinite(sorted: Float64Array): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle] === Number.POSITIVE_INFINITY) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return countBelow(sorted, Number.POSITIVE_INFINITY);
 }
 
 function meanOf(counted: CountedValues, count: number, unit: Unit): number {

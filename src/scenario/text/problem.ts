@@ -1,3 +1,4 @@
+import { countUpTo } from '../../collections/sorted.js';
 import { type Edit, type Fix, replacing, suggestionOf } from '../fixes/fix.js';
 import type { BasePosition, Span } from './tree.js';
 
@@ -170,14 +171,7 @@ export function placeOf({ source, start, end }: Span): { line: number; column: n
 
 /** Returns the 1-based number of the line that contains an offset, using binary search. */
 function lineAt(lineStarts: readonly number[], offset: number): number {
-  let low = 0;
-  let high = lineStarts.length;
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if (lineStarts[middle]! <= offset) low = middle;
-    else high = middle;
-  }
-  return low + 1;
+  return Math.max(1, countUpTo(lineStarts, offset));
 }
 
 /** Returns the position of a span in the scenario's own file. */

@@ -1,3 +1,4 @@
+import { firstIndex } from '../../../collections/sorted.js';
 import { hashOf } from '../../../sim/hash.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { HashRingOptions } from './options.js';
@@ -43,14 +44,7 @@ function onRing({ virtualNodes, ranges }: PlacementOptions, nodes: readonly Node
 }
 
 function firstFrom(places: readonly { readonly at: number }[], position: number): number {
-  let low = 0;
-  let high = places.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (places[middle]!.at < position) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(places.length, (index) => places[index]!.at >= position);
 }
 
 function byHash(nodes: readonly NodeId[], hash: (node: NodeId) => number): readonly NodeId[] {
