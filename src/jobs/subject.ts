@@ -1,4 +1,5 @@
 import { hostOf } from '../protocols/kit/host.js';
+import type { Override } from '../scenario/load.js';
 import type { Registry } from '../scenario/registry.js';
 import { registryWith } from '../scenario/registry-with.js';
 import type { Scenario } from '../scenario/scenario.js';
@@ -9,12 +10,6 @@ import { type Document, documentOf } from '../scenario/text/document.js';
 export interface ScenarioSource {
   readonly file: string;
   readonly text: string;
-}
-
-/** One `--set path=value`: a dotted path into the scenario and a YAML value. */
-export interface Override {
-  readonly path: string;
-  readonly value: string;
 }
 
 /** What `--set`, `--bug` and `--variant` change in a scenario file. */

@@ -5,6 +5,7 @@ import type { LateResponse } from '../../sim/listening/listener.js';
 import type { Observations } from '../../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
+import { ofKey } from '../conditions/operations.js';
 import type { Moment } from '../property.js';
 import { boundsOfSum } from '../sums.js';
 import { seconds } from '../wording.js';
@@ -137,7 +138,10 @@ class ReadsConverge implements LivenessMonitor {
   private refusal(key: string, reads: readonly Read[]): Late | null {
     if (reads.length < REFUSALS || reads.some(({ value }) => value !== undefined)) return null;
     const since = seconds(reads[0]!.invokedUs);
-    return late(reads, `all ${reads.length} reads${of(key)} since ${since} were refused, although no client writes.`);
+    return late(
+      reads,
+      `all ${reads.length} reads${ofKey(key)} since ${since} were refused, although no client writes.`,
+    );
   }
 
   /**
@@ -152,7 +156,7 @@ class ReadsConverge implements LivenessMonitor {
         continue;
       if (previous !== undefined && changes.some(({ value }) => equalJson(value!, read.value!))) {
         const both = `${this.describe(previous)}, and ${this.describe(read)}`;
-        const message = `reads${of(key)} still disagree after the last write: ${both}.`;
+        const message = `reads${ofKey(key)} still disagree after the last write: ${both}.`;
         return { ...late([previous, read], message), evidence: [previous, read].map(responseTo) };
       }
       changes.push(read);
@@ -201,10 +205,6 @@ class ReadsConverge implements LivenessMonitor {
 
 function responseTo({ client, endedUs }: Read): Moment {
   return { node: client, atUs: endedUs };
-}
-
-function of(key: string): string {
-  return key === '' ? '' : ` of ${key}`;
 }
 
 function late(reads: readonly Read[], message: string): Late {

@@ -3,6 +3,7 @@ import type { Model } from '../../models/model.js';
 import type { Message } from '../../sim/message.js';
 import { ProgramError } from '../shared/errors.js';
 import type { Conventions } from './conventions.js';
+import { KEY_DOES_NOT_EXIST, PRECONDITION_FAILED } from './services/values.js';
 import { type Body, Language } from './words.js';
 
 /** The last decimal digit of a message ID is the index of the operation in its workload. */
@@ -17,8 +18,6 @@ const SEQUENCES = 100_000;
  * or none, leaves the outcome unknown.
  */
 const DEFINITE: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
-const KEY_DOES_NOT_EXIST = 20;
-const PRECONDITION_FAILED = 22;
 
 /**
  * If a program fails after at most this many requests, the error includes a hint about key types. In real time, a

@@ -166,3 +166,11 @@ export function noSuchFile(
     suggestion === null ? null : forwardSlashes(directory === '.' ? suggestion : `${directory}/${suggestion}`);
   return new UsageError(`No such file: ${path}`, meant === null ? otherwise : `Did you mean ${meant}?`);
 }
+
+export function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Subject } from '../../jobs/subject.js';
 import type { Scenario } from '../../scenario/scenario.js';
+import { isFile } from '../files/files.js';
 import { packageRoot } from '../files/package-root.js';
 import { binariesOf } from '../hosts/wasm/binaries.js';
 import { programHomeOf } from '../load/program-home.js';
@@ -73,14 +74,6 @@ export function buildIdentity(): string | null {
 function wordsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value, ...value.split(/\s+/)];
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(wordsIn) : [];
-}
-
-function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
 }
 
 function hashOf(parts: readonly string[]): string {

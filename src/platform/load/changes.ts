@@ -1,5 +1,6 @@
-import type { Changes, Override } from '../../jobs/subject.js';
+import type { Changes } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
+import type { Override } from '../../scenario/load.js';
 
 /** Changes to a scenario, as given by `--set`, `--bug` and `--variant`. */
 export interface ChangeOptions {

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { Override, ScenarioSource } from '../../jobs/subject.js';
+import type { ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { findPreset, presets } from '../../protocols/presets/index.js';
 import { kindOfKey, type Preset, settingAt } from '../../protocols/presets/preset.js';
+import type { Override } from '../../scenario/load.js';
 import { type ConfigFile, configFilesOf, mapConfigs, withConfigFile } from '../../scenario/text/config-files.js';
 import { parseExtended } from '../../scenario/text/extends.js';
 import { Problems, positionOf } from '../../scenario/text/problem.js';

@@ -1,10 +1,16 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { type Changes, type Override, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
+import { type Changes, type ScenarioSource, type Subject, subjectOf } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import type { ProtocolDefinition } from '../../protocols/kit/definition.js';
 import { type Painter, plainPainter } from '../../report/painter.js';
-import { asyncProgramsOf, customProtocolPath, loadScenarios, programDirectoryOf } from '../../scenario/load.js';
+import {
+  asyncProgramsOf,
+  customProtocolPath,
+  loadScenarios,
+  type Override,
+  programDirectoryOf,
+} from '../../scenario/load.js';
 import { type CustomFile, mayRunPrograms } from '../../scenario/registry.js';
 import { registryWith } from '../../scenario/registry-with.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -1,10 +1,10 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { Changes, ScenarioSource } from '../../jobs/subject.js';
 import { UsageError } from '../../options/usage-error.js';
 import { asyncProgramsOf, customProtocolPath, programWords } from '../../scenario/load.js';
 import { locateScenario } from '../files/bundled-paths.js';
-import { findFiles } from '../files/files.js';
+import { findFiles, isFile } from '../files/files.js';
 import { goSourcesOf } from '../hosts/wasm/go-sources.js';
 import { baseFilesOf, configPathsOf } from '../load/bases.js';
 import { localModules } from '../load/imports.js';
@@ -82,12 +82,4 @@ function programsNamedIn(definition: string): readonly string[] {
   const text = isFile(definition) ? readFileSync(definition, 'utf8') : '';
   const paths = text.includes('defineAsync') ? (text.match(/(?<=['"`])[^'"`\n]+\.[cm]?[jt]s(?=['"`])/g) ?? []) : [];
   return paths.map((path) => resolve(dirname(definition), path)).filter(isFile);
-}
-
-export function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
 }

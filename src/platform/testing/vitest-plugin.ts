@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import type { AnyNode } from 'acorn';
-import { forwardSlashes } from '../files/files.js';
-import { dependenciesOf, isFile, scenarioFiles } from '../project/dependencies.js';
+import { forwardSlashes, isFile } from '../files/files.js';
+import { dependenciesOf, scenarioFiles } from '../project/dependencies.js';
 
 const ENTRY_POINTS = ['splitbrain/vitest', 'splitbrain/check', 'splitbrain/node'];
 

@@ -75,7 +75,7 @@ function fromMap(map: MapTree, quantity: Quantity, problems: Problems): Distribu
 }
 
 function fromConstant(tree: Tree, quantity: Quantity, problems: Problems): Distribution | null {
-  const value = parameter(tree, quantity, problems);
+  const value = readQuantity(tree, quantity, problems);
   return value === null ? null : constant(value);
 }
 
@@ -86,7 +86,7 @@ function fromUniform(tree: Tree, quantity: Quantity, problems: Problems): Distri
     });
     return null;
   }
-  const [low, high] = tree.items.map((item) => parameter(item, quantity, problems));
+  const [low, high] = tree.items.map((item) => readQuantity(item, quantity, problems));
   if (low == null || high == null) return null;
   if (low > high) {
     problems.error(tree.span, 'this is a reversed range', { expected: '[LOW, HIGH]' });
@@ -105,7 +105,7 @@ function fromParameters(entry: MapEntry, quantity: Quantity, problems: Problems)
   const values = new Map<string, number>();
   let whole = true;
   for (const { key, keySpan, value } of entry.value.entries) {
-    const number = parameters.includes(key) ? parameter(value, quantity, problems) : null;
+    const number = parameters.includes(key) ? readQuantity(value, quantity, problems) : null;
     if (number !== null) values.set(key, number);
     else whole = false;
     if (!parameters.includes(key)) {
@@ -141,7 +141,8 @@ function impossibility(name: string, values: ReadonlyMap<string, number>): strin
   return of('p99') < of('median') ? 'p99 is below the median' : null;
 }
 
-function parameter(tree: Tree, quantity: Quantity, problems: Problems): number | null {
+/** Reads one quantity, or reports a problem and returns null. */
+export function readQuantity(tree: Tree, quantity: Quantity, problems: Problems): number | null {
   const value: Parsed<number> =
     tree.kind === 'scalar' && tree.value !== null
       ? parseQuantity(tree.text, quantity)

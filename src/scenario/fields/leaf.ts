@@ -11,7 +11,6 @@ import {
   DURATION,
   FACTOR,
   type Parsed,
-  parseQuantity,
   type Quantity,
   RATE,
   SHARE,
@@ -192,19 +191,4 @@ function flagAdvice(text: string): Parsed<boolean> {
     expected: 'true or false',
     meant: meant === null ? [] : [meant],
   };
-}
-
-/** Reads a scalar as a quantity. Reports an error and returns null if it is invalid. */
-export function readQuantity(tree: Tree, quantity: Quantity, problems: Problems): number | null {
-  const parsed: Parsed<number> =
-    tree.kind === 'scalar' && tree.value !== null
-      ? parseQuantity(tree.text, quantity)
-      : {
-          ok: false,
-          message: `${described(tree)} is not ${quantity.name}`,
-          expected: `${quantity.name} such as ${quantity.example}`,
-        };
-  if (parsed.ok) return parsed.value;
-  problems.error(tree.span, parsed.message, parsed);
-  return null;
 }

@@ -10,7 +10,7 @@ import { EXPLORE_FIELDS } from '../fields/table.js';
 import type { Registry } from '../registry.js';
 import type { ExplorePlan } from '../scenario.js';
 import { asList, asMap, readSection, unknownName } from '../text/section.js';
-import { described, type MapTree, type ScalarTree, type Tree, valueAt } from '../text/tree.js';
+import { dataOf, described, type MapTree, type Tree, valueAt } from '../text/tree.js';
 import type { Reading } from './cast.js';
 
 const CHANGES = ['add', 'remove', 'transfer'] as const satisfies readonly MembershipChange[];
@@ -180,16 +180,10 @@ function readCommand(tree: Tree, { model, name }: WorkloadDefinition, { problems
 
 function operationOf(model: Model, f: string, value: Tree, map: MapTree): Operation {
   const named = valueAt(map, 'key');
-  if (!model.perKey) return { f, key: '', value: dataOf(value) };
+  if (!model.perKey) return { f, key: '', value: dataOf(value) as Json };
   const { readOnly } = model.operations[f]!;
   // A read has no argument, so its value names the key.
   const key = named ?? (readOnly ? value : null);
   const text = key?.kind === 'scalar' && key.value !== null ? key.text : 'x1';
-  return { f, key: text, value: readOnly ? null : dataOf(value) };
-}
-
-function dataOf(tree: Tree): Json {
-  if (tree.kind === 'list') return tree.items.map(dataOf);
-  if (tree.kind === 'map') return Object.fromEntries(tree.entries.map(({ key, value }) => [key, dataOf(value)]));
-  return (tree satisfies ScalarTree).value;
+  return { f, key: text, value: readOnly ? null : (dataOf(value) as Json) };
 }

@@ -1,7 +1,7 @@
 import type { FaultDefinition } from '../../../faults/definition.js';
 import { crash } from '../../../faults/verbs/crash.js';
 import type { Subject } from '../../../jobs/subject.js';
-import { equalJson } from '../../../models/json.js';
+import { equalJson, isRecord } from '../../../models/json.js';
 import type { Json } from '../../../models/model.js';
 import type { ProtocolDefinition } from '../../../protocols/kit/definition.js';
 import { hostOf } from '../../../protocols/kit/host.js';
@@ -39,7 +39,7 @@ export class BaseScenario {
     if (clients.from !== undefined || (this.generator.fitsPrograms && this.hasTiers))
       this.fixed = { nodes: drawnFrom({ protocol, servers: nodes }).length, ...this.fixed };
     const listed =
-      isMap(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
+      isRecord(document.expect) && 'eventually' in document.expect ? this.load(document).scenarios[0] : undefined;
     this.listedLiveness = listed?.expect.eventually.map(({ property }) => property) ?? [];
     this.warnings = new Set(warnings.map(({ message }) => message));
   }
@@ -56,7 +56,7 @@ export class BaseScenario {
   complete(generated: Document): Document {
     const sections = Object.keys(generated).flatMap((key) => {
       const [one, other] = [generated[key], this.fixed[key]];
-      return isMap(one) && isMap(other) ? [[key, { ...one, ...other }] as const] : [];
+      return isRecord(one) && isRecord(other) ? [[key, { ...one, ...other }] as const] : [];
     });
     const document: Document = { ...generated, ...this.singleServer, ...this.fixed, ...Object.fromEntries(sections) };
     return { ...document, run: { ...(document.run as Document), seeds: '1..1' } };
@@ -88,7 +88,7 @@ export class BaseScenario {
   /** Whether the user has set a field of a section, such as `timeout` of `clients`. */
   sets(section: string, field: string): boolean {
     const fields = this.fixed[section];
-    return isMap(fields) && fields[field] !== undefined;
+    return isRecord(fields) && fields[field] !== undefined;
   }
 
   /** Whether a hunt may choose what clients do. With `clients.from`, the user's programs choose. */
@@ -147,8 +147,4 @@ function fixedIn({ run, expect, ...rest }: Document): Document {
       ['always', 'never', 'known', 'mayStop'].includes(kind) || (kind === 'eventually' && equalJson(list as Json, [])),
   );
   return { ...rest, run: lengths, ...(kept.length === 0 ? {} : { expect: Object.fromEntries(kept) }) };
-}
-
-function isMap(value: unknown): value is Document {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -3,8 +3,8 @@ import type { Json } from '../../../models/model.js';
 import type { Body } from '../words.js';
 import { errorOf } from './service.js';
 
-const KEY_DOES_NOT_EXIST = 20;
-const PRECONDITION_FAILED = 22;
+export const KEY_DOES_NOT_EXIST = 20;
+export const PRECONDITION_FAILED = 22;
 
 interface Outcome {
   readonly answer: Body;

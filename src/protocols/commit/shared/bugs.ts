@@ -5,7 +5,7 @@ import type { Participant } from './participant.js';
 import type { DecisionRecord } from './records.js';
 import type { Work } from './work.js';
 
-const textbook = 'Bernstein, Hadzilacos & Goodman 1987, section';
+export const textbook = 'Bernstein, Hadzilacos & Goodman 1987, section';
 
 /** The cast is safe because the concrete base class implements the abstract members of `Participant`. */
 function asNode(broken: abstract new (host: Host) => Participant<CommitOptions>): NodeClass {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../sim/message.js';
 import type { BugDefinition } from '../../kit/definition.js';
-import { participantBugs } from '../shared/bugs.js';
+import { participantBugs, textbook } from '../shared/bugs.js';
 import type { Outcome } from '../shared/messages.js';
 import type { Work } from '../shared/work.js';
 import { ThreePhaseParticipant } from './participant.js';
@@ -27,8 +27,6 @@ class PreCommittedAbortsOnTimeout extends ThreePhaseParticipant {
     else super.doubtLasts(work);
   }
 }
-
-const textbook = 'Bernstein, Hadzilacos & Goodman 1987, section';
 
 export const threePhaseBugs: readonly BugDefinition[] = [
   {

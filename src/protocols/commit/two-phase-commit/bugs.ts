@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../sim/message.js';
 import type { BugDefinition } from '../../kit/definition.js';
-import { participantBugs } from '../shared/bugs.js';
+import { participantBugs, textbook } from '../shared/bugs.js';
 import type { DecisionRequest, Vote } from '../shared/messages.js';
 import type { Transaction } from '../shared/transaction.js';
 import type { Work } from '../shared/work.js';
@@ -78,8 +78,6 @@ class RecoverySkipsRedo extends TwoPhaseParticipant {
     this.observeApplied(index, work);
   }
 }
-
-const textbook = 'Bernstein, Hadzilacos & Goodman 1987, section';
 
 /** Each bug replaces either the coordinator or the participant. The other class stays correct. */
 export const twoPhaseBugs: readonly BugDefinition[] = [

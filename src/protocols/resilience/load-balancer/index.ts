@@ -4,6 +4,7 @@ import type { Request } from '../../../models/client.js';
 import type { Reconfigure } from '../../../sim/membership.js';
 import { trustedAgain } from '../../detection/shared/suspicions.js';
 import { defineBuiltInProtocol } from '../../kit/built-in.js';
+import { crashRecovery } from '../../kit/crash-recovery.js';
 import { Balancer } from './balancer.js';
 import { loadBalancerBugs } from './bugs.js';
 import { Dns } from './dns.js';
@@ -85,19 +86,7 @@ export const loadBalancer = defineBuiltInProtocol<
   promises: promisesOf,
   metrics: [load, ejections],
   liveness: [progress],
-  survives: [
-    'crash',
-    'restart',
-    'pause',
-    'partition',
-    'isolate',
-    'block',
-    'heal',
-    'link',
-    'flood',
-    'message',
-    'reconfigure',
-  ],
+  survives: [...crashRecovery.filter((fault) => fault !== 'clock'), 'reconfigure'],
   cooperates: ['reconfigure'],
   picture: loadBalancerPicture,
   bugs: loadBalancerBugs,

@@ -1,6 +1,7 @@
 import type { Target, WorseNetwork } from '../../../faults/fault.js';
 import { verbOfSection } from '../../../faults/traits.js';
-import { readLeaf, readQuantity } from '../../fields/leaf.js';
+import { readQuantity } from '../../fields/distribution-map.js';
+import { readLeaf } from '../../fields/leaf.js';
 import { DURATION } from '../../fields/quantity.js';
 import type { ValuesOfShapes } from '../../fields/shape.js';
 import { offering, removing, replacing } from '../../fixes/fix.js';

@@ -3,6 +3,7 @@ import type { LinearizabilityViolation, Witness } from '../../../../checkers/lin
 import { valueText } from '../../../../models/exact-json.js';
 import type { Painter } from '../../../../report/painter.js';
 import { hang, left, plural, printable, stack, widest, wrap } from '../../../../report/terminal/text.js';
+import { paintOf } from '../../../../report/terminal/verdict.js';
 import { historyVerdict } from '../../../../runner/verdict/verdicts.js';
 import { shortenedApart } from '../../../../text/shorten.js';
 import type { CheckedHistory } from './checked-history.js';
@@ -48,10 +49,6 @@ function together(blocks: readonly (readonly string[])[]): readonly (readonly st
 }
 
 const words = { pass: '✔ PASS', fail: '✖ FAIL', inconclusive: '◌ INCONCLUSIVE' } as const;
-
-function paintOf(verdict: ConditionVerdict['verdict'], painter: Painter): (text: string) => string {
-  return verdict === 'pass' ? painter.good : verdict === 'fail' ? painter.bad : painter.warn;
-}
 
 function headline(checked: CheckedHistory, painter: Painter): string {
   const { file, model, counts } = checked;

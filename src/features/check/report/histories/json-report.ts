@@ -69,6 +69,6 @@ function jsonOf(value: unknown): JsonValue {
   return (value ?? null) as JsonValue;
 }
 
-function millisecondsOf(us: number): number | null {
+export function millisecondsOf(us: number): number | null {
   return us > 0 ? us / 1_000 : null;
 }

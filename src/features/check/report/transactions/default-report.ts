@@ -12,6 +12,7 @@ import {
   withCommas,
   wrap,
 } from '../../../../report/terminal/text.js';
+import { paintOf } from '../../../../report/terminal/verdict.js';
 import { placeOf } from '../histories/diagram.js';
 import type { CheckedTransactions } from './checked-transactions.js';
 import { cyclePicture } from './cycle-picture.js';
@@ -112,8 +113,4 @@ function transactionLines(
 
 function indented(lines: readonly string[]): readonly string[] {
   return lines.map((line) => `    ${line}`);
-}
-
-function paintOf(verdict: keyof typeof words, painter: Painter): (text: string) => string {
-  return verdict === 'pass' ? painter.good : verdict === 'fail' ? painter.bad : painter.warn;
 }

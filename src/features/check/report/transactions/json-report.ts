@@ -1,5 +1,6 @@
 import type { Anomaly, ExplainedTransaction } from '../../../../checkers/transactions/index.js';
 import { headDocument, type JsonObject } from '../../../../report/reporters/json-report.js';
+import { millisecondsOf } from '../histories/json-report.js';
 import type { CheckedTransactions } from './checked-transactions.js';
 
 /**
@@ -51,8 +52,4 @@ function transactionDocument(transaction: ExplainedTransaction): JsonObject {
     invokedMs: millisecondsOf(calledUs),
     endedMs: endedUs === null ? null : millisecondsOf(endedUs),
   };
-}
-
-function millisecondsOf(us: number): number | null {
-  return us > 0 ? us / 1_000 : null;
 }
