@@ -2,8 +2,7 @@ import { entryOf } from '../collections/maps.js';
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Microseconds, NodeId } from '../sim/message.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
-import { reportViolation } from './property.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
 
 class OneVotePerTerm implements Listener {
   private readonly context: PropertyContext;

@@ -5,8 +5,7 @@ import type { Listener } from '../sim/listening/listener.js';
 import { AppliedCommands } from '../workloads/applied-commands.js';
 import { SEQUENCES } from '../workloads/history.js';
 import { type ClientOperation, operationsOf } from './conditions/operations.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
-import { reportViolation } from './property.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
 import { seconds } from './wording.js';
 
 /**

@@ -1,8 +1,7 @@
 import type { Listener } from '../sim/listening/listener.js';
 import type { Observations } from '../sim/listening/observation.js';
 import type { Message, NodeId } from '../sim/message.js';
-import type { PropertyContext, PropertyDefinition } from './property.js';
-import { reportViolation } from './property.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from './property.js';
 import { seconds } from './wording.js';
 
 /** A membership change that must be rejected. */

@@ -1,6 +1,5 @@
 import { countSeeds } from '../../scenario/sections/seeds.js';
-import type { SeedSelection } from './seeds.js';
-import { eachSeed } from './seeds.js';
+import { eachSeed, type SeedSelection } from './seeds.js';
 
 /** Consecutive seeds of one scenario. */
 export interface Batch {

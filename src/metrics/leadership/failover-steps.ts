@@ -1,5 +1,11 @@
-import type { MeasuredProtocol } from '../metric.js';
-import { defineMetrics, type MeasuredRun, type Meter, type MetricsContext, type Sample } from '../metric.js';
+import {
+  defineMetrics,
+  type MeasuredProtocol,
+  type MeasuredRun,
+  type Meter,
+  type MetricsContext,
+  type Sample,
+} from '../metric.js';
 import { detectedAt, failoversAmong, lostTerms, successorOf } from './leadership.js';
 import { type LeadershipLog, leadershipLogOf } from './leadership-log.js';
 import { type LeadershipWatch, leadershipWatchOf } from './leadership-watch.js';

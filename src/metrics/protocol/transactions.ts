@@ -3,8 +3,7 @@ import type { Observations } from '../../sim/listening/observation.js';
 import type { Message, Microseconds, NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 import type { TransactionsDefinition } from '../measured-protocol.js';
-import type { MeasuredProtocol } from '../metric.js';
-import { defineMetrics, ifAny, type Meter } from '../metric.js';
+import { defineMetrics, ifAny, type MeasuredProtocol, type Meter } from '../metric.js';
 import { IN_DOUBT_TIME } from './in-doubt.js';
 
 export const BLOCKED_TIME = 'blocked-time';

@@ -1,5 +1,4 @@
-import type { ObjectHistory } from '../object-history.js';
-import { NEVER } from '../object-history.js';
+import { NEVER, type ObjectHistory } from '../object-history.js';
 import { type CrashedClass, crashedClasses } from './crashed.js';
 
 /**

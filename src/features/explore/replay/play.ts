@@ -1,7 +1,6 @@
 import { keepsDown } from '../../../faults/traits.js';
 import { partitionOf } from '../../../faults/verbs/cuts.js';
-import type { SeedRun } from '../../../runner/run.js';
-import { Run } from '../../../runner/run.js';
+import { Run, type SeedRun } from '../../../runner/run.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Core } from '../../../sim/core.js';
 import {

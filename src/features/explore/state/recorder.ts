@@ -1,5 +1,4 @@
-import type { FaultEffect, Feeds } from '../../../sim/listening/listener.js';
-import { listenerMethod } from '../../../sim/listening/listener.js';
+import { type FaultEffect, type Feeds, listenerMethod } from '../../../sim/listening/listener.js';
 import type { Observation } from '../../../sim/listening/observation.js';
 import type { NodeId } from '../../../sim/message.js';
 

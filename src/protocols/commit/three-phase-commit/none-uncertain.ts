@@ -1,5 +1,4 @@
-import type { PropertyDefinition } from '../../../checkers/property.js';
-import { reportViolation } from '../../../checkers/property.js';
+import { type PropertyDefinition, reportViolation } from '../../../checkers/property.js';
 import { eachOf } from '../../../sim/each-of.js';
 import type { NodeId } from '../../../sim/message.js';
 import type { TransactionId } from '../shared/messages.js';

@@ -1,6 +1,5 @@
 import type { ConditionVerdict } from '../../../../checkers/check-history.js';
-import type { JsonObject, JsonValue } from '../../../../report/reporters/json-report.js';
-import { headDocument } from '../../../../report/reporters/json-report.js';
+import { headDocument, type JsonObject, type JsonValue } from '../../../../report/reporters/json-report.js';
 import { historyVerdict } from '../../../../runner/verdict/verdicts.js';
 import type { CheckedHistory } from './checked-history.js';
 import type { Excerpt } from './excerpt.js';

@@ -1,9 +1,7 @@
-import type { PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
+import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import { seconds } from '../../../../checkers/wording.js';
 import { DecisionChecker } from './decision-checker.js';
-import type { FirmDecision } from './ledger.js';
-import { DECIDED } from './ledger.js';
+import { DECIDED, type FirmDecision } from './ledger.js';
 
 /** Checks that all nodes that reach a decision, including the coordinator, reach the same one. */
 class AtomicAgreement extends DecisionChecker {

@@ -1,8 +1,6 @@
-import type { PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
+import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import { DecisionChecker } from './decision-checker.js';
-import type { FirmDecision } from './ledger.js';
-import { DECIDED } from './ledger.js';
+import { DECIDED, type FirmDecision } from './ledger.js';
 
 class CommitValidity extends DecisionChecker {
   protected override check(decision: FirmDecision): void {

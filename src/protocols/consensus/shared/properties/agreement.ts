@@ -1,5 +1,9 @@
-import type { Moment, PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
+import {
+  type Moment,
+  type PropertyContext,
+  type PropertyDefinition,
+  reportViolation,
+} from '../../../../checkers/property.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import { compareBallots, isSameBallot } from '../ballot.js';

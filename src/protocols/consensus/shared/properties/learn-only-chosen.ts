@@ -1,5 +1,4 @@
-import type { PropertyContext, PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
+import { type PropertyContext, type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import type { Hears } from '../../../../sim/listening/listener.js';
 import type { NodeId } from '../../../../sim/message.js';
 import type { Learns } from '../observations.js';

@@ -1,5 +1,4 @@
-import type { PropertyDefinition } from '../../../../checkers/property.js';
-import { reportViolation } from '../../../../checkers/property.js';
+import { type PropertyDefinition, reportViolation } from '../../../../checkers/property.js';
 import type { Microseconds, NodeId } from '../../../../sim/message.js';
 import { Deliveries, describeTransaction, type Placed } from './deliveries.js';
 
