@@ -16,7 +16,7 @@ export const exitCode = {
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
 /** The outcome of a command that gives a verdict. */
-export interface Outcome {
+export interface CommandOutcome {
   /** Null if there was nothing to run. */
   readonly verdict: Verdict | null;
   /** True if seeds were lost or a seed was nondeterministic. */
@@ -32,7 +32,7 @@ export interface Outcome {
 }
 
 /** Maps the outcome of a command to its exit code. */
-export function exitCodeOf(outcome: Outcome): ExitCode {
+export function exitCodeOf(outcome: CommandOutcome): ExitCode {
   const { verdict, isUnreliable, isWritten, hasInvalidInput, hasUnmatched, isDeferred } = outcome;
   if (isWritten === false) return exitCode.internal;
   if (isDeferred) return exitCode.pass;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { exitCodeOf, type Outcome } from '../../src/cli/exit-code.js';
+import { type CommandOutcome, exitCodeOf } from '../../src/cli/exit-code.js';
 import { parseReporters } from '../../src/cli/reporters.js';
 import { eachSeed, parseShard, selectSeeds } from '../../src/jobs/seeds/seeds.js';
 import { UsageError } from '../../src/options/usage-error.js';
@@ -132,7 +132,7 @@ describe('parseReporters', () => {
   });
 });
 
-it.each<[Outcome, number]>([
+it.each<[CommandOutcome, number]>([
   [{ verdict: null }, 4],
   [{ verdict: 'pass' }, 0],
   [{ verdict: 'pass', hasUnmatched: true }, 4],

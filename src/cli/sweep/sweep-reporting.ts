@@ -10,7 +10,7 @@ import { gateVerdict } from '../../report/reporters/gate.js';
 import type { Provenance } from '../../report/reporters/json-report.js';
 import type { ScenarioResult } from '../../runner/result.js';
 import { commandVerdict } from '../../runner/verdict/verdicts.js';
-import type { Outcome } from '../exit-code.js';
+import type { CommandOutcome } from '../exit-code.js';
 import { Reporting, type ReportingPlan } from '../reporting.js';
 import { columnsOf, warn } from '../terminal/terminal.js';
 
@@ -106,7 +106,7 @@ export function sweepOutcome(
   results: readonly ScenarioResult[],
   reporting: Reporting,
   { emptyPaths }: Selection,
-): Outcome {
+): CommandOutcome {
   const isUnreliable = commandVerdict(results).isUnreliable || reporting.hunt?.isUnreliable === true;
   return { verdict: gateVerdict(results, reporting), isUnreliable, hasUnmatched: emptyPaths.length > 0 };
 }

@@ -1,7 +1,7 @@
 import type { LostSeeds, Shortfall } from '../../jobs/seeds/collector.js';
 import { seedsInWords } from '../../jobs/seeds/seeds.js';
 import type { StopReason } from '../../platform/pool/stop.js';
-import type { Outcome } from '../../platform/sweeps/run-scenarios.js';
+import type { SweepOutcome } from '../../platform/sweeps/run-scenarios.js';
 import { labelOf } from '../../report/label.js';
 import { plural, withCommas } from '../../report/terminal/text.js';
 
@@ -13,7 +13,7 @@ export function sweepWarnings(
     divergence,
     doubt,
     unended,
-  }: Pick<Outcome, 'shortfalls' | 'lost' | 'divergence' | 'doubt' | 'unended'>,
+  }: Pick<SweepOutcome, 'shortfalls' | 'lost' | 'divergence' | 'doubt' | 'unended'>,
   stopped: StopReason | null,
   budget: string | null,
 ): readonly string[] {
@@ -30,7 +30,7 @@ export function sweepWarnings(
   ];
 }
 
-function describeShortfall({ scenario, ran, of }: Shortfall, unended: Outcome['unended']): string {
+function describeShortfall({ scenario, ran, of }: Shortfall, unended: SweepOutcome['unended']): string {
   const seeds = unended.filter((each) => each.scenario === scenario).map(({ seed }) => seed);
   const isOne = seeds.length === 1;
   if (of === 1) return `  ${labelOf(scenario)}: its only seed ${isOne ? 'was cut off' : 'did not run'}`;

@@ -12,7 +12,7 @@ import { WorkerPool } from '../pool/pool.js';
 import { Stop, type StopReason } from '../pool/stop.js';
 import { findThreshold, type RunTrial, refuseWithFind, type Searched } from '../sweeps/find-threshold.js';
 import { forecastMemory } from '../sweeps/memory-forecast.js';
-import { type Outcome, type RunPlan, runScenarios } from '../sweeps/run-scenarios.js';
+import { type RunPlan, runScenarios, type SweepOutcome } from '../sweeps/run-scenarios.js';
 import { discardingStore } from '../sweeps/run-spool.js';
 import { shardOf } from '../sweeps/shard.js';
 import { budgetMsOf, type CommonOptions, jobsOf, type TimeBudget } from './options.js';
@@ -64,7 +64,7 @@ export interface PreparedSweep {
   readonly total: number;
   readonly pool: WorkerPool;
   /** Runs the seeds. The time budget starts here. */
-  start(hooks: SweepHooks): Promise<Outcome & { readonly stopped: StopReason | null; readonly stop: Stop }>;
+  start(hooks: SweepHooks): Promise<SweepOutcome & { readonly stopped: StopReason | null; readonly stop: Stop }>;
 }
 
 export interface SweepHooks extends Pick<RunPlan, 'createStore' | 'onWorkersOnly'> {
@@ -80,7 +80,7 @@ export interface SearchHooks {
   /** Called before the first search, and may refuse it by throwing. */
   readonly onSearch?: (scenarios: readonly Scenario[]) => void;
   /** Wraps the sweep of each value. */
-  readonly aroundTrial?: (label: string, outcome: Promise<Outcome>) => Promise<Outcome>;
+  readonly aroundTrial?: (label: string, outcome: Promise<SweepOutcome>) => Promise<SweepOutcome>;
 }
 
 /**

@@ -41,7 +41,7 @@ export interface RunPlan extends Omit<CollectorPlan, 'fewerWillDo'> {
 }
 
 /** The results of a sweep. The results are incomplete if a limit, nondeterminism or a signal ended the sweep early. */
-export interface Outcome
+export interface SweepOutcome
   extends Pick<Collector, 'results' | 'seedsRun' | 'lost' | 'shortfalls' | 'divergence' | 'doubt'> {
   /** The record of the last seed, if recording was requested. */
   readonly record: RunRecord | null;
@@ -77,7 +77,7 @@ const BATCHES_AHEAD = 4;
 const MAX_LOST_IN_A_ROW = 20;
 
 /** Runs all seeds. For any number of workers, the results are the same as if the seeds had run sequentially. */
-export async function runScenarios(sweeps: readonly SubjectSeeds[], plan: RunPlan): Promise<Outcome> {
+export async function runScenarios(sweeps: readonly SubjectSeeds[], plan: RunPlan): Promise<SweepOutcome> {
   const sweep = new SweepRun(sweeps, plan);
   await sweep.run();
   const { results, seedsRun, lost, shortfalls, divergence, doubt } = sweep.collector;

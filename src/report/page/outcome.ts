@@ -3,12 +3,12 @@ import { shownVerdict } from '../../runner/verdict/verdicts.js';
 import { reasonsOf } from '../terminal/expectations.js';
 
 /** The verdict that a page shows for one run, and its reasons in decreasing order of severity. */
-export interface Outcome {
+export interface ShownVerdict {
   readonly verdict: Verdict;
   readonly reasons: readonly string[];
 }
 
-export function outcomeOfSeed(checked: ScenarioResult): Outcome {
+export function outcomeOfSeed(checked: ScenarioResult): ShownVerdict {
   const verdict = shownVerdict(checked);
   const vacuous =
     verdict === checked.verdict ? [] : ['nothing is checked: this run neither meets nor violates any expectation'];
@@ -16,7 +16,7 @@ export function outcomeOfSeed(checked: ScenarioResult): Outcome {
 }
 
 /** As in `replay`, only the safety properties decide the verdict of a schedule. */
-export function outcomeOfSchedule(run: RunResult, { expectations }: ScenarioResult): Outcome {
+export function outcomeOfSchedule(run: RunResult, { expectations }: ScenarioResult): ShownVerdict {
   const verdict = shownVerdict({ verdict: run.verdict, expectations });
   if (verdict !== run.verdict) return { verdict, reasons: ['no safety property had anything to check'] };
   return { verdict, reasons: run.inconclusive.map(({ property, why }) => `${property} (${why})`) };

@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/message.js';
 import type { World } from '../../sim/world.js';
 
 /** The callbacks that report engine events, which are trustworthy even for a Byzantine node. */
-const KERNEL_CALLBACKS: readonly string[] = [
+const ENGINE_CALLBACKS: readonly string[] = [
   ...(['onDrop', 'onFaultEffect', 'onEnd'] satisfies readonly (keyof Feeds)[]),
   ...([
     'onCrash',
@@ -30,7 +30,7 @@ export function ignoringByzantine(listener: Listener, world: World): Listener {
     const callback = (listener as Readonly<Record<string, Callback>>)[method]!;
     // A delivery is attributed to its receiver.
     const nodeArgument = method === 'onDeliver' ? 1 : 0;
-    filtered[method] = KERNEL_CALLBACKS.includes(method)
+    filtered[method] = ENGINE_CALLBACKS.includes(method)
       ? (...args) => callback.apply(listener, args)
       : (...args) => {
           if (!world.hasLied(args[nodeArgument] as NodeId)) callback.apply(listener, args);

@@ -20,7 +20,7 @@ const MAX_CHOICES = 8;
 const MAX_PROBES = 8;
 
 /** The outcome of a single execution of a handler. */
-export interface Outcome {
+export interface HandlerOutcome {
   /** A key that is equal for handler executions that have the same effects, apart from timer delays. */
   readonly key: string;
   /** The delays of the timers that the handler set. */
@@ -48,7 +48,7 @@ export class Outcomes {
   }
 
   /** The distinct outcomes of `run`, which takes its random values from `draws`. */
-  of<T extends Outcome>(handler: string, run: () => T): readonly T[] {
+  of<T extends HandlerOutcome>(handler: string, run: () => T): readonly T[] {
     const { draws } = this;
     const distinct = new Map<string, T>();
     const ends: (readonly [T, readonly number[]])[] = [];
@@ -84,7 +84,13 @@ export class Outcomes {
    * Tries different values for one draw. The search fires timers in every order, so a draw that affects only a timer
    * delay needs no further values.
    */
-  private probe<T extends Outcome>(handler: string, base: T, position: number, run: () => T, distinct: Map<string, T>) {
+  private probe<T extends HandlerOutcome>(
+    handler: string,
+    base: T,
+    position: number,
+    run: () => T,
+    distinct: Map<string, T>,
+  ) {
     const varied = GRID.map((value) => {
       this.draws.begin(base.draws.with(position, value));
       return run();

@@ -6,7 +6,7 @@ import { loadEsbuild } from '../../../platform/hosts/async/tools.js';
 
 type Callback = (value: unknown) => unknown;
 type Executor = (resolve: Callback, reject: Callback) => unknown;
-interface Outcome {
+interface Settlement {
   readonly isFulfilled: boolean;
   readonly value: unknown;
 }
@@ -14,7 +14,7 @@ interface Outcome {
 const jobs: (() => void)[] = [];
 
 class QueuedPromise {
-  outcome: Outcome | null = null;
+  outcome: Settlement | null = null;
   private readonly reactions: (() => void)[] = [];
 
   constructor(executor: Executor) {

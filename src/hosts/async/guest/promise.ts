@@ -3,7 +3,7 @@ import { countStep, current, executors, unsupported } from './state.js';
 
 type Callback = (value: unknown) => unknown;
 type Executor = (resolve: (value?: unknown) => void, reject: (reason?: unknown) => void) => void;
-type Outcome = 'fulfilled' | 'rejected';
+type SettledState = 'fulfilled' | 'rejected';
 
 const NativePromise = globalThis.Promise;
 /** Creates a promise without resolving functions. */
@@ -17,7 +17,7 @@ export let promises: {
   reject(promise: VirtualPromise, reason: unknown): void;
   /** Queues the job when the promise has settled. */
   subscribe(promise: VirtualPromise, job: () => void): void;
-  outcomeOf(promise: VirtualPromise): Outcome | null;
+  outcomeOf(promise: VirtualPromise): SettledState | null;
   valueOf(promise: VirtualPromise): unknown;
   /** Whether the executor declares no parameter, as in `new Promise(() => {})`, which programs await to run for ever. */
   isIdleForever(promise: VirtualPromise): boolean;
@@ -27,7 +27,7 @@ export let promises: {
  * A promise that follows ECMAScript's job ordering, but runs its jobs from the queue of the current simulated process.
  */
 export class VirtualPromise {
-  #outcome: Outcome | null = null;
+  #outcome: SettledState | null = null;
   #value: unknown;
   #reactions: (() => void)[] | null = null;
   /** The call of an async function that will settle this promise, if there is one. */
@@ -98,7 +98,7 @@ export class VirtualPromise {
     }
   }
 
-  #settle(outcome: Outcome, value: unknown): void {
+  #settle(outcome: SettledState, value: unknown): void {
     this.#outcome = outcome;
     this.#value = value;
     this.#source = null;

@@ -6,7 +6,7 @@ import { errorOf } from './service.js';
 export const KEY_DOES_NOT_EXIST = 20;
 export const PRECONDITION_FAILED = 22;
 
-interface Outcome {
+interface RequestOutcome {
   readonly answer: Body;
   /** The new value of the key; omitted if nothing was written. */
   readonly written?: Json;
@@ -22,7 +22,7 @@ export function keyOf(request: Body): string {
  *
  * @param value the current value of the key, or undefined if it does not exist
  */
-export function outcomeOf(request: Body, value: Json | undefined): Outcome | null {
+export function outcomeOf(request: Body, value: Json | undefined): RequestOutcome | null {
   const { from = null, to = null, value: given = null } = request as Readonly<Record<string, Json>>;
   const creates = request.type === 'cas' && request['create_if_not_exists'] === true;
   if (request.type === 'write') return { answer: { type: 'write_ok' }, written: given };
