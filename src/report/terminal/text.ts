@@ -1,6 +1,6 @@
-import { harmless, isWide, printable, widthOf } from '../../text/display.js';
+import { harmless, isWide, printable, widthOf, withCommas } from '../../text/display.js';
 
-export { printable, widthOf };
+export { printable, widthOf, withCommas };
 
 /** Returns the display width of the widest string, or `least` if that is larger. The list may be arbitrarily long. */
 export function widest(texts: readonly string[], least = 0): number {
@@ -110,9 +110,4 @@ export function stack(blocks: readonly (readonly string[])[]): string {
 /** Formats a count with its noun, such as `1 seed` or `1,200 seeds`. */
 export function plural(count: number, noun: string, nouns = `${noun}s`): string {
   return `${withCommas(count)} ${count === 1 ? noun : nouns}`;
-}
-
-/** Formats an integer with thousands separators. */
-export function withCommas(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

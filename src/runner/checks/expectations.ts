@@ -25,7 +25,7 @@ interface Case {
 }
 
 /** What the runs show about one expectation: that it holds, or the fact that keeps it from passing. */
-type ExpectationOutcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & {
+type Outcome = (Fact | { readonly kind: 'holds'; readonly message: string }) & {
   readonly seed?: number | null;
   readonly isAboutOneSeed?: boolean;
   readonly isCensored?: boolean;
@@ -39,7 +39,7 @@ export function checkExpectations(all: Case): readonly ExpectationResult[] {
     kind: ExpectationResult['kind'],
     name: string,
     at: Position | null,
-    outcome: ExpectationOutcome,
+    outcome: Outcome,
     examined?: Counts,
   ) => {
     return { kind, name, line: at?.line ?? null, ...(examined && { examined }), ...resultOf(outcome, scope) };
@@ -70,7 +70,7 @@ function isUnreported(
   return (kind === 'always' || kind === 'eventually') && isOptional(name, scenario.protocol);
 }
 
-function resultOf(outcome: ExpectationOutcome, scope: Scope): Omit<ExpectationResult, 'kind' | 'name' | 'line'> {
+function resultOf(outcome: Outcome, scope: Scope): Omit<ExpectationResult, 'kind' | 'name' | 'line'> {
   const { seed, isAboutOneSeed, isCensored } = outcome;
   const facts = {
     firstSeed: seed ?? null,
@@ -99,14 +99,10 @@ function whyInconclusive(fact: Fact, scope: Scope): Pick<ExpectationResult, 'det
   return { detail: fact.kind === 'idle-check' ? `nothing to check: ${textOf(fact)}` : textOf(fact) };
 }
 
-const KNOWN: ExpectationOutcome = { kind: 'known-finding', message: 'known to fail' };
+const KNOWN: Outcome = { kind: 'known-finding', message: 'known to fail' };
 
 /** A run that reached a limit of the simulator ended early, so it cannot show that an event never occurs. */
-const ENDED_EARLY: ExpectationOutcome = {
-  kind: 'undecided',
-  message: 'not decided: a run ended early',
-  remedy: IN_REASON,
-};
+const ENDED_EARLY: Outcome = { kind: 'undecided', message: 'not decided: a run ended early', remedy: IN_REASON };
 
 function hasEndedEarly({ evidence }: Case): boolean {
   return evidence.undecided.has(NOT_SIMULATED);
@@ -115,7 +111,7 @@ function hasEndedEarly({ evidence }: Case): boolean {
 function checkAlways(
   { scenario, evidence }: Case,
   { property: name, isJudged, position }: Scenario['expect']['always'][number],
-): ExpectationOutcome {
+): Outcome {
   if (!isJudged) {
     const message = `cannot be checked for ${scenario.protocol.name} in this scenario`;
     return { kind: 'undecided', message, remedy: "Remove it from 'expect.always'" };
@@ -140,7 +136,7 @@ function firstOf({ seeds, first }: { readonly seeds: number; readonly first: num
   return { seed: first, isAboutOneSeed: seeds === 1 };
 }
 
-function undecidedIn(evidence: Evidence, name: string): ExpectationOutcome {
+function undecidedIn(evidence: Evidence, name: string): Outcome {
   const { seeds, why, first } = evidence.undecided.get(name)!;
   return {
     kind: 'undecided',
@@ -153,15 +149,11 @@ function undecidedIn(evidence: Evidence, name: string): ExpectationOutcome {
 /** The remedy for a check that the scenario lists, and that examined nothing. */
 export const EXERCISE_IT = "Make the scenario exercise it, or remove it from 'expect'";
 
-function nothingToCheck(message: string, position: Position | null): ExpectationOutcome {
+function nothingToCheck(message: string, position: Position | null): Outcome {
   return { kind: position === null ? 'not-covered' : 'idle-check', message, remedy: EXERCISE_IT };
 }
 
-function checkEventually(
-  { scenario, evidence }: Case,
-  expectation: EventuallyExpectation,
-  index: number,
-): ExpectationOutcome {
+function checkEventually({ scenario, evidence }: Case, expectation: EventuallyExpectation, index: number): Outcome {
   const { property, after, withinUs, position } = expectation;
   const windows = evidence.windows[index];
   if (windows !== undefined && windows.late.seeds > 0) {
@@ -201,13 +193,13 @@ function checkEventually(
   return { kind: 'idle-check', message: 'no time window had an operation', remedy };
 }
 
-function checkSometimes(all: Case, name: string): ExpectationOutcome {
+function checkSometimes(all: Case, name: string): Outcome {
   const reached = all.evidence.marks.get(name);
   if (reached === undefined) return notSeen(all);
   return { kind: 'holds', message: `in ${reached.seeds} of ${seedCount(all.evidence.runs)}`, seed: reached.first };
 }
 
-function checkNever(all: Case, name: string): ExpectationOutcome {
+function checkNever(all: Case, name: string): Outcome {
   const { marks, runs } = all.evidence;
   const reached = marks.get(name);
   if (reached === undefined) return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'holds', message: inNoneOf(runs) };
@@ -219,14 +211,14 @@ function checkNever(all: Case, name: string): ExpectationOutcome {
   };
 }
 
-function checkViolated(all: Case, name: string): ExpectationOutcome {
+function checkViolated(all: Case, name: string): Outcome {
   const violated = all.evidence.violated.get(name);
   if (violated === undefined) return notSeen(all);
   const message = `in ${violated.seeds} of ${seedCount(all.evidence.runs)}, first in seed ${violated.first}`;
   return { kind: 'holds', message, seed: violated.first };
 }
 
-function notSeen(all: Case): ExpectationOutcome {
+function notSeen(all: Case): Outcome {
   return hasEndedEarly(all) ? ENDED_EARLY : { kind: 'not-seen', message: inTooFew(all) };
 }
 
@@ -240,7 +232,7 @@ function howToGetSamples(metric: string, { protocol, clients }: Scenario): strin
     : usual;
 }
 
-function checkMetric(all: Case, expectation: MetricExpectation, index: number): ExpectationOutcome {
+function checkMetric(all: Case, expectation: MetricExpectation, index: number): Outcome {
   const { evidence, metrics, scenario } = all;
   const { metric, stat } = expectation;
   const statistics = metrics[metric];

@@ -3,6 +3,7 @@ import { LOST_WRITES } from '../../metrics/availability/lost-writes.js';
 import { misleadingMetrics } from '../../metrics/misleading.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { zeroField } from '../../scenario/warnings/faults.js';
+import { withCommas } from '../../text/display.js';
 import { TESTS } from '../checks/tests.js';
 import type { Diagnostic, ScenarioResult } from '../result.js';
 import { START_UP } from '../start-up.js';
@@ -14,7 +15,7 @@ import { isControl, type Swept } from './control-variants.js';
 import { idleFaults } from './idle-faults.js';
 import { missingEvidence } from './missing-evidence.js';
 import { weakBoundsOf } from './weak-bounds.js';
-import { seedCount, whichSeeds, withCommas } from './wording.js';
+import { seedCount, whichSeeds } from './wording.js';
 
 type Totals = Pick<ScenarioResult, 'scenario' | 'seeds' | 'expectations' | 'neverFired' | 'evidence'>;
 
