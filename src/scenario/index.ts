@@ -1,8 +1,7 @@
 /** Parses scenario files into validated scenarios or a list of problems. */
 
 export { defaultRegistry } from './default-registry.js';
-export { customProtocolPath, type Loaded, type LoadInput, loadScenarios, type Override } from './load.js';
+export { customProtocolPath, type Loaded, type LoadInput, loadScenarios } from './load.js';
 export type { Registry } from './registry.js';
 export { type Document, documentOf } from './text/document.js';
-export { formatProblem, type Painter } from './text/frame.js';
-export type { Problem } from './text/problem.js';
+export { formatProblem } from './text/frame.js';

@@ -80,8 +80,6 @@ export class HandlerRunner implements TransitionSystem {
   /** The snapshots of the nodes. */
   readonly nodes: NodeStates;
   readonly transitions: Transition[] = [];
-  /** The number of times that a handler has been executed. */
-  runs = 0;
   private core!: Core;
   private readonly objects = new ObjectStates({ isOrdered: true });
   private readonly sent = new SentMessages();
@@ -292,7 +290,6 @@ export class HandlerRunner implements TransitionSystem {
   /** Runs an action on a node and collects its effects. */
   private observed(machine: Machine, lateBy: number, listenerSet: ListenerSet, action: () => void): HandlerResult {
     const { core, sent, recorder } = this;
-    this.runs += 1;
     this.nodes.leave(machine.id);
     const clock = this.nodes.clocks[machine.id]!;
     clock.time = EPOCH + lateBy;
