@@ -1,0 +1,23 @@
+/** The code in which a small mistake would give a wrong verdict. */
+export const SOURCES = [
+  'src/runner/verdict/*.ts',
+  'src/runner/experiments/*.ts',
+  'src/runner/checks/expectations.ts',
+  'src/features/compare/*.ts',
+  'src/metrics/availability/*.ts',
+  'src/sim/disk/*.ts',
+  'src/os/fs/*.ts',
+];
+
+/** The tests of that code. A test that starts the binary cannot catch a mutant, because dist/ is not mutated. */
+export const TESTS = [
+  'test/runner/**/!(hunt|shrink).test.ts',
+  'test/metrics/**/!(adding).test.ts',
+  'test/os/fs/*.test.ts',
+  'test/sim/**/*.test.ts',
+  'test/report/!(add-reporter).test.ts',
+  'test/faults/{aimed,backup,deploy,disk-sync-time,injector,torn}.test.ts',
+  'test/compare/*.test.ts',
+  'test/platform/compare.test.ts',
+  'test/integration/{blind-spots,requests}.test.ts',
+];
