@@ -6,17 +6,25 @@ import { Storage } from '../../../src/os/fs/storage.js';
 import { NodeDisk } from '../../../src/sim/disk/node-disk.js';
 import { randomStream } from '../../../src/sim/random/random.js';
 
-/** A node whose disk persists every record at once, so that only the file system decides what a crash loses. */
+/** A node. By default its disk persists every record at once, so only the file system decides what a crash loses. */
 export class Machine {
   readonly storage: Storage;
   readonly files: FileSystem;
   readonly root: Directory;
-  readonly disk = new NodeDisk(true);
+  readonly disk: NodeDisk;
+  isEnding = false;
+  reportedErrors = 0;
   nowUs = 0;
   undone: ReturnType<Storage['crash']> = [];
 
-  constructor(seed: number, durability: Durability = 'ext4', image = baseImage()) {
-    const node = { now: () => this.nowUs, isEnding: () => false };
+  constructor(seed: number, durability: Durability = 'ext4', image = baseImage(), disk = new NodeDisk(true)) {
+    this.disk = disk;
+    const node = {
+      now: () => this.nowUs,
+      isEnding: () => this.isEnding,
+      onError: () => this.reportedErrors++,
+      reserveSync: () => this.nowUs + 1,
+    };
     this.storage = this.disk.mount(
       (device) => new Storage(device, { durability, image: () => image, epochUs: 0 }),
       node,

@@ -1,0 +1,146 @@
+// The expected values are calculated by hand from the rules of docs/reference/metrics.md.
+import { describe, expect, it } from 'vitest';
+import { availability } from '../../../src/metrics/availability/availability.js';
+import { settlePhaseOmissions } from '../../../src/metrics/availability/fault-phase.js';
+import { faultRateMetrics, faultRateSamples } from '../../../src/metrics/availability/fault-rates.js';
+import { goodputRecovery } from '../../../src/metrics/availability/goodput-recovery.js';
+import { latencyBetween, operationLatency, rangeOf } from '../../../src/metrics/availability/operation-latency.js';
+import type { MeasuredRun } from '../../../src/metrics/metric.js';
+import { operation } from '../runs.js';
+import { fault, runOf, samplesOf } from './measured.js';
+
+const transactional = { transactions: {} };
+const perSecond = (count: number, lengthUs: number) => expect.closeTo((count * 1e6) / lengthUs);
+
+describe('the rates of a run', () => {
+  const run = () =>
+    runOf('0-49, 10-99, 49-120, 100-150, 160-200 fail, 210-450, 220-230 fail, 240-250 info, 990-', [fault(200, 400)]);
+
+  it('count aborts as responses, and leave out the start-up and unfinished operations', () => {
+    expect(samplesOf(availability, run(), transactional)).toMatchObject({
+      availability: [7 / 8],
+      'abort-rate': [2 / 8],
+      'abort-rate.during-fault': [{ value: 2 / 3 }],
+      'abort-rate.without-faults': [{ value: 0 }],
+      throughput: [7000],
+      'throughput.during-fault': [{ value: perSecond(2, 200) }],
+      'throughput.without-faults': [{ value: perSecond(1, 100) }],
+    });
+  });
+
+  it('include aborts only for a protocol with transactions', () => {
+    const samples = samplesOf(availability, run());
+    expect([samples['abort-rate'], samples['abort-rate.during-fault']]).toEqual([[], undefined]);
+    expect(availability.metrics['abort-rate']!.appliesTo!({} as never)).toBe(false);
+  });
+
+  it.each([
+    ['100-350, 500-750', { 'available-time': [0.5] }],
+    ['990-', { 'available-time': [0], availability: [], 'abort-rate': [] }],
+  ])('with %s are %j', (operations, expected) => {
+    expect(samplesOf(availability, runOf(operations), transactional)).toMatchObject(expected);
+  });
+
+  it('are not measured without operations', () => {
+    expect([samplesOf(availability, runOf('')), samplesOf(goodputRecovery, runOf(''))]).toEqual([{}, {}]);
+  });
+});
+
+it.each([
+  [[], []],
+  [[fault(101, 200)], [[100, 101]]],
+  [[fault(900, 950)], [[100, 800]]],
+  [[fault(100, 400), fault(150, 200)], [[600, 800]]],
+  [[fault(100, 900)], []],
+])('the time without faults precedes the first one, or is the second half after the last (%#)', (faults, expected) => {
+  const calm: number[][] = [];
+  const between = (fromUs: number, untilUs: number, isFault: boolean) => {
+    if (!isFault) calm.push([fromUs, untilUs]);
+    return [0, 0] as const;
+  };
+  faultRateSamples('x', runOf('', faults), between, 100);
+  expect(calm).toEqual(expected);
+});
+
+it.each([{}, { per: 'cluster', moreIsBetter: true }])(
+  'the parts of a rate with %j inherit its definition',
+  (fields) => {
+    const part = faultRateMetrics('x', { unit: '1/s', about: '', ...fields })['x.during-fault'];
+    expect(part).toMatchObject({ moreIsBetter: false, isDetail: true, isBreakdown: true, ...fields });
+    expect(part.appliesTo!({} as never)).toBe(true);
+  },
+);
+
+describe('latency', () => {
+  const run = () => runOf('0-10, 90-101, 100-120, 150-200, 199-400, 200-210', [fault(100, 200)]);
+
+  it.each([
+    [100, 200, true, [11 + 20 + 50 + 201, 4]],
+    [100, 200, false, [20, 1]],
+    [160, 160, true, [0, 0]],
+  ])('from %i to %i (in a fault: %s) has the sum and count %j', (fromUs, untilUs, isFault, expected) => {
+    expect(latencyBetween(run().service)(fromUs, untilUs, isFault)).toEqual(expected);
+  });
+
+  it('is rounded to microseconds', () => {
+    expect(samplesOf(operationLatency, run())['operation-latency.during-fault']).toEqual([{ fault: 0, value: 71 }]);
+    expect(rangeOf(Float64Array.of(5, 2, 9, 3))).toEqual({ minUs: 2, maxUs: 9, meanUs: 5 });
+    expect(rangeOf(Float64Array.of())).toBeNull();
+  });
+});
+
+describe('before the settle phase', () => {
+  const measure = (metric: string, run: MeasuredRun) =>
+    settlePhaseOmissions.find(({ metrics }) => metrics.includes(metric))!.measure!(run, {} as never, {} as never);
+  const faults = [fault(0, 10), fault(0, 800)];
+
+  it.each([
+    ['operation-latency', [10, 50, 51, 200]],
+    ['availability', [5 / 6]],
+    ['throughput', [perSecond(4, 800)]],
+    ['goodput', [perSecond(1, 800)]],
+    ['abort-rate', [1 / 5]],
+    ['available-time', [0.75]],
+  ])('%s is %j', (metric, expected) => {
+    const run = runOf('0-10 fail, 10-20 info, 20-70, 100-151, 200-400, 790-800, 800-810, 850-', faults);
+    expect(measure(metric, run)).toEqual(expected);
+  });
+
+  it('nothing is measured unless that phase ends a fault and follows a response', () => {
+    expect(measure('throughput', runOf('0-10', [fault(0, 799)]))).toEqual([]);
+    expect(measure('throughput', runOf('0-10', [fault(0, 0)], { settleUs: 0 }))).toEqual([]);
+    expect(measure('availability', runOf('0-', faults))).toEqual([]);
+    expect(measure('abort-rate', runOf('0-', faults))).toEqual([0]);
+  });
+
+  it('200 quantiles stand for the latencies', () => {
+    const operations = Array.from({ length: 400 }, (_, endedUs) => operation('ok', { invokedUs: 0, endedUs }));
+    expect(measure('operation-latency', runOf(operations, faults))).toEqual(
+      Array.from({ length: 200 }, (_, n) => 2 * n + 1),
+    );
+  });
+});
+
+describe('goodput', () => {
+  it('counts the successes within one timeout', () => {
+    expect(samplesOf(goodputRecovery, runOf('10-60, 100-151, 200-210 fail')).goodput).toEqual([1000]);
+  });
+
+  // With one answer per microsecond, 225 answers must come within 300.
+  const steady = (fromUs: number, length: number) =>
+    Array.from({ length }, (_, n) => operation('ok', { invokedUs: fromUs + n, endedUs: fromUs + n }));
+  const unanswered = (invokedUs: number) => [operation(null, { invokedUs })];
+
+  it.each([
+    ['a baseline of 299 answers', 399, steady(1000, 400), []],
+    ['an immediate recovery', 400, steady(1000, 301), [0]],
+    ['too short a rest', 400, steady(1000, 300), []],
+    ['a tolerable gap', 400, steady(1076, 400), [0]],
+    ['a longer gap', 400, steady(1077, 400), [77]],
+    ['a silence of the usual length', 400, unanswered(1300), [0]],
+    ['a longer silence', 400, unanswered(1350), [{ value: null, fault: null, observedUs: 50 }]],
+  ])('has the right aftermath with %s', (_, startUs, later, expected) => {
+    const run = runOf([...steady(100, 301), ...later], [fault(startUs, 500), fault(900, 1000)], { endUs: 2000 });
+    expect(samplesOf(goodputRecovery, run).aftermath).toEqual(expected);
+  });
+});

@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { catchUp } from '../../../src/metrics/availability/catch-up.js';
+import { lostWrites } from '../../../src/metrics/availability/lost-writes.js';
+import { recovery } from '../../../src/metrics/availability/outage-metrics.js';
+import type { MeasuredEpisode } from '../../../src/metrics/measured-episode.js';
+import type { Meter, MetricsContext } from '../../../src/metrics/metric.js';
+import { NodeDisk } from '../../../src/sim/disk/node-disk.js';
+import type { Listener } from '../../../src/sim/listening/listener.js';
+import type { NodeId } from '../../../src/sim/message.js';
+import type { ClientOperation } from '../../../src/workloads/history-recorder.js';
+import type { AppliedIndexes } from '../../../src/workloads/reported/applied-indexes.js';
+import { operation } from '../runs.js';
+import { fault, runOf, samplesOf } from './measured.js';
+
+const [a, b] = [0 as NodeId, 1 as NodeId];
+
+describe('the catch-up time after a fault that ends at 200', () => {
+  const censored = [{ fault: 0, value: null, observedUs: 800 }];
+  const took = (value: number) => [{ fault: 0, value }];
+
+  it.each([
+    [150, took(0)],
+    [1000, took(800)],
+    [1001, censored],
+    [null, censored],
+  ])('if the last log is complete at %s', (timeUs, expected) => {
+    const run = runOf('', [fault(100, 200), fault(300, null), fault(300, 400, { disrupts: false })], {
+      caughtUp: new Map(timeUs === null ? [] : [[0, timeUs]]),
+      lastToCatchUp: new Map(timeUs === null ? [] : [[0, b]]),
+    });
+    expect(samplesOf(catchUp, run, { replicatedLog: 'log' })).toEqual({ 'catch-up-time': expected });
+    expect(samplesOf(catchUp, { ...run, caughtUp: null }, { replicatedLog: 'log' })).toEqual({});
+  });
+
+  const obstacle = { stopped: [], cut: [] };
+  const hit = (node: NodeId, endUs: number | null) => fault(10, endUs, { disrupts: false, nodes: [node], obstacle });
+
+  // `a5@100` means that replica a applies index 5 at time 100.
+  it.each<[string, object[], MeasuredEpisode[]?, NodeId[]?]>([
+    ['a5@100 b4@110 a6@210 b5@250 b6@300', took(50)],
+    ['b4@100 a5@110 b7@250', took(50)],
+    ['a0@100 b0@250', took(50)],
+    ['a5@100 b5@110', took(0)],
+    ['a5@100 b5@110 b1@150 b5@270', took(70)],
+    ['a5@300 b5@310', []],
+    ['a5@100 b4@110', censored],
+    ['a5@100 b4@110', took(0), [hit(b, null)]],
+    ['a5@100 b5@1000', took(800), [hit(b, null)]],
+    ['a5@100 b4@110', censored, [hit(a, null), hit(b, 20), fault(10, null, { nodes: [b] })]],
+    ['a5@100 b4@110', took(0), [], [a]],
+  ])('if programs report %s is %j (%#)', (reports, expected, others = [], members = [a, b]) => {
+    let nowUs = 0;
+    const context = { world: { now: () => nowUs, members }, protocol: { replicatedLog: null } };
+    const meter = catchUp.create(context as unknown as MetricsContext) as Meter & AppliedIndexes;
+    for (const [, node, index, timeUs] of reports.matchAll(/(\w)(\d)@(\d+)/g)) {
+      nowUs = Number(timeUs);
+      meter.onApply(node === 'a' ? a : b, { index: Number(index) });
+    }
+    expect(meter.samples(runOf('', [fault(100, 200), ...others]))).toEqual({ 'catch-up-time': expected });
+  });
+});
+
+it.each([
+  [{ replicatedLog: 'log' }, [true, true]],
+  [{ replicatedLog: null, checkedIfReported: [] }, [true, false]],
+  [{ replicatedLog: null }, [false, false]],
+])('catch-up and redundancy apply to %j: %j', (protocol, expected) => {
+  const metrics = [catchUp.metrics['catch-up-time']!, recovery.metrics['redundancy-time']!];
+  expect(metrics.map(({ appliesTo }) => appliesTo!(protocol as never))).toEqual(expected);
+});
+
+describe('lost writes', () => {
+  const MODEL = { operations: { add: { readOnly: false }, write: { readOnly: false }, read: { readOnly: true } } };
+  const server = { runsPrograms: true, goBuild: 'sockets' };
+
+  function cluster(protocol: object, model: object | null = MODEL) {
+    const disk = new NodeDisk(true);
+    const world = {
+      servers: [a],
+      members: [a],
+      now: () => 0,
+      isDown: () => false,
+      roleOf: () => undefined,
+      diskOf: () => disk,
+    };
+    const listeners = new Map<string, Listener>();
+    const shared = (name: string, create: (world: object) => Listener) => listeners.set(name, create(world)).get(name);
+    const context = { world, model, shared, protocol: { replicatedLog: null, ...protocol } };
+    const meter = lostWrites.create(context as unknown as MetricsContext);
+    return {
+      disk,
+      respond: (sequence: number, value: unknown) =>
+        listeners.get('last read')!.onOk!(b, { process: 0, sequence, value }),
+      applyFirst: () =>
+        listeners.get('applied commands')!.onApply!(a, { index: 1, session: 0, sequence: 1, duplicate: false }),
+      count: (...operations: ClientOperation[]) => meter.samples(runOf(operations))['lost-writes'],
+    };
+  }
+
+  it.each([
+    [800, {}, [1]],
+    [800, { value: 1 }, [0]],
+    [800, { endedUs: 801 }, [0]],
+    [800, { f: 'write' }, []],
+    [799, {}, []],
+  ])('of a real server, whose set is read at %i after an addition with %j, are %j', (invokedUs, fields, expected) => {
+    const { respond, count } = cluster(server);
+    const operations = [
+      operation('ok', { f: 'add', value: 1 }),
+      operation('ok', { f: 'add', value: 2, endedUs: 800, ...fields }),
+      operation('ok', { f: 'read', sequence: 5, invokedUs, endedUs: 900 }),
+      operation('fail', { f: 'add', sequence: 5, process: 1, endedUs: 910 }),
+      operation('ok', { f: 'add', sequence: 6, endedUs: 920 }),
+    ];
+    expect(count(...operations)).toEqual([]);
+    respond(5, [1]);
+    respond(6, null);
+    expect(count(...operations)).toEqual(expected);
+  });
+
+  it.each([
+    ['a server without a workload', server, null, 'write', undefined],
+    ['a server that is only read', server, MODEL, 'read', [0]],
+    ['nodes without a model', {}, null, 'write', [0]],
+    ['nodes that report nothing', {}, MODEL, 'write', undefined],
+    ['a protocol that counts them', { losses: () => ({ countLost: () => 7 }) }, MODEL, 'write', [7]],
+  ])('of %s', (_, protocol, model, f, expected) => {
+    expect(cluster(protocol, model).count(operation('ok', { f }))).toEqual(expected);
+    expect(cluster(protocol, model).count()).toBeUndefined();
+  });
+
+  it.each([
+    [server, 3],
+    [{ replicatedLog: 'log' }, 1],
+    [{ acceptedMap: 'map' }, 1],
+  ])('exclude what %j stores beyond the applied index', (protocol, expected) => {
+    const { disk, applyFirst, count } = cluster(protocol);
+    applyFirst();
+    for (const index of [1, 2, 3]) {
+      const entry = { session: 0, sequence: index + 1 };
+      disk.log('log').append(entry);
+      disk.map<object, number>('map').set(index, entry);
+    }
+    expect(count(...[1, 2, 3, 4].map((sequence) => operation('ok', { sequence })))).toEqual([expected]);
+  });
+});
