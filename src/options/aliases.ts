@@ -33,8 +33,10 @@ export function withAliasedOptions(fields: Fields): Fields {
 
 /** The entries of a table that have an alias, as `[name, alias]`. The table may not have been validated yet. */
 export function aliasesOf(table: Readonly<Record<string, object>>): readonly (readonly [string, string])[] {
-  return Object.entries(table).flatMap(([name, field]) => {
-    const alias = (field as Partial<Field> | null)?.alias;
-    return typeof alias === 'string' && alias !== name ? [[name, alias] as const] : [];
-  });
+  const aliases: (readonly [string, string])[] = [];
+  for (const name of Object.keys(table)) {
+    const alias = (table[name] as Partial<Field> | null)?.alias;
+    if (typeof alias === 'string' && alias !== name) aliases.push([name, alias]);
+  }
+  return aliases;
 }

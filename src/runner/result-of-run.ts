@@ -78,13 +78,13 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
 }
 
 function examinedOf(
-  { scenario, simulation, observers }: ObservedRun,
+  { scenario, simulation, observers, episodes }: ObservedRun,
   operations: readonly ClientOperation[],
 ): Examined {
   // Marks that faults reach are listed only if the scenario asks for them.
   const worldMarks = [...observers.worldMarks.names].filter((name) => asksFor(scenario, name));
   const marks = [...observers.marks.names, ...worldMarks].sort();
-  return { ...examinedIn(scenario, simulation, observers, operations), marks };
+  return { ...examinedIn(scenario, simulation, observers, episodes, operations), marks };
 }
 
 /** Counts again what the checks have examined, after they have been repeated. */
@@ -210,7 +210,8 @@ function episodeResult(
   const { id, entry, nodes, startUs, endUs, waitedUs, match } = episode;
   const names = nodes.map((node) => simulation.nameOf(node));
   const isIdle = observers.effects.hadNoEffect(episode) || simulation.deployments.wasSkipped(id);
-  const effect = isIdle || isRedundant(episode, episodes) ? ({ noEffect: true } as const) : {};
-  const common = { id, entry: entry.path, verb: entry.verb, nodes: names, startUs, endUs, waitedUs, ...effect };
-  return match === null || entry.timing.kind !== 'drawn' ? common : { ...common, match };
+  const result = { id, entry: entry.path, verb: entry.verb, nodes: names, startUs, endUs, waitedUs };
+  if (isIdle || isRedundant(episode, episodes)) Object.assign(result, { noEffect: true });
+  if (match !== null && entry.timing.kind === 'drawn') Object.assign(result, { match });
+  return result;
 }

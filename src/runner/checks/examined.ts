@@ -1,3 +1,4 @@
+import type { Episode } from '../../faults/episode.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -13,7 +14,8 @@ import { entering } from './running-property.js';
 export function examinedIn(
   scenario: Scenario,
   simulation: Simulation,
-  { judge, episodes, decision, definition, listeners }: Observers,
+  { judge, decision, definition, listeners }: Observers,
+  episodes: readonly Episode[],
   operations: readonly ClientOperation[],
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle'> {
   const { invoked, succeeded } = countOperations(operations);
@@ -36,7 +38,7 @@ export function examinedIn(
     if (!operations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
       idle.push({ property: operationsOf(role), why: `the role ${role} reported no operation` });
   }
-  const [first] = episodes.episodes;
+  const [first] = episodes;
   const isMeasured = scenario.expect.metrics.some(({ metric }) => [DECISION_TIME, QUORUM_TO_DECISION].includes(metric));
   if (isMeasured && first !== undefined && decision.atUs < first.startUs)
     idle.push({ property: DECISION_TIME, why: 'every fault started after the decision' });

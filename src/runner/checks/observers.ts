@@ -108,7 +108,7 @@ export function observersOf(
     judge.record({ property: 'exception', kind: 'error', nodes: [], message, atUs: world.now() });
   const measurement = new Measurement({ world, protocol, model, shared }, fail, withoutMetrics);
   const leadership = leadershipLogOf(measurement.context);
-  const watch = leadershipWatchOf(measurement.context);
+  const watch = withoutMetrics ? null : leadershipWatchOf(measurement.context);
   const redundancy =
     protocol.replicatedLog === null || withoutMetrics
       ? null
@@ -165,7 +165,7 @@ export function observersOf(
   const watchers = [
     permanentFailures,
     ...(trace === null ? [] : [trace]),
-    episodes,
+    ...(withoutMetrics ? [] : [episodes]),
     liveness,
     worldMarks,
     ...(recoveries === null ? [] : [recoveries]),
@@ -195,7 +195,7 @@ export function observersOf(
       trace !== null ||
       protocol.metrics !== undefined ||
       [...judge.properties.flatMap(({ listener, shared }) => [listener, ...shared]), ...liveness.listeners].some(
-        ({ onSend, onDeliver }) => onSend ?? onDeliver,
+        ({ onSend, onDeliver, onDrop }) => onSend ?? onDeliver ?? onDrop,
       ),
   };
 }
