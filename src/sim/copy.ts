@@ -4,6 +4,8 @@ export interface CopyWatcher {
   cannotCopy(what: string): void;
 }
 
+export const SILENT: CopyWatcher = { cannotCopy: () => {} };
+
 /** Marks the engine's objects that a node can reach. Copying one of them would copy the whole simulation. */
 export const OF_KERNEL = Symbol('of the kernel');
 

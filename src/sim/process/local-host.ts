@@ -105,7 +105,10 @@ export class LocalHost implements Host, CopyWatcher {
     if (!this.isOpen && this.isMuted()) return;
     if (typeof message !== 'object' || message === null)
       throw new Error(invalidMessageError(this.machine.name, message));
-    this.simulation.outbox.send(this.machine, to, this.isolated(message));
+    const { outbox } = this.simulation;
+    // The largest messages tend to go to a peer that is cut off, because it falls ever further behind.
+    const needsCopy = this.copies && !outbox.discards(this.machine, to, message);
+    outbox.send(this.machine, to, needsCopy ? copyOf(message, this) : message);
   }
 
   sendUnforced(to: NodeId, message: Message): void {
