@@ -1,3 +1,5 @@
+import { copyPlain, NOT_PLAIN, type Purpose } from './copy-plain.js';
+
 /** A watcher that is notified of each value that cannot be copied. The copy then refers to the original value. */
 export interface CopyWatcher {
   /** @param what a description such as 'a function' */
@@ -9,8 +11,6 @@ export const SILENT: CopyWatcher = { cannotCopy: () => {} };
 /** Marks the engine's objects that a node can reach. Copying one of them would copy the whole simulation. */
 export const OF_KERNEL = Symbol('of the kernel');
 
-type Fields = Record<string, unknown>;
-
 /** Data that is nested more deeply may be circular, so it takes the slow path, which tracks the objects it has seen. */
 const PLAIN_DEPTH = 32;
 
@@ -18,50 +18,13 @@ const PLAIN_DEPTH = 32;
 const CLONED = /^\[object (Date|RegExp|Error|ArrayBuffer)\]$/;
 
 /**
- * The sentinel that `copyPlain` returns if the data is nested too deeply or contains an object other than a plain
- * object or an array.
- */
-const NOT_PLAIN = {};
-
-/**
  * Returns a deep copy that shares no object with the original. The copy keeps classes, Maps, Sets, dates, binary data
  * and circular references. Functions and objects whose state is hidden cannot be copied, and are reported to `watcher`.
  */
-export function copyOf<T>(value: T, watcher: CopyWatcher): T {
+export function copyOf<T>(value: T, watcher: CopyWatcher, purpose: Purpose = 'transfer'): T {
   if (typeof value !== 'object' && typeof value !== 'function') return value;
-  const copy = copyPlain(value, PLAIN_DEPTH);
+  const copy = copyPlain(value, PLAIN_DEPTH, purpose);
   return (copy === NOT_PLAIN ? copyAny(value, new Map(), watcher) : copy) as T;
-}
-
-/** The fast path for JSON data, which runs for every message of a user's protocol. */
-function copyPlain(value: unknown, depth: number): unknown {
-  if (value === null) return null;
-  if (depth === 0) return NOT_PLAIN;
-  const fields = value as Fields;
-  // Reading the constructor is faster than `Object.getPrototypeOf`.
-  const type = fields.constructor;
-  if (type !== Object) return type === Array && Array.isArray(value) ? copyItems(value, depth - 1) : NOT_PLAIN;
-  const copy = { ...fields };
-  for (const field in fields) {
-    const held = fields[field];
-    if (typeof held !== 'object' && typeof held !== 'function') continue;
-    const copied = copyPlain(held, depth - 1);
-    if (copied === NOT_PLAIN) return NOT_PLAIN;
-    copy[field] = copied;
-  }
-  return copy;
-}
-
-function copyItems(items: readonly unknown[], depth: number): unknown {
-  const copy = items.slice();
-  for (let index = 0; index < copy.length; index += 1) {
-    const held = copy[index];
-    if (typeof held !== 'object' && typeof held !== 'function') continue;
-    const copied = copyPlain(held, depth);
-    if (copied === NOT_PLAIN) return NOT_PLAIN;
-    copy[index] = copied;
-  }
-  return copy;
 }
 
 function copyAny(value: unknown, copies: Map<object, object>, watcher: CopyWatcher): unknown {

@@ -19,7 +19,7 @@ export class CopyingDisk implements Disk {
   }
 
   cell<T>(name: string, initial: T): Cell<T> {
-    return new CopyingCell(this.disk.cell(name, copyOf(initial, this.watcher)), this.watcher);
+    return new CopyingCell(this.disk.cell(name, copyOf(initial, this.watcher, 'write')), this.watcher);
   }
 
   log<Entry>(name: string): Log<Entry> {
@@ -44,26 +44,30 @@ abstract class CopyingFile<File> {
     return true;
   }
 
-  protected copy<T>(value: T): T {
-    return copyOf(value, this.watcher);
+  protected copyIn<T>(value: T): T {
+    return copyOf(value, this.watcher, 'write');
+  }
+
+  protected copyOut<T>(value: T): T {
+    return copyOf(value, this.watcher, 'read');
   }
 }
 
 class CopyingCell<T> extends CopyingFile<Cell<T>> implements Cell<T> {
   get value(): T {
-    return this.copy(this.file.value);
+    return this.copyOut(this.file.value);
   }
 
   set value(value: T) {
-    this.file.value = this.copy(value);
+    this.file.value = this.copyIn(value);
   }
 
   get durable(): T {
-    return this.copy(this.file.durable);
+    return this.copyOut(this.file.durable);
   }
 
   writeUnforced(value: T): void {
-    this.file.writeUnforced(this.copy(value));
+    this.file.writeUnforced(this.copyIn(value));
   }
 }
 
@@ -85,19 +89,19 @@ class CopyingLog<Entry> extends CopyingFile<Log<Entry>> implements Log<Entry> {
   }
 
   at(index: number): Entry | undefined {
-    return this.copy(this.file.at(index));
+    return this.copyOut(this.file.at(index));
   }
 
   slice(first: number, last: number): readonly Entry[] {
-    return this.copy(this.file.slice(first, last));
+    return this.copyOut(this.file.slice(first, last));
   }
 
   append(entry: Entry): void {
-    this.file.append(this.copy(entry));
+    this.file.append(this.copyIn(entry));
   }
 
   appendUnforced(entry: Entry): void {
-    this.file.appendUnforced(this.copy(entry));
+    this.file.appendUnforced(this.copyIn(entry));
   }
 
   force(): void {
@@ -126,7 +130,7 @@ class CopyingMap<Value, Key extends string | number>
   }
 
   get(key: Key): Value | undefined {
-    return this.copy(this.file.get(key));
+    return this.copyOut(this.file.get(key));
   }
 
   has(key: Key): boolean {
@@ -134,11 +138,11 @@ class CopyingMap<Value, Key extends string | number>
   }
 
   set(key: Key, value: Value): void {
-    this.file.set(key, this.copy(value));
+    this.file.set(key, this.copyIn(value));
   }
 
   setUnforced(key: Key, value: Value): void {
-    this.file.setUnforced(key, this.copy(value));
+    this.file.setUnforced(key, this.copyIn(value));
   }
 
   delete(key: Key): void {
@@ -150,6 +154,6 @@ class CopyingMap<Value, Key extends string | number>
   }
 
   durable(key: Key): Value | undefined {
-    return this.copy(this.file.durable(key));
+    return this.copyOut(this.file.durable(key));
   }
 }

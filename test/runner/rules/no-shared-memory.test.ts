@@ -7,6 +7,7 @@ import type { NodeClass, ProtocolDefinition } from '../../../src/protocols/kit/d
 import { protocols } from '../../../src/protocols/registry.js';
 import { runSeed } from '../../../src/runner/run.js';
 import { copyOf } from '../../../src/sim/copy.js';
+import { COPIES_BEFORE_GENERATING } from '../../../src/sim/copy-plain.js';
 import type { NodeId } from '../../../src/sim/message.js';
 import { Node } from '../../../src/sim/node.js';
 import { sized } from '../../size.js';
@@ -96,6 +97,28 @@ it('gives a protocol the same run as one that serialises everything that it send
   fc.assert(rule, { seed: 56, numRuns: sized(40, 600) });
 });
 
+it('isolates the messages that cut links, healing triggers and duplicates affect', () => {
+  const faults = `run: { for: 80ms, settle: 0s }
+network: { duplicate: 30% }
+disk: { sync: 6ms }
+faults:
+  - { at: 5ms, isolate: n1, for: 18ms }
+  - { at: 45ms, isolate: n2, for: 30ms }`;
+  const healing = `${faults}\n  - { when: { send: Value, from: n2, nth: 9 }, heal: all }`;
+  const steps = fc.array(fc.constantFrom(...STEPS), { maxLength: 3 });
+  const rule = fc.property(steps, fc.constantFrom(faults, healing), fc.nat(1000), (program, text, seed) => {
+    const receivedWith = (carry: <T>(value: T) => T) => {
+      const received: unknown[] = [];
+      // Hashing the payloads would turn off the shortcuts under test.
+      const observer = () => ({ onObservation: (_: NodeId, each: unknown) => void received.push(each) });
+      runSeed(scenarioOf(text, protocolOf([...program, 'send', 'change'], false, carry)), seed, { observer });
+      return received;
+    };
+    expect(receivedWith((value) => value)).toEqual(receivedWith((value) => deserialize(serialize(value))));
+  });
+  fc.assert(rule, { seed: 56, numRuns: sized(20, 600) });
+});
+
 it.each(protocols.map((protocol) => [protocol.name, protocol] as const))(
   'runs %s the same with and without copies',
   (name, protocol) => {
@@ -177,6 +200,37 @@ describe('copyOf', () => {
       expect([...objectsIn(copy)].filter((part) => originals.has(part))).toEqual([]);
     });
     fc.assert(rule, { seed: 56, numRuns: sized(200, 5000) });
+  });
+
+  /** Sends, stores and reads a value until its shapes have generated functions, and returns the last copies. */
+  function frequentCopies(value: unknown): readonly unknown[] {
+    const copies = () => [copyOf(value, refusing), copyOf(copyOf(value, refusing, 'write'), refusing, 'read')];
+    for (let round = 0; round < COPIES_BEFORE_GENERATING; round += 1) copies();
+    return copies();
+  }
+
+  it('copies a frequent shape like a rare one, whatever its field names are', () => {
+    const key = fc.constantFrom('type', '0', '', '__proto__', '"];\n', '\\', 'held');
+    const rule = fc.property(fc.object({ key, maxKeys: 3, maxDepth: 2, withSet: true }), (value) => {
+      const originals = objectsIn(value);
+      for (const copy of frequentCopies(value)) {
+        expect(copy).toStrictEqual(value);
+        expect(JSON.stringify(copy)).toBe(JSON.stringify(value));
+        expect([...objectsIn(copy)].filter((part) => originals.has(part))).toEqual([]);
+      }
+    });
+    fc.assert(rule, { seed: 56, numRuns: sized(60, 1000) });
+  });
+
+  it('keeps the classes and symbols of objects that resemble a frequent shape, and adds no inherited field', () => {
+    class Vote {
+      type = 'Vote';
+    }
+    const tagged = { type: 'Vote', [Symbol('tag')]: 1 };
+    frequentCopies({ type: 'Vote' });
+    expect(frequentCopies(new Vote())).toStrictEqual([new Vote(), new Vote()]);
+    expect(frequentCopies(Object.create({ type: 'Vote' }))).toStrictEqual([{}, {}]);
+    expect(frequentCopies(tagged)).toStrictEqual([tagged, tagged]);
   });
 
   it('keeps classes and circular references', () => {
