@@ -14,7 +14,6 @@ import type { Scenario } from '../scenario/scenario.js';
 import { hasDeadline } from '../scenario/sections/eventually.js';
 import type { Simulation } from '../sim/simulation.js';
 import type { Status } from '../sim/world.js';
-import type { ClientOperation } from '../workloads/history-recorder.js';
 import { examinedIn, isOptional } from './checks/examined.js';
 import { endsAtKnownFinding, isExpected, isKnown } from './checks/findings.js';
 import { asksFor, type Observers } from './checks/observers.js';
@@ -66,7 +65,7 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
     virtualTimeUs: simulation.now(),
     operations: { ok, fail, info: operations.length - ok - fail },
     faults: run.episodes.map((episode) => episodeResult(run, episode)),
-    ...examinedOf(run, operations),
+    ...examinedOf(run),
     ...measured,
     latencies,
     latencyRange: rangeOf(latencies),
@@ -77,19 +76,16 @@ export function sealedResultOf(run: ObservedRun): SealedResult {
   };
 }
 
-function examinedOf(
-  { scenario, simulation, observers, episodes }: ObservedRun,
-  operations: readonly ClientOperation[],
-): Examined {
+function examinedOf({ scenario, simulation, observers, episodes }: ObservedRun): Examined {
   // Marks that faults reach are listed only if the scenario asks for them.
   const worldMarks = [...observers.worldMarks.names].filter((name) => asksFor(scenario, name));
   const marks = [...observers.marks.names, ...worldMarks].sort();
-  return { ...examinedIn(scenario, simulation, observers, episodes, operations), marks };
+  return { ...examinedIn(scenario, simulation, observers, episodes), marks };
 }
 
 /** Counts again what the checks have examined, after they have been repeated. */
 export function withNewEvidence(run: ObservedRun, { idle: _, ...sealed }: SealedResult): SealedResult {
-  return { ...sealed, ...examinedOf(run, run.observers.history.operations) };
+  return { ...sealed, ...examinedOf(run) };
 }
 
 /** Adds what the checks and the experiments have found. */

@@ -2,9 +2,7 @@ import type { Episode } from '../../faults/episode.js';
 import { DECISION_TIME, QUORUM_TO_DECISION } from '../../metrics/protocol/ballots.js';
 import { hostOf } from '../../protocols/kit/host.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { NameTable } from '../../sim/name-table.js';
 import type { Simulation } from '../../sim/simulation.js';
-import type { ClientOperation } from '../../workloads/history-recorder.js';
 import { type Counts, MAIN_FUNCTIONS, type RunResult } from '../run-result.js';
 import { ballotsUnder } from './decision-watch.js';
 import type { Observers } from './observers.js';
@@ -14,11 +12,10 @@ import { entering } from './running-property.js';
 export function examinedIn(
   scenario: Scenario,
   simulation: Simulation,
-  { judge, decision, definition, listeners }: Observers,
+  { judge, history, decision, definition, listeners }: Observers,
   episodes: readonly Episode[],
-  operations: readonly ClientOperation[],
 ): Pick<RunResult, 'examined' | 'invoked' | 'succeeded' | 'idle'> {
-  const { invoked, succeeded } = countOperations(operations);
+  const { invoked, succeeded } = history.countByType();
   const events = new Map(simulation.eventCounts());
   for (const [role, count] of definition.entered) events.set(entering(role), count);
   const examined: Record<string, Counts> = {};
@@ -35,7 +32,7 @@ export function examinedIn(
   }
   if (hostOf(scenario.protocol).kind === 'async') examined[MAIN_FUNCTIONS] = finishedMains(scenario, simulation);
   for (const role of reportingRoles(scenario)) {
-    if (!operations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
+    if (!history.latestOperations.some(({ client }) => (scenario.nodes[client]?.role ?? 'node') === role))
       idle.push({ property: operationsOf(role), why: `the role ${role} reported no operation` });
   }
   const [first] = episodes;
@@ -69,19 +66,6 @@ export function operationsOf(role: string): string {
 
 export function total(counts: Counts = {}): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
-}
-
-/** Counts the operations by type. */
-function countOperations(operations: readonly ClientOperation[]): { invoked: Counts; succeeded: Counts } {
-  const types = new NameTable((name) => ({ name, invoked: 0, succeeded: 0 }));
-  for (const { f, outcome } of operations) {
-    const type = types.of(f);
-    type.invoked += 1;
-    if (outcome === 'ok') type.succeeded += 1;
-  }
-  const countsOf = (count: 'invoked' | 'succeeded') =>
-    Object.fromEntries([...types.items()].map((type) => [type.name, type[count]]));
-  return { invoked: countsOf('invoked'), succeeded: countsOf('succeeded') };
 }
 
 /** Counts the nodes whose main function finished, by role. */
