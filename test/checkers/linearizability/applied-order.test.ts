@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { explains } from '../../../src/checkers/linearizability/applied-order.js';
+import { AppliedOrderProof } from '../../../src/checkers/linearizability/applied-order.js';
 import { checkLinearizability } from '../../../src/checkers/linearizability/index.js';
 import type { Model } from '../../../src/models/model.js';
 import { models } from '../../../src/models/registry.js';
@@ -25,6 +25,8 @@ function someOrder(history: readonly HistoryEvent[], random: Random, omits = (_f
 
 const asColumn = (order: readonly number[]) => ({ length: order.length, at: (index: number) => order[index]! });
 
+const explains: AppliedOrderProof['explains'] = (...given) => new AppliedOrderProof().explains(...given);
+
 describe.each(models.map((model) => [model.name, model] as const))('an order of %s commands', (_, model: Model) => {
   it('is accepted only for histories that the search also finds linearizable', () => {
     let explained = 0;
@@ -44,6 +46,22 @@ describe.each(models.map((model) => [model.name, model] as const))('an order of 
     }
     expect(explained).toBeGreaterThan(50);
     expect(refuted).toBeGreaterThan(10);
+  });
+
+  it('gives the same answer for a growing history as a new proof does', () => {
+    for (let seed = 0; seed < 100; seed += 1) {
+      const random = randomOf(seed);
+      const options = { clients: 2, operations: 6, keys: 2, draw: draws[model.name]!, crash: 0.05 };
+      const whole = mutations[seed % mutations.length]!(generateHistory(model, options, random), random);
+      const proof = new AppliedOrderProof();
+      const history: HistoryEvent[] = [];
+      for (const event of whole) {
+        history.push(event);
+        const byInvocation = asColumn(someOrder(history, () => 0));
+        const isExplained = proof.explains(byInvocation, history, model, true);
+        expect(isExplained, `seed ${seed}`).toBe(explains(byInvocation, history, model));
+      }
+    }
   });
 });
 
