@@ -11,7 +11,7 @@ import { awaitFinalReads, awaitRepairs, OF_FINAL_READS } from './convergence.js'
 import { awaitDeployments } from './deployments.js';
 import { budgetOf } from './goal.js';
 import { judgeMissedDeadline, setAsideMissedDeadline } from './missed-deadline.js';
-import { type OperationGroup, openGroups } from './operation-groups.js';
+import { MOST_UNTRIED, type OperationGroup, openGroups } from './operation-groups.js';
 import { type Question, questionAbout } from './question.js';
 import { Recovery } from './recovery.js';
 import { awaitRestarts } from './restarts.js';
@@ -56,10 +56,19 @@ function* retryOperations(run: Continuation, question: Question): Interruptible<
   const fromUs = run.simulation.now();
   const recovery = new Recovery(run, question);
   const isOnlyReads = question.property === readsConverge.name;
-  const works = yield* recovery.check(openGroups(run, isOnlyReads));
+  const { open, omitted } = openGroups(run, isOnlyReads);
+  const works = yield* recovery.check(open);
+  if (works && omitted.length > 0) reportOmitted(run, question, omitted);
   if (works && !isOnlyReads) yield* checkSilentServers(run, question);
   if (run.simulation.now() > fromUs && run.canContinue) checkResults(run, fromUs);
   return recovery.unexcused;
+}
+
+function reportOmitted(run: Continuation, { property }: Question, omitted: readonly OperationGroup[]): void {
+  const message =
+    `${property} retries at most ${MOST_UNTRIED} groups of operations that no client has tried since the faults. ` +
+    `It left out ${omitted.length}, such as ${omitted[0]!.name}. To check them, use fewer keys or increase 'run.settle'`;
+  run.observers.judge.report({ kind: 'not-covered', property, message });
 }
 
 function checkResults(run: Continuation, fromUs: Microseconds): void {

@@ -30,7 +30,7 @@ export interface OperationGroup extends Selection {
 }
 
 /** How many groups are retried only because no client has tried them since the faults ended. */
-const MOST_UNTRIED = 32;
+export const MOST_UNTRIED = 32;
 
 export function extentOf({ key, client, excuse }: OperationGroup): Extent {
   if (key !== undefined) return 'key';
@@ -75,15 +75,23 @@ export function isSuccess(run: Continuation, group: OperationGroup, operation: C
   return run.observers.history.findLast((each) => each.outcome === 'ok' && includes(run, group, each)) === undefined;
 }
 
-/** Lists the groups that the run has not shown to work at its end, the widest first. */
-export function openGroups(run: Continuation, isOnlyReads: boolean): readonly OperationGroup[] {
+/** Lists the groups that the run has not shown to work at its end, the widest first, and those beyond the limit. */
+export function openGroups(
+  run: Continuation,
+  isOnlyReads: boolean,
+): Record<'open' | 'omitted', readonly OperationGroup[]> {
   const groups = groupsOf(run, isOnlyReads);
   // A success from before the faults ended shows nothing.
   const faultsEndUs = run.episodes.reduce((last, { startUs, endUs }) => Math.max(last, endUs ?? startUs), 0);
   const isOutdated = ({ latest, key }: OperationGroup) =>
     latest.invokedUs < (key === undefined ? run.scenario.run.forUs : faultsEndUs);
-  const untried = run.canRetry ? groups.filter(isOutdated).slice(0, MOST_UNTRIED) : [];
-  return groups.filter((group) => untried.includes(group) || !isSuccess(run, group, group.latest));
+  const untried = run.canRetry ? groups.filter(isOutdated) : [];
+  const chosen = untried.slice(0, MOST_UNTRIED);
+  const hasSucceeded = (group: OperationGroup) => isSuccess(run, group, group.latest);
+  return {
+    open: groups.filter((group) => chosen.includes(group) || !hasSucceeded(group)),
+    omitted: untried.slice(MOST_UNTRIED).filter(hasSucceeded),
+  };
 }
 
 function groupsOf(run: Continuation, isOnlyReads: boolean): readonly OperationGroup[] {

@@ -61,7 +61,7 @@ describe('the open groups', () => {
       threads,
     ],
   ])('after %s are %j', (history, expected, script = {}) => {
-    const groups = openGroups(new ScriptedRun({ history, ...script }).continuation(), false);
+    const groups = openGroups(new ScriptedRun({ history, ...script }).continuation(), false).open;
     expect(widestOf(groups).map(({ name }) => name)).toEqual(expected);
   });
 

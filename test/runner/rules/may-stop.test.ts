@@ -38,6 +38,14 @@ function run(fields: Parameters<typeof load>[0]) {
   };
 }
 
+it('says so if more keys are untried since the faults than it retries', () => {
+  const faults = '{ at: 1900ms, pause: n1, for: 10ms }';
+  const { verdict, found, text } = run({ faults, clients: 'keys: 500' });
+  expect([verdict, found]).toEqual(['pass', ['not-covered']]);
+  expect(text).toMatch(/retries at most 32 groups .* It left out \d+, such as '\w+' operations on x\d+/);
+  expect(run({ faults, clients: 'keys: 10' }).found).toEqual([]);
+});
+
 describe('a lost shard', () => {
   it.each([
     LOSS,
